@@ -255,7 +255,7 @@ export class FluxClient implements Client {
   async #askLimits(): Promise<void> {
     const { limits } = await this.api.get<Gate>("/gateway").catch((): Gate => ({}));
     if (!limits) return;
-    this.limits.update((usual) => ({ ...usual, fileSize: limits.attachment_size, files: limits.attachments }));
+    this.limits.set({ fileSize: limits.attachment_size, files: limits.attachments, text: limits.message_length });
   }
 
   /** Another tab has logged in, or out. */
@@ -318,7 +318,7 @@ export class FluxClient implements Client {
 
 /** What `GET /gateway` answers, as far as it is asked here. */
 interface Gate {
-  limits?: { attachment_size: number; attachments: number };
+  limits?: { attachment_size: number; attachments: number; message_length: number };
 }
 
 const fetchNow: typeof fetch = (...request) => fetch(...request);

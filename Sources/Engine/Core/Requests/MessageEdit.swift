@@ -26,9 +26,9 @@ public struct MessageEdit: Sendable, Equatable {
 
     /// Reads a body; 400/50035 lists everything that is wrong with it.
     /// - Parameter messageFlags: those that the message has.
-    public init(json: JSON, messageFlags: Int = 0) throws(APIError) {
+    public init(json: JSON, messageFlags: Int = 0, length: Int = MessageLimits.content) throws(APIError) {
         var reader = BodyReader(json)
-        switch reader.string("content", length: 0...MessageLimits.content) {
+        switch reader.string("content", length: 0...length) {
         case .absent: content = nil
         case .null: content = ""
         case .value(let text): content = text

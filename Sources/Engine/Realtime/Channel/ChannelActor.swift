@@ -54,7 +54,8 @@ distributed actor ChannelActor: KeyedActor {
         body = ChannelEventBody(channelID: channelID, guildID: state.guildID, epoch: state.epoch)
         if let guildID = state.guildID { loop.channelActivated(in: guildID) }
         if let direct = conversation as? DirectConversation { loop.directs[channelID] = direct }
-        limits = ChannelRateLimits(loop.services.settings.channelLimits)
+        let settings = loop.services.settings
+        limits = ChannelRateLimits(settings.rules().channelLimits)
     }
 
     var canPassivate: Bool {

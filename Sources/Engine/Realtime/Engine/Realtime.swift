@@ -121,7 +121,7 @@ public final class Realtime: SessionService, Sendable {
     public func takeBudget(_ bucket: ChannelBucket, of userID: UserID, in channel: ChannelID) async -> RateWindow
         .Decision?
     {
-        guard services.settings.channelLimits[bucket] != nil,
+        guard services.settings.rules().channelLimits[bucket] != nil,
             let location = try? await services.channels.locate(channel)
         else { return nil }
         let request = BudgetRequest(bucket: bucket, userID: userID)

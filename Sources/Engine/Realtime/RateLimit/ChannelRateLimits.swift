@@ -20,15 +20,15 @@ struct ChannelRateLimits {
         var userID: UserID
     }
 
-    private let rules: [ChannelBucket: RateWindow.Rule]
+    private let rules: () -> [ChannelBucket: RateWindow.Rule]
     private var windows = BoundedTable<Key, RateWindow>(sweepAt: sweepAt, capacity: capacity)
 
-    /// - Parameter rules: a bucket without one is not limited.
-    init(_ rules: [ChannelBucket: RateWindow.Rule]) { self.rules = rules }
+    /// - Parameter rules: read at each use, as they may change; a bucket without one is not limited.
+    init(_ rules: @autoclosure @escaping () -> [ChannelBucket: RateWindow.Rule]) { self.rules = rules }
 
     /// Takes one use; nil where nothing is limited.
     mutating func take(_ bucket: ChannelBucket, by userID: UserID, at now: UInt64) -> RateWindow.Decision? {
-        guard let rule = rules[bucket] else { return nil }
+        guard let rule = rules()[bucket] else { return nil }
         let key = Key(bucket: bucket, userID: userID)
         guard windows.hasRoom(for: key, at: now, droppingWhere: { $0.isOver(at: now) }) else {
             var window = RateWindow()

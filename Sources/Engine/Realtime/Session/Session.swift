@@ -35,7 +35,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     var doubtedLosses: Set<GuildID> = []
     /// What the client shows of its user.
     var presence = SessionPresence()
-    var presenceBudget = PresenceBudget()
+    var presenceBudget = RateWindow()
     var acknowledgements = PendingAcknowledgements()
     /// What the client asked for members and was not told yet.
     var members = MemberAnswers()

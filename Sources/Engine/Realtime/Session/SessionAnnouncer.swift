@@ -8,7 +8,8 @@ final class SessionAnnouncer {
     init(loop: EngineLoop) { self.loop = loop }
 
     func presenceChanged(_ presence: SessionPresence, of session: Session) {
-        guard session.isAnnounced, session.presenceBudget.take(at: loop.now) else { return }
+        let rule = loop.services.settings.rules().presenceChanges
+        guard session.isAnnounced, session.presenceBudget.take(rule, at: loop.now).isAllowed else { return }
         session.presence = presence
         tell(.presence(presence), of: session)
     }

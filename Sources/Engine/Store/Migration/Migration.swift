@@ -33,10 +33,11 @@ public struct Migration: Sendable {
         Migration(10, "closed_after", PackageResources._010_closed_after_sql),
         Migration(11, "void_index", PackageResources._011_void_index_sql),
         Migration(12, "web_files", PackageResources._012_web_files_sql),
-        Migration(13, "emojis", PackageResources._013_emojis_sql),
-        Migration(14, "members", PackageResources._014_members_sql),
-        Migration(15, "files", PackageResources._015_files_sql),
-        Migration(16, "reactions_and_pins", PackageResources._016_reactions_and_pins_sql),
-        Migration(17, "refresh", PackageResources._017_refresh_sql),
+        Migration(13, "emojis", PackageResources._013_emojis_sql, oldestReader: 11),
+        Migration(14, "members", PackageResources._014_members_sql, oldestReader: 11),
+        Migration(15, "files", PackageResources._015_files_sql, oldestReader: 11),
+        Migration(16, "reactions_and_pins", PackageResources._016_reactions_and_pins_sql, oldestReader: 11),
+        Migration(17, "refresh", PackageResources._017_refresh_sql, oldestReader: 11),
+        Migration(18, "shared_settings", PackageResources._018_shared_settings_sql, oldestReader: 11),
     ]
 }

@@ -11,11 +11,14 @@ public struct AccountRoutes: Sendable {
     private let engine: any Engine
     private let directory: any Directory
     private let cookies: SessionCookies
-    private let isRegistrationOpen: Bool
+    private let isRegistrationOpen: @Sendable () -> Bool
     private let deletion: AccountDeletion
 
     /// - Parameter isRegistrationOpen: whether anybody may make an account; else registering is answered 403.
-    public init(system: AccountSystem, services: Services, isRegistrationOpen: Bool = true) {
+    public init(
+        system: AccountSystem, services: Services,
+        isRegistrationOpen: @autoclosure @escaping @Sendable () -> Bool = true
+    ) {
         self.system = system
         self.isRegistrationOpen = isRegistrationOpen
         engine = services.engine
@@ -37,7 +40,7 @@ public struct AccountRoutes: Sendable {
 
     private func register(_ call: Call) async throws -> Answer {
         try refuseForeignOrigin(call)
-        guard isRegistrationOpen else {
+        guard isRegistrationOpen() else {
             throw APIError(status: 403, code: 0, message: "This server takes no new accounts.")
         }
         let form = try RegistrationForm(await call.json())

@@ -5,11 +5,12 @@ import HTTPTypes
 
 /// Applies the limits of protocol 3.6 to calls and writes their headers.
 public struct RateLimitGate: Sendable {
-    private let configuration: RateLimitConfiguration
+    private let configuration: @Sendable () -> RateLimitConfiguration
     private let limiter: any RateLimiter
 
-    /// Makes a gate that counts with a limiter.
-    public init(configuration: RateLimitConfiguration, limiter: any RateLimiter) {
+    /// Makes a gate that counts with a limiter. The configuration is read at each call, as it may change.
+    public init(configuration: @autoclosure @escaping @Sendable () -> RateLimitConfiguration, limiter: any RateLimiter)
+    {
         self.configuration = configuration
         self.limiter = limiter
     }
@@ -43,6 +44,7 @@ public struct RateLimitGate: Sendable {
     func admit(
         bucket: RateLimitBucket?, credential: Credential?, address: ClientAddress, major: UInt64, at seconds: Double
     ) async -> Verdict {
+        let configuration = configuration()
         guard configuration.isOn else { return .admitted(.unlimited) }
         if let credential {
             let key = RateLimitKey(bucket: nil, subject: .user(credential.userID))
@@ -64,6 +66,7 @@ public struct RateLimitGate: Sendable {
 
     /// Counts something at a bucket of addresses beside the call's own. - Returns: when it may be tried again, if not now, in seconds.
     func refuses(_ bucket: RateLimitBucket, _ address: ClientAddress) async -> Double? {
+        let configuration = configuration()
         guard configuration.isOn, !address.isLoopback, let rule = configuration.rules[bucket] else { return nil }
         let key = RateLimitKey(bucket: bucket, subject: .address(address.limitingPrefix))
         let decision = await limiter.take(key, rule: rule)

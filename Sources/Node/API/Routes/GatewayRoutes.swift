@@ -6,10 +6,14 @@ struct GatewayRoutes {
 
     func register(in routes: RouteTable) {
         let url = services.gatewayURL
-        let limits: JSON = [
-            "attachment_size": JSON(services.multipart.fileBytes), "attachments": JSON(services.multipart.files),
-        ]
-        routes.add(.get, "/gateway", access: .anyone) { _ in .json(["url": .string(url), "limits": limits]) }
+        routes.add(.get, "/gateway", access: .anyone) { _ in
+            let uploads = services.multipart()
+            let limits: JSON = [
+                "attachment_size": JSON(uploads.fileBytes), "attachments": JSON(uploads.files),
+                "message_length": JSON(services.messageLength()),
+            ]
+            return .json(["url": .string(url), "limits": limits])
+        }
         routes.add(.get, "/gateway/bot", access: .bot) { _ in
             // The starts of sessions are paced by the gateway itself, so the budget is never used up. hikari needs all keys.
             .json([

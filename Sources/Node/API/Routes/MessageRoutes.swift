@@ -56,7 +56,7 @@ struct MessageRoutes {
             return try await services.perform(operation([]), on: channel, call, body: call.json())
         }
         _ = try await services.channelReply(.get, on: channel, call)
-        let form = try await MultipartForm.read(call.request, limits: services.multipart, spool: services.spool)
+        let form = try await MultipartForm.read(call.request, limits: services.multipart(), spool: services.spool)
         let kept = try await services.attachments.keep(form.files, describedBy: form.payload, in: channel)
         let attachments = kept.map(\.attachment)
         do {

@@ -14,8 +14,10 @@ public struct Services: Sendable {
     public let attachments: AttachmentStore
     /// Keeps uploads while they arrive.
     public let spool: UploadSpool
-    /// The most that a message with files may hold.
-    public let multipart: MultipartLimits
+    /// The most that a message with files may hold; read at each request, as it may change.
+    public let multipart: @Sendable () -> MultipartLimits
+    /// Characters of a message, for clients that ask.
+    public var messageLength: @Sendable () -> Int = { MessageLimits.content }
     /// Passwords and logins.
     let accounts: AccountService?
     /// Where gateways connect, such as `ws://127.0.0.1:8080/`; without query, because nextcord appends one.
@@ -25,7 +27,8 @@ public struct Services: Sendable {
     /// without a list of files those stay that nothing takes up.
     public init(
         engine: any Engine, directory: any Directory, accounts: AccountSystem? = nil, storage: any ObjectStorage,
-        files: StoredFiles? = nil, spool: UploadSpool, multipart: MultipartLimits = MultipartLimits(),
+        files: StoredFiles? = nil, spool: UploadSpool,
+        multipart: @autoclosure @escaping @Sendable () -> MultipartLimits = MultipartLimits(),
         publicOrigin: String
     ) {
         self.accounts = accounts?.accounts

@@ -19,14 +19,17 @@ public struct APIResponder: Sendable {
         /// Whose word about client addresses is believed.
         public var trustedProxies: TrustedProxies
         /// The longest body of any route in bytes; more is not even asked for by `100 Continue`.
-        public var bodyLimit: Int
+        public var bodyLimit: @Sendable () -> Int
         /// What answers at the addresses that are no route's; nil leaves them 404.
         public var webClient: WebClient?
         /// Where request failures are logged.
         public var logger: Logger
 
         /// Makes a configuration.
-        public init(trustedProxies: TrustedProxies = .none, bodyLimit: Int = 10 * 25 << 20, logger: Logger) {
+        public init(
+            trustedProxies: TrustedProxies = .none,
+            bodyLimit: @autoclosure @escaping @Sendable () -> Int = 10 * 25 << 20, logger: Logger
+        ) {
             self.trustedProxies = trustedProxies
             self.bodyLimit = bodyLimit
             self.logger = logger
@@ -50,7 +53,7 @@ public struct APIResponder: Sendable {
         to request: Request, writer: consuming ResponseWriter, channel: any NIOCore.Channel
     ) async throws {
         let length = request.headers[.contentLength].flatMap(Int.init) ?? 0
-        if request.headers[.expect]?.lowercased() == "100-continue", length <= configuration.bodyLimit {
+        if request.headers[.expect]?.lowercased() == "100-continue", length <= configuration.bodyLimit() {
             try await writer.writeInformationalHead(HTTPResponse(status: .continue))
         }
         let peer = ClientAddress(channel.remoteAddress)

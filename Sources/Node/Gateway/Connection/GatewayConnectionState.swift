@@ -18,6 +18,8 @@ struct GatewayConnectionState: Sendable {
         var identifyTimeout = TimeAmount.seconds(30)
         /// Payloads held back while IDENTIFY or RESUME is under way.
         var deferredPayloads = 64
+        /// Payloads of a connection (protocol 3.6).
+        var payloads = RateWindow.Rule(tokens: 120, seconds: 60)
 
         init() {}
     }
@@ -41,7 +43,8 @@ struct GatewayConnectionState: Sendable {
     private let limits: Limits
     private var phase: Phase
     private var lastHeartbeat: NIODeadline
-    private var budget = PayloadBudget()
+    /// A window, not a bucket that refills: a library that has sent its share and waits for the minute to pass is never refused.
+    private var budget = RateWindow()
 
     /// - Parameter now: when HELLO was sent.
     init(limits: Limits, openedAt now: NIODeadline) {
@@ -56,7 +59,11 @@ struct GatewayConnectionState: Sendable {
         guard phase != .closed else { return .ignore }
         guard let opcode = GatewayOpcode(rawValue: opcode) else { return .close(.unknownOpcode) }
         // Heartbeats are owed, and messages have a budget of their own (protocol 3.6).
-        if opcode != .heartbeat, opcode != .messageSend, !budget.spend(at: now) { return .close(.rateLimited) }
+        if opcode != .heartbeat, opcode != .messageSend,
+            !budget.take(limits.payloads, at: now.uptimeNanoseconds / 1_000_000).isAllowed
+        {
+            return .close(.rateLimited)
+        }
 
         switch opcode {
         case .heartbeat:

@@ -76,6 +76,7 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
         var limits = GatewayConnectionState.Limits()
         limits.heartbeatInterval = gateway.configuration.heartbeatInterval
         limits.identifyTimeout = gateway.configuration.identifyTimeout
+        limits.payloads = gateway.configuration.payloadLimit()
         state = GatewayConnectionState(limits: limits, openedAt: .now())
         let deflate = upgrade.query.compression == .zlibStream ? DeflateStream() : nil
         frames = OutboundFrames(deflate: deflate, isBatched: upgrade.query.isBatched)

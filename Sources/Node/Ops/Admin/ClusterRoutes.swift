@@ -1,4 +1,5 @@
 import FluxCore
+import FluxStore
 import HTTPTypes
 import Hummingbird
 import NIOCore
@@ -18,6 +19,13 @@ struct ClusterRoutes: Sendable {
         add(.post, "/drain", to: router) { cluster, _, _ in try await cluster.drain() }
         add(.post, "/undrain", to: router) { cluster, _, _ in try await cluster.undrain() }
         add(.post, "/leave", to: router) { cluster, _, _ in try await cluster.leave() }
+        add(.get, "/settings", to: router) { cluster, _, _ in try await cluster.settings.list() }
+        add(.post, "/settings", to: router) { cluster, body, _ in
+            guard let key = body["key"]?.stringValue, let value = body["value"]?.stringValue else {
+                throw CommandFailure(.usage, "expected the strings key and value")
+            }
+            return try await cluster.settings.set(key, to: value)
+        }
         add(.get, "/tokens", to: router) { cluster, _, _ in try await cluster.tokens() }
         add(.post, "/tokens", to: router) { cluster, body, _ in
             try await cluster.createToken(lifetimeSeconds: body["ttl_seconds"]?.intValue)
@@ -50,6 +58,8 @@ struct ClusterRoutes: Sendable {
                 return AdminServer.json(.ok, try await answer(cluster, body, parameter).encoded())
             } catch let failure as CommandFailure {
                 return Self.refusal(failure)
+            } catch let error as StoreError {
+                return Self.refusal(CommandFailure(error))
             }
         }
     }

@@ -19,6 +19,7 @@ struct ClusterAdministration: Sendable {
     /// Whether other nodes can reach the database.
     let sharesDatabase: Bool
     let store: ClusterStore
+    let settings: SharedSettings
     let readiness: Readiness
     /// Lets the process leave the cluster and end.
     let stopping: StopRequest

@@ -6,8 +6,8 @@ import Foundation
 struct ConfigurationCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "config",
-        abstract: "Check or print a node's configuration.",
-        subcommands: [Check.self, Print.self])
+        abstract: "Check or print a node's configuration, and change the settings that all nodes share.",
+        subcommands: [Check.self, Print.self, Shared.self, Change.self])
 
     /// `flux config check`.
     struct Check: ParsableCommand {
@@ -84,7 +84,7 @@ struct ConfigurationCommand: ParsableCommand {
     struct Print: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Print the configuration in force, and where each value comes from.",
-            discussion: "Secrets are shown as ***.")
+            discussion: "Secrets are shown as ***. The cluster overrules the keys that `flux config shared` lists.")
 
         @OptionGroup var options: ConfigurationOptions
 

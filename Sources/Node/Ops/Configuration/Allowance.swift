@@ -1,4 +1,5 @@
 import FluxAPI
+import FluxRealtime
 
 /// So many tokens in so many seconds, written `50/10`.
 public struct Allowance: Sendable, Hashable, CustomStringConvertible, LosslessStringConvertible {
@@ -31,6 +32,9 @@ public struct Allowance: Sendable, Hashable, CustomStringConvertible, LosslessSt
     var rule: RateLimitConfiguration.Rule {
         RateLimitConfiguration.Rule(tokens: tokens, seconds: seconds)
     }
+
+    /// The same as a window of the actors and the gateway.
+    var window: RateWindow.Rule { RateWindow.Rule(tokens: tokens, seconds: seconds) }
 
     /// The form that ``init(_:)`` reads.
     public var description: String { "\(tokens)/\(seconds)" }

@@ -61,9 +61,7 @@ struct ConfigurationDraft {
             return report(.init(place: place, message: "\(key.path): \(message)"))
         }
         guard key.write(text, &configuration) else {
-            let shown = key.isSecret ? "the value" : "\"\(text.line)\""
-            let reason = key.objection(text.line).map { ": " + $0 } ?? "; allowed: \(key.allowed)"
-            return report(.init(place: place, message: "\(key.path): \(shown) is refused\(reason)"))
+            return report(.init(place: place, message: key.refusal(of: text.line)))
         }
         places[key.path] = place
     }

@@ -51,4 +51,10 @@ public struct ConfigurationKey: Sendable {
     public var environmentName: String {
         "FLUX_" + path.uppercased().map { $0 == "." ? "_" : String($0) }.joined()
     }
+
+    /// The sentence that says why a text is no value of this key.
+    func refusal(of text: String) -> String {
+        let shown = isSecret ? "the value" : "\"\(text)\""
+        return "\(path): \(shown) is refused" + (objection(text).map { ": " + $0 } ?? "; allowed: \(allowed)")
+    }
 }

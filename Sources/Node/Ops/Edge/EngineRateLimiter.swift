@@ -72,7 +72,7 @@ extension NodeConfiguration.RateLimits {
         var rules: [ChannelBucket: RateWindow.Rule] = [:]
         for bucket in RateLimitBucket.allCases {
             guard let channelBucket = bucket.channelBucket else { continue }
-            rules[channelBucket] = RateWindow.Rule(tokens: self[bucket].tokens, seconds: self[bucket].seconds)
+            rules[channelBucket] = self[bucket].window
         }
         return rules
     }

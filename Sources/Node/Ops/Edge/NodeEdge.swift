@@ -12,9 +12,6 @@ import ServiceLifecycle
 
 /// What clients meet: the API's routes, the gateway, and the port that both share.
 struct NodeEdge: Sendable {
-    /// The most files of one message, protocol 5.5.
-    private static let filesPerMessage = 10
-
     /// Accounts and credentials; its `maintain` has to run as long as the port is open.
     let accounts: AccountSystem
     /// What the root of the port answers with; its `maintain` has to run as long as the port is open.
@@ -49,31 +46,31 @@ struct NodeEdge: Sendable {
             revoker: EngineRevoker(realtime: realtime), logger: logger, mintID: { try identifiers.next() })
 
         storage = try Self.storage(configuration.storage, in: directory, group: group)
-        var multipart = MultipartLimits()
-        multipart.fileBytes = configuration.limits.attachmentBytes
-        multipart.totalBytes = Self.filesPerMessage * configuration.limits.attachmentBytes + (1 << 20)
+        let shared = store.settings
         let spool: UploadSpool
         do {
             spool = try UploadSpool(directory: directory.file("uploads"))
         } catch {
             throw CommandFailure(.cannotCreate, "\(directory.file("uploads")): \(error)")
         }
-        let services = Services(
+        var services = Services(
             engine: realtime, directory: StoreDirectory(store.database), accounts: accounts, storage: storage,
-            files: StoredFiles(store.database), spool: spool, multipart: multipart, publicOrigin: address.origin)
+            files: StoredFiles(store.database), spool: spool, multipart: shared.current(\.uploads),
+            publicOrigin: address.origin)
+        services.messageLength = { shared.current(\.chat.messageLength) }
 
         let routes = RouteTable(
             authenticator: accounts.authenticator,
             limits: RateLimitGate(
-                configuration: configuration.rateLimits.forAPI, limiter: EngineRateLimiter(realtime: realtime)))
+                configuration: shared.current(\.rateLimits), limiter: EngineRateLimiter(realtime: realtime)))
         services.register(in: routes, storage: storage)
         AccountRoutes(
             system: accounts, services: services,
-            isRegistrationOpen: configuration.authentication.registration == .open
+            isRegistrationOpen: shared.current(\.isRegistrationOpen)
         ).register(in: routes)
         ApplicationRoutes(database: store.database, system: accounts, services: services).register(in: routes)
         HealthRoutes(readiness: readiness).register(in: routes)
-        var answers = APIResponder.Configuration(bodyLimit: multipart.totalBytes, logger: logger)
+        var answers = APIResponder.Configuration(bodyLimit: shared.current(\.uploads.totalBytes), logger: logger)
         answers.trustedProxies = trustedProxies
         webClient = try WebClientPlace(configuration.web).read(publicOrigin: address.origin, logger: logger)
         webClient.archive = WebArchive(WebFiles(store.database))
@@ -82,6 +79,7 @@ struct NodeEdge: Sendable {
 
         var settings = GatewayConfiguration(publicOrigin: address.origin)
         settings.unsentByteLimit = configuration.limits.slowConsumerBytes
+        settings.payloadLimit = { shared.current(\.gatewayPayloads) }
         gateway = Gateway(
             configuration: settings, mesh: engine.mesh, sessions: realtime, authenticator: accounts.authenticator,
             logger: logger)

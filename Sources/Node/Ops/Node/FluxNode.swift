@@ -143,7 +143,8 @@ public final class FluxNode: Sendable {
                 $0 = ClusterAdministration(
                     identity: store.identity, advertised: network.advertised, versions: self.dialect.versions,
                     sharesDatabase: store.sharedURL != nil,
-                    store: ClusterStore(store.database), readiness: self.readiness, stopping: self.stopping)
+                    store: ClusterStore(store.database), settings: store.settings, readiness: self.readiness,
+                    stopping: self.stopping)
             }
             try await self.runEngine(place, store, network)
             guard self.hasLostItsPlace.withLockedValue(\.self) else { return }
@@ -201,6 +202,8 @@ public final class FluxNode: Sendable {
         try await edge.accounts.refresh()
         let upkeep = Task { await edge.accounts.maintain() }
         defer { upkeep.cancel() }
+        let following = Task { await store.settings.follow() }
+        defer { following.cancel() }
         // Before the first page leaves: another node may be asked for its scripts.
         await edge.webClient.share(logger: logger)
         let sharing = Task { await edge.webClient.maintain(logger: self.logger) }

@@ -44,8 +44,7 @@ struct NodeEngine: Sendable {
             limits: sessionLimits(configuration.limits),
             settings: EngineSettings(
                 mediaBase: address.origin, gatewayURL: address.gatewayURL,
-                channelLimits: configuration.rateLimits.forChannels,
-                maximumContentLength: configuration.limits.messageLength),
+                rules: { [shared = store.settings] in shared.current(\.chat) }),
             makeLanes: { onOutcomes in
                 try LanePool(
                     configuration: store.configuration, identity: registration.identity,

@@ -16,6 +16,8 @@ struct NodeStore: Sendable {
     let leases: Database
     /// Who this run of the node is.
     let registration: LeaseStore.Registration
+    /// The settings that the cluster keeps.
+    let settings: SharedSettings
 
     /// For heartbeats, which must not wait behind anything else.
     var control: Database { opened.control }
@@ -52,9 +54,18 @@ struct NodeStore: Sendable {
         let leases = DatabaseConfiguration(
             url: opened.url, applicationName: registration.identity.applicationName("leases"),
             connections: leaseConnections)
-        return NodeStore(
-            opened: opened, configuration: settings, database: try Database(configuration: settings, logger: logger),
-            leases: try Database(configuration: leases, logger: logger), registration: registration)
+        let database = try Database(configuration: settings, logger: logger)
+        do {
+            let shared = try await SharedSettings(
+                configuration, node: registration.identity.node, database: database, logger: logger)
+            return NodeStore(
+                opened: opened, configuration: settings, database: database,
+                leases: try Database(configuration: leases, logger: logger), registration: registration,
+                settings: shared)
+        } catch {
+            await database.close()
+            throw error
+        }
     }
 
     /// Closes the connections and stops the node's own server.
