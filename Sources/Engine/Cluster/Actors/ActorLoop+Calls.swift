@@ -108,10 +108,11 @@ extension ActorLoop {
         guard let token = call.token else { return notSent(call) }
         // A link that was lost may have been made again before this loop has heard of it: what was under way goes first.
         guard !call.keepsOrder || system.linkLosses == linkLosses else { return stall(call, .soon) }
+        guard let version = system.transport.version(of: node) else { return notSent(call) }
         let left = max(0, (call.deadline - .now()).nanoseconds / 1_000_000)
         let head = ClusterFrame.CallHead(
             reference: .init(loop: executor.index, token: token.rawValue), address: call.address,
-            timeout: UInt32(clamping: left), method: call.method, since: call.since)
+            timeout: UInt32(clamping: left), method: call.method(in: version), since: call.since)
         switch system.dispatch(.call(head), to: node, over: .control, capacity: 256, call.encodeArguments) {
         case .sent: hasLeft(call, to: node)
         case .unlinked, .full: notSent(call)

@@ -28,8 +28,11 @@ public struct CallInvocationDecoder: DistributedTargetInvocationDecoder, Sendabl
         substitutions
     }
 
+    /// The next argument, as the runtime asks for it.
+    public mutating func decodeNextArgument<Argument: WireCodable>() throws -> Argument { try next() }
+
     /// The next argument.
-    public mutating func decodeNextArgument<Argument: WireCodable>() throws -> Argument {
+    public mutating func next<Argument: WireCodable>() throws -> Argument {
         switch source {
         case .values(let values, let next):
             guard next < values.count, let value = values[next] as? Argument else {

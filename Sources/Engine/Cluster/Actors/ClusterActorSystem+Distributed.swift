@@ -48,34 +48,40 @@ extension ClusterActorSystem {
         on actor: Act, target: RemoteCallTarget, invocation: inout InvocationEncoder, throwing: Err.Type,
         returning: Res.Type
     ) async throws -> Res where Act: DistributedActor, Act.ID == ActorID, Err: Error, Res: WireCodable {
-        try await reply(of: actor.id, target, invocation)
+        try await reply(of: actor.id, Act.self, target, invocation)
     }
 
     /// Calls a distributed func that returns nothing.
     public func remoteCallVoid<Act, Err>(
         on actor: Act, target: RemoteCallTarget, invocation: inout InvocationEncoder, throwing: Err.Type
     ) async throws where Act: DistributedActor, Act.ID == ActorID, Err: Error {
-        let _: Nothing = try await reply(of: actor.id, target, invocation)
+        let _: Nothing = try await reply(of: actor.id, Act.self, target, invocation)
     }
 
     private func reply<Reply: WireCodable>(
-        of address: ActorAddress, _ target: RemoteCallTarget, _ invocation: InvocationEncoder
+        of address: ActorAddress, _ type: Any.Type, _ target: RemoteCallTarget, _ invocation: InvocationEncoder
     ) async throws -> Reply {
+        let numbered = try methods.withLockedValue { try $0.find(target, of: type) }
         let home = mesh.currentIndex.map { loops[$0] } ?? loop(of: address)
         return try await DistributedCall<Reply>(
-            target, invocation: invocation, address: address, options: .current, home: home
+            numbered.map(DistributedTarget.numbered) ?? .named(target.identifier), invocation: invocation,
+            address: address, options: .current, home: home
         ).reply()
     }
 
     /// Runs a distributed func on an actor of this node, and calls one of the two with how it ended.
     func execute(
-        _ target: RemoteCallTarget, on actor: some KeyedActor, decoder: inout CallInvocationDecoder,
+        _ target: DistributedTarget, on actor: some KeyedActor, decoder: inout CallInvocationDecoder,
         onReturn: @escaping @Sendable (any WireCodable) -> Void, onThrow: @escaping @Sendable (any Error) -> Void
     ) async {
         do {
-            try await executeDistributedTarget(
-                on: actor, target: target, invocationDecoder: &decoder,
-                handler: CallResultHandler(returned: onReturn, threw: onThrow))
+            switch target {
+            case .numbered(let method): onReturn(try await method.run(actor, &decoder))
+            case .named(let name):
+                try await executeDistributedTarget(
+                    on: actor, target: RemoteCallTarget(name), invocationDecoder: &decoder,
+                    handler: CallResultHandler(returned: onReturn, threw: onThrow))
+            }
         } catch is ExecuteDistributedTargetError {
             onThrow(CallError.unknownTarget)
         } catch {

@@ -29,6 +29,33 @@ extension ClusterActorSystem {
         }
     }
 
+    /// Gives a distributed func the number by which nodes call it, one that no `Call` has. Before `start`.
+    /// - Parameters:
+    ///   - name: the func's name without its labels; the actor has no second distributed func of that name.
+    ///   - firstName: its name in wire version 1.
+    ///   - run: calls it with the arguments in their order.
+    public func register<Target: KeyedActor, Reply: WireCodable>(
+        _ name: String, number: UInt16, firstName: String? = nil,
+        run: @escaping @Sendable (Target, inout CallInvocationDecoder) async throws -> Reply
+    ) {
+        let method = NumberedMethod(number: number, firstName: firstName) { actor, arguments in
+            guard let target = actor as? Target else { throw CallError.unknownTarget }
+            return try await run(target, &arguments)
+        }
+        methods.withLockedValue { $0.add(method, named: name, of: Target.self) }
+    }
+
+    /// The same for a func that returns nothing.
+    public func register<Target: KeyedActor>(
+        void name: String, number: UInt16, firstName: String? = nil,
+        run: @escaping @Sendable (Target, inout CallInvocationDecoder) async throws -> Void
+    ) {
+        register(name, number: number, firstName: firstName) { (target: Target, arguments) in
+            try await run(target, &arguments)
+            return Nothing()
+        }
+    }
+
     /// Makes an error type known that other nodes may answer with. Before `start`.
     public func register(failure type: (some WireFailure).Type) {
         failures.withLockedValue { $0[type.failureNumber] = type }

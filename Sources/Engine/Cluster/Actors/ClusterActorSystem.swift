@@ -43,6 +43,7 @@ public final class ClusterActorSystem: DistributedActorSystem, Sendable {
     /// Set once at the end of `init`, before anybody else has a reference to the system; never changed after.
     nonisolated(unsafe) private(set) var loops: [ActorLoop] = []
     let failures = NIOLockedValueBox<[UInt16: any WireFailure.Type]>([:])
+    let methods = NIOLockedValueBox(NumberedMethods())
     let events = NIOLockedValueBox<[UInt16: @Sendable (NodeID, inout WireReader) -> Void]>([:])
 
     private let losses = Atomic<Int>(0)

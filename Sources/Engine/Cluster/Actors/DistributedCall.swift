@@ -1,18 +1,24 @@
 import Distributed
 import NIOCore
 
+/// A distributed func: by its number, or by the name that Swift gave it.
+enum DistributedTarget {
+    case numbered(NumberedMethod)
+    case named(String)
+}
+
 /// A call of a distributed func that this node makes.
 ///
 /// `@unchecked Sendable` as its superclass: `continuation` and `isCancelled` are used only on the home loop.
 final class DistributedCall<Reply: WireCodable>: OutstandingCall, @unchecked Sendable {
-    private let target: RemoteCallTarget
+    private let target: DistributedTarget
     private let invocation: CallInvocationEncoder
     private var continuation: CheckedContinuation<Reply, any Error>?
     private var isCancelled = false
     private let repeated: (@Sendable () -> Void)?
 
     init(
-        _ target: RemoteCallTarget, invocation: CallInvocationEncoder, address: ActorAddress, options: CallOptions,
+        _ target: DistributedTarget, invocation: CallInvocationEncoder, address: ActorAddress, options: CallOptions,
         home: ActorLoop
     ) {
         self.target = target
@@ -45,7 +51,12 @@ final class DistributedCall<Reply: WireCodable>: OutstandingCall, @unchecked Sen
         }
     }
 
-    override var method: ClusterFrame.Method { .name(target.identifier) }
+    override func method(in version: WireVersion) -> ClusterFrame.Method {
+        switch target {
+        case .numbered(let method): method.onWire(version)
+        case .named(let name): .name(name)
+        }
+    }
 
     override var onRepeat: (@Sendable () -> Void)? { repeated }
 

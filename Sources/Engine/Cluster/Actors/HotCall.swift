@@ -22,7 +22,7 @@ final class HotCall<Target: KeyedActor, Arguments: WireCodable, Reply: WireCodab
             keepsOrder: call.keepsOrder, home: home)
     }
 
-    override var method: ClusterFrame.Method { .number(call.number) }
+    override func method(in version: WireVersion) -> ClusterFrame.Method { .number(call.number) }
 
     override var since: WireVersion { call.since }
 

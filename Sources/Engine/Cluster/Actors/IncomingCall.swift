@@ -26,15 +26,15 @@ final class IncomingCall: Delivery {
     }
 
     func run(on actor: any KeyedActor, ticket: ActorTicket, in loop: ActorLoop) {
-        switch method {
-        case .number(let number):
-            guard let handler = loop.handler(of: number) else {
-                loop.finished(ticket)
-                return refuse(CallError.unknownTarget, in: loop)
-            }
+        if case .number(let number) = method, let handler = loop.handler(of: number) {
             handler.run(self, on: actor, ticket: ticket, in: loop)
-        case .name(let name):
-            run(name, on: actor, ticket: ticket, in: loop)
+        } else if let numbered = loop.system.methods.withLockedValue({ $0[method] }) {
+            run(.numbered(numbered), on: actor, ticket: ticket, in: loop)
+        } else if case .name(let name) = method, ClusterActorSystem.method(name, belongsTo: actor) {
+            run(.named(name), on: actor, ticket: ticket, in: loop)
+        } else {
+            loop.finished(ticket)
+            refuse(CallError.unknownTarget, in: loop)
         }
     }
 
@@ -85,16 +85,12 @@ final class IncomingCall: Delivery {
         system.transport.breakLink(to: source)
     }
 
-    private func run(_ name: String, on actor: any KeyedActor, ticket: ActorTicket, in loop: ActorLoop) {
+    private func run(_ target: DistributedTarget, on actor: any KeyedActor, ticket: ActorTicket, in loop: ActorLoop) {
         let system = loop.system
-        guard ClusterActorSystem.method(name, belongsTo: actor) else {
-            loop.finished(ticket)
-            return refuse(CallError.unknownTarget, in: loop)
-        }
         Task(executorPreference: loop.executor) {
             var decoder = CallInvocationDecoder(self.arguments)
             await system.execute(
-                .init(name), on: actor, decoder: &decoder,
+                target, on: actor, decoder: &decoder,
                 onReturn: { value in self.succeed(value, through: system) },
                 onThrow: { error in self.refuse(CallError.report(of: error), through: system) })
             loop.finished(ticket)

@@ -47,7 +47,7 @@ class OutstandingCall: Delivery, @unchecked Sendable {
     }
 
     /// What another node has to run.
-    var method: ClusterFrame.Method { preconditionFailure("overridden") }
+    func method(in version: WireVersion) -> ClusterFrame.Method { preconditionFailure("overridden") }
 
     /// The version since which there is such a call.
     var since: WireVersion { .oldest }

@@ -29,7 +29,7 @@ enum ClusterFrame {
 
     /// What is called.
     enum Method: Hashable {
-        /// A hot call by its number.
+        /// A hot call or a distributed func by its number.
         case number(UInt16)
         /// A distributed func by its name.
         case name(String)

@@ -5,4 +5,9 @@ import FluxCore
 enum BudgetCalls {
     /// Lends a portion of one of the person's limits.
     static let lend = Call<BudgetActor, BudgetLoanRequest, BudgetLoan>(number: 30)
+
+    /// Tells the actor system what each call does.
+    static func register(in system: ClusterActorSystem) {
+        system.register(lend) { budget, request, respond in respond(budget.lend(request)) }
+    }
 }

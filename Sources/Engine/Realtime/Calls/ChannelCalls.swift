@@ -13,4 +13,49 @@ enum ChannelCalls {
     static let admissionsChanged = Call<ChannelActor, Nothing, Nothing>(number: 5, isIdempotent: true, wakes: false)
     /// What comes after the last entry of a conversation's log that a recipient was shown?
     static let missed = Call<ChannelActor, DirectQuestion, DirectCorrection>(number: 4, isIdempotent: true)
+
+    /// Tells the actor system what each call does.
+    static func register(in system: ClusterActorSystem) {
+        system.register(send) { channel, request, respond in
+            channel.accept(
+                PendingSend(
+                    caller: request.caller, body: request.body, attachments: [], enforcesNonce: true,
+                    countsAgainstLimit: true,
+                    answer: { result in
+                        switch result {
+                        case .success(let message):
+                            respond(Sent(id: message.id, sequence: message.seq, epoch: message.epoch))
+                        case .failure(let error): respond.fail(error)
+                        }
+                    }))
+        }
+        system.register(budget) { channel, request, respond in
+            respond(BudgetReply(channel.takeBudget(request)))
+        }
+        system.register(relationshipsChanged) { channel, _, respond in
+            channel.relationshipsChanged()
+            respond(Nothing())
+        }
+        system.register(admissionsChanged) { channel, _, respond in
+            channel.admissionsChanged()
+            respond(Nothing())
+        }
+        system.register(missed) { channel, question, respond in channel.missed(question, respond) }
+        system.register(
+            "perform", number: 45, firstName: "$s12FluxRealtime12ChannelActorC7performyAA12CommandReplyVAA0cF0VYaKFTE"
+        ) { (channel: ChannelActor, arguments) in
+            try await channel.perform(arguments.next())
+        }
+        system.register(
+            void: "purge", number: 46,
+            firstName:
+                "$s12FluxRealtime12ChannelActorC5purge6author5since5untily0A4Core9SnowflakeV_AH9TimestampVALtYaKFTE"
+        ) { (channel: ChannelActor, arguments) in
+            try await channel.purge(author: arguments.next(), since: arguments.next(), until: arguments.next())
+        }
+        system.register(void: "wake", number: 47, firstName: "$s12FluxRealtime12ChannelActorC4wakeyyYaKFTE") {
+            (channel: ChannelActor, _) in
+            try await channel.wake()
+        }
+    }
 }

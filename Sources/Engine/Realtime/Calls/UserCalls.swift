@@ -27,4 +27,74 @@ enum UserCalls {
     static let receipt = Call<UserActor, ReceiptNews, Nothing>(number: 25, isIdempotent: true, wakes: false)
     /// The user has sent a message.
     static let sent = Call<UserActor, SentMark, Nothing>(number: 26, isIdempotent: true)
+
+    /// Tells the actor system what each call does.
+    static func register(in system: ClusterActorSystem) {
+        system.register(register) { user, request, respond in respond(user.register(request)) }
+        system.register(session) { user, news, respond in
+            user.heard(news)
+            respond(Nothing())
+        }
+        system.register(whereabouts) { user, question, respond in
+            respond(SessionWhereabouts(node: user.presence.node(of: question.session)))
+        }
+        system.register(directEvent) { user, event, respond in
+            user.receive(event)
+            respond(Nothing())
+        }
+        system.register(directHead) { user, head, respond in
+            user.heard(head)
+            respond(Nothing())
+        }
+        system.register(friendPresence) { user, presence, respond in
+            user.receive(presence.presence)
+            respond(Nothing())
+        }
+        system.register(outbox) { user, _, respond in
+            Task {
+                await user.takeFromOutbox()
+                respond(Nothing())
+            }
+        }
+        system.register(presence) { user, question, respond in
+            respond(MemberPresence(user.presence(shownTo: question.asker)))
+        }
+        system.register(presenceInGuild) { user, question, respond in
+            respond(MemberPresence(user.presence(shownIn: question.guildID)))
+        }
+        system.register(receipt) { user, news, respond in
+            user.receive(news.receipt)
+            respond(Nothing())
+        }
+        system.register(sent) { user, mark, respond in
+            user.sent(mark)
+            respond(Nothing())
+        }
+        system.register(
+            "perform", number: 50, firstName: "$s12FluxRealtime9UserActorC7performyAA12CommandReplyVAA0cF0VYaKFTE"
+        ) { (user: UserActor, arguments) in
+            try await user.perform(arguments.next())
+        }
+        system.register(
+            "open", number: 51, firstName: "$s12FluxRealtime9UserActorC4openyAA0C7OpeningVAA17SessionAttachmentVYaKFTE"
+        ) { (user: UserActor, arguments) in
+            try await user.open(arguments.next())
+        }
+        system.register(
+            void: "loginEnded", number: 52,
+            firstName: "$s12FluxRealtime9UserActorC10loginEndedyy0A4Core9SnowflakeVYaKFTE"
+        ) { (user: UserActor, arguments) in
+            try await user.loginEnded(arguments.next())
+        }
+        system.register(
+            void: "credentialsRevoked", number: 53, firstName: "$s12FluxRealtime9UserActorC18credentialsRevokedyyYaKFTE"
+        ) { (user: UserActor, _) in
+            try await user.credentialsRevoked()
+        }
+        system.register(
+            void: "profileChanged", number: 54, firstName: "$s12FluxRealtime9UserActorC14profileChangedyyYaKFTE"
+        ) { (user: UserActor, _) in
+            try await user.profileChanged()
+        }
+    }
 }

@@ -36,3 +36,18 @@ public enum ChannelOperation: Sendable, Equatable {
     /// What happened after a number the caller holds; `epoch` is that number's.
     case events(after: SequenceNumber, limit: Int, epoch: Epoch?)
 }
+
+/// One request to a channel, of a guild or a direct conversation.
+public typealias ChannelCommand = Command<ChannelOperation>
+
+extension ChannelOperation: CommandOperation {
+    public var needsKeyToRepeat: Bool {
+        switch self {
+        // The channel knows a message by its key, also the one that tells of a pin.
+        case .send, .pin: true
+        case .get, .history, .message, .listReactions, .pins, .events: false
+        // These set a state. The edge knows a message that is gone by its tombstone (`Realtime.perform`).
+        case .edit, .addReaction, .removeReaction, .clearReactions, .unpin, .delete, .bulkDelete, .typing: false
+        }
+    }
+}

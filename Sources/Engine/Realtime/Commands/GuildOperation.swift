@@ -74,3 +74,36 @@ public enum GuildOperation: Sendable, Equatable {
     /// The bot joins, with a managed role where the permissions are not empty.
     case addBot(UserID, permissions: Permissions)
 }
+
+/// One request to a guild.
+public typealias GuildCommand = Command<GuildOperation>
+
+extension GuildCommand {
+    /// Whose membership it is about. Of the deletion of a guild these are the members, who find it in the outbox.
+    var subjects: [UserID] {
+        switch operation {
+        case .create, .leave, .acceptInvite: [caller.userID]
+        case .kick(let id), .ban(let id), .addBot(let id, _): [id]
+        default: []
+        }
+    }
+}
+
+extension GuildOperation: CommandOperation {
+    /// The key is stored with the change (`PerformedCommand`), and a repeat gets the answer of the first try.
+    public var needsKeyToRepeat: Bool { !isRead }
+
+    /// Whether it never changes anything.
+    var isRead: Bool {
+        switch self {
+        case .get, .summary, .listChannels, .channel, .member, .listMembers, .searchMembers, .listBans, .getBan,
+            .listRoles, .listEmojis, .emoji, .invite, .listInvites:
+            true
+        case .create, .update, .delete, .leave, .createChannel, .reorderChannels, .updateChannel, .deleteChannel,
+            .setOverwrite, .deleteOverwrite, .updateMember, .updateOwnMember, .addRole, .removeRole, .kick, .ban,
+            .unban, .createRole, .updateRole, .reorderRoles, .deleteRole, .createInvite, .acceptInvite, .deleteInvite,
+            .createEmoji, .updateEmoji, .deleteEmoji, .addBot:
+            false
+        }
+    }
+}

@@ -1,3 +1,4 @@
+import FluxCluster
 import FluxCore
 
 /// What a person or bot asks of their own account: protocol 5.2, 5.3, 9 and 10.3.
@@ -37,4 +38,26 @@ public enum UserOperation: Sendable, Equatable {
     case note(UserID)
     /// Body: `note`.
     case setNote(UserID)
+}
+
+/// One request of somebody to their own account. The actor's key is the caller's id.
+public typealias UserCommand = Command<UserOperation>
+
+extension UserOperation: CommandOperation {
+    public static let reasonSince = WireVersion(rawValue: 2)
+
+    /// The key is stored with the change (`PerformedCommand`), and a repeat gets the answer of the first try.
+    public var needsKeyToRepeat: Bool { isRecorded }
+
+    /// Whether it is stored with its changes that it was carried out. The others read, or say how far the user has read.
+    var isRecorded: Bool {
+        switch self {
+        case .get, .listRelationships, .listDirectMessages, .receipts, .settings, .note, .acknowledge,
+            .acknowledgeMany:
+            false
+        case .updateProfile, .delete, .requestFriend, .setRelationship, .removeRelationship, .updateRelationship,
+            .openDirectMessage, .closeDirectMessage, .updateSettings, .updateGuildSettings, .setNote:
+            true
+        }
+    }
 }

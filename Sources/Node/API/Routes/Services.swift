@@ -64,8 +64,7 @@ public struct Services: Sendable {
         AbsentRoutes(services: self).register(in: routes)
     }
 
-    /// Performs a guild operation for a call. Every request draws its own idempotency key, so that repeats between nodes
-    /// are one change.
+    /// Performs a guild operation for a call.
     func perform(
         _ operation: GuildOperation, on guild: GuildID, _ call: Call, body: JSON = .null
     ) async throws -> Answer {
@@ -76,10 +75,7 @@ public struct Services: Sendable {
     func guildReply(
         _ operation: GuildOperation, on guild: GuildID, _ call: Call, body: JSON = .null
     ) async throws -> CommandReply {
-        let command = GuildCommand(
-            caller: try Self.caller(of: call), reason: call.auditLogReason,
-            idempotencyKey: .random(in: 1 ... .max), operation: operation, body: body)
-        return try await engine.perform(command, on: guild)
+        try await engine.perform(call.command(operation, body: body), on: guild)
     }
 
     /// Performs a channel operation for a call.
@@ -93,18 +89,12 @@ public struct Services: Sendable {
     func channelReply(
         _ operation: ChannelOperation, on channel: ChannelID, _ call: Call, body: JSON = .null
     ) async throws -> CommandReply {
-        let command = ChannelCommand(
-            caller: try Self.caller(of: call), reason: call.auditLogReason,
-            idempotencyKey: .random(in: 1 ... .max), operation: operation, body: body)
-        return try await engine.perform(command, on: channel)
+        try await engine.perform(call.command(operation, body: body), on: channel)
     }
 
     /// Performs an operation on the caller's account.
     func perform(_ operation: UserOperation, _ call: Call, body: JSON = .null) async throws -> Answer {
-        let command = UserCommand(
-            caller: try Self.caller(of: call), idempotencyKey: .random(in: 1 ... .max), operation: operation,
-            body: body)
-        return Answer(try await engine.perform(command))
+        Answer(try await engine.perform(call.command(operation, body: body)))
     }
 
     /// Performs an operation on a channel that only channels of guilds know; 403/50003 in a direct conversation.
@@ -114,11 +104,14 @@ public struct Services: Sendable {
         guard let guild = try await engine.guild(of: channel) else { throw APIError.notInDirectMessage }
         return try await perform(operation, on: guild, call, body: body)
     }
+}
 
-    /// The caller as actors know them; nobody on routes for anyone.
-    private static func caller(of call: Call) throws(APIError) -> Caller {
-        guard let credential = call.credential else { return .nobody }
-        return Caller(userID: credential.userID, isBot: credential.isBot)
+extension Call {
+    /// The request as a command to an owner. Each draws its own idempotency key, so that repeats between nodes are one change.
+    fileprivate func command<Operation>(_ operation: Operation, body: JSON) -> Command<Operation> {
+        Command(
+            caller: credential.map { Caller(userID: $0.userID, isBot: $0.isBot) } ?? .nobody, reason: auditLogReason,
+            idempotencyKey: .random(in: 1 ... .max), operation: operation, body: body)
     }
 }
 

@@ -1,21 +1,6 @@
 import FluxCluster
 import FluxCore
 
-extension UserCommand: WireCodable {
-    public func encode(to writer: inout WireWriter) {
-        caller.encode(to: &writer)
-        writer.unsigned(idempotencyKey)
-        operation.encode(to: &writer)
-        body.encode(to: &writer)
-    }
-
-    public init(from reader: inout WireReader) throws(WireError) {
-        self.init(
-            caller: try reader.value(), idempotencyKey: try reader.unsigned(), operation: try reader.value(),
-            body: try reader.value())
-    }
-}
-
 extension UserOperation: WireCodable {
     // The numbers of the operations between nodes never change their meaning.
     public func encode(to writer: inout WireWriter) {

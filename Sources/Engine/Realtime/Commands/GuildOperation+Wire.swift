@@ -1,22 +1,6 @@
 import FluxCluster
 import FluxCore
 
-extension GuildCommand: WireCodable {
-    public func encode(to writer: inout WireWriter) {
-        caller.encode(to: &writer)
-        writer.optional(reason)
-        writer.unsigned(idempotencyKey)
-        operation.encode(to: &writer)
-        body.encode(to: &writer)
-    }
-
-    public init(from reader: inout WireReader) throws(WireError) {
-        self.init(
-            caller: try reader.value(), reason: try reader.optional(), idempotencyKey: try reader.unsigned(),
-            operation: try reader.value(), body: try reader.value())
-    }
-}
-
 extension GuildOperation: WireCodable {
     /// The numbers of the operations between nodes; they never change their meaning.
     private enum Number: UInt8 {

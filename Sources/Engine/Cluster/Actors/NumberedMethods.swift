@@ -1,0 +1,46 @@
+import Distributed
+
+/// A distributed func under a number of its own.
+///
+/// Swift names a func by its module and all its types, so a renamed or moved type would change what nodes say to each other.
+struct NumberedMethod: Sendable {
+    let number: UInt16
+    /// The name by which nodes of wire version 1 call it; nil for a func that they do not have.
+    let firstName: String?
+    let run: @Sendable (any KeyedActor, inout CallInvocationDecoder) async throws -> any WireCodable
+
+    /// The func as a node of that version knows it.
+    func onWire(_ version: WireVersion) -> ClusterFrame.Method {
+        if version.rawValue < 2, let firstName { .name(firstName) } else { .number(number) }
+    }
+}
+
+/// The numbered funcs of a node's actors.
+struct NumberedMethods {
+    private var byActor: [ObjectIdentifier: [String: NumberedMethod]] = [:]
+    private var byWire: [ClusterFrame.Method: NumberedMethod] = [:]
+    /// Spares each later call the demangling.
+    private var bySwiftName: [String: NumberedMethod] = [:]
+
+    mutating func add(_ method: NumberedMethod, named name: String, of actor: Any.Type) {
+        precondition(byWire[.number(method.number)] == nil, "func \(method.number) is registered twice")
+        byActor[ObjectIdentifier(actor), default: [:]][name] = method
+        byWire[.number(method.number)] = method
+        if let name = method.firstName { byWire[.name(name)] = method }
+    }
+
+    /// The func that another node asks for.
+    subscript(method: ClusterFrame.Method) -> NumberedMethod? { byWire[method] }
+
+    /// The func that this node calls; nil for an actor without numbers, whose funcs go by Swift's names.
+    /// - Throws: `.unknownTarget` if only this func lacks a number, so that the first test of it fails.
+    mutating func find(_ target: RemoteCallTarget, of actor: Any.Type) throws(CallError) -> NumberedMethod? {
+        if let known = bySwiftName[target.identifier] { return known }
+        guard let methods = byActor[ObjectIdentifier(actor)] else { return nil }
+        // The description reads `Module.Actor.name(label:)`.
+        let name = target.description.prefix { $0 != "(" }.split(separator: ".").last ?? ""
+        guard let method = methods[String(name)] else { throw .unknownTarget }
+        bySwiftName[target.identifier] = method
+        return method
+    }
+}
