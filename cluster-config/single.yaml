@@ -57,7 +57,7 @@ tls:
 storage:
   # A directory, or an S3-compatible store. Allowed: one of directory, s3.
   kind: directory
-  # For kind directory. Nothing: files in data_dir. Several nodes must share it. Allowed: a path, or nothing.
+  # For kind directory. Nothing: files in data_dir. Nodes copy what they lack. Allowed: a path, or nothing.
   directory:
   s3:
     # The service, for example https://s3.eu-central-1.amazonaws.com. Allowed: an http:// or https:// URL, or

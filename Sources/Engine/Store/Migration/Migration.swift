@@ -39,5 +39,6 @@ public struct Migration: Sendable {
         Migration(16, "reactions_and_pins", PackageResources._016_reactions_and_pins_sql, oldestReader: 11),
         Migration(17, "refresh", PackageResources._017_refresh_sql, oldestReader: 11),
         Migration(18, "shared_settings", PackageResources._018_shared_settings_sql, oldestReader: 11),
+        Migration(19, "file_copies", PackageResources._019_file_copies_sql, oldestReader: 11),
     ]
 }

@@ -136,6 +136,39 @@ public final class DirectoryStorage: ObjectStorage {
         }
     }
 
+    /// Calls `body` with the keys of all objects, about a thousand at a time.
+    public func list(_ body: ([ObjectKey]) async throws -> Void) async throws {
+        var unread: [[String]] = [[]]
+        while !unread.isEmpty {
+            let (keys, rest) = try await threads.runIfActive { [unread] in try self.read(unread) }
+            unread = rest
+            if !keys.isEmpty { try await body(keys) }
+        }
+    }
+
+    private func read(_ paths: [[String]]) throws -> (keys: [ObjectKey], unread: [[String]]) {
+        var (keys, unread) = ([ObjectKey](), paths)
+        let manager = FileManager.default
+        while keys.count < 1_000, let segments = unread.popLast() {
+            let path = ([root] + segments).joined(separator: "/")
+            var isDirectory: ObjCBool = false
+            guard manager.fileExists(atPath: path, isDirectory: &isDirectory) else { continue }
+            guard isDirectory.boolValue else {
+                if let key = ObjectKey(segments) { keys.append(key) }
+                continue
+            }
+            do {
+                unread += try manager.contentsOfDirectory(atPath: path).filter { ObjectKey([$0]) != nil }.map {
+                    segments + [$0]
+                }
+            } catch {
+                // A directory goes with its last file.
+                if manager.fileExists(atPath: path) { throw error }
+            }
+        }
+        return (keys, unread)
+    }
+
     /// Reads a range of an open file.
     private actor Reader: ObjectReader {
         private let file: PosixFile

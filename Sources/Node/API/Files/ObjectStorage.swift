@@ -52,6 +52,9 @@ public struct ObjectKey: Hashable, Sendable, CustomStringConvertible {
         self.segments = segments
     }
 
+    /// Reads a key from its description.
+    public init?(path: String) { self.init(path.split(separator: "/").map(String.init)) }
+
     /// The segments with `/` between them.
     public var description: String { segments.joined(separator: "/") }
 }

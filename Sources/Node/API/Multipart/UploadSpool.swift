@@ -43,6 +43,13 @@ public final class UploadSpool: Sendable {
         return UploadWriter(spool: self)
     }
 
+    /// Takes in all that a reader gives.
+    public func collect(_ reader: any ObjectReader) async throws -> UploadedContent {
+        var writer = try begin()
+        while let piece = try await reader.next() { try await writer.append(piece) }
+        return try await writer.finish()
+    }
+
     /// The name of a file that does not exist.
     fileprivate func newPath() -> String { "\(directory)/upload-\(UUID().uuidString)" }
 

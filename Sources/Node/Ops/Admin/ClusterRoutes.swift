@@ -15,7 +15,9 @@ struct ClusterRoutes: Sendable {
     func add(to router: Router<BasicRequestContext>) {
         add(.get, "/status", to: router) { cluster, _, _ in try await cluster.status() }
         add(.get, "/nodes", to: router) { cluster, _, _ in try await cluster.nodes() }
-        add(.delete, "/nodes/{name}", to: router) { cluster, _, parameter in try await cluster.remove(parameter) }
+        add(.delete, "/nodes/{name}", to: router) { cluster, body, parameter in
+            try await cluster.remove(parameter, losesFiles: body["lose_files"]?.boolValue == true)
+        }
         add(.post, "/drain", to: router) { cluster, _, _ in try await cluster.drain() }
         add(.post, "/undrain", to: router) { cluster, _, _ in try await cluster.undrain() }
         add(.post, "/leave", to: router) { cluster, _, _ in try await cluster.leave() }

@@ -20,6 +20,7 @@ struct ClusterAdministration: Sendable {
     let sharesDatabase: Bool
     let store: ClusterStore
     let settings: SharedSettings
+    let copies: FileCopies
     let readiness: Readiness
     /// Lets the process leave the cluster and end.
     let stopping: StopRequest
@@ -111,6 +112,8 @@ struct ClusterAdministration: Sendable {
 
     /// How long a drain may take to give all slots away.
     static let drainTime = Duration.seconds(60)
+    /// How long a leaving node waits for others to copy its files.
+    private static let copyTime = Duration.seconds(30)
     /// What an operator has to know after a drain that failed: it was not taken back.
     static let stillDrains = "The node is still draining: `flux node undrain` ends that."
     /// The same where it is not known how far the drain came.
@@ -151,7 +154,14 @@ struct ClusterAdministration: Sendable {
     /// Drains the node, then begins to end its process: `{leaving}`. A node that cannot be drained goes on, draining; but not the last
     /// one that has not left. One that starts has nothing to give away, and one that ends does so already.
     func leave() async throws -> JSON {
-        if part != nil, !stopping.isMade, try await !isTheLast() { _ = try await drain() }
+        if part != nil, !stopping.isMade, try await !isTheLast() {
+            _ = try await drain()
+            guard try await copies.awaitCopies(of: identity.node.rawValue, atMost: Self.copyTime) else {
+                throw CommandFailure(
+                    .failure, "other nodes are still copying this node's files; say it again later. \(Self.stillDrains)"
+                )
+            }
+        }
         stopping.make()
         return ["leaving": true]
     }
@@ -169,9 +179,21 @@ struct ClusterAdministration: Sendable {
     // MARK: Dead nodes
 
     /// Removes a dead node: `{removed}`, false when that was done before.
-    func remove(_ name: String) async throws -> JSON {
+    /// - Parameter losesFiles: also if it may have files that no other node has.
+    func remove(_ name: String, losesFiles: Bool) async throws -> JSON {
+        let node = try await store.members().first { $0.node.name == name }?.node
+        if let node, !losesFiles, !node.isLive || node.state == .left,
+            try await !copies.awaitCopies(of: node.identity.node, atMost: .seconds(2))
+        {
+            throw CommandFailure(
+                .failure,
+                "node \(name) may have files that no other node has: start it and let it leave (`flux node leave`), "
+                    + "or give them up with --lose-files")
+        }
         switch try await asking({ () throws(StoreError) in try await store.remove(nodeNamed: name) }) {
-        case .removed(let wasMember): return ["removed": .bool(wasMember)]
+        case .removed(let wasMember):
+            try await copies.forgetRemovedNodes()
+            return ["removed": .bool(wasMember)]
         case .alive:
             throw CommandFailure(
                 .failure, "node \(name) lives: let it leave (`flux node leave` on it), or stop it and wait 3 seconds")

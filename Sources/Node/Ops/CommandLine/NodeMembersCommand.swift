@@ -177,6 +177,9 @@ extension NodeCommand {
 
         @OptionGroup var options: AdminOptions
 
+        @Flag(help: "Remove it even if it may have files that no other node has copied.")
+        var loseFiles = false
+
         @Argument(help: "The node's name.")
         var name: String
 
@@ -184,7 +187,8 @@ extension NodeCommand {
             guard ConfigurationValueType<String>.nodeName.parse(.scalar(name)) != nil else {
                 throw CommandFailure(.usage, "\(name): no node can have this name")
             }
-            let answer = try await options.client().call(.DELETE, ClusterRoutes.root + "/nodes/\(name)")
+            let answer = try await options.client().call(
+                .DELETE, ClusterRoutes.root + "/nodes/\(name)", body: ["lose_files": .bool(loseFiles)])
             options.show(answer) { answer in
                 [answer["removed"]?.boolValue == true ? "removed" : "was removed before"]
             }

@@ -93,7 +93,7 @@ public enum ConfigurationSchema {
         ConfigurationKey("storage.kind", .choice(), \.storage.kind, "A directory, or an S3-compatible store."),
         ConfigurationKey(
             "storage.directory", optional: .path, \.storage.directory,
-            "For kind directory. Nothing: files in data_dir. Several nodes must share it."),
+            "For kind directory. Nothing: files in data_dir. Nodes copy what they lack."),
         ConfigurationKey(
             "storage.s3.endpoint", optional: .serviceURL, \.storage.s3.endpoint,
             "The service, for example https://s3.eu-central-1.amazonaws.com."),

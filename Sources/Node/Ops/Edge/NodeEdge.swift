@@ -17,7 +17,9 @@ struct NodeEdge: Sendable {
     /// What the root of the port answers with; its `maintain` has to run as long as the port is open.
     private(set) var webClient: WebClient
     /// Where files are.
-    let storage: any ObjectStorage
+    let storage: ClusterStorage
+    /// Its `run` has to run as long as the port is open.
+    let copier: FileCopier
     let gateway: Gateway
     private let responder: APIResponder
     private let tls: TLSContext?
@@ -45,7 +47,9 @@ struct NodeEdge: Sendable {
             database: store.database, hasher: PasswordHasher(), publicURL: address.origin,
             revoker: EngineRevoker(realtime: realtime), logger: logger, mintID: { try identifiers.next() })
 
-        storage = try Self.storage(configuration.storage, in: directory, group: group)
+        storage = ClusterStorage(
+            try Self.storage(configuration.storage, in: directory, group: group), database: store.database,
+            system: engine.system)
         let shared = store.settings
         let spool: UploadSpool
         do {
@@ -53,6 +57,8 @@ struct NodeEdge: Sendable {
         } catch {
             throw CommandFailure(.cannotCreate, "\(directory.file("uploads")): \(error)")
         }
+        copier = FileCopier(
+            storage: storage, spool: spool, place: Self.place(configuration.storage, in: directory), logger: logger)
         var services = Services(
             engine: realtime, directory: StoreDirectory(store.database), accounts: accounts, storage: storage,
             files: StoredFiles(store.database), spool: spool, multipart: shared.current(\.uploads),
@@ -81,7 +87,8 @@ struct NodeEdge: Sendable {
         settings.unsentByteLimit = configuration.limits.slowConsumerBytes
         settings.payloadLimit = { shared.current(\.gatewayPayloads) }
         gateway = Gateway(
-            configuration: settings, mesh: engine.mesh, sessions: realtime, authenticator: accounts.authenticator,
+            configuration: settings, mesh: engine.system.mesh, sessions: realtime,
+            authenticator: accounts.authenticator,
             logger: logger)
     }
 
@@ -123,16 +130,23 @@ struct NodeEdge: Sendable {
     static func storage(
         _ settings: NodeConfiguration.Storage, in directory: DataDirectory, group: any EventLoopGroup
     ) throws(CommandFailure) -> any ObjectStorage {
-        let root = settings.directory ?? directory.file("files")
         do {
             switch settings.kind {
-            case .directory: return try DirectoryStorage(root: root)
+            case .directory: return try DirectoryStorage(root: place(settings, in: directory))
             case .s3: return try S3Storage(try s3(settings.s3), group: group)
             }
         } catch let failure as CommandFailure {
             throw failure
         } catch {
             throw CommandFailure(.cannotCreate, "storage: \(error)")
+        }
+    }
+
+    /// The path of the directory, or the address of the bucket.
+    private static func place(_ settings: NodeConfiguration.Storage, in directory: DataDirectory) -> String {
+        switch settings.kind {
+        case .directory: settings.directory ?? directory.file("files")
+        case .s3: "\(settings.s3.endpoint ?? "")/\(settings.s3.bucket ?? "")"
         }
     }
 

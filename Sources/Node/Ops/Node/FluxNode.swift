@@ -143,7 +143,8 @@ public final class FluxNode: Sendable {
                 $0 = ClusterAdministration(
                     identity: store.identity, advertised: network.advertised, versions: self.dialect.versions,
                     sharesDatabase: store.sharedURL != nil,
-                    store: ClusterStore(store.database), settings: store.settings, readiness: self.readiness,
+                    store: ClusterStore(store.database), settings: store.settings,
+                    copies: FileCopies(store.database, node: store.identity.node.rawValue), readiness: self.readiness,
                     stopping: self.stopping)
             }
             try await self.runEngine(place, store, network)
@@ -208,6 +209,9 @@ public final class FluxNode: Sendable {
         await edge.webClient.share(logger: logger)
         let sharing = Task { await edge.webClient.maintain(logger: self.logger) }
         defer { sharing.cancel() }
+        do { try await edge.copier.register() } catch { throw CommandFailure(error) }
+        let copying = Task { await edge.copier.run() }
+        defer { copying.cancel() }
         let removal = Task {
             await Removal(
                 store.database, storage: edge.storage, node: store.identity.node.rawValue, logger: self.logger
@@ -215,7 +219,7 @@ public final class FluxNode: Sendable {
         }
         defer { removal.cancel() }
         let probe = StorageProbe(
-            edge.storage, node: store.identity.node.rawValue, readiness: readiness, logger: logger)
+            edge.storage.own, node: store.identity.node.rawValue, readiness: readiness, logger: logger)
         let probing = await probe?.begin()
         defer { probing?.cancel() }
         let server = try await RunningServer.start(named: "listen \(card.listen)", logger: quietLogger) { onListening in

@@ -7,7 +7,7 @@ import NIOCore
 
 /// The engine of a node: its loops, its actors and their slots, its lanes, and its part in the cluster.
 struct NodeEngine: Sendable {
-    let mesh: LoopMesh
+    let system: ClusterActorSystem
     let identifiers: IdentifierSource
     let realtime: Realtime
     /// The way to the other nodes; its port is open.
@@ -57,7 +57,7 @@ struct NodeEngine: Sendable {
         foundations.events = events
         foundations.events.reserved = { identifiers.raiseHighWater(to: $0) }
         let engine = NodeEngine(
-            mesh: mesh, identifiers: identifiers, realtime: realtime, transport: transport,
+            system: system, identifiers: identifiers, realtime: realtime, transport: transport,
             cluster: ClusterNode(foundations), address: address)
         try await realtime.start(slots: [])
         do {

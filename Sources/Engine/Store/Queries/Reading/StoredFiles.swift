@@ -1,6 +1,6 @@
 import FluxCore
 
-/// The list of files that have to go, and of those that would without it (`0013_files.sql` says how it is kept). Postgres notes by itself
+/// The list of files that have to go, and of those that would without it (`0015_files.sql` says how it is kept). Postgres notes by itself
 /// what a deletion, an edit or a new picture means for files; here is what whoever has a storage does with that.
 public struct StoredFiles: Sendable {
     /// How many files one call gives out.

@@ -8,6 +8,8 @@ import NIOCore
 /// A storage that refuses (a wrong key, no such bucket) makes the node unready until it does not, so that a deployment stops here. One that
 /// is away does not: it comes back, and all the rest goes on without it. Once it has worked nothing is tried any more.
 struct StorageProbe: Sendable {
+    /// The first segment of its files' keys.
+    static let folder = "probe"
     /// How long the start waits for the first try.
     private static let patience = Duration.seconds(5)
     private static let pause = Duration.seconds(30)
@@ -20,7 +22,7 @@ struct StorageProbe: Sendable {
 
     /// - Parameter node: the number of this node: each has a file of its own.
     init?(_ storage: any ObjectStorage, node: UInt16, readiness: Readiness, logger: Logger) {
-        guard let key = ObjectKey(["probe", String(node)]) else { return nil }
+        guard let key = ObjectKey([Self.folder, String(node)]) else { return nil }
         self.storage = storage
         self.key = key
         self.readiness = readiness

@@ -28,20 +28,7 @@ struct Removal: Sendable {
 
     /// Runs until the task is cancelled.
     func run() async {
-        var hasFailed = false
-        while !Task.isCancelled {
-            do {
-                try await round()
-                hasFailed = false
-            } catch {
-                // Once, not every second.
-                if !hasFailed, !Task.isCancelled {
-                    logger.warning("what was deleted is removed later", metadata: ["error": "\(error)"])
-                }
-                hasFailed = true
-            }
-            try? await Task.sleep(for: Self.interval)
-        }
+        await Rounds.run(every: Self.interval, orWarn: "what was deleted is removed later", logger, round)
     }
 
     /// Removes what there is. Rows go in pieces, with a pause as long as each took, so that this uses half of a connection at most.
@@ -70,7 +57,7 @@ struct Removal: Sendable {
                 for file in doomed[start..<min(start + Self.width, doomed.count)] {
                     group.addTask {
                         do {
-                            guard let key = ObjectKey(file.key.split(separator: "/").map(String.init)) else {
+                            guard let key = ObjectKey(path: file.key) else {
                                 throw StorageError.refused("\(file.key) is no key")
                             }
                             try await storage.delete(key)

@@ -1,0 +1,58 @@
+import FluxAPI
+import FluxCluster
+import FluxStore
+import NIOConcurrencyHelpers
+
+/// The files of the whole cluster: the node's own storage, and behind it those of its peers.
+///
+/// A new file is stored here and offered to the peers, whose `FileCopier` fetches it. Until then they read it from here.
+final class ClusterStorage: ObjectStorage {
+    /// The node's own directory or bucket.
+    let own: any ObjectStorage
+    let copies: FileCopies
+    let peerFiles: PeerFiles
+    private let hasPeers = NIOLockedValueBox(true)
+
+    init(_ own: any ObjectStorage, database: Database, system: ClusterActorSystem) {
+        self.own = own
+        copies = FileCopies(database, node: system.identity.id.rawValue)
+        peerFiles = PeerFiles(system)
+        FileShelf.register(own, in: system)
+    }
+
+    var isShared: Bool { own.isShared && !hasPeers.withLockedValue(\.self) }
+
+    /// The members whose files may differ from this node's.
+    func peers() async throws(StoreError) -> [FileCopies.Peer] {
+        let peers = try await copies.peers()
+        hasPeers.withLockedValue { $0 = !peers.isEmpty }
+        return peers
+    }
+
+    func put(_ content: UploadedContent, at key: ObjectKey, contentType: String) async throws(StorageError) {
+        try await own.put(content, at: key, contentType: contentType)
+        do { try await copies.offer([key.description]) } catch { throw .unavailable("\(error)") }
+    }
+
+    func open(_ key: ObjectKey, range: RequestedRange?) async throws(StorageError) -> OpenObject? {
+        if let object = try await own.open(key, range: range) { return object }
+        guard let peers = try? await peers() else { throw .unavailable("Postgres cannot say who else has files") }
+        var answers = 0
+        for peer in peers where peer.isLiving {
+            do {
+                if let object = try await peerFiles.open(key, on: peer.node, range: range) { return object }
+                answers += 1
+            } catch {
+                if case .unsatisfiable = error { throw error }
+            }
+        }
+        // "Not found" would be believed for good.
+        if answers < peers.count, (try? await copies.isAwaited(key.description)) != false {
+            throw .unavailable("the node that has the file does not answer")
+        }
+        return nil
+    }
+
+    /// Removes this node's copy. Each node removes its own (`Removal`).
+    func delete(_ key: ObjectKey) async throws(StorageError) { try await own.delete(key) }
+}
