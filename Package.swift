@@ -137,7 +137,8 @@ let package = Package(
 
         // Tests, one folder per target.
         .target(
-            name: "FluxTestSupport", dependencies: ["FluxStore", logging], path: "Tests/Support", swiftSettings: strict),
+            name: "FluxTestSupport", dependencies: ["FluxCore", "FluxStore", logging], path: "Tests/Support",
+            swiftSettings: strict),
         .target(name: "FluxFuzzing", dependencies: ["FluxCore"], path: "Tests/Fuzzing", swiftSettings: strict),
         .testTarget(
             name: "CoreTests", dependencies: ["FluxCore", "FluxFuzzing"], path: "Tests/CoreTests", swiftSettings: strict

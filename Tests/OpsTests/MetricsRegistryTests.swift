@@ -125,11 +125,13 @@ struct MetricsRegistryTests {
         let registry = MetricsRegistry()
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
         let lag = EventLoopLag(group: group, factory: registry)
-        while [0, 1].contains(where: {
-            !registry.render().contains("flux_event_loop_lag_seconds_bucket{loop=\"\($0)\",le=\"+Inf\"} 1")
-        }) {
-            await Task.yield()
+        // Timers of a loop run in the order of their deadlines, so each loop has been measured before this one.
+        for loop in group.makeIterator() {
+            try await loop.submit {}.get()
+            try await loop.scheduleTask(in: EventLoopLag.interval * 2) {}.futureResult.get()
         }
+        let measured = registry.render().matches(of: /flux_event_loop_lag_seconds_count\{loop="(\d)"\} [1-9]/)
+        #expect(Set(measured.map(\.1)) == ["0", "1"])
         lag.cancel()
         try await group.shutdownGracefully()
     }

@@ -123,7 +123,6 @@ import Testing
         // Four weeks, looked at every ten minutes.
         for _ in 0..<(4 * 7 * 24 * 6) {
             if let successor = try ring.successor(at: now) { ring.insert(successor) }
-            ring.prune(at: now)
             let key = try #require(ring.signingKey(at: now))
             signers.insert(key.keyID)
             #expect(ring.signingKey(at: now)?.keyID == key.keyID)

@@ -95,7 +95,7 @@ import Testing
             paused.journal.hold()
             call(0..<50, from: edge)
             try await eventually("they are under way") { paused.journal.activations == 1 }
-            let epoch = try #require(try await next.system.acquire([address.slot])[address.slot])
+            let epoch = try #require(await next.acquire([address.slot])[address.slot])
             stored.pass(to: epoch)
             edge.system.learn(address.slot, node: next.id, epoch: epoch)
             call(50..<100, from: edge)

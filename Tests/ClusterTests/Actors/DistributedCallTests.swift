@@ -81,7 +81,7 @@ import Testing
         try await TestCluster.run { cluster in
             let node = cluster.nodes[0]
             #expect(try await node.counter(1).currentEpoch() == 1)
-            try await node.system.acquire([ActorAddress.counter(1).slot])
+            await node.acquire([ActorAddress.counter(1).slot])
             #expect(try await node.counter(1).currentEpoch() == 2)
         }
     }

@@ -140,21 +140,4 @@ import Testing
             try await eventually("two are refused") { refused.withLockedValue { $0 } == 2 }
         }
     }
-
-    @Test func anActiveActorIsReachedFromItsLoopWithoutACall() async throws {
-        try await TestCluster.run { cluster in
-            let node = cluster.nodes[0]
-            let address = ActorAddress.counter(1)
-            _ = try await node.system.invoke(Counter.add, on: address, 5)
-            let found = await withCheckedContinuation { (continuation: CheckedContinuation<[Int?], Never>) in
-                node.mesh.post(to: node.mesh.index(of: address.slot)) {
-                    let active = node.system.withActive(Counter.self, at: address) { $0.add(1) }
-                    let other = ActorAddress(kind: Counter.kind, key: 77, slot: address.slot)
-                    let absent = node.system.withActive(Counter.self, at: other) { $0.add(1) }
-                    continuation.resume(returning: [active, absent])
-                }
-            }
-            #expect(found == [6, nil])
-        }
-    }
 }

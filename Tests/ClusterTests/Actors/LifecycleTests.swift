@@ -94,7 +94,7 @@ import Testing
                 performing: {
                     _ = try await node.system.invoke(Counter.add, on: lost, 1, deadline: .milliseconds(20))
                 }, throws: { if case CallError.timedOut = $0 { true } else { false } })
-            try await node.system.acquire([lost.slot])
+            await node.acquire([lost.slot])
             let epoch = try await node.counter(1).currentEpoch()
             #expect(epoch == 2)
         }
@@ -108,7 +108,7 @@ import Testing
             async let total = node.counter(1).increase(by: 1)
             try await eventually("the activation begins") { node.journal.activations == 1 }
             await node.system.lost([address.slot: 1])
-            try await node.system.acquire([address.slot])
+            await node.acquire([address.slot])
             try await eventually("another activation begins") { node.journal.activations == 2 }
             node.journal.release()
             // The call that waited for the first activation is served by the second.
@@ -145,8 +145,8 @@ import Testing
                 for move in 0..<15 {
                     let (from, to) = (cluster.nodes[move % 2], cluster.nodes[(move + 1) % 2])
                     try await eventually("calls are answered") { answered.withLockedValue { $0 } >= move * 50 }
-                    try await from.system.release([address.slot])
-                    let epochs = try await to.system.acquire([address.slot])
+                    await from.system.release([address.slot])
+                    let epochs = await to.acquire([address.slot])
                     from.system.learn(address.slot, node: to.id, epoch: epochs[address.slot] ?? 0)
                 }
                 try await group.waitForAll()

@@ -96,7 +96,7 @@ import Testing
             let address = ActorAddress.counter(1)
             _ = try await cluster.nodes[2].counter(1).increase(by: 1)
             // The second node takes the slot; only the first hears of it.
-            let epochs = try await cluster.nodes[1].system.acquire([address.slot])
+            let epochs = await cluster.nodes[1].acquire([address.slot])
             let epoch = try #require(epochs[address.slot])
             await cluster.nodes[0].system.lost([address.slot: epoch])
             cluster.nodes[0].system.learn(address.slot, node: cluster.nodes[1].id, epoch: epoch)
@@ -117,7 +117,7 @@ import Testing
                 try await cluster.nodes[0].counter(1).increase(by: 3)
             }
             try await eventually("the call waits") { await cluster.nodes[0].system.outstandingCallCount() == 1 }
-            let epochs = try await cluster.nodes[1].system.acquire([address.slot])
+            let epochs = await cluster.nodes[1].acquire([address.slot])
             cluster.nodes[0].system.learn(address.slot, node: cluster.nodes[1].id, epoch: epochs[address.slot] ?? 0)
             let value = try await total
             #expect(value == 3)
@@ -186,7 +186,7 @@ import Testing
             let answered = NIOLockedValueBox(0)
             old.system.invoke(Counter.keep, on: address, Nothing()) { _ in answered.withLockedValue { $0 += 1 } }
             try await eventually("the old owner keeps the call") { old.journal.entries.contains(.kept(address)) }
-            let epochs = try await new.system.acquire([address.slot])
+            let epochs = await new.acquire([address.slot])
             let epoch = try #require(epochs[address.slot])
             old.system.learn(address.slot, node: new.id, epoch: epoch)
             await old.system.lost([address.slot: epoch])

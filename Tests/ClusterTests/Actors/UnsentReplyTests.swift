@@ -49,14 +49,15 @@ import Testing
         let transport = ScriptedTransport()
         let system = ClusterActorSystem(
             identity: NodeIdentity(name: "node-1", id: NodeID(rawValue: 1)!, incarnation: 1),
-            mesh: LoopMesh(group: group), transport: transport, leases: InMemoryLeases())
+            mesh: LoopMesh(group: group), transport: transport)
         let journal = Journal()
         system.register(Counter.kind) { _, epoch, _ in Counter(actorSystem: system, epoch: epoch, journal: journal) }
         system.register(Counter.add) { counter, value, respond in respond(counter.add(value)) }
         system.register(Counter.refuse) { _, _, respond in respond.refuse(Refusal(reason: "no")) }
-        try await system.start()
+        await system.start()
+        await system.gained(Dictionary(uniqueKeysWithValues: Slot.all.map { ($0, 1) }))
         try await body(system, transport)
-        try await system.stop()
+        await system.stop()
         try await group.shutdownGracefully()
     }
 

@@ -57,7 +57,7 @@ import Testing
             add(200..<400, Counter.add, on: edge, answers)
             try await eventually("all wait") { await edge.system.outstandingCallCount() == 400 }
             #expect(answers.count == 0)
-            let epochs = try await next.system.acquire([address.slot])
+            let epochs = await next.acquire([address.slot])
             edge.system.learn(address.slot, node: next.id, epoch: try #require(epochs[address.slot]))
             try await eventually("all are answered") { answers.count == 400 }
             #expect(answers.failures.isEmpty)
@@ -83,7 +83,7 @@ import Testing
             try await eventually("they are asked again") {
                 await old.system.outstandingCallCount() + edge.system.outstandingCallCount() == 4
             }
-            let epoch = try #require(try await next.system.acquire([address.slot])[address.slot])
+            let epoch = try #require(await next.acquire([address.slot])[address.slot])
             await old.system.lost([address.slot: epoch])
             for node in [old, edge] { node.system.learn(address.slot, node: next.id, epoch: epoch) }
             try await eventually("all are answered") { answers.count == 4 }

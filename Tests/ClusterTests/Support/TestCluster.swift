@@ -1,6 +1,7 @@
 import FluxCluster
 import FluxCore
 import Foundation
+import NIOConcurrencyHelpers
 import NIOCore
 import NIOPosix
 import Testing
@@ -17,18 +18,18 @@ struct TestCluster {
         _ body: (TestCluster) async throws -> Value
     ) async throws -> Value {
         let wires = try wiring.wires(nodes: count)
-        let leases = InMemoryLeases()
+        let epochs = NIOLockedValueBox<[Slot: Epoch]>([:])
         let nodes = (1...count).map { number in
             TestNode(
-                number: UInt16(number), loops: loops, limits: limits, byteBound: byteBound, wires, leases,
+                number: UInt16(number), loops: loops, limits: limits, byteBound: byteBound, wires, epochs,
                 dialect: dialects?[number - 1] ?? .ofTestNode(number))
         }
         try await wires.connect()
         let rendezvous = Rendezvous(nodes.map { .init(node: $0.id) })
         for node in nodes {
             let isFirst = node.id == nodes[0].id
-            try await node.system.start(
-                slots: Slot.all.filter { spread ? rendezvous.owner(of: $0) == node.id : isFirst })
+            await node.system.start()
+            await node.acquire(Slot.all.filter { spread ? rendezvous.owner(of: $0) == node.id : isFirst })
         }
         for node in nodes {
             for other in nodes where other.id != node.id {
@@ -49,7 +50,7 @@ struct TestCluster {
         }
         for node in nodes {
             node.journal.release()
-            try await node.system.stop()
+            await node.system.stop()
         }
         await wires.stop()
         for node in nodes {
@@ -76,10 +77,12 @@ struct TestNode {
     let mesh: LoopMesh
     let system: ClusterActorSystem
     let journal = Journal()
+    /// The newest epoch of each slot, shared by the nodes of a test.
+    private let epochs: NIOLockedValueBox<[Slot: Epoch]>
 
     init(
         number: UInt16, loops: Int, limits: CallLimits, byteBound: Int, _ wires: any TestWires,
-        _ leases: any LeaseAuthority, dialect: WireDialect
+        _ epochs: NIOLockedValueBox<[Slot: Epoch]>, dialect: WireDialect
     ) {
         id = NodeID(rawValue: number)!
         group = MultiThreadedEventLoopGroup(numberOfThreads: loops)
@@ -87,9 +90,9 @@ struct TestNode {
         let identity = NodeIdentity(name: "node-\(number)", id: id, incarnation: 1)
         let system = ClusterActorSystem(
             identity: identity, mesh: mesh, transport: wires.transport(of: identity, dialect, on: group),
-            leases: leases,
             limits: limits)
         self.system = system
+        self.epochs = epochs
         let journal = journal
         system.register(failure: Refusal.self)
         system.register(Counter.kind) { address, epoch, _ in
@@ -115,6 +118,19 @@ struct TestNode {
         system.register(Counter.keep) { counter, _, respond in counter.keep(respond) }
         system.register(Counter.addLater) { counter, value, respond in respond(counter.add(value)) }
         system.register(Counter.tellLater) { counter, value, respond in respond(LaterValue(value: counter.add(value))) }
+    }
+
+    /// Takes slots under their next epochs, without a word to whoever had them.
+    @discardableResult
+    func acquire(_ slots: [Slot]) async -> [Slot: Epoch] {
+        let taken = epochs.withLockedValue { epochs in
+            slots.reduce(into: [Slot: Epoch]()) { taken, slot in
+                epochs[slot, default: 0] += 1
+                taken[slot] = epochs[slot]
+            }
+        }
+        await system.gained(taken)
+        return taken
     }
 
     func counter(_ key: UInt64) throws -> Counter {

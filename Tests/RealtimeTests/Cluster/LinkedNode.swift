@@ -64,7 +64,7 @@ final class LinkedNode: Sendable {
         let superseded = NIOLockedValueBox(false)
         foundations.events.superseded = { superseded.withLockedValue { $0 = true } }
         let cluster = ClusterNode(foundations)
-        try await node.realtime.start(slots: [])
+        try await node.realtime.start()
         links.accept(only: authority.fingerprints)
         let port = UInt16(try #require(try await links.start().port))
         try await cluster.start(address: "127.0.0.1:\(port)")

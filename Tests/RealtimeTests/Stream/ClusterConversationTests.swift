@@ -139,8 +139,7 @@ import Testing
             try await cluster.nodes[0].say("kept", in: scene.channel, as: scene.sender)
             // The old owner shows what it can no longer commit: its lease goes first, and it does not know.
             let slots = Slot.all.filter { cluster.nodes[0].system.assignment(of: $0).node == cluster.nodes[0].id }
-            let taker = cluster.nodes[2].system
-            let epochs = try await #require(taker.leases).acquire(slots, for: taker.identity)
+            let epochs = try await cluster.nodes[2].takeLeases(slots)
             let sending = Task { try await cluster.nodes[0].say("lost", in: scene.channel, as: scene.sender) }
             await waitFor(["lost"], in: scene, at: client)
             for other in 1...2 { cluster.network.cut(cluster.nodes[0].id, cluster.nodes[other].id) }

@@ -56,7 +56,8 @@ final class TestCluster: Sendable {
     private func start() async throws {
         let rendezvous = Rendezvous(nodes.map { .init(node: $0.id) })
         for node in nodes {
-            try await node.realtime.start(slots: Slot.all.filter { rendezvous.owner(of: $0) == node.id })
+            try await node.realtime.start()
+            try await node.acquire(Slot.all.filter { rendezvous.owner(of: $0) == node.id })
         }
         for node in nodes { tellOthers(of: Slot.all, ownedBy: node) }
     }
@@ -91,7 +92,7 @@ final class TestCluster: Sendable {
     func takeOver(from dead: Int, by taker: Int) async throws {
         for other in nodes.indices where other != dead { network.cut(nodes[dead].id, nodes[other].id) }
         let slots = Slot.all.filter { nodes[dead].system.assignment(of: $0).node == nodes[dead].id }
-        try await nodes[taker].system.acquire(slots)
+        try await nodes[taker].acquire(slots)
         let routes = slots.map { slot in
             Route(slot: slot, node: nodes[taker].id, epoch: nodes[taker].system.assignment(of: slot).epoch)
         }

@@ -69,7 +69,7 @@ final class TestNode: Sendable {
             name: "test-\(number)", id: id, incarnation: registration.identity.incarnation)
         let system = ClusterActorSystem(
             identity: identity, mesh: mesh, transport: try transport(identity, group),
-            leases: StoredLeases(store: LeaseStore(control)), limits: calls)
+            limits: calls)
         var settings = EngineSettings(mediaBase: "http://flux.test", gatewayURL: "ws://flux.test/")
         // A loaded machine must not look like a lender that is not there.
         settings.lenderPatience = 30_000
@@ -101,6 +101,15 @@ final class TestNode: Sendable {
     }
 
     var id: NodeID { system.identity.id }
+
+    /// Takes the leases of slots in Postgres, whoever had them. No actor system hears of it.
+    func takeLeases(_ slots: [Slot]) async throws -> [Slot: Epoch] {
+        try await LeaseStore(control).acquire(
+            slots, for: FluxStore.NodeIdentity(node: id.rawValue, incarnation: system.identity.incarnation))
+    }
+
+    /// Takes slots and serves them.
+    func acquire(_ slots: [Slot]) async throws { await system.gained(try await takeLeases(slots)) }
 
     // MARK: People and places
 
@@ -153,16 +162,4 @@ final class TestNode: Sendable {
         try await client.identify()
         return client
     }
-}
-
-/// The leases in the database, as a node uses them.
-private struct StoredLeases: LeaseAuthority {
-    let store: LeaseStore
-
-    func acquire(_ slots: [Slot], for node: FluxCluster.NodeIdentity) async throws -> [Slot: Epoch] {
-        try await store.acquire(
-            slots, for: FluxStore.NodeIdentity(node: node.id.rawValue, incarnation: node.incarnation))
-    }
-
-    func release(_ slots: [Slot: Epoch], of node: FluxCluster.NodeIdentity) async throws {}
 }

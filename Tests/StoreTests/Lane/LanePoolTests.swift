@@ -16,7 +16,7 @@ import Testing
             try await fixture.checkAll()
             #expect(Set(fixture.outcomes.results.values) == [.committed])
             #expect(try await fixture.rows(2) == Array(1...250))
-            #expect(fixture.lanes.rowCount == 0 && fixture.lanes.oldestAge == .zero)
+            #expect(fixture.lanes.rowCount == 0)
         }
     }
 

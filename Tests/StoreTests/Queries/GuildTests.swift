@@ -82,13 +82,11 @@ struct GuildTests {
             try await database.apply(
                 .updateGuild(guild), .updateRole(role), .updateChannel(channel), .updateMember(member),
                 .updateRolePositions([Fixture.id(601): 9], guildID: guildID),
-                .updateChannelPositions([Fixture.id(610): 7, Fixture.id(611): 8], guildID: guildID),
                 .deleteOverwrite(Fixture.id(2), channelID: Fixture.id(610), guildID: guildID))
             let loaded = try #require(try await GuildLoading(database).load(guildID))
             role.position = 9
-            channel.position = 8
             #expect(loaded.guild == guild && loaded.roles[1] == role && loaded.channels[1] == channel)
-            #expect(loaded.channels[0].position == 7 && loaded.channels[0].overwrites == [overwrite(601)])
+            #expect(loaded.channels[0].overwrites == [overwrite(601)])
             #expect(loaded.members[1].member == member)
         }
     }

@@ -114,7 +114,8 @@ struct LaneStatementsTests {
             try await database.apply(
                 LaneStatements.addReactions([reaction]), .pin(rich.id, channelID: channelID, at: Fixture.moment))
             try await database.apply(
-                LaneStatements.deleteMessages([deletion]), LaneStatements.deleteReactionsOfMessages([deletion]))
+                LaneStatements.deleteMessages([deletion]),
+                LaneStatements.clearReactions([.init(channelID: channelID, messageID: rich.id, emoji: nil)]))
             try await database.apply(
                 LaneStatements.updateMessages([MessageRow(rich)]),
                 LaneStatements.deleteMessages([MessageDeletion(channelID: channelID, messageID: rich.id, seq: 9)]),

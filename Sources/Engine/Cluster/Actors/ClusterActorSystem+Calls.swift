@@ -37,15 +37,6 @@ extension ClusterActorSystem {
         }
     }
 
-    /// Runs the work on the actor at the address if it is active here; nil if it is not. For code that runs on the actor's
-    /// loop and must not wait, such as an actor that asks its neighbour of the same slot.
-    public func withActive<Target: KeyedActor, Value: Sendable>(
-        _ type: Target.Type, at address: ActorAddress, _ work: (isolated Target) throws -> Value
-    ) rethrows -> Value? {
-        guard let actor = loop(of: address).resident(at: address) as? Target else { return nil }
-        return try actor.assumeIsolated(work)
-    }
-
     /// The actors of a slot that are active here. On the slot's loop.
     public func active(in slot: Slot) -> [any KeyedActor] {
         loops[mesh.index(of: slot)].residents(of: slot)

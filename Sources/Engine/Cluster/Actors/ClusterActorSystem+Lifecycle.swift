@@ -2,23 +2,11 @@ import FluxCore
 import NIOCore
 
 extension ClusterActorSystem {
-    /// Acquires the leases of the slots (all of them unless told otherwise; none, where a keeper of slots brings them),
-    /// takes them up, and begins to let idle actors go. Registrations come before.
-    public func start(slots: [Slot]? = nil) async throws {
-        let wanted = slots ?? Slot.all
-        if !wanted.isEmpty { try await acquire(wanted) }
+    /// Begins to let idle actors go. Registrations come before.
+    public func start() async {
         let rounds: Int64 = 8
         let interval = TimeAmount.nanoseconds(limits.idleTime.nanoseconds / rounds)
         _ = await onEachLoop { $0.startPassivation(every: interval, rounds: UInt64(rounds)) }
-    }
-
-    /// Acquires leases and takes up the slots that were given.
-    @discardableResult
-    public func acquire(_ slots: [Slot]) async throws -> [Slot: Epoch] {
-        guard let leases else { return [:] }
-        let epochs = try await leases.acquire(slots, for: identity)
-        await gained(epochs)
-        return epochs
     }
 
     /// Takes up slots whose leases this node holds already. The loops know of them before calls are sent there.
@@ -72,8 +60,8 @@ extension ClusterActorSystem {
         loops[mesh.index(of: slot)].post { $0.resume(slot) }
     }
 
-    /// Gives slots up: lets their actors go and releases the leases. What the actors decided must be committed before.
-    public func release(_ slots: [Slot]) async throws {
+    /// Gives slots up: lets their actors go. What the actors decided must be committed before.
+    public func release(_ slots: [Slot]) async {
         let routing = currentRouting
         let held = slots.reduce(into: [Slot: Epoch]()) { held, slot in
             let assignment = routing.slots[slot]
@@ -81,12 +69,11 @@ extension ClusterActorSystem {
         }
         updateRouting { $0.forget(held) }
         _ = await onEachLoop { $0.lose(held, reason: .released) }
-        try await leases?.release(held, of: identity)
     }
 
     /// Gives all slots up.
-    public func stop() async throws {
-        try await release(currentRouting.slots.slots(of: identity.id))
+    public func stop() async {
+        await release(currentRouting.slots.slots(of: identity.id))
         _ = await onEachLoop { $0.stop() }
     }
 

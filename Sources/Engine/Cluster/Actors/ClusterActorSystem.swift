@@ -36,7 +36,6 @@ public final class ClusterActorSystem: DistributedActorSystem, Sendable {
     /// The loops that actors run on.
     public let mesh: LoopMesh
     let transport: any Transport
-    let leases: (any LeaseAuthority)?
     let limits: CallLimits
     let metrics = CallMetrics()
     private let routing: NIOLockedValueBox<Routing>
@@ -53,16 +52,15 @@ public final class ClusterActorSystem: DistributedActorSystem, Sendable {
     /// The address that the actor under construction gets.
     @TaskLocal static var assignedAddress: ActorAddress?
 
-    /// A system that owns no slot yet and makes no call succeed before `start`. `leases`: for `acquire` and `release`; nil
-    /// where a keeper of slots sees to them and tells of them (`takeUp`, `giveUp`, `sendOn`).
+    /// A system that owns no slot yet and makes no call succeed before `start`. A keeper of slots sees to the leases
+    /// and tells of them (`takeUp`, `giveUp`, `sendOn`).
     public init(
-        identity: NodeIdentity, mesh: LoopMesh, transport: any Transport, leases: (any LeaseAuthority)? = nil,
+        identity: NodeIdentity, mesh: LoopMesh, transport: any Transport,
         limits: CallLimits = CallLimits()
     ) {
         self.identity = identity
         self.mesh = mesh
         self.transport = transport
-        self.leases = leases
         self.limits = limits
         routing = NIOLockedValueBox(Routing(node: identity.id))
         loops = mesh.executors.map { ActorLoop(executor: $0, system: self, limits: limits) }

@@ -29,6 +29,4 @@ public enum MessageLimits {
     public static let componentsFlag = 1 << 15
     /// The flags that a sender may set; besides these 4096, silent.
     public static let senderFlags = suppressEmbedsFlag | 4096 | componentsFlag
-    /// How long a nonce is remembered, in seconds.
-    public static let nonceSeconds = 600
 }

@@ -58,9 +58,8 @@ public final class Realtime: SessionService, Sendable {
 
     public var measurements: EngineMeasurements { services.measurements }
 
-    /// Takes the node's slots and begins to serve. - Parameter slots: those to take; all if nil, none where a `ClusterNode`
-    /// brings them.
-    public func start(slots: [Slot]? = nil) async throws {
+    /// Begins to serve. A `ClusterNode` brings the slots.
+    public func start() async throws {
         ActorRegistration.register(services)
         services.links.register()
         services.moves.register()
@@ -68,7 +67,7 @@ public final class Realtime: SessionService, Sendable {
         for loop in loops {
             try await loop.executor.eventLoop.submit { loop.install() }.get()
         }
-        try await services.system.start(slots: slots)
+        await services.system.start()
         let renewal = TimeAmount.milliseconds(Int64(RelayLeases.renewalMilliseconds))
         let renewals = loops.map { loop in
             loop.executor.eventLoop.scheduleRepeatedTask(initialDelay: renewal, delay: renewal) { _ in
@@ -310,8 +309,6 @@ public final class Realtime: SessionService, Sendable {
         await farewell.stop()
         for task in upkeep.withLockedValue({ $0 }) { task.cancel() }
         await services.lanes.drain()
-        do { try await services.system.stop() } catch {
-            services.logger.warning("the leases could not be given back: \(error)")
-        }
+        await services.system.stop()
     }
 }

@@ -39,8 +39,6 @@ final class LoopSessions {
 
     var count: Int { sessions.count }
     var detachedCount: Int { sessions.values.reduce(0) { $0 + ($1.isDetached ? 1 : 0) } }
-    var replayCost: Int { sessions.values.reduce(0) { $0 + $1.ring.cost } }
-
     subscript(key: SessionKey) -> Session? { sessions[key] }
 
     // MARK: Identify

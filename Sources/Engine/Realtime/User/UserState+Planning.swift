@@ -2,18 +2,6 @@ import FluxCore
 import FluxStore
 
 extension UserState {
-    /// Whether the command is one of those that are planned here.
-    static func plans(_ operation: UserOperation) -> Bool {
-        switch operation {
-        case .listRelationships, .requestFriend, .setRelationship, .removeRelationship, .updateRelationship,
-            .acknowledge, .acknowledgeMany, .receipts, .settings, .updateSettings, .updateGuildSettings, .note,
-            .setNote:
-            true
-        case .get, .updateProfile, .delete, .listDirectMessages, .openDirectMessage, .closeDirectMessage:
-            false
-        }
-    }
-
     /// The users whose accounts must be at hand before the command is planned.
     func unknownUsers(in command: UserCommand) -> [UserID] {
         switch command.operation {

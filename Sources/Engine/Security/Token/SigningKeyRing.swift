@@ -17,11 +17,6 @@ public struct SigningKeyRing: Sendable {
         keys[key.keyID] = key
     }
 
-    /// Forgets keys that check nothing any more.
-    public mutating func prune(at now: Timestamp) {
-        keys = keys.filter { $0.value.checksUntil > now }
-    }
-
     /// The key that signs: of those in force the newest. Nil for a ring that needs a ``successor(at:)`` first.
     public func signingKey(at now: Timestamp) -> SigningKey? {
         keys.values.filter { $0.maySign(at: now) }.max { left, right in

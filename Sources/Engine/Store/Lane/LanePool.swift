@@ -65,9 +65,6 @@ public final class LanePool: Sendable {
     /// Mutations that have had no outcome yet, in all lanes.
     public var rowCount: Int { writers.reduce(0) { $0 + $1.load.rows } }
 
-    /// How long the oldest of them has waited.
-    public var oldestAge: Duration { writers.map(\.load.age).max() ?? .zero }
-
     /// How many lanes there are.
     public var count: Int { writers.count }
 

@@ -63,7 +63,7 @@ extension LeaseStore {
         """
     }
 
-    static let endLosersBackends = PreparedQuery(
+    package static let endLosersBackends = PreparedQuery(
         "leases.endLosersBackends", "SELECT pg_terminate_backend(activity.pid, 1000) \(losersBackends("lane-"))",
         [.int2Array, .int2, .int8])
 
@@ -80,23 +80,11 @@ extension LeaseStore {
 
     /// Keeps `register` from beginning a new incarnation until the acquisition is over, but not a heartbeat from being
     /// written: an acquisition that waits must not make its own node look dead.
-    static let lockIncarnation = PreparedQuery(
+    package static let lockIncarnation = PreparedQuery(
         "leases.lockIncarnation", "SELECT id FROM nodes WHERE id = $1 AND incarnation = $2 FOR KEY SHARE",
         [.int2, .int8])
 
-    /// Makes the rows of slots that have none. Waits for another transaction that is making one of them.
-    static let makeLeases = PreparedQuery(
-        "leases.make",
-        """
-        INSERT INTO leases (slot, node, incarnation, epoch)
-        SELECT wanted.slot, node.id, node.incarnation, 1
-        FROM unnest($1) AS wanted (slot), nodes AS node WHERE node.id = $2 AND node.incarnation = $3
-        ORDER BY wanted.slot
-        ON CONFLICT (slot) DO NOTHING
-        RETURNING slot, epoch
-        """, [.int2Array, .int2, .int8])
-
-    static let lockLeases = PreparedQuery(
+    package static let lockLeases = PreparedQuery(
         "leases.lockLeases", "SELECT slot FROM leases WHERE slot = ANY ($1) ORDER BY slot FOR UPDATE", [.int2Array])
 
     /// Leaves out what another transaction has locked: another taker, or an owner that gives it away. One that stands still
@@ -114,7 +102,7 @@ extension LeaseStore {
         WHERE lease.slot = ANY ($1) AND (node.id IS NULL OR lane.lane = lease.slot % node.lanes)
         """
 
-    static let lockLosersLanes = PreparedQuery(
+    package static let lockLosersLanes = PreparedQuery(
         "leases.lockLosersLanes",
         """
         SELECT 1 FROM lanes
@@ -122,23 +110,15 @@ extension LeaseStore {
         ORDER BY node, incarnation, lane FOR UPDATE
         """, [.int2Array])
 
-    static let renewLosersLanes = PreparedQuery(
+    package static let renewLosersLanes = PreparedQuery(
         "leases.renewLosersLanes",
         """
         UPDATE lanes SET gen = gen + 1
         WHERE (node, incarnation, lane) IN (SELECT lane.node, lane.incarnation, lane.lane \(losersLanes))
         """, [.int2Array])
 
-    static let takeLeases = PreparedQuery(
-        "leases.take",
-        """
-        UPDATE leases SET node = $2, incarnation = $3, epoch = epoch + 1, acquired_at = clock_timestamp()
-        WHERE slot = ANY ($1)
-        RETURNING slot, epoch
-        """, [.int2Array, .int2, .int8])
-
     /// Lanes of incarnations that are over and hold nothing any more. One that is in use is left for the next time.
-    static let forgetLanes = PreparedQuery(
+    package static let forgetLanes = PreparedQuery(
         "leases.forgetLanes",
         """
         DELETE FROM lanes WHERE (node, incarnation, lane) IN (
@@ -147,9 +127,6 @@ extension LeaseStore {
                 AND NOT EXISTS (SELECT FROM leases WHERE node = lane.node AND incarnation = lane.incarnation)
             ORDER BY node, incarnation, lane FOR UPDATE SKIP LOCKED)
         """)
-
-    static let ownedLeases = PreparedQuery(
-        "leases.owned", "SELECT slot, epoch FROM leases WHERE node = $1 AND incarnation = $2", [.int2, .int8])
 
     static let allLeases = PreparedQuery(
         "leases.all", "SELECT slot, node, incarnation, epoch FROM leases ORDER BY slot")

@@ -10,7 +10,7 @@ public struct LeaseStore: Sendable {
     /// Milliseconds that a node's ids may run ahead of what it has reserved (design 5).
     public static let reservation: Int64 = 5 * 60 * 1000
 
-    let database: Database
+    package let database: Database
     let patience: LeasePatience
 
     /// The tables of `database`; the times are design's unless a test needs others.
@@ -83,48 +83,6 @@ public struct LeaseStore: Sendable {
         return try row.int("high_water_ms")
     }
 
-    /// Takes `slots`, whoever held them, and returns their new epochs. After it has returned the losers cannot commit.
-    ///
-    /// `losersAreDead`: their lanes' connections are ended, so that one which stalls inside a transaction cannot hold the
-    /// acquisition up. Throws `.fenced` when a newer incarnation of this node runs.
-    public func acquire(
-        _ slots: some Collection<Slot> & Sendable, for identity: NodeIdentity, losersAreDead: Bool = true
-    ) async throws(StoreError) -> [Slot: Epoch] {
-        let numbers = SQLValue.intArray(slots.map { Int64($0.rawValue) }.sorted())
-        let node: [SQLValue] = [.int(identity.node), .int(identity.incarnation)]
-        if losersAreDead {
-            // In a transaction of its own: the backends must be gone before their rows are waited for.
-            try await database.run(Statement(LeaseStore.endLosersBackends, [numbers] + node))
-        }
-        return try await database.transaction(timeout: .seconds(30)) { transaction throws(StoreError) in
-            // Slots that have never been owned have no row to lock: whoever makes it first owns it, and a second taker
-            // waits here for the first one's commit, so that below it finds a loser to fence.
-            let first = try transaction.run([
-                Statement(LeaseStore.lockIncarnation, node),
-                Statement(LeaseStore.makeLeases, [numbers] + node),
-            ])
-            guard !first[0].isEmpty else { throw .fenced }
-            let made = try LeaseStore.epochs(first[1])
-            let held = SQLValue.intArray(
-                slots.filter { made[$0] == nil }.map { Int64($0.rawValue) }.sorted())
-            let answers = try transaction.run([
-                Statement(LeaseStore.lockLeases, [held]),
-                Statement(LeaseStore.lockLosersLanes, [held]),
-                Statement(LeaseStore.renewLosersLanes, [held]),
-                Statement(LeaseStore.takeLeases, [held] + node),
-                Statement(LeaseStore.forgetLanes),
-            ])
-            return made.merging(try LeaseStore.epochs(answers[3])) { $1 }
-        }
-    }
-
-    /// What `identity` owns.
-    public func owned(by identity: NodeIdentity) async throws(StoreError) -> [Slot: Epoch] {
-        let rows = try await database.run(
-            Statement(LeaseStore.ownedLeases, [.int(identity.node), .int(identity.incarnation)]))
-        return try LeaseStore.epochs(rows)
-    }
-
     /// One row of the table of leases.
     public struct Lease: Sendable, Equatable {
         public var slot: Slot
@@ -152,7 +110,7 @@ public struct LeaseStore: Sendable {
 
     // MARK: Machinery
 
-    static func epochs(_ rows: Rows) throws(StoreError) -> [Slot: Epoch] {
+    package static func epochs(_ rows: Rows) throws(StoreError) -> [Slot: Epoch] {
         var epochs: [Slot: Epoch] = [:]
         for row in rows { epochs[try slot(row)] = try row.int("epoch") }
         return epochs

@@ -59,7 +59,7 @@ struct NodeEngine: Sendable {
         let engine = NodeEngine(
             system: system, identifiers: identifiers, realtime: realtime, transport: transport,
             cluster: ClusterNode(foundations), address: address)
-        try await realtime.start(slots: [])
+        try await realtime.start()
         do {
             try await transport.start()
         } catch {

@@ -2,7 +2,7 @@ import FluxCore
 
 /// The set-based statements of a lane's batch: one statement for all changes of a kind, its rows as arrays.
 ///
-/// Order within a batch: `insertMessages`, `updateMessages`, `deleteMessages` with `deleteReactionsOfMessages`,
+/// Order within a batch: `insertMessages`, `updateMessages`, `deleteMessages`,
 /// `clearReactions`, `removeReactions`, `addReactions` (folded by `ReactionFold`), `appendLog`. Any sequence of changes
 /// can be brought into it: a message is created before it is edited and never edited after its deletion.
 ///
@@ -49,16 +49,6 @@ public enum LaneStatements {
             deleteMessagesQuery,
             [
                 .ids(deletions.map(\.channelID)), .ids(deletions.map(\.messageID)), .intArray(deletions.map(\.seq)),
-            ])
-    }
-
-    /// What goes with `deleteMessages`.
-    public static func deleteReactionsOfMessages(_ deletions: [MessageDeletion]) -> Statement {
-        Statement(
-            clearReactionsQuery,
-            [
-                .ids(deletions.map(\.channelID)), .ids(deletions.map(\.messageID)),
-                .textArray(deletions.map { _ in nil }),
             ])
     }
 

@@ -13,14 +13,6 @@ extension Statement {
         Statement(Queries.update, channelParameters(channel))
     }
 
-    /// New positions of several channels of one guild.
-    public static func updateChannelPositions(_ positions: [ChannelID: Int], guildID: GuildID) -> Statement {
-        let ordered = positions.sorted { $0.key < $1.key }
-        return Statement(
-            Queries.move,
-            [.id(guildID), .ids(ordered.map(\.key)), .intArray(ordered.map { Int64($0.value) })])
-    }
-
     /// The channel of a guild goes, with its overwrites and invites; channels under it lose their parent. Its messages
     /// are removed little by little (`Maintenance`).
     public static func deleteChannel(_ id: ChannelID, guildID: GuildID) -> Statement {
@@ -84,13 +76,6 @@ extension Statement {
                 last_pin_at = $15
             WHERE id = $1 AND guild_id IS NOT DISTINCT FROM $2
             """, types)
-
-        static let move = PreparedQuery(
-            "channels.move",
-            """
-            UPDATE channels c SET position = p.position FROM unnest($2, $3) AS p (id, position)
-            WHERE c.id = p.id AND c.guild_id = $1
-            """, [.int8, .int8Array, .int4Array])
 
         static let delete = PreparedQuery(
             "channels.delete",
