@@ -78,9 +78,7 @@ final class EngineLoop: @unchecked Sendable {
             // Before what is posted to other loops leaves, so that all of it crosses in one hop.
             atEndOfTurn: { [services] work in services.mesh.atEndOfTurn(.relay, work) },
             handOver: { [services] loop, events in
-                services.run(on: loop) { target in
-                    for entry in events { target.registry.deliver(entry.event, of: entry.key) }
-                }
+                services.run(on: loop) { $0.registry.deliver(events) }
             },
             breakOff: { [services] loop, key in services.run(on: loop) { $0.registry.breakStream(key) } },
             succeed: { [services] loop, key, succession in

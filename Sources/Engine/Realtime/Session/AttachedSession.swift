@@ -2,21 +2,18 @@ import FluxCore
 
 /// One connection's hold on a session. When another connection takes the session up, this one's calls do nothing more.
 final class AttachedSession: SessionHandle {
-    private let session: Session
-    private weak var transport: (any SessionTransport)?
+    private let key: SessionKey
+    /// The session, while this connection holds it. It is ended by hand: a weak reference would slow every delivery.
+    private var held: Session?
 
-    init(_ session: Session, transport: any SessionTransport) {
-        self.session = session
-        self.transport = transport
+    init(_ session: Session) {
+        key = session.key
+        held = session
     }
 
-    var identifier: String { session.identifier }
+    var identifier: String { key.description }
 
-    /// The session, if this connection still holds it.
-    private var held: Session? {
-        guard let transport, session.transport === transport else { return nil }
-        return session
-    }
+    func end() { held = nil }
 
     func heartbeat(acknowledged: UInt64?) {
         if let acknowledged { held?.acknowledge(acknowledged) }

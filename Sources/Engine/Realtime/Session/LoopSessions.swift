@@ -57,8 +57,8 @@ final class LoopSessions {
         let session = Session(key: key, identity: identity, request: request, loop: loop, limits: services.limits)
         sessions[key] = session
         services.sessions.set(key, loop: loop.index)
-        session.attach(transport)
-        completion(.success(AttachedSession(session, transport: transport)))
+        let hold = session.attach(transport)
+        completion(.success(hold))
         beginOpenings()
     }
 
@@ -153,10 +153,10 @@ final class LoopSessions {
         let transport = client.transport
         session.releaseTransport()?.close(.unknownError)
         session.acknowledge(client.sequence)
-        session.attach(transport)
+        let hold = session.attach(transport)
         let wasOffline = session.countsAsOffline
         session.countsAsOffline = false
-        client.completion(.success(AttachedSession(session, transport: transport)))
+        client.completion(.success(hold))
         for dispatch in missed { transport.deliver(dispatch.event, sequence: dispatch.sequence) }
         session.dispatch(StreamEvent(kind: .resumed, body: Array("{}".utf8)))
         loop.answerMembers(of: session)

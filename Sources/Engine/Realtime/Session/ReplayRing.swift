@@ -6,7 +6,10 @@ import Collections
 /// It is also where dispatches wait for a client that has enough to read: its connection lets them pass, and asks for them
 /// later. They are held beyond the bounds, `patience` times as much, so that such a client does not lose its session.
 package struct ReplayRing {
-    private var events: Deque<StreamEvent> = []
+    /// Each run with the sequence number of its first event. The front of the oldest one may be dropped already.
+    private var runs: Deque<(first: UInt64, run: EventRun)> = []
+    /// How many dispatches are held.
+    package private(set) var count = 0
     /// The sequence number of the newest dispatch; 0 before the first.
     package private(set) var lastSequence: UInt64 = 0
     /// What the held events cost in bytes.
@@ -31,23 +34,27 @@ package struct ReplayRing {
         for event in events { _ = append(event) }
     }
 
-    /// How many dispatches are held.
-    package var count: Int { events.count }
+    private var oldest: UInt64 { lastSequence + 1 - UInt64(count) }
 
     /// Takes in the next dispatch. - Returns: its sequence number.
-    package mutating func append(_ event: StreamEvent) -> UInt64 {
-        lastSequence += 1
-        events.append(event)
-        cost += event.cost
+    package mutating func append(_ event: StreamEvent) -> UInt64 { append(EventRun([event])) }
+
+    /// Takes in the next dispatches. - Returns: the sequence number of the first.
+    package mutating func append(_ run: EventRun) -> UInt64 {
+        let first = lastSequence + 1
+        runs.append((first, run))
+        lastSequence += UInt64(run.events.count)
+        count += run.events.count
+        cost += run.cost
+        if firstOwed == nil { dropOldest(count - max(1, maximumCount)) }
         while isOverfull { dropOldest() }
-        return lastSequence
+        return first
     }
 
     private var isOverfull: Bool {
-        guard events.count > maximumCount || cost > maximumCost, events.count > 1 else { return false }
-        let oldest = lastSequence - UInt64(events.count - 1)
+        guard count > maximumCount || cost > maximumCost, count > 1 else { return false }
         guard let firstOwed, firstOwed <= oldest else { return true }
-        return events.count > maximumCount * Self.patience || cost > maximumCost * Self.patience
+        return count > maximumCount * Self.patience || cost > maximumCost * Self.patience
     }
 
     /// The connection lets everything after `sequence` pass; nil: nothing any more.
@@ -55,32 +62,42 @@ package struct ReplayRing {
 
     /// The dispatch after `sequence`; nil if it is no longer held, or not there yet.
     package func dispatch(after sequence: UInt64) -> StreamEvent? {
-        let missing = lastSequence - min(sequence, lastSequence)
-        return missing > 0 && missing <= UInt64(events.count) ? events[events.count - Int(missing)] : nil
+        sequence < lastSequence && sequence + 1 >= oldest ? held(sequence + 1) : nil
+    }
+
+    private func held(_ sequence: UInt64) -> StreamEvent {
+        var (low, high) = (0, runs.count - 1)
+        while low < high {
+            let middle = (low + high + 1) / 2
+            if runs[middle].first <= sequence { low = middle } else { high = middle - 1 }
+        }
+        return runs[low].run.events[Int(sequence - runs[low].first)]
     }
 
     /// The client has everything up to `sequence`; numbers that were never given out count as the last one.
     package mutating func acknowledge(_ sequence: UInt64) {
-        let kept = Int(clamping: lastSequence - min(sequence, lastSequence))
-        while events.count > kept { dropOldest() }
-        if events.isEmpty { events = [] }
+        dropOldest(count - Int(clamping: lastSequence - min(sequence, lastSequence)))
+        if runs.isEmpty { runs = [] }
     }
 
-    /// Drops the oldest dispatch to free memory. - Returns: the bytes freed, 0 if there is none.
+    /// Drops the oldest dispatches to free memory. - Returns: the bytes freed, 0 if there is none.
     @discardableResult
-    package mutating func dropOldest() -> Int {
-        guard let oldest = events.popFirst() else { return 0 }
-        cost -= oldest.cost
-        return oldest.cost
+    package mutating func dropOldest(_ number: Int = 1) -> Int {
+        let (costBefore, kept) = (cost, count - max(0, number))
+        while count > kept, let (first, run) = runs.first {
+            let start = Int(oldest - first)
+            let end = min(run.events.count, start + count - kept)
+            cost -= run.cost(of: start..<end)
+            count -= end - start
+            if end == run.events.count { runs.removeFirst() }
+        }
+        return costBefore - cost
     }
 
     /// The dispatches after `sequence` with their numbers, oldest first; nil if one of them is no longer held or
     /// `sequence` was never given out.
     package func dispatches(after sequence: UInt64) -> [(sequence: UInt64, event: StreamEvent)]? {
-        guard sequence <= lastSequence else { return nil }
-        let missing = lastSequence - sequence
-        guard missing <= UInt64(events.count) else { return nil }
-        let first = events.count - Int(missing)
-        return (first..<events.count).map { (lastSequence - UInt64(events.count - 1 - $0), events[$0]) }
+        guard sequence <= lastSequence, lastSequence - sequence <= UInt64(count) else { return nil }
+        return (sequence..<lastSequence).map { ($0 + 1, held($0 + 1)) }
     }
 }

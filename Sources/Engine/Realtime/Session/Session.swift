@@ -20,6 +20,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
 
     private(set) var ring: ReplayRing
     private(set) var transport: (any SessionTransport)?
+    private var hold: AttachedSession?
     /// What the session listens to, and its place in each stream.
     private(set) var subscriptions: [StreamKey: Subscription] = [:]
     private(set) var phase: Phase = .opening
@@ -74,15 +75,20 @@ final class Session: StreamSubscriber, @unchecked Sendable {
 
     // MARK: The connection
 
-    func attach(_ transport: any SessionTransport) {
+    /// - Returns: the connection's hold on the session, until `releaseTransport`.
+    func attach(_ transport: any SessionTransport) -> AttachedSession {
+        let hold = AttachedSession(self)
+        self.hold = hold
         self.transport = transport
         ring.owe(after: nil)
+        return hold
     }
 
     /// Lets go of the connection, which from here on hears nothing of this session.
     @discardableResult
     func releaseTransport() -> (any SessionTransport)? {
         defer { transport = nil }
+        hold.take()?.end()
         return transport
     }
 
@@ -91,12 +97,12 @@ final class Session: StreamSubscriber, @unchecked Sendable {
 
     /// Frees half of the replay memory; a client that needs what is dropped gets INVALID_SESSION.
     func halveReplay() {
-        for _ in 0..<(ring.count + 1) / 2 { ring.dropOldest() }
+        ring.dropOldest((ring.count + 1) / 2)
     }
 
     // MARK: Dispatching
 
-    /// Sends one dispatch and keeps it for a resume. Runs once per session and event.
+    /// Sends one dispatch and keeps it for a resume.
     func dispatch(_ event: StreamEvent) {
         let sequence = ring.append(event)
         transport?.deliver(event, sequence: sequence)
@@ -121,13 +127,22 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     }
 
     func receive(_ event: StreamEvent) {
-        if let shard = request.shard, shard.index != 0, event.isOfDirectConversation { return }
-        if identity.isBot, !event.intents.isEmpty, request.intents.isDisjoint(with: event.intents),
-            event.subject != userID
-        {
+        if wants(event) { dispatch(event) }
+    }
+
+    func receive(_ run: EventRun) {
+        guard !identity.isBot && request.shard == nil || run.events.allSatisfy(wants) else {
+            for event in run.events { receive(event) }
             return
         }
-        dispatch(event)
+        let first = ring.append(run)
+        transport?.deliver(run, first: first)
+    }
+
+    private func wants(_ event: StreamEvent) -> Bool {
+        if let shard = request.shard, shard.index != 0, event.isOfDirectConversation { return false }
+        return !identity.isBot || event.intents.isEmpty || !request.intents.isDisjoint(with: event.intents)
+            || event.subject == userID
     }
 
     // MARK: Subscriptions

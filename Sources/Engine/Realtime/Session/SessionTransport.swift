@@ -10,6 +10,9 @@ public protocol SessionTransport: AnyObject {
     /// (`SessionHandle.following`).
     func deliver(_ event: StreamEvent, sequence: UInt64)
 
+    /// The same for several dispatches, numbered from `first`.
+    func deliver(_ run: EventRun, first: UInt64)
+
     /// Does the work, later and once, when the client has taken everything that was delivered. Takes the place of what was
     /// asked for before; forgotten when the connection ends.
     func whenTaken(_ work: @escaping () -> Void)
@@ -23,4 +26,10 @@ public protocol SessionTransport: AnyObject {
 
     /// Closes the connection with `code`. The session has let go of the connection before and hears nothing more of it.
     func close(_ code: GatewayCloseCode)
+}
+
+extension SessionTransport {
+    public func deliver(_ run: EventRun, first: UInt64) {
+        for (sequence, event) in zip(first..., run.events) { deliver(event, sequence: sequence) }
+    }
 }

@@ -5,6 +5,8 @@ package protocol StreamSubscriber: AnyObject {
     var userID: UserID { get }
     /// An event for this subscriber, in stream order.
     func receive(_ event: StreamEvent)
+    /// The same for several events.
+    func receive(_ run: EventRun)
     /// The subscription is over: the member was removed or the stream ended.
     /// - Parameter isInDoubt: a later owner says that the member was removed than the one that gave the snapshot. That one may have lost
     ///   the stream and not known it: what the subscriber knows from elsewhere may be newer than the removal.
@@ -13,6 +15,10 @@ package protocol StreamSubscriber: AnyObject {
     func perform(_ control: StreamControl)
     /// Events were lost, or more than the bound gathered before the snapshot came: the session cannot go on (I6).
     func subscriptionBroken(_ key: StreamKey)
+}
+
+extension StreamSubscriber {
+    package func receive(_ run: EventRun) { for event in run.events { receive(event) } }
 }
 
 /// One subscriber's place in one stream on one loop. Follows "register first, buffer, take the snapshot with its position,

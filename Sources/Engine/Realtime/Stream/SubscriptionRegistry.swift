@@ -127,6 +127,28 @@ package final class SubscriptionRegistry {
         settleWaiting(in: stream)
     }
 
+    /// Hands out the events of one turn. Neighbours for the same subscribers go as one run, so that each subscriber is visited once.
+    package func deliver(_ entries: [RelayHub.Entry]) {
+        var rest = entries[...]
+        while let (key, event) = rest.popFirst() {
+            guard let stream = streams[key], stream.waiting.isEmpty, event.control == nil else {
+                deliver(event, of: key)
+                continue
+            }
+            var (events, cost) = ([event], event.cost)
+            stream.position = event.position
+            while cost < EventRun.costLimit, let next = rest.first, next.key == key, next.event.control == nil,
+                next.event.audience == event.audience
+            {
+                events.append(next.event)
+                cost += next.event.cost
+                stream.position = next.event.position
+                rest.removeFirst()
+            }
+            handOut(EventRun(events), to: event.audience, in: stream)
+        }
+    }
+
     /// Hands one event to every subscriber of its stream on this loop that it is for.
     package func deliver(_ event: StreamEvent, of key: StreamKey) {
         guard let stream = streams[key] else { return }
@@ -137,16 +159,20 @@ package final class SubscriptionRegistry {
             perform(control, with: event, in: stream)
             return
         }
-        switch event.audience {
+        handOut(EventRun([event]), to: event.audience, in: stream)
+    }
+
+    private func handOut(_ run: EventRun, to audience: Audience, in stream: StreamSubscribers) {
+        switch audience {
         case .everyone:
-            for group in stream.groups { handOut(event, to: group) }
+            for group in stream.groups { handOut(run, to: group) }
         case .viewers(let channel):
-            for group in stream.groups where group.visibility?.contains(channel) ?? true { handOut(event, to: group) }
+            for group in stream.groups where group.visibility?.contains(channel) ?? true { handOut(run, to: group) }
         case .users(let users):
             for user in users {
                 for subscription in stream.byUser[user] ?? [] where subscription.group != nil {
-                    deliveries += 1
-                    subscription.subscriber.receive(event)
+                    deliveries += UInt64(run.events.count)
+                    subscription.subscriber.receive(run)
                 }
             }
         case .nobody:
@@ -170,9 +196,9 @@ package final class SubscriptionRegistry {
         for subscription in stream.byUser.values.joined() { subscription.subscriber.subscriptionBroken(key) }
     }
 
-    private func handOut(_ event: StreamEvent, to group: SubscriberGroup) {
-        deliveries += UInt64(group.members.count)
-        for subscription in group.members { subscription.subscriber.receive(event) }
+    private func handOut(_ run: EventRun, to group: SubscriberGroup) {
+        deliveries += UInt64(group.members.count * run.events.count)
+        for subscription in group.members { subscription.subscriber.receive(run) }
     }
 
     /// An event for a subscription that is not live.

@@ -54,6 +54,8 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     private var heldBack: [(opcode: GatewayOpcode, body: JSON)] = []
 
     private var frames: OutboundFrames
+    /// Comes after all that is in `frames`.
+    private var runs = WaitingRuns()
     private var socket = OutboundSocket()
     private var isFlushDue = false
     private var batchWindow: BatchWindow
@@ -156,6 +158,7 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
         heldBack = []
         whenTaken = nil
         frames.discard()
+        runs = WaitingRuns()
         letGoOfSession()
     }
 
@@ -425,13 +428,20 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     private func appendClose(_ code: WebSocketCloseCode?) {
         var payload = ByteBuffer()
         if let code { payload.writeInteger(code.rawValue) }
+        writeRuns()
         frames.append(.close, payload: payload)
     }
 
     // MARK: Sending
 
     /// Bytes that wait in this connection.
-    private var unsent: Int { frames.byteCount + socket.unsent }
+    private var unsent: Int { frames.byteCount + runs.byteCount + socket.unsent }
+
+    private func writeRuns() {
+        guard runs.byteCount > 0 else { return }
+        if frames.buffer.capacity == 0 { frames.buffer = loop.takeBuffer() }
+        runs.move(to: &frames)
+    }
 
     /// Adds to what leaves at the end of this turn.
     @inline(__always)
@@ -439,12 +449,14 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
         // A client that is too slow is closed at the end of the turn, not here: the session is in the middle of a delivery.
         guard !backlog.isTooLong else { return }
         if frames.buffer.capacity == 0 { frames.buffer = loop.takeBuffer() }
+        writeRuns()
         write(&frames)
         flushSoon()
     }
 
     /// Adds what the client is owed for something that it said. No session holds it.
     private func answer(_ write: (inout OutboundFrames) -> Void) {
+        writeRuns()
         let before = frames.byteCount
         enqueue(write)
         backlog.answered(frames.byteCount - before)
@@ -455,6 +467,11 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     private func take(_ event: StreamEvent, sequence: UInt64) {
         loop.counters.deliveries += 1
         enqueue { $0.append(event, sequence: sequence) }
+        took(upTo: sequence)
+    }
+
+    @inline(__always)
+    private func took(upTo sequence: UInt64) {
         lastSequence = sequence
         if backlog.took(unsent: unsent) {
             session?.holdBack(after: sequence)
@@ -496,6 +513,7 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
             return
         }
         guard !isCollected() else { return }
+        writeRuns()
         frames.seal()
         guard !socket.isBusy else { return }
         send(context)
@@ -509,7 +527,9 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
 
     /// Whether what has gathered waits for more. What ends the connection does not, nor what is enough for a batch.
     private func isCollected() -> Bool {
-        guard isBatched, case .none = ending, frames.byteCount < OutboundFrames.batchByteLimit else { return false }
+        guard isBatched, case .none = ending, frames.byteCount + runs.byteCount < OutboundFrames.batchByteLimit else {
+            return false
+        }
         switch batchWindow.decide(at: .now()) {
         case .send: return false
         case .collect(let time):
@@ -554,6 +574,7 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
         guard let context else { return }
         socket.channelHasSent(on: context, isSecure: isSecure)
         guard !isFlushDue else { return }
+        writeRuns()
         frames.seal()
         send(context)
     }
@@ -574,6 +595,15 @@ extension GatewayHandler: SessionTransport {
     func deliver(_ event: StreamEvent, sequence: UInt64) {
         guard case .none = ending else { return }
         if backlog.isHoldingBack { backlog.letPass(event.cost) } else { take(event, sequence: sequence) }
+    }
+
+    func deliver(_ run: EventRun, first: UInt64) {
+        guard case .none = ending, !backlog.isTooLong else { return }
+        guard !backlog.isHoldingBack else { return backlog.letPass(run.cost) }
+        loop.counters.deliveries += run.events.count
+        runs.append(run, first: first)
+        flushSoon()
+        took(upTo: first + UInt64(run.events.count - 1))
     }
 
     func whenTaken(_ work: @escaping () -> Void) {

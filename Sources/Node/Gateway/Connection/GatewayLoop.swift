@@ -6,7 +6,7 @@ import NIOCore
 /// `@unchecked Sendable`: it is handed out by ``Gateway`` to handlers of its own loop, and touched only there.
 final class GatewayLoop: @unchecked Sendable {
     /// Spare buffers larger than this are given back, so that one large READY is not kept for ever.
-    private static let spareBufferCapacity = 64 * 1024
+    private static let spareBufferCapacity = 2 * Backlog.room
     /// Bytes of spare buffers that are kept.
     private static let spareBytesLimit = 16 << 20
     private static let newBufferCapacity = 2048

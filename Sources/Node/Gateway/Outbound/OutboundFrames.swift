@@ -31,6 +31,11 @@ struct OutboundFrames {
     /// Bytes that are waiting.
     var byteCount: Int { buffer.readableBytes }
 
+    /// Makes room for payloads in one step. Compressed ones need far less.
+    mutating func expect(_ byteCount: Int) {
+        if deflate == nil { buffer.reserveCapacity(minimumWritableBytes: byteCount) }
+    }
+
     /// Puts a dispatch at the end.
     mutating func append(_ event: StreamEvent, sequence: UInt64) {
         withUnsafeTemporaryAllocation(byteCount: DispatchHead.maximumByteCount, alignment: 1) { head in
@@ -104,24 +109,38 @@ struct OutboundFrames {
 
     /// The path of most payloads: the length is known, so everything is written once, where it belongs.
     private mutating func appendText(head: UnsafeRawBufferPointer, body: UnsafeRawBufferPointer) {
-        let length = head.count + body.count + 1
-        let header = WebSocketFrameHeader(opcode: .text, payloadLength: length)
-        let bodyStart = header.byteCount + head.count
-        buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: header.byteCount + length) { bytes in
-            header.write(to: bytes)
-            UnsafeMutableRawBufferPointer(rebasing: bytes[header.byteCount..<bodyStart]).copyMemory(from: head)
+        let header = WebSocketFrameHeader(opcode: .text, payloadLength: head.count + body.count + 1)
+        write(head: head, body: body, after: header.byteCount) { header.write(to: $0) }
+    }
+
+    /// Writes a payload, uncompressed, behind the bytes that `front` writes. All writes stay below `end`, for which the buffer has made room.
+    @inline(__always)
+    private mutating func write(
+        head: UnsafeRawBufferPointer, body: UnsafeRawBufferPointer, after start: Int,
+        front: (UnsafeMutableRawBufferPointer) -> Void
+    ) {
+        let bodyStart = start + head.count
+        let end = bodyStart + body.count + 1
+        buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: end) { bytes in
+            front(bytes)
+            UnsafeMutableRawBufferPointer(rebasing: bytes[start..<bodyStart]).copyMemory(from: head)
             UnsafeMutableRawBufferPointer(rebasing: bytes[bodyStart...]).copyMemory(from: body)
-            bytes[bodyStart + body.count] = UInt8(ascii: "}")
-            return header.byteCount + length
+            bytes[end - 1] = UInt8(ascii: "}")
+            return end
         }
     }
 
     private mutating func appendToBatch(head: UnsafeRawBufferPointer, body: UnsafeRawBufferPointer) {
         var frame = open ?? (start: begin(), payloads: 0, bytes: 0)
-        write(ascii: frame.payloads == 0 ? "[" : ",")
-        write(head)
-        write(body)
-        write(ascii: "}")
+        let separator: Unicode.Scalar = frame.payloads == 0 ? "[" : ","
+        if deflate == nil {
+            write(head: head, body: body, after: 1) { $0[0] = UInt8(ascii: separator) }
+        } else {
+            write(ascii: separator)
+            write(head)
+            write(body)
+            write(ascii: "}")
+        }
         frame.payloads += 1
         frame.bytes += head.count + body.count + 1
         open = frame
