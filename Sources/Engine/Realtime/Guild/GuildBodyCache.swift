@@ -5,11 +5,13 @@ struct GuildBodyCache {
     /// The members of the guild object, roles included, without braces.
     private(set) var guild: [UInt8]?
     private var channels: [ChannelID: [UInt8]] = [:]
+    private var presences: [UserID: [UInt8]] = [:]
     /// The channels in the order of the list.
     private(set) var channelOrder: [ChannelID]?
 
     mutating func forgetGuild() { guild = nil }
     mutating func forgetChannel(_ id: ChannelID) { channels[id] = nil }
+    mutating func forgetPresence(_ id: UserID) { presences[id] = nil }
     mutating func forgetChannelOrder() { channelOrder = nil }
 
     mutating func keepGuild(_ encoded: [UInt8]) -> [UInt8] {
@@ -22,6 +24,15 @@ struct GuildBodyCache {
         var writer = JSONWriter()
         channel.write(to: &writer)
         channels[channel.id] = writer.bytes
+        return writer.bytes
+    }
+
+    mutating func presence(of id: UserID, among all: [UserID: Presence], in guildID: GuildID) -> [UInt8]? {
+        if let known = presences[id] { return known }
+        guard let presence = all[id] else { return nil }
+        var writer = JSONWriter()
+        presence.write(to: &writer, guildID: guildID)
+        presences[id] = writer.bytes
         return writer.bytes
     }
 

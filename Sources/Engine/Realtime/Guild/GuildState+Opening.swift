@@ -11,7 +11,7 @@ extension GuildState {
         guard let member = members[userID]?.member, let visibility = visibility(of: userID) else { return nil }
         let isLarge = members.count > largeThreshold
         let shown = isLarge ? largeGuildMembers(around: userID, wantsPresences: wantsPresences) : memberIDs
-        var writer = JSONWriter(capacity: 2048 + visibility.channels.count * 420 + shown.count * 480)
+        var writer = JSONWriter(capacity: 2048 + visibility.channels.count * 420 + shown.count * 720)
         writer.beginObject()
         writer.rawMembers(guildBody())
         writer.field("joined_at", member.joinedAt)
@@ -32,7 +32,9 @@ extension GuildState {
         writer.key("presences")
         writer.beginArray()
         if wantsPresences {
-            for id in shown { presences[id]?.write(to: &writer, guildID: guild.id) }
+            for id in shown {
+                if let body = bodies.presence(of: id, among: presences, in: guild.id) { writer.raw(body) }
+            }
         }
         writer.endArray()
         for name in Self.emptyLists { writer.emptyListField(name) }
@@ -56,7 +58,7 @@ extension GuildState {
     /// In a large guild: the member's own, and everyone with a presence if these are shown.
     private func largeGuildMembers(around userID: UserID, wantsPresences: Bool) -> [UserID] {
         guard wantsPresences else { return [userID] }
-        return Set(presences.keys).union([userID]).sorted()
+        return (presences[userID] == nil ? presences.keys + [userID] : Array(presences.keys)).sorted()
     }
 
     private mutating func guildBody() -> [UInt8] {

@@ -187,7 +187,7 @@ extension GuildState {
         absentTimeOuts[userID] = entry.member.timedOutUntil
         let place = memberIDs.place(for: userID)
         if place < memberIDs.count, memberIDs[place] == userID { memberIDs.remove(at: place) }
-        presences[userID] = nil
+        setPresence(.offline(userID))
     }
 
     /// The member object with its user, encoded; nil for those who are none.
@@ -224,6 +224,7 @@ extension GuildState {
 
     mutating func setPresence(_ presence: Presence) {
         presences[presence.userID] = presence.status.shown == .offline ? nil : presence
+        bodies.forgetPresence(presence.userID)
     }
 
     private mutating func countOverwrites(of channel: Channel, by step: Int) {

@@ -15,7 +15,10 @@ struct ReadyBody {
     var userID: UserID
 
     func encoded() -> [UInt8] {
-        var writer = JSONWriter()
+        // The session keeps it until the first heartbeat, so it must not grow by doubling.
+        let guildBytes = guilds.reduce(0) { $0 + 64 + (isBot ? 0 : $1.body?.count ?? 0) }
+        let sectionBytes = opening.sections.reduce(0) { $0 + 32 + $1.json.count }
+        var writer = JSONWriter(capacity: 512 + opening.ownUser.count + guildBytes + sectionBytes)
         writer.beginObject()
         writer.key("v")
         writer.int(10)

@@ -89,10 +89,14 @@ extension UserActor {
 
     /// Returns when it is known how the friends look. Asks those who are here; the others are offline.
     func learnFriendPresences() async {
+        guard !knowsFriendPresences else { return }
         if let friendsAsked { return await friendsAsked.value }
         let asking = Task { await self.askFriends() }
         friendsAsked = asking
         await asking.value
+        // A finished task keeps its three kilobytes.
+        friendsAsked = nil
+        knowsFriendPresences = true
     }
 
     private func askFriends() async {

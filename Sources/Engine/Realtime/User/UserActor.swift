@@ -42,6 +42,7 @@ distributed actor UserActor: KeyedActor {
     var friendPresences: [UserID: Presence] = [:]
     /// Asking the friends how they look, once in the actor's life; later they tell by themselves.
     var friendsAsked: Task<Void, Never>?
+    var knowsFriendPresences = false
     /// Changes are planned, committed and applied one after the other.
     let turns = TurnQueue()
     /// The edge's keys of changes that may come again.

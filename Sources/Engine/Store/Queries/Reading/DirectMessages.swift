@@ -94,11 +94,12 @@ public struct DirectMessages: Sendable {
             INSERT INTO channels (id, kind, recipients) SELECT channel_id, $4, ARRAY[$1, $2] FROM made
             """, [.int8, .int8, .int8, .int2], repeatable: true)
 
+        // OFFSET 0 keeps Postgres from beginning with all channels where it has no statistics.
         static let list = PreparedQuery.forEach(
             "directMessages.list", order: 1, [.bool, .int4],
             """
-            SELECT \(ChannelRow.columns), \(isOpen) AS is_open FROM dm_members d JOIN channels c ON c.id = d.channel_id
-                \(ChannelRow.heads)
+            SELECT \(ChannelRow.columns), \(isOpen) AS is_open FROM dm_members d
+                CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = d.channel_id OFFSET 0) c \(ChannelRow.heads)
             WHERE d.user_id = wanted.id AND ($2 OR \(isOpen)) AND c.deleted_at IS NULL ORDER BY d.channel_id
                 LIMIT $3
             """)

@@ -77,11 +77,13 @@ public struct Memberships: Sendable {
     private static func clamp(_ limit: Int) -> Int { max(0, min(limit, pageLimit)) }
 
     enum Queries {
+        // No join: without statistics, as after a restore, Postgres would read every guild for every user.
         static let guildIDs = PreparedQuery.forEach(
             "memberships.guildIDs", order: 1, [.int4],
             """
-            SELECT m.guild_id FROM members m JOIN guilds g ON g.id = m.guild_id AND g.deleted_at IS NULL
-            WHERE m.user_id = wanted.id ORDER BY m.guild_id LIMIT $2
+            SELECT m.guild_id FROM members m
+            WHERE m.user_id = wanted.id AND (SELECT g.deleted_at IS NULL FROM guilds g WHERE g.id = m.guild_id)
+            ORDER BY m.guild_id LIMIT $2
             """)
 
         static let guildsForward = PreparedQuery(
