@@ -54,7 +54,7 @@ let package = Package(
         .systemLibrary(name: "CPNG", path: "Sources/CPNG", pkgConfig: "libpng", providers: [.apt(["libpng-dev"])]),
         .systemLibrary(name: "CWebP", path: "Sources/CWebP", pkgConfig: "libwebp", providers: [.apt(["libwebp-dev"])]),
 
-        // What tells of a crash. It is C because it runs in a signal handler, where Swift's runtime may not.
+        // The crash reporter. It is C because it runs in a signal handler, where Swift's runtime may not.
         .target(name: "CCrash", path: "Sources/CCrash"),
 
         // The engine.

@@ -7,10 +7,10 @@ cd "$root"
 say() { printf '%s\n' "$*" >&2; }
 die() { say "$*"; exit 1; }
 
-# What each step needs, by Debian's names.
+# The Debian packages that each step needs.
 build_packages=(libpq-dev libssl-dev libargon2-dev zlib1g-dev libturbojpeg0-dev libpng-dev libwebp-dev pkg-config git ca-certificates)
 test_packages=(python3 python3-venv)
-# What the first steps need that scripts/run prints.
+# The packages needed by the first steps that scripts/run prints.
 example_packages=(curl python3-venv)
 
 # Ends with one sentence unless a Swift 6.2 toolchain or newer is there.

@@ -18,9 +18,9 @@
 #include <sys/stat.h>
 #endif
 
-// What runs in the handler is safe there: it calls only functions that POSIX allows in one (signal-safety(7)), and besides
-// backtrace(3), whose first call, the one that allocates, is made beforehand. It takes no lock and no memory but what is
-// static here. Only one thread gets past the flag, so nothing static is shared.
+// The handler's code is signal-safe: it calls only functions that POSIX allows in one (signal-safety(7)), and besides backtrace(3), whose
+// first call, the one that allocates, is made beforehand. It takes no lock and no memory but what is static here. Only one thread gets past
+// the flag, so nothing static is shared.
 
 static const struct { int number; const char *name; } crashes[] = {
     {SIGABRT, "SIGABRT"}, {SIGBUS, "SIGBUS"}, {SIGFPE, "SIGFPE"},

@@ -66,7 +66,7 @@ import Testing
         let identity = try #require(try await owned.node.system.authenticator.identity(forToken: token))
         #expect(identity == .init(userID: owned.applicationID, isBot: true, loginID: nil))
         #expect(try await owned.node.system.authenticator.identity(forToken: "Bot \(token)") == identity)
-        // What is for people is closed to it, and the other way round.
+        // Routes for people are closed to a bot, and the other way round.
         let person = try await owned.node.get("/applications", Self.bot(token))
         #expect(person.status == 403)
         #expect(person.code == 20001)

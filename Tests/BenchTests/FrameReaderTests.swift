@@ -54,7 +54,7 @@ import Testing
         #expect(bytes.dropFirst(6).enumerated().map { $1 ^ [1, 2, 3, 4][$0 & 3] } == text)
     }
 
-    /// Whatever comes: a frame within the bytes, more is needed, or a violation; and no other reader of bytes traps.
+    /// Any input yields a frame within the bytes, a need for more, or a violation. No other reader of bytes traps either.
     @Test func randomBytesNeverTrap() async {
         var generator = FuzzGenerator(seed: 91)
         let alphabet = Array(#"{}[]",:\dtsop0123456789_EMSAG"#.utf8) + [0x81, 0x82, 0x89, 126, 127, 0, 255]

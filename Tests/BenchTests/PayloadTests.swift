@@ -100,7 +100,7 @@ import Testing
             object[key] = nil
             #expect(EventBody(.created, .object(object)) == nil, "without \(key)")
         }
-        // What takes back what did not survive is no entry of the log.
+        // The retraction of a message that did not survive is not an entry of the log.
         let retraction = EventBody(.deleted, ["id": "7", "channel_id": "5"])
         #expect(retraction != nil && retraction?.place == nil)
     }

@@ -26,7 +26,7 @@ import Testing
         #expect(schedule.take(at: 999_999_999) == nil)
         #expect(schedule.take(at: 1_050_000_000)?.due == 1_000_000_000)
         #expect(schedule.take(at: 1_050_000_000) == nil)
-        // What could not be sent in time is made up for; it stays due at its time.
+        // A send that missed its time is made up for; it stays due at its time.
         #expect(schedule.take(at: 1_950_000_000)?.due == 1_100_000_000)
         #expect(schedule.take(at: 1_950_000_000)?.due == 1_200_000_000)
     }

@@ -1,7 +1,7 @@
 import FluxCore
 import Testing
 
-/// What bots send as embeds, and Discord's limits.
+/// The embeds that bots send, and Discord's limits.
 @Suite struct EmbedFormTests {
     private func embeds(_ list: JSON) throws(APIError) -> JSON { try MessageDraft(json: ["embeds": list]).embeds }
 

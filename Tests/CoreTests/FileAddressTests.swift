@@ -36,7 +36,7 @@ import Testing
         let embed = try #require(message["embeds"]?.arrayValue?.first)
         #expect(embed["image"]?["url"] == "https://moved.example/attachments/2/5/chart%201.png")
         #expect(embed["title"] == "attachment://chart.png")
-        // What an embed shows is not listed once more.
+        // A file that an embed shows is not listed once more.
         #expect(message["attachments"]?.arrayValue?.compactMap { $0["id"] } == ["6"])
     }
 

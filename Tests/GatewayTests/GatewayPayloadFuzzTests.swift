@@ -8,8 +8,8 @@ import Testing
 
 @testable import FluxGateway
 
-/// What a client sends beside frames: bodies of IDENTIFY and RESUME, the URL, the handshake's head. Hostile ones are refused
-/// with a close code of the contract, never with a crash.
+/// A client's input besides frames: bodies of IDENTIFY and RESUME, the URL, the handshake's head. Hostile ones are refused with a close
+/// code of the contract, never with a crash.
 @Suite struct GatewayPayloadFuzzTests {
     private static let bodies: [JSON] = [
         [

@@ -6,7 +6,7 @@ import Testing
 
 @testable import FluxGateway
 
-/// What a client may write into the upgrade request and the bodies of IDENTIFY and RESUME.
+/// The values that a client may write into the upgrade request and the bodies of IDENTIFY and RESUME.
 @Suite struct GatewayRequestTests {
     // MARK: The query
 

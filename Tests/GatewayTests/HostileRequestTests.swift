@@ -9,7 +9,7 @@ import Testing
 @Suite struct HostileRequestTests {
     private static let hello = "GET /hello HTTP/1.1\r\nHost: a\r\n\r\n"
 
-    /// What came until the server closed.
+    /// Returns everything received until the server closed.
     private func answers(_ client: RawClient) async throws -> String {
         try await client.waitForClose()
         return try await client.wait { buffer in buffer.readString(length: buffer.readableBytes) }

@@ -179,7 +179,7 @@ struct AdminTests {
 
 @Suite("Log lines")
 struct LogTests {
-    /// What a logger writes.
+    /// Returns the lines that a logger writes.
     func lines(_ format: NodeConfiguration.LogSettings.Format, _ body: (Logger) -> Void) throws -> [String] {
         let pipe = Pipe()
         var settings = NodeConfiguration.LogSettings()

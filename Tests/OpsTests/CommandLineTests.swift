@@ -21,7 +21,7 @@ struct CommandLineTests {
             let lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init) + [""]
             for (line, next) in zip(lines, lines.dropFirst()) where line.hasPrefix("  --") {
                 let parts = line.drop { $0 == " " }.split(separator: "  ", omittingEmptySubsequences: true)
-                // What is told of a long option begins on the next line.
+                // The description of a long option begins on the next line.
                 #expect(
                     parts.count == 2 || next.hasPrefix("          "), "\(command): an option without a word: \(line)")
             }

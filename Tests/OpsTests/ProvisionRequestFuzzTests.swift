@@ -4,7 +4,7 @@ import Testing
 
 @testable import FluxOps
 
-/// What comes to the admin port to be provisioned: read within its limits or refused with a sentence.
+/// A provisioning request to the admin port is either read within its limits or refused with a sentence.
 @Suite struct ProvisionRequestFuzzTests {
     @Test func bodiesAreReadWithinTheirLimitsOrRefused() throws {
         var generator = FuzzGenerator(seed: 101)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import FluxPictures
 
-/// What cameras write into files goes, and the picture stays as it is.
+/// Camera metadata is removed from files, and the picture stays as it is.
 @Suite struct CleanPictureTests {
     private static func cleaned(_ bytes: [UInt8]) -> [UInt8]? { CleanPicture(bytes)?.bytes(from: bytes) }
 

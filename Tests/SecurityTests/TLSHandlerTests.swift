@@ -342,7 +342,7 @@ import Testing
     }
 }
 
-/// What an unusable configuration says, before any connection.
+/// The errors that an unusable configuration gives before any connection.
 @Suite struct TLSConfigurationTests {
     private func message(_ configuration: TLSConfiguration) -> String? {
         do {

@@ -4,13 +4,13 @@ import Testing
 
 @testable import FluxSecurity
 
-/// What a socket does that breaks: inside a write it hands on what was left in it, and ends.
+/// Mimics a breaking socket: inside a write it delivers its remaining data and closes.
 private final class BreakingSocket: ChannelDuplexHandler {
     typealias InboundIn = ByteBuffer
     typealias InboundOut = ByteBuffer
     typealias OutboundIn = ByteBuffer
 
-    /// What is read inside the next flush; nil as long as the socket is whole.
+    /// The data that is read inside the next flush; nil as long as the socket is whole.
     var left: [[UInt8]]?
 
     func flush(context: ChannelHandlerContext) {

@@ -7,7 +7,7 @@ import Testing
     @Test(arguments: 1...20) func whatIsScheduledHappensInOrderHoweverFarItLies(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         var queue = EventQueue<Int>()
-        /// What has not happened yet, as a plain list would keep it.
+        /// The pending events, as a plain list would keep them.
         var waiting: [(time: Duration, number: Int)] = []
         var number = 0
         while number < 2_000 || !waiting.isEmpty {
@@ -37,7 +37,7 @@ import Testing
         queue.schedule(2, at: .seconds(10))
         #expect(queue.next(until: .seconds(9)) == nil)
         #expect(queue.now == .seconds(9))
-        // What should have been before is at once.
+        // An event scheduled in the past happens at once.
         queue.schedule(3, at: .seconds(1))
         #expect(queue.next(until: .seconds(60)) == 3)
         #expect(queue.now == .seconds(9))

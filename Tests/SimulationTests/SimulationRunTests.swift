@@ -1,7 +1,7 @@
 import FluxSimulation
 import Testing
 
-/// Whole clusters with clients, on virtual time (design 9). `flux-bench sim` runs the same worlds by the thousand.
+/// Whole clusters with clients, on virtual time. `flux-bench sim` runs the same worlds by the thousand.
 @Suite struct SimulationRunTests {
     /// A small world in which much goes wrong.
     private static let eventful: SimulationConfiguration = {
@@ -86,7 +86,7 @@ import Testing
 }
 
 extension PlantedBug {
-    /// The invariant that it breaks (design 3).
+    /// The invariant that it breaks.
     fileprivate var broken: String {
         switch self {
         case .noFencing: "I1"

@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import test from "node:test";
 
-/** What shows a message is built of these, each of which may use those before it. The first three are for every feature. */
+/** The features that display a message, each of which may use those before it. The first three are for every feature. */
 const ofMessages = ["markdown", "emoji", "files", "composer", "messages", "pins"];
 const forAll = ofMessages.slice(0, 3);
-/** What ui/ may know of core/: what is reactive, the person's language, and the cache of questions. */
+/** The parts of core/ that ui/ may use: the reactive values, the person's language, and the query cache. */
 const forUi = /^core\/(reactive|language|query)\b/;
 
 /** Whether a file may import another, or a library; both files as paths below src/. */

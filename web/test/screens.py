@@ -149,7 +149,7 @@ def picture(page: Page, name: str, width: int, theme: str) -> Path:
     page.emulate_media(color_scheme=theme, reduced_motion="reduce")
     page.locator("h1, h2").first.wait_for(state="attached")
     page.locator("[aria-busy=true]").first.wait_for(state="detached")
-    # What comes in or goes out has done so, and pictures are there.
+    # Waits until entry and exit animations have finished and pictures have loaded.
     page.evaluate("""() => Promise.all([
         ...document.getAnimations().filter(({ effect }) => effect.getTiming().iterations < 9).map((one) => one.finished.catch(() => {})),
         ...[...document.images].filter(({ complete, loading }) => !complete && loading !== "lazy").map((one) => one.decode().catch(() => {})),

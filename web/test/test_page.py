@@ -37,7 +37,7 @@ def test_a_newer_version_is_offered_and_the_open_page_works_on(people, tmp_path)
         ada.page.evaluate("navigator.serviceWorker.getRegistration().then((one) => one.update())")
         expect(ada.page.get_by_text("A newer version is there.")).to_be_visible()
 
-        # What loads later still does, and nobody is thrown out of the page.
+        # Lazily loaded code still loads, and nobody is thrown out of the page.
         ada.page.get_by_role("link", name="Friends").first.click()
         expect(ada.page.get_by_role("tab", name="Add a friend")).to_be_visible()
         ada.page.get_by_role("button", name="Use it").click()

@@ -186,7 +186,7 @@ def test_addresses_titles_and_the_focus(server, people):
     page.go_forward()
     expect(page.get_by_role("heading", name="gear swap", exact=True)).to_be_visible()
 
-    # What opens takes the focus and gives it back.
+    # An overlay that opens takes the focus and gives it back.
     menu = page.get_by_role("button", name="Menu of the community")
     menu.focus()
     page.keyboard.press("Enter")

@@ -379,7 +379,7 @@ def test_the_place_is_kept(server, people):
         ada.page.reload()
 
 
-# What a browser does that translates a page: each text gets two elements around it, again and again.
+# Mimics a browser that translates a page: each text gets two elements around it, again and again.
 TRANSLATE = """() => {
   const wrap = () => {
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);

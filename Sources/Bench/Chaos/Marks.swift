@@ -1,8 +1,7 @@
 import Foundation
 import NIOConcurrencyHelpers
 
-/// What whoever does something to the nodes says about it on standard input: a line for each deed, right before it. The line
-/// `end` ends the load.
+/// Marks on standard input that announce actions on the nodes: one line right before each action. The line `end` ends the load.
 final class Marks: Sendable {
     struct Mark: Sendable, Equatable {
         let name: String

@@ -2,7 +2,7 @@ import FluxCore
 
 /// How long channels went without an acknowledgement, and sessions without a message, after something was done to the nodes.
 struct Recovery: Sendable, Equatable {
-    /// What was done, as the mark says.
+    /// The action, as its mark names it.
     let mark: String
     /// Seconds after the load's beginning.
     let at: Double

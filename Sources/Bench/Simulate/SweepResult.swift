@@ -1,7 +1,7 @@
 import FluxSimulation
 import Foundation
 
-/// What came of many seeds.
+/// The combined result of many seeds.
 struct SweepResult {
     private let isTraced: Bool
     private(set) var runs = 0
@@ -10,7 +10,7 @@ struct SweepResult {
     private(set) var violations = 0
     /// The seeds that failed, with what was found.
     private(set) var failures: [SimulationRun.Report] = []
-    /// What is printed of single seeds.
+    /// The printed traces of single seeds.
     private(set) var traces = ""
 
     /// How many failures are told whole, and how many by what was found first.

@@ -102,7 +102,7 @@ public struct CleanPicture: Sendable, Hashable {
 
     // MARK: PNG
 
-    /// What stays beside the critical chunks: transparency, colours, the size of a pixel, and animations.
+    /// The chunks kept besides the critical ones: transparency, colours, the size of a pixel, and animations.
     private static let pngExtras = Set(
         [
             "tRNS", "cHRM", "gAMA", "iCCP", "sBIT", "sRGB", "cICP", "mDCV", "cLLI", "bKGD", "hIST", "pHYs", "sPLT",

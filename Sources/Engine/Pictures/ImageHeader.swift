@@ -1,4 +1,4 @@
-/// What the first bytes of an image say about it. A pure reader of the four formats that profiles and icons may have.
+/// The properties of an image, read from its first bytes. A pure reader of the four formats that profiles and icons may have.
 ///
 /// Total: any bytes give a header or nil, in time linear in them; nothing is decoded. An image cut short gives what its
 /// header says as far as it is there.

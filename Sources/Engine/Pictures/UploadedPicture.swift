@@ -1,4 +1,4 @@
-/// What an upload that is a picture tells its message: how large it is seen, what of the file is kept, and a placeholder.
+/// The data that an uploaded picture gives its message: its displayed size, the parts of the file to keep, and a placeholder.
 public struct UploadedPicture: Sendable {
     /// Pixels from left to right as browsers show it.
     public let width: Int

@@ -3,7 +3,7 @@ import FluxCore
 
 /// The slots of the world: what a node's shell does for its keeper, and what Postgres answers.
 extension ClusterWorld {
-    /// What a node asks of Postgres.
+    /// A node's request to Postgres.
     enum Statement: Sendable {
         case beat
         case condemn(NodeIdentity)
@@ -13,7 +13,7 @@ extension ClusterWorld {
         case readLeases
     }
 
-    /// What comes of something that a keeper asked for.
+    /// The outcome of a keeper's request.
     enum Outcome: Sendable {
         case heartbeat(Set<NodeID>)
         case condemned(NodeIdentity, Bool)
@@ -45,7 +45,7 @@ extension ClusterWorld {
 
     // MARK: Asking
 
-    /// What a node's keeper knows.
+    /// Returns a node's slot keeper.
     public func keeper(of node: NodeID) -> SlotKeeper? { nodes[node]?.keeper }
 
     /// Whether Postgres has given every slot to a running node that should have it, as that node knows, and nobody else
@@ -296,7 +296,7 @@ extension ClusterWorld {
         }
     }
 
-    /// What a node makes of it that Postgres says nothing.
+    /// Returns the outcome that a node assumes when Postgres does not answer.
     private static func silence(about statement: Statement) -> Outcome? {
         switch statement {
         case .beat, .acquit: nil
@@ -323,7 +323,7 @@ extension ClusterWorld {
         queue.schedule(.lateStatement(statement, of: identity), at: now + wait)
     }
 
-    /// What was on its way arrives, if the node has a way to Postgres again. It waits for no answer any more.
+    /// Delivers a statement that was in flight, if the node can reach Postgres again. The node no longer waits for an answer.
     mutating func goOn(with statement: Statement, of identity: NodeIdentity) {
         guard reachesDatabase(identity.id), nodes.isRunning(identity.id), nodes.identity(of: identity.id) == identity,
             let slots = statement.lockedSlots, database.goOn(with: slots, of: identity, at: now)

@@ -37,7 +37,7 @@ public struct ClusterWorld: Sendable {
             case givenUp([Slot: Epoch])
             case paused(Slot, Epoch)
             case resumed(Slot, Epoch)
-            /// What is known of the slot and not stored is to be sent to its next owner.
+            /// The slot's unstored state is to be sent to its next owner.
             case leaving(Slot, Epoch, to: NodeID)
             /// That is of no use here any more.
             case copyDropped(Slot)
@@ -93,7 +93,7 @@ public struct ClusterWorld: Sendable {
         /// How it ended.
         var death = Death.process
         var isPaused = false
-        /// What happened to it during its pause.
+        /// The events that reached the node during its pause.
         var backlog: [Event] = []
         var wakeUpAt: Duration?
         /// When the keeper has to be woken: to ask it means to copy it.
@@ -108,7 +108,7 @@ public struct ClusterWorld: Sendable {
 
     /// Delays, losses and cuts.
     public var network = SimulatedNetwork()
-    /// What changed, in order.
+    /// The observed changes, in order.
     public private(set) var observations: [Observation] = []
     /// How many messages were sent.
     public private(set) var messageCount = 0
@@ -119,7 +119,7 @@ public struct ClusterWorld: Sendable {
     public internal(set) var cutFromDatabase: Set<NodeID> = []
     /// The share of Postgres's answers to keepers that are lost, after it has done what was asked.
     public var answerLoss = 0.0
-    /// What the keepers did to their slots, by kind.
+    /// Counts of the keepers' actions on their slots, by kind.
     public internal(set) var slotCounts = SlotCounts()
 
     /// Whether something stands on the slots that does the rest: it takes `news`, and answers what is asked there.

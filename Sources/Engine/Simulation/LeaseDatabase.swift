@@ -30,7 +30,7 @@ public struct LeaseDatabase: Sendable {
         let incarnation: Int64
     }
 
-    /// The row through which a process commits, and by which it is kept from it (design 6). A process has one lane here.
+    /// The row through which a process commits, and by which it is kept from it. A process has one lane here.
     struct LaneRow: Sendable {
         var generation: Int64 = 1
         var batch: Int64 = 0
@@ -98,7 +98,7 @@ public struct LeaseDatabase: Sendable {
     var rows: [SlotKeeper.Lease] { bySlot.compactMap(\.self) }
 
     private var bySlot = [SlotKeeper.Lease?](repeating: nil, count: Slot.count)
-    /// What each process owns.
+    /// The leases that each process owns.
     private var owned = ProcessMap<[Slot: Epoch]>()
 
     /// The lease of a slot; nil if nobody ever had it.
@@ -335,6 +335,6 @@ extension LeaseDatabase {
         return lanes[process]
     }
 
-    /// What the process owns.
+    /// Returns the leases that the process owns.
     func leases(of process: Process) -> [Slot: Epoch] { owned[process] ?? [:] }
 }

@@ -1,14 +1,13 @@
 import FluxCluster
 
-/// What two builds hear of each other: nodes with even numbers are a wire version ahead and say things that the others do not know
-/// (I10). Of what nodes tell each other every so many messages are written as the sender's build does, and arrive as the receiver
-/// has read them.
+/// Simulates traffic between two builds (I10). Even-numbered nodes are one wire version ahead and send data that the others do not know.
+/// Every so many messages between nodes, one is encoded as the sender's build would, and arrives as the receiver decoded it.
 struct MixedWire: Sendable {
     /// All of them would cost as much again as the rest of the simulation.
     private static let interval = 64
 
     private var count = 0
-    /// What was not read as it was meant.
+    /// The messages that were decoded incorrectly.
     private(set) var misreadings: [String] = []
 
     /// Forgets what was found, as it has been reported.
@@ -17,7 +16,7 @@ struct MixedWire: Sendable {
         return misreadings
     }
 
-    /// What the receiver of a message makes of it.
+    /// Returns a message as its receiver decodes it.
     mutating func carry<Message: WireCodable & Equatable>(_ message: Message, from sender: NodeID) -> Message {
         count += 1
         guard count % Self.interval == 0 else { return message }

@@ -9,7 +9,7 @@ struct NodeMap<Value> {
         values.indices.compactMap { values[$0] == nil ? nil : NodeID(rawValue: UInt16($0)) }
     }
 
-    /// What there is, in the order of the nodes.
+    /// All values, in node order.
     var all: [Value] { values.compactMap(\.self) }
 
     subscript(node: NodeID) -> Value? {

@@ -3,8 +3,7 @@ import FluxCore
 
 /// Which messages arrive, and when: delays, losses and cuts between nodes, in each direction by itself.
 ///
-/// What one node sends to another arrives in that order, as on a TCP connection. A cut swallows what is sent; the links'
-/// ends notice it only by silence.
+/// Messages from one node to another arrive in order, as on a TCP connection. A cut drops them; the links' ends notice it only by silence.
 public struct SimulatedNetwork: Sendable {
     /// One direction between two nodes.
     public struct Direction: Hashable, Sendable {

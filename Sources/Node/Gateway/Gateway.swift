@@ -17,7 +17,7 @@ public protocol GatewayAuthenticator: Sendable {
 public struct GatewayConfiguration: Sendable {
     /// The origin that people's pages come from, `https://chat.example`: a cookie from another one does not count.
     public var publicOrigin: PublicOrigin
-    /// What HELLO tells clients. At most 55 s (protocol 7.4).
+    /// The heartbeat interval that HELLO announces. At most 55 s (protocol 7.4).
     public var heartbeatInterval = TimeAmount.milliseconds(41_250)
     /// How long a client may take to IDENTIFY.
     public var identifyTimeout = TimeAmount.seconds(30)

@@ -160,7 +160,7 @@ import Testing
                 let answer = try await node.client.send("GET", "/" + path, as: nil)
                 #expect(answer.status == 200)
                 #expect(answer.body == picture)
-                // What it is, not what it is called.
+                // The type follows the file's content, not its name.
                 #expect(answer["content-type"] == "image/png")
                 #expect(answer["x-content-type-options"] == "nosniff")
             }

@@ -4,7 +4,7 @@ import Testing
 
 @testable import FluxAPI
 
-/// What every storage must do, tried on a real one.
+/// The behaviour required of every storage, tested on a real one.
 enum StorageContract {
     static func check(_ storage: any ObjectStorage) async throws {
         let key = try #require(ObjectKey(["attachments", "5", "6", "name"]))

@@ -4,7 +4,7 @@ import FluxRealtime
 import FluxSecurity
 import Testing
 
-/// What libraries read of limits (protocol 3.6), seen from a socket.
+/// The rate limit headers that libraries read (protocol 3.6), seen from a socket.
 @Suite struct RateLimitHeaderTests {
     @Test func everyAnswerOfALimitedRouteCarriesItsBucket() async throws {
         let engine = FakeEngine { command in

@@ -5,7 +5,7 @@ import FluxStore
 import Foundation
 import Testing
 
-/// What every answer keeps to (protocol 3.3 to 3.5), seen from a socket.
+/// The conventions that every answer follows (protocol 3.3 to 3.5), seen from a socket.
 @Suite struct ConventionTests {
     @Test(arguments: ["/api/v10", "/api/v9", "/api"]) func prefixesMeanTheSame(prefix: String) async throws {
         try await TestNode.run { node in

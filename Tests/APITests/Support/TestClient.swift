@@ -1,7 +1,7 @@
 import NIOCore
 import NIOPosix
 
-/// What a server answered, as it was on the wire.
+/// A server's response, as it was on the wire.
 struct TestResponse: Sendable {
     var status: Int
     var fields: [(name: String, value: String)]

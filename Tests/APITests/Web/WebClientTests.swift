@@ -51,7 +51,7 @@ import Testing
             #expect(
                 try await client.send("GET", "/oauth2/authorize?client_id=5", as: nil, page).text == "<!doctype html>")
             #expect(try await client.send("GET", "/favicon.ico", as: nil, [("accept", "image/*")]).status == 404)
-            // What belongs to the API, to files or to the gateway never answers with the page, nor does a write.
+            // Paths of the API, the files and the gateway never answer with the page, nor does a write.
             for path in [
                 "/api/v10/x", "/api", "/avatars/5", "/attachments/1/2/x", "/gateway", "/assets/gone-1.js", "/assets/",
             ] {

@@ -9,7 +9,7 @@ import Hummingbird
 import NIOConcurrencyHelpers
 import NIOCore
 
-/// What a request was answered.
+/// The answer to a request.
 struct TestAnswer: Sendable {
     let status: Int
     let fields: HTTPFields

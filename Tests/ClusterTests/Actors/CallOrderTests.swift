@@ -7,7 +7,7 @@ import Testing
 
 /// Calls whose order counts: the owners of their actor take them in the order in which they were made, whoever owns it.
 @Suite(.timeLimit(.minutes(5))) struct CallOrderTests {
-    /// What is stored of the actor, as Postgres has it: each value once, and only from the owner of the newest epoch.
+    /// The actor's stored state, kept as Postgres would: each value once, and only from the owner of the newest epoch.
     private final class Store: Sendable {
         private struct State {
             var epoch: Epoch = 1
@@ -24,7 +24,7 @@ import Testing
         /// The slot is another owner's.
         func pass(to epoch: Epoch) { state.withLockedValue { $0.epoch = epoch } }
 
-        /// What comes is lost on the way, or arrives again.
+        /// Sets whether incoming values are lost on the way.
         func lose(_ isDeaf: Bool) { state.withLockedValue { $0.isDeaf = isDeaf } }
 
         func take(_ value: Int, from epoch: Epoch, _ respond: Responder<Int>) {

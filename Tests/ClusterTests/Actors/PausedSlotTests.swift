@@ -4,7 +4,7 @@ import Testing
 
 @testable import FluxCluster
 
-/// Slots whose callers wait while they are about to be another node's (design 5).
+/// Slots whose callers wait while they are about to be another node's.
 @Suite(.timeLimit(.minutes(2))) struct PausedSlotTests {
     private let address = ActorAddress.counter(5)
 
@@ -49,7 +49,7 @@ import Testing
             node.journal.hold()
             async let first: Void = node.counter(5).touch()
             try await eventually("the actor is being made") { node.journal.activations == 1 }
-            // What waits for the activation has not begun: it waits on.
+            // A call that waits for the activation has not begun: it waits on.
             let early = await pause(node)
             #expect(early.withLockedValue { $0 })
             node.journal.release()

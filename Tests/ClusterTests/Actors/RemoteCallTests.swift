@@ -272,7 +272,7 @@ import Testing
 }
 
 extension Result where Failure == any Error {
-    /// What the work returns or throws.
+    /// Captures the work's result or error.
     fileprivate init(_ work: () async throws -> Success) async {
         do {
             self = .success(try await work())

@@ -57,7 +57,7 @@ import Testing
         stalled.remove(order: 1, at: .counter(1))
         #expect(stalled.count == 1 && stalled.bytes == 40)
         #expect(stalled.stall(3, order: 3, bytes: 60, at: .counter(1), until: 9, nextTry: 9))
-        // What is not there is no matter.
+        // Removing a call that is not there does nothing.
         stalled.remove(order: 1, at: .counter(1))
         stalled.remove(order: 1, at: .counter(7))
         #expect(stalled.take { _ in true } == [2, 3])

@@ -6,7 +6,7 @@ import Testing
 
 /// Calls whose owner is dead or on the move: they wait instead of failing, and run once and in order.
 @Suite struct WaitingForOwnersTests {
-    /// What came of calls, by the value they carried.
+    /// The results of calls, by the value they carried.
     private final class Answers: Sendable {
         private let state = NIOLockedValueBox<[Int: Result<Int, CallError>]>([:])
         var count: Int { state.withLockedValue { $0.count } }

@@ -178,7 +178,7 @@ import Testing
             _ = await on(0, of: mesh) {
                 mesh.carrying(600) {
                     mesh.post(to: 1) { while isBlocked.withLockedValue({ $0 }) {} }
-                    // What the own loop has to do keeps it from reading more.
+                    // Work for the loop itself keeps it from reading more.
                     mesh.post(to: 0) { ran.withLockedValue { $0 += 1 } }
                 }
                 // Not of a frame.

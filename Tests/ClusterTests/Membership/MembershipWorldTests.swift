@@ -4,7 +4,7 @@ import FluxFuzzing
 import FluxSimulation
 import Testing
 
-/// The promises of design 5 about failure detection, on virtual time, for many seeds.
+/// The guarantees of failure detection, on virtual time, for many seeds.
 @Suite struct MembershipWorldTests {
     /// Seeds of each promise.
     private static let seeds = FuzzBudget.seeds(60, full: 1_000)

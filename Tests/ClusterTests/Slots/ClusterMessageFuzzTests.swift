@@ -4,7 +4,7 @@ import Testing
 
 @testable import FluxCluster
 
-/// What nodes say about members and slots survives the wire, and what a hostile or newer peer sends does no harm.
+/// Messages about members and slots survive the wire, and input from a hostile or newer peer does no harm.
 @Suite struct ClusterMessageFuzzTests {
     private func node(_ random: inout SplitMix64) -> NodeID {
         NodeID(rawValue: .random(in: 0..<1024, using: &random))!

@@ -123,7 +123,7 @@ import Testing
         actions = keeper.heartbeatAnswered(living: rest, at: .seconds(2))
         #expect(asked(actions) == slots)
         #expect(!actions.contains(.condemn(identity(2))))
-        // What Postgres refuses is asked for again at the pace of every other take-over, whatever is heard meanwhile.
+        // A take-over that Postgres refuses is retried at the pace of every other, whatever is heard meanwhile.
         #expect(asked(keeper.tookOver([:], at: .milliseconds(2_010))) == nil)
         #expect(asked(keeper.heartbeatAnswered(living: rest, at: .milliseconds(2_109))) == nil)
         #expect(asked(keeper.advance(to: .milliseconds(2_110))) == slots)
@@ -187,7 +187,7 @@ import Testing
         #expect(actions.contains(.resume(slot, 1)))
         #expect(actions.contains(.send(.callOff(slot, 1), to: node(2))))
         #expect(keeper.owned[slot] == 1)
-        // What comes late has no effect.
+        // A late result has no effect.
         #expect(
             !keeper.flushed(slot, 1, succeeded: true, at: .milliseconds(503)).contains(
                 .sendDifference(slot, 1, to: node(2))))

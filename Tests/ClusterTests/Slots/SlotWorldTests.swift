@@ -4,7 +4,7 @@ import FluxFuzzing
 import FluxSimulation
 import Testing
 
-/// The promises of design 5 about ownership, on virtual time, for many seeds.
+/// The guarantees of slot ownership, on virtual time, for many seeds.
 @Suite struct SlotWorldTests {
     private static let seeds = FuzzBudget.seeds(3, full: 200)
 
@@ -142,7 +142,7 @@ import Testing
         }
     }
 
-    /// What Postgres has done nobody may have heard of.
+    /// Postgres may have made a change that no node has heard of.
     @Test func slotsAreSharedOutThoughAnswersGetLost() throws {
         for seed in Self.seeds {
             var world = try settledWorld(nodes: 3, seed: seed)

@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 import NIOConcurrencyHelpers
 
-/// What happened to the actors of a test, and the levers that hold them up.
+/// A record of the events of a test's actors, and the controls that hold them up.
 final class Journal: Sendable {
     enum Entry: Equatable {
         case activating(ActorAddress, Epoch)

@@ -139,8 +139,8 @@ struct TestNode {
 }
 
 extension WireDialect {
-    /// What a node of a test's cluster speaks: with `FLUX_TEST_WIRE=mixed` in the environment every second one is a build that
-    /// comes after this one, which no test may notice.
+    /// Returns the dialect of a test cluster's node. With `FLUX_TEST_WIRE=mixed` in the environment, every second node acts as a later
+    /// build. No test may notice the difference.
     static func ofTestNode(_ number: Int) -> WireDialect {
         ProcessInfo.processInfo.environment["FLUX_TEST_WIRE"] == "mixed" && number % 2 == 0 ? .next : .own
     }

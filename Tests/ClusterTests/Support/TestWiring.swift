@@ -7,7 +7,7 @@ import Testing
 
 @testable import FluxCluster
 
-/// What the nodes of a test are connected by.
+/// The kind of connection between the nodes of a test.
 enum TestWiring: CaseIterable, Sendable {
     /// Calls within the process.
     case local

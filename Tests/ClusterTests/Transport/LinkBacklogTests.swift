@@ -5,7 +5,7 @@ import Testing
 
 @testable import FluxCluster
 
-/// What a node that cannot keep up does to the memory of others, and of itself (I8).
+/// The effect of a node that cannot keep up on its own memory and that of others (I8).
 @Suite(.timeLimit(.minutes(3))) struct LinkBacklogTests {
     @Test func eventsForASlowLoopAreHeldBackAtTheirSender() async throws {
         try await TestCluster.run(nodes: 2, loops: 2, over: .plaintext, byteBound: 1 << 20) { cluster in

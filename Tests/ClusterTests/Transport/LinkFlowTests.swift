@@ -94,7 +94,7 @@ import Testing
         #expect(outbox.queuedByteCount == 100)
         let frames = outbox.take()
         #expect(frames.map(\.first) == [1, 2])
-        // What was taken still waits for the socket.
+        // Bytes taken from the outbox still wait for the socket.
         #expect(outbox.append([3]) == .full)
         outbox.release(50)
         #expect(outbox.append([3]) == .accepted)

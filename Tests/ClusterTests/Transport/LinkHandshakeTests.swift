@@ -117,7 +117,7 @@ import Testing
         var writer = WireWriter()
         writer.list([0, 63, 64, 1_000, .max] as [UInt64])
         #expect(try LinkFeatures(decoding: writer.bytes) == LinkFeatures(rawValue: 1 << 63 | 1))
-        // What builds without any have always sent.
+        // Builds without any features have always sent this encoding.
         #expect(LinkFeatures().encoded() == [0])
     }
 

@@ -5,7 +5,7 @@ import Testing
 
 @testable import FluxCluster
 
-/// What strangers do to the cluster port.
+/// Hostile traffic from strangers on the cluster port.
 @Suite(.timeLimit(.minutes(3))) struct LinkHostileTests {
     private let cluster = ClusterID.random()
 

@@ -15,7 +15,7 @@ import Testing
         #expect(WireDialect.own.versions.agreed(with: WireDialect.nextButOne.versions) == nil)
     }
 
-    /// What only handshakes and joins carry; the rest crosses in the tests of clusters.
+    /// Covers the data that only handshakes and joins carry; the rest crosses in the tests of clusters.
     @Test func handshakesAndJoinsOfABuildToComeAreRead() throws {
         let identity = NodeIdentity(name: "n", id: NodeID(rawValue: 2)!, incarnation: 4)
         let frames: [LinkFrame] = [

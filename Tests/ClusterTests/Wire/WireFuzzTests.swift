@@ -83,8 +83,8 @@ import Testing
             try #require(try Everything(decoding: bytes) == value)
             do {
                 let read = try Everything(decoding: damaged(bytes, using: &random))
-                // What was accepted has one encoding, except for the bit patterns of numbers that are not equal to themselves
-                // and fields that a record hides.
+                // An accepted value has one encoding, except for the bit patterns of numbers that are not equal to themselves and fields
+                // that a record hides.
                 _ = read.encoded()
             } catch {
                 refused += 1

@@ -93,7 +93,12 @@ final class FakeSession: SessionHandle {
     func deliver(_ event: StreamEvent) {
         sequence += 1
         events[sequence] = event
-        transport?.deliver(event, sequence: sequence)
+        // Sessions use both ways, in any mix.
+        if sequence % 3 == 0 {
+            transport?.deliver(event, sequence: sequence)
+        } else {
+            transport?.deliver(EventRun([event]), first: sequence)
+        }
     }
 
     func holdBack(after sequence: UInt64) {}

@@ -4,7 +4,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// What was shown and does not stand is taken back, whoever finds it out (I5).
+/// A change that was shown and did not survive is taken back, whoever discovers it (I5).
 @Suite struct CorrectionTests {
     private func updates(_ client: TestClient) -> [String?] {
         client.dispatches.filter { $0.kind == .messageUpdate }.map { $0.body["content"]?.stringValue }
@@ -74,7 +74,7 @@ import Testing
             let guild = try await node.guild(of: owner)
             let stored = try node.realtime.mintID()
             let ghost = try node.realtime.mintID()
-            // What is in Postgres then: a message, the void of its edit, and that of another message.
+            // The state of Postgres at that point: a message, the void of its edit, and that of another message.
             try await node.database.run(
                 LaneStatements.insertMessages([
                     MessageRow(
@@ -101,7 +101,7 @@ import Testing
             #expect(updates(client) == ["stands"])
             let deleted = client.dispatches.filter { $0.kind == .messageDelete }
             #expect(deleted.map { $0.body["id"]?.snowflakeValue } == [ghost])
-            // What was answered once is not answered again by the owner after that. The reading waits until all is committed.
+            // A void that was answered once is not answered again by the next owner. The reading waits until all is committed.
             _ = try await node.realtime.perform(
                 ChannelCommand(caller: owner, operation: .events(after: 0, limit: 10, epoch: nil)), on: guild.channel)
             let left = try await Channels(node.database).unansweredVoids(of: guild.channel)

@@ -5,7 +5,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// Whatever an owner has shown in vain when it dies, the next one tells all of it, and tells it once (I5).
+/// When an owner dies after showing failed changes, the next owner corrects each of them exactly once (I5).
 @Suite struct InheritedCorrectionsTests {
     private typealias Key = ReactionFold.Key
 
@@ -81,7 +81,7 @@ import Testing
             if change.isAdded { set.insert(Key(change)) } else { set.remove(Key(change)) }
         }
 
-        /// What the next owner finds to tell.
+        /// Returns the corrections that the next owner finds.
         func owed(standing: [MessageID] = messages) -> [ReactionChange] {
             var voids = UnansweredVoids()
             for entry in log {

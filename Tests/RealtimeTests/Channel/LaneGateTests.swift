@@ -4,7 +4,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// Who finds a lane full waits for it, in order (design 6).
+/// Who finds a lane full waits for it, in order.
 @Suite struct LaneGateTests {
     @Test func whoeverComesWhileOthersWaitWaitsBehindThem() {
         let gate = LaneGate(lanes: 2)

@@ -31,7 +31,7 @@ import Testing
         }
     }
 
-    /// What asks for nothing new is answered by nobody who may have missed what became of it since.
+    /// A request that changes nothing is never confirmed by an owner that may have missed later changes.
     @Test(arguments: ["a role", "a reaction"]) func whatIsSoAlreadyIsNotSaidByWhoHasLostTheLease(kind: String)
         async throws
     {

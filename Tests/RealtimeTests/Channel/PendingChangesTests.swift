@@ -4,7 +4,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// Whatever becomes of changes, in whichever order it becomes known, everybody is shown what stands in the end.
+/// Everybody is shown the surviving state in the end, whatever the outcomes of changes and the order in which they arrive.
 @Suite struct PendingChangesTests {
     private func message(_ text: String) -> Message {
         Message(id: Snowflake(7), channelID: Snowflake(1), authorID: Snowflake(2), content: text, seq: 1, epoch: 1)

@@ -5,7 +5,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// Whatever becomes of reactions, in whichever order it becomes known, everybody is shown what stands in the end.
+/// Everybody is shown the surviving state in the end, whatever the outcomes of reactions and the order in which they arrive.
 @Suite struct PendingReactionsTests {
     private func change(_ isAdded: Bool, by user: UInt64 = 2, _ emoji: String = "👍") -> ReactionChange {
         ReactionChange(

@@ -3,7 +3,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// What a new message needs, what it notifies, and what holds it up.
+/// The rules for a new message: its requirements, its notifications and the limits that hold it up.
 @Suite struct SendingRulesTests {
     @Test func embedsAndMentionsNeedTheirOwnPermissionEach() async throws {
         try await TestNode.run { node in
@@ -100,7 +100,7 @@ import Testing
             await #expect {
                 try await node.act(.edit(message.id, attachments: [files[10]]), in: guild.channel, as: owner)
             } throws: { ($0 as? APIError)?.code == 50035 }
-            // What an embed shows stays, though it is not listed any more.
+            // A file that an embed shows stays, though it is not listed any more.
             let edited = try await node.act(
                 .edit(message.id, attachments: [files[10]]),
                 ["attachments": [], "embeds": [["image": ["url": "attachment://3.png"]]]], in: guild.channel, as: owner)

@@ -62,7 +62,7 @@ import Testing
         memories.keep(memory, of: Slot(of: user), 5, at: 0)
         memories.drop(Slot(of: user))
         #expect(memories.take(user: user, at: 6) == nil)
-        // What nobody asked for is forgotten.
+        // A memory that nobody asked for is forgotten.
         memories.keep(memory, of: Slot(of: user), 6, at: 0)
         memories.keep(SlotMemory(), of: try slot(Slot(of: user).rawValue ^ 1), 1, at: SlotMemories.lifetime)
         #expect(memories.take(user: user, at: 7) == nil)

@@ -6,7 +6,7 @@ import Testing
 @testable import FluxCluster
 @testable import FluxRealtime
 
-/// Engines that make a cluster by themselves, over real links and a real Postgres (design 5).
+/// Engines that make a cluster by themselves, over real links and a real Postgres.
 @Suite(.serialized, .timeLimit(.minutes(3))) struct LinkedClusterTests {
     @Test func oneNodeOwnsEverythingWhenItHasStarted() async throws {
         try await LinkedCluster.run(nodes: 1) { cluster in

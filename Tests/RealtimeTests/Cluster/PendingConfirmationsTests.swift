@@ -47,7 +47,7 @@ import Testing
     }
 }
 
-/// What was called back, in its order.
+/// The callbacks that ran, in order.
 private final class Ends: Sendable {
     private let box = NIOLockedValueBox<[Int]>([])
 

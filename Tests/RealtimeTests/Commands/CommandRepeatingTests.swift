@@ -137,7 +137,7 @@ import Testing
         }
     }
 
-    /// Whatever was done since: who asks again asks about what they did then.
+    /// A repeated command refers to its original attempt, whatever was done since.
     @Test func aRepeatUndoesNothingThatOthersDidSince() async throws {
         let url = try await TestPostgres.shared.database().url
         let scene = try await TestNode.run(url: url) { node in

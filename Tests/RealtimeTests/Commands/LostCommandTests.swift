@@ -9,7 +9,7 @@ import Testing
 /// The owner has carried out what it was asked for and dies before its answer arrives, or the answer alone gets lost. The edge asks
 /// again: whoever asked is answered as if nothing had been, and nothing is done twice (I4).
 @Suite struct LostCommandTests {
-    /// What gets lost.
+    /// The kind of loss.
     enum Loss: CaseIterable { case answer, owner }
 
     /// Guilds and people at one node, asked from another; a third is there to take over.

@@ -5,7 +5,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// What a caller is told of what became of a change.
+/// The result that a caller gets for each outcome of a change.
 @Suite struct LaneOutcomeTests {
     @Test func onlyWhatIsDurableIsASuccess() throws {
         try LaneOutcome.Result.committed.get()

@@ -5,7 +5,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// The cost of a message does not grow with its receivers (design 7): counted exactly, with a thousand sessions.
+/// The cost of a message does not grow with its receivers: counted exactly, with a thousand sessions.
 @Suite(
     .serialized, .enabled(if: TestCluster.defaultCount == 1, "what one node does is counted")
 ) struct FanOutTests {

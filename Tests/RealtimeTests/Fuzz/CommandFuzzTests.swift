@@ -124,7 +124,7 @@ import Testing
             } catch {
                 #expect((400..<500).contains(error.status), "\(operation) \(body)")
             }
-            // What is stored of a person, by whatever hand, is read.
+            // A person's stored settings can be read, whoever wrote them.
             let stored = generator.mutate(sensible.encoded(), alphabet: Array("{}[]\",:\\u0123tfn\u{0}".utf8))
             let settings = UserSettings(stored: stored)
             _ = (settings.readReceipts, settings.takesFriendRequests(from: .all), settings.chosenStatus)
@@ -174,7 +174,7 @@ import Testing
 
     // MARK: Between nodes
 
-    /// What a damaged value is read as has an encoding of its own, which means the same.
+    /// Checks that a value decoded from damaged bytes has an encoding of its own, which means the same.
     private func reread<Value: WireCodable & Equatable>(_ type: Value.Type, _ bytes: [UInt8]) -> Bool {
         guard let value = try? Value(decoding: bytes) else { return false }
         let again = try? Value(decoding: value.encoded())
@@ -182,7 +182,7 @@ import Testing
         return true
     }
 
-    /// What nodes say of a session that moves, each sort once.
+    /// Returns one message of each kind that nodes exchange about a moving session.
     private static func moves(of key: SessionKey, _ events: [StreamEvent]) -> [SessionMoveMessage] {
         let position = StreamPosition(epoch: 4, number: 1 << 40)
         let streams: [StreamKey] = [.user(UserID(7)), .guild(GuildID(9))]
@@ -237,7 +237,7 @@ import Testing
         func add<Value: WireCodable & Equatable>(_ value: Value) {
             samples.append(("\(Value.self)", value.encoded(), { self.reread(Value.self, $0) }))
         }
-        /// What cannot be compared is as long when it is written again: sets have no order.
+        /// Adds a value that cannot be compared, so it only has to re-encode to the same length: sets have no order.
         func addIncomparable<Value: WireCodable>(_ value: Value) {
             samples.append(
                 (

@@ -49,7 +49,7 @@ import Testing
                 GuildCommand(caller: owner, operation: operation, body: body), on: guild.id)
         }
 
-        /// What the role or a person is given or denied in a channel.
+        /// Grants or denies permissions to the role or a person in a channel.
         func overwrite(
             _ channel: ChannelID, _ target: Snowflake, isMember: Bool, allow: Permissions = [], deny: Permissions = []
         ) async throws {
@@ -61,7 +61,7 @@ import Testing
         }
     }
 
-    /// What became of the member's own writes.
+    /// The outcomes of the member's own writes.
     private final class MemberWrites: Sendable {
         let areRevoked = Atomic<Bool>(false)
         let areOver = Atomic<Bool>(false)
@@ -79,7 +79,7 @@ import Testing
         try await TestNode.run { node in
             let stage = try await Stage(node)
             let (member, channel) = (stage.member.userID, stage.channels[1])
-            // What the member holds through a role, where it is the role that goes.
+            // The member holds the permissions through a role in the cases where the role goes.
             switch taking {
             case .roleTaken, .roleChanged, .roleDeleted:
                 try await stage.overwrite(channel, stage.guild.id, isMember: false, deny: .viewChannel)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// What commands answer, change and tell, and which bodies they refuse.
+/// The replies, changes and events of commands, and the bodies they refuse.
 @Suite struct GuildCommandsTests {
     @Test func aGuildIsFoundedWithAChannelAndItsRole() throws {
         var counter: UInt64 = 100
@@ -182,7 +182,7 @@ import Testing
                 == 4)
         world.now = world.now.adding(seconds: 61)
         #expect(world.refusal(.acceptInvite(code: "abc"), by: GuildWorld.stranger) == 10006)
-        // What has expired makes room for what is new.
+        // An expired invite makes room for a new one.
         #expect(
             try world.perform(.createInvite(GuildWorld.general, code: "new")).kinds == [.inviteDelete, .inviteCreate])
         #expect(world.state.invites.keys.sorted() == ["new"])

@@ -3,7 +3,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// What comes into view and goes out of it, and in which order members hear of it (I7, protocol 7.9).
+/// Channels that enter and leave a member's view, and the order in which members hear of it (I7, protocol 7.9).
 @Suite struct GuildVisibilityTests {
     private func watcher(_ id: UserID, _ world: inout GuildWorld) throws -> GuildWatcher {
         GuildWatcher(id, try world.visibility(of: id))

@@ -3,12 +3,12 @@ import Testing
 
 @testable import FluxRealtime
 
-/// What the sessions of one member are told, as the streams pass it on: checks that nothing of a channel arrives that is
-/// out of view at that point, and keeps the channels that a client would believe to exist.
+/// Watches the events that the streams pass to one member's sessions. It checks that none arrives from a channel that is out of view at
+/// that point, and keeps the channels that a client would believe to exist.
 struct GuildWatcher {
     let userID: UserID
     private(set) var visibility: ChannelVisibility
-    /// What the client has been told of.
+    /// The channels that the client has been told of.
     private(set) var shown: Set<ChannelID>
     private(set) var received: [(kind: EventKind, body: [UInt8])] = []
     private(set) var isEnded = false

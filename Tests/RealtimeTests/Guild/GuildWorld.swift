@@ -66,7 +66,7 @@ struct GuildWorld {
             invites: [], bans: [])
     }
 
-    /// What a command came to.
+    /// The outcome of a command.
     struct Outcome {
         var plan: GuildPlan
         var events: [GuildEvent]
@@ -118,7 +118,7 @@ struct GuildWorld {
         return try #require(opening)
     }
 
-    /// What must hold whatever was done.
+    /// Checks the invariants that must hold after any command.
     mutating func checkInvariants(sourceLocation: SourceLocation = #_sourceLocation) {
         let positions = state.orderedRoles.map(\.position)
         #expect(positions == Array(0..<positions.count), sourceLocation: sourceLocation)

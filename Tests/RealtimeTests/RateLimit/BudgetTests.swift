@@ -89,7 +89,7 @@ import Testing
         for place in 1...10_000 as ClosedRange<UInt64> {
             #expect(lender.lend(request(from: 1, place: place), at: 1).granted > 0)
         }
-        // What was counted is counted still.
+        // Calls that were counted stay counted.
         for _ in 0..<50 { _ = lender.lend(request(from: 1, place: 1), at: 1) }
         #expect(lender.lend(request(from: 1, place: 1), at: 1).granted == 0)
     }

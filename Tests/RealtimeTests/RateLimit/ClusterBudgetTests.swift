@@ -4,7 +4,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// A person's limits over three engines: who spreads calls over nodes gets no more than who stays on one (design 8).
+/// A person's limits over three engines: who spreads calls over nodes gets no more than who stays on one.
 @Suite(.serialized, .timeLimit(.minutes(3))) struct ClusterBudgetTests {
     /// As the limit over all routes, in a window that no test outlasts.
     private static let rule = RateWindow.Rule(tokens: 50, seconds: 3_600)
@@ -64,7 +64,7 @@ import Testing
             let others = cluster.nodes.indices.filter { $0 != owner }.map { cluster.nodes[$0] }
             try await expect(50, of: allowed(100, of: user, on: others), cluster)
             try await cluster.takeOver(from: owner, by: cluster.nodes.indices.first { $0 != owner } ?? 0)
-            // What was refused stays refused where it is known; elsewhere one window more may begin.
+            // A refusal stays in force where it is known; elsewhere one window more may begin.
             try await expect(0, of: allowed(20, of: user, on: others), cluster)
             try await expect(50, of: allowed(100, of: user, .search, on: others), cluster)
         }

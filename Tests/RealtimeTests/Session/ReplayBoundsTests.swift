@@ -4,7 +4,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// What is kept for a resume is bounded, and beyond the bound the client is told to begin anew, never left with a gap (I6, I8).
+/// The events kept for a resume are bounded. Beyond the bound the client is told to start afresh, never left with a gap (I6, I8).
 @Suite struct ReplayBoundsTests {
     private func attempt(
         _ limits: SessionLimits, missing: Int, text: String = "x"

@@ -66,7 +66,7 @@ import Testing
             let scene = try await Scene(in: cluster)
             let (first, second) = (cluster.nodes[0], cluster.nodes[1])
             let other = try await second.connect(scene.friend, loop: loop)
-            // What a new process has: no session, and nobody who says so.
+            // Mimics a new process: the session is gone, and nobody reports that.
             let key = try #require(SessionKey(scene.session.sessionID))
             await withCheckedContinuation { continuation in
                 second.realtime.services.run(on: 0) { loop in

@@ -4,7 +4,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// What is decided on a session's way from node to node. `SessionMoveTests` and the simulator let whole nodes do it.
+/// The decisions made while a session moves from node to node. `SessionMoveTests` and the simulator let whole nodes do it.
 @Suite struct SessionArrivalTests {
     private static let user = UserID(7)
     private static let key = SessionKey(nodeID: 2, random: 99)

@@ -62,7 +62,7 @@ import Testing
         }
     }
 
-    /// What became of one session over all its connections.
+    /// The history of one session over all its connections.
     private struct Journey {
         var audit = SessionAudit()
         var identifier = ""
@@ -201,7 +201,7 @@ import Testing
                 journey.took(last)
                 try await next.resume(journey.identifier, after: journey.last)
                 try await joining
-                // What was said before the guild was shown is part of what was shown, and does not come as an event.
+                // Messages sent before the guild was shown are part of its snapshot, and do not come as events.
                 await next.until { dispatches, _, _ in
                     dispatches.contains { $0.kind == .guildCreate && $0.body["id"]?.snowflakeValue == guild.id }
                 }

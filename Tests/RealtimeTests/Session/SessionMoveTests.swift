@@ -290,7 +290,7 @@ import Testing
         }
     }
 
-    /// What is on its way when a session moves is answered where it has gone.
+    /// A send in flight when a session moves is answered at the session's new node.
     @Test func answersFollowASessionThatMoves() async throws {
         try await TestCluster.run(nodes: 3) { cluster in
             let stage = try await Stage(cluster)

@@ -4,11 +4,11 @@ import Testing
 
 @testable import FluxRealtime
 
-/// Thousands of sessions come back at once: Postgres is asked by the batch, not by the session (design 8).
+/// Thousands of sessions come back at once: Postgres is asked by the batch, not by the session.
 @Suite(.serialized, .timeLimit(.minutes(5))) struct StormTests {
     private static let people = 1_000
     private static let guilds = 20
-    /// What a guild asks of Postgres when it wakes, however many of its members come.
+    /// The number of Postgres calls that a guild makes when it wakes, however many of its members come.
     private static let callsOfAGuild = 5
 
     @Test func aThousandSessionsCostAFewQueries() async throws {

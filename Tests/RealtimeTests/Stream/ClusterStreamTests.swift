@@ -54,7 +54,7 @@ import Testing
             for index in 0..<60 {
                 clients.append(try await cluster.nodes[index % 3].connect(scene.owner, loop: index % 2))
             }
-            // What the sessions' beginnings have set off has arrived where this one has.
+            // Once this message has arrived, so have the events that the sessions' starts caused.
             try await cluster.nodes[0].say("first", in: scene.guild.channel, as: scene.owner)
             for client in clients {
                 await client.until { dispatches, _, _ in dispatches.contains { $0.kind == .messageCreate } }

@@ -2,8 +2,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// What is lost between two nodes is noticed though nothing follows it, and though the owner's word of where the stream stands is
-/// lost as well (I6).
+/// A loss between two nodes is noticed even if no event follows it and the owner's report of the stream's head is lost too (I6).
 @Suite struct RelayClaimTests {
     @Test func whoHasAllIsToldNothing() {
         var pair = RelayPair()

@@ -50,7 +50,7 @@ import Testing
         node.hub.streamBegan(RelayPair.key, at: start, now: 2)
         #expect(isReady == true)
         node.hub.publish(publisher.next(.userUpdate, body: [], audience: .everyone), of: RelayPair.key)
-        // What was asked is answered too late to matter.
+        // The answer to the request comes too late to matter.
         node.hub.answered(
             RelayPair.key, registration: 1,
             RelayWelcome(owner: RelayPair.ownerID, continuation: .begins(publisher.position, RelayView(version: 0))))

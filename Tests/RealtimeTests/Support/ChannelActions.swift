@@ -4,7 +4,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// What people and bots do in channels, and how they are set up for it.
+/// The actions of people and bots in channels, and their setup.
 extension TestNode {
     /// An operation on a channel; gives the answer's body.
     @discardableResult
@@ -26,7 +26,7 @@ extension TestNode {
         try await act(.send(attachments: files), body, in: channel, as: caller)
     }
 
-    /// What a body is refused with; nil if it is taken.
+    /// Returns the error that a body is refused with; nil if it is taken.
     func refusal(of body: JSON, in channel: ChannelID, as caller: Caller) async -> APIError? {
         do {
             try await send(body, in: channel, as: caller)

@@ -3,7 +3,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// What became of one session over all its connections.
+/// The history of one session over all its connections.
 struct Journey {
     var audit = SessionAudit()
     let identifier: String

@@ -16,7 +16,7 @@ struct RelayPair {
 
     init() {
         owner.hub.streamBegan(Self.key, at: publisher.position, now: 1)
-        follower.hub.subscribe(loop: 0, to: Self.key, at: 1, position: .none)
+        follower.hub.subscribe(loop: 0, to: Self.key, at: 1, position: nil)
         register()
     }
 

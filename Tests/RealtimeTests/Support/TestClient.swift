@@ -41,7 +41,7 @@ final class TestClient: Sendable {
         self.loop = loop
     }
 
-    /// What the session sends into.
+    /// The transport that the session sends into.
     private final class Wire: SessionTransport {
         let client: TestClient
         init(_ client: TestClient) { self.client = client }
@@ -200,7 +200,7 @@ final class TestClient: Sendable {
     var dispatches: [Dispatch] { state.withLockedValue(\.dispatches) }
     var acknowledgements: [JSON] { state.withLockedValue(\.acknowledgements) }
     var closed: GatewayCloseCode? { state.withLockedValue(\.closed) }
-    /// What was wrong with the sequence numbers; nil if nothing.
+    /// The fault found in the sequence numbers; nil if there is none.
     var broken: String? { state.withLockedValue(\.broken) }
     var lastSequence: UInt64 { state.withLockedValue { $0.expected - 1 } }
 

@@ -8,8 +8,8 @@ import Testing
 @testable import FluxRealtime
 
 extension WireDialect {
-    /// What a node of a test's cluster speaks: with `FLUX_TEST_WIRE=mixed` in the environment every second one is a build that
-    /// comes after this one, which no test may notice.
+    /// Returns the dialect of a test cluster's node. With `FLUX_TEST_WIRE=mixed` in the environment, every second node acts as a later
+    /// build. No test may notice the difference.
     static func ofTestNode(_ number: Int) -> WireDialect {
         ProcessInfo.processInfo.environment["FLUX_TEST_WIRE"] == "mixed" && number % 2 == 0 ? .next : .own
     }
@@ -62,7 +62,7 @@ final class TestCluster: Sendable {
         for node in nodes { tellOthers(of: Slot.all, ownedBy: node) }
     }
 
-    /// What gossip does: every node learns who owns the slots.
+    /// Stands in for gossip: every node learns who owns the slots.
     func tellOthers(of slots: [Slot], ownedBy node: TestNode) {
         let routes = slots.compactMap { slot in
             let assignment = node.system.assignment(of: slot)

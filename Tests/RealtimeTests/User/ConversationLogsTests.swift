@@ -3,7 +3,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// What a user is shown of a conversation whose events come twice, late, or not at all, and whose owners die.
+/// A user's view of a conversation whose events come twice, late, or not at all, and whose owners die.
 @Suite struct ConversationLogsTests {
     private static let channel = ChannelID(4)
     private static let user = UserID(7)
@@ -86,7 +86,7 @@ import Testing
         let steps = logs.recall([
             Self.channel: DirectHead(lastSequence: 5, epoch: 1), other: DirectHead(lastSequence: 4, epoch: 1),
         ])
-        // What was shown and is not stored yet will be, or is taken back by its owner.
+        // An event that was shown and is not stored yet will be stored, or taken back by its owner.
         #expect(
             asks(steps) == [
                 ChannelHead(channelID: Self.channel, sequence: 5, epoch: 1),
@@ -115,7 +115,7 @@ import Testing
         logs.begin(Channel(id: Self.channel, kind: .directMessage, lastSeq: 5, epoch: 3))
         #expect(!logs.receive(event(6, epoch: 3), isFollowed: false, reign: 0, at: 0).contains(.passOver))
         #expect(logs.receive(event(8, epoch: 3), isFollowed: false, reign: 0, at: 0).first == .passOver)
-        // What was shown last may have been false.
+        // The last event shown may have been false.
         #expect(logs.receive(event(9, epoch: 4), isFollowed: false, reign: 0, at: 0).first == .passOver)
         var fresh = ConversationLogs(of: Self.user)
         #expect(!fresh.receive(event(1, epoch: 1), isFollowed: false, reign: 0, at: 0).contains(.passOver))
@@ -220,7 +220,7 @@ import Testing
         var questions: [DirectQuestion] = []
         var messages: [MessageID] = []
         var breaks = 0
-        /// What the user's node has heard of who owns the conversation.
+        /// The epoch of the conversation's owner, as far as the user's node has heard.
         var reign: Epoch { Bool.random(using: &random) ? model.epoch : 0 }
 
         func correction(for question: DirectQuestion) -> DirectCorrection {
@@ -301,7 +301,7 @@ import Testing
             perform(logs.compared(DirectHead(lastSequence: last.sequence, epoch: last.epoch), of: Self.channel))
             answerAll()
         }
-        // What comes after that is of an owner that is known to reign no more, or was shown.
+        // Later events come from an owner known to be replaced, or were already shown.
         for event in onTheirWay[early...] {
             perform(logs.receive(event, isFollowed: true, reign: model.epoch, at: 0))
             answerAll()

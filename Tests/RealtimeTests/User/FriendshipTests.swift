@@ -137,8 +137,8 @@ struct FriendshipTests {
         #expect(world.people[ada]?.relationships[bob]?.nickname == nil)
     }
 
-    /// Whatever the two do, and in whichever order, late or twice, they hear of each other: in the end both have the same two
-    /// halves, what the one is to the other fits what the other is to the one, and each one's clients were told as much.
+    /// Two people agree in the end, whatever they do and even if their notices arrive reordered, late or twice. Both have the same two
+    /// halves, their relationships to each other match, and each one's clients were told so.
     @Test func bothSidesAgreeInTheEndWhateverTheDeliveries() throws {
         for seed in UInt64(1)...600 {
             var generator = SeededGenerator(seed: seed)

@@ -15,7 +15,7 @@ import Testing
         }
     }
 
-    /// What a user's command writes.
+    /// Returns the statements that a user's command writes.
     private func statements(
         for operation: UserOperation, _ body: JSON = .null, by caller: Caller, about peer: Caller, at url: String
     ) async throws -> [Statement] {
@@ -30,7 +30,7 @@ import Testing
         return state.writes(for: plan.changes, at: .now()).statements
     }
 
-    /// What a guild's command writes.
+    /// Returns the statements that a guild's command writes.
     private func statements(
         for operation: GuildOperation, _ body: JSON = .null, by caller: Caller, in guildID: GuildID, at url: String
     ) async throws -> [Statement] {

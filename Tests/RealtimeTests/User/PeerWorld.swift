@@ -10,7 +10,7 @@ struct PeerWorld {
     static let bob = UserID(2)
     static let robot = UserID(9)
 
-    /// What somebody's sessions were shown of a relationship.
+    /// A relationship event that a user's sessions were shown.
     struct Shown: Equatable, CustomStringConvertible {
         var kind: EventKind
         var type: Int
@@ -73,7 +73,7 @@ struct PeerWorld {
         while !waiting.isEmpty { try deliver(at: 0) }
     }
 
-    /// What somebody was shown since this was asked last.
+    /// Returns the events shown to a user since the last call.
     mutating func takeShown(_ userID: UserID) -> [Shown] { shown.removeValue(forKey: userID) ?? [] }
 
     private func planning(of userID: UserID) -> UserPlanning {

@@ -4,7 +4,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// What READY says of a person (protocol 7.7).
+/// A person's data in READY (protocol 7.7).
 @Suite(.serialized) struct ReadyTests {
     @Test func readyHasEverythingThatIsThePersons() async throws {
         try await TestNode.run { node in

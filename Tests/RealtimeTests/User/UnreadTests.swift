@@ -5,7 +5,7 @@ import Testing
 
 /// The badges of READY: the mentions that a person has not read, may read, and wants to.
 @Suite struct UnreadTests {
-    /// What was read takes up to a second to be stored.
+    /// Waits for the expected badges: a read mark takes up to a second to be stored.
     private func settle(_ node: TestNode, _ caller: Caller, on badges: [ChannelID: Int]) async throws {
         while try await node.badges(of: caller) != badges { try await Task.sleep(for: .milliseconds(50)) }
     }

@@ -5,7 +5,7 @@ import Testing
 
 @testable import FluxRealtime
 
-/// What people do with their own accounts, and what their clients saw of it.
+/// People's actions on their own accounts, and the events that their clients saw.
 extension TestNode {
     /// A command of somebody on their own account; gives the answer's body.
     @discardableResult

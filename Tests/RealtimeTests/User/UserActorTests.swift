@@ -54,7 +54,7 @@ import Testing
             await #expect(throws: APIError.friendRequestBlocked) {
                 try await node.act(.requestFriend(ada.userID), as: bob)
             }
-            // What either does now is not shown to the other.
+            // From now on neither is shown the other's changes.
             try await node.act(.updateSettings, ["status": "idle"], as: ada)
             try await node.act(.updateSettings, ["status": "idle"], as: bob)
             try await node.act(.removeRelationship(bob.userID), as: ada)

@@ -125,7 +125,7 @@ struct UserStateTests {
         #expect(throws: APIError.self) { try world.perform(.updateSettings, by: ada, ["custom_status": "no"]) }
     }
 
-    /// What clients look for is there before anything is set, and is set to null again by nobody.
+    /// The settings that clients look for exist before anything is set, and nobody can reset them to null.
     @Test func settingsHaveDefaults() throws {
         var world = PeerWorld()
         try world.perform(.updateSettings, by: ada, ["theme": nil, "status": "dnd"])

@@ -59,7 +59,7 @@ final class EmbeddedEnd {
         channel.writeAndFlush(ByteBuffer(bytes: bytes), promise: nil)
     }
 
-    /// What the pipeline sees when the socket ends without a word.
+    /// Makes the pipeline see a socket that ends without notice.
     func loseConnection() {
         channel.pipeline.fireChannelInactive()
     }

@@ -44,7 +44,7 @@ import Testing
         await killer.close()
     }
 
-    /// What a node has locked that was cut off, or that its operator has stopped, is not locked for ever.
+    /// The locks of a node that was cut off, or stopped by its operator, are not held for ever.
     @Test func aTransactionThatDoesNotGoOnIsEnded() async throws {
         let test = try await TestPostgres.shared.database()
         var configuration = test.configuration(connections: 1)

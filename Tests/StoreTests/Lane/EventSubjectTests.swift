@@ -4,7 +4,7 @@ import Testing
 
 @testable import FluxStore
 
-/// What an event tells anew is the same in the change, in the event's body, and in the void that takes its place.
+/// An event's subject is the same in the change, in the event's body, and in the void that takes its place.
 @Suite struct EventSubjectTests {
     private static let channel = Fixture.id(500)
     private static let message = Fixture.id(10)
@@ -50,7 +50,7 @@ import Testing
                 .deleteMessages([Self.message, Fixture.id(11)], Self.channel, logged(.messageDeleteBulk)),
                 .messages([Self.message, Fixture.id(11)])
             ),
-            // What tells again how something stands is about that, and not about the message.
+            // An event that restates a reaction has that reaction as its subject, not the message.
             (.logOnly(logged(.messageReactionRemove), about: EventSubject(change)), EventSubject(change)),
         ]
         for (change, subject) in expected {

@@ -12,7 +12,7 @@ struct LaneBoundsTests {
         for id in 1...3 { try lane.create(UInt64(id)) }
         #expect(refusal { try lane.create(4) } == .overloaded)
         _ = lane.next()
-        // What is under way counts.
+        // Mutations in flight count towards the bound.
         #expect(refusal { try lane.create(4) } == .overloaded)
         lane.committed()
         try lane.create(4)

@@ -4,8 +4,8 @@ import FluxCore
 
 /// A lane on a clock of the test's own, and a short way to speak of what it does.
 final class LaneDriver {
-    /// What the lane asked for. Entries of a batch read `m1` (the mutation with id 1), `v1` (the void entry of seq 1), `c1`
-    /// (the coalesced value with id 1).
+    /// A step that the lane asked for. Entries of a batch read `m1` (the mutation with id 1), `v1` (the void entry of seq 1), `c1` (the
+    /// coalesced value with id 1).
     enum Step: Equatable {
         case connect
         case resolve
@@ -16,7 +16,7 @@ final class LaneDriver {
 
     private var lane: Lane
     var now: Duration = .zero
-    /// What the last `.commit` asked for.
+    /// The batch that the last `.commit` asked for.
     private(set) var batch: LaneBatch?
 
     init(_ limits: LaneLimits = LaneLimits()) { lane = Lane(limits: limits) }
@@ -131,7 +131,7 @@ final class LaneDriver {
     func outcomes() -> [LaneOutcome] { lane.takeOutcomes() }
 }
 
-/// What the senders of `ids` are told.
+/// Returns the outcomes that the senders of `ids` get.
 func told(_ ids: UInt64..., result: LaneOutcome.Result) -> [LaneOutcome] {
     ids.map { LaneOutcome(id: MutationID($0), origin: 3, result: result) }
 }

@@ -5,7 +5,7 @@ import Testing
 
 @testable import FluxStore
 
-/// What became of mutations, for tests to wait for. Records an issue when one gets a second outcome.
+/// The outcomes of mutations, for tests to wait for. Records an issue when one gets a second outcome.
 final class OutcomeLog: Sendable {
     private struct State {
         var results: [MutationID: LaneOutcome.Result] = [:]

@@ -252,7 +252,7 @@ import Testing
             for round in 1...3 {
                 await fixture.outcomes.wait(for: round * 200)
                 try await server.crash()
-                // What is written while it is away waits.
+                // Writes made while Postgres is away wait.
                 let before = fixture.writtenCount
                 while fixture.writtenCount < before + 100 { try await Task.sleep(for: .milliseconds(5)) }
                 await fixture.outcomes.wait(for: before + 1)

@@ -3,8 +3,8 @@ import Testing
 
 @testable import FluxStore
 
-/// Whatever happens in whatever order: each admitted mutation has one outcome, what is told committed is in and nothing
-/// else is, numbers go in without holes and in order, nothing of an old epoch gets past the fence, and no memory stays.
+/// Properties that hold for any events in any order. Each admitted mutation has one outcome, and exactly those reported as committed are
+/// stored. Numbers are stored in order and without holes. Nothing of an old epoch gets past the fence, and no memory stays.
 struct LanePropertyTests {
     /// `FLUX_SEED=n` runs that seed alone; a failing one is the test's argument.
     private static var seeds: [UInt64] {

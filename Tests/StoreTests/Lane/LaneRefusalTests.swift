@@ -3,7 +3,7 @@ import Testing
 
 @testable import FluxStore
 
-/// What Postgres refuses, and what is withdrawn because it has waited too long.
+/// Mutations that Postgres refuses, and those withdrawn because they waited too long.
 struct LaneRefusalTests {
     // MARK: Refusals
 

@@ -92,7 +92,7 @@ struct LaneTests {
         #expect(lane.outcomes() == told(1, 3, result: .lost))
         #expect(lane.next() == .commit(["m2"]))
         #expect(lane.batch?.number == 6 && lane.batch?.generation == 4)
-        // What the old owner still decides is lost at once, without a further resolution.
+        // A change that the old owner still decides is lost at once, without a further resolution.
         try lane.create(4, slot: 1)
         lane.committed()
         #expect(lane.outcomes() == told(2, result: .committed))
@@ -144,7 +144,7 @@ struct LaneTests {
         lane.resolved([1: 1], generation: 4, batch: isIn ? 6 : 5)
         #expect(lane.outcomes() == (isIn ? told(1, 2, result: .committed) : []))
         if !isIn {
-            // What was under way goes first, alone, in its order.
+            // The batch that was in flight goes first, alone, in its order.
             #expect(lane.next() == .commit(["m1", "m2"]))
             #expect(lane.batch?.number == 6 && lane.batch?.generation == 4)
             lane.committed()

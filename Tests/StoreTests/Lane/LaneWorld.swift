@@ -12,7 +12,7 @@ final class LaneWorld {
     private var now: Duration = .zero
     private let limits: LaneLimits
 
-    /// What the shell has been asked to do and has not reported on.
+    /// A task that the shell has been asked to do and has not reported on.
     private enum Task {
         case connect
         /// `answer` is what Postgres has said, which has not arrived yet.
@@ -24,7 +24,7 @@ final class LaneWorld {
     /// Copies of batches that are still on their way to Postgres.
     private var ghosts: [LaneBatch] = []
 
-    // What the node's actors believe and have decided.
+    // The epochs that the node's actors believe in, and the numbers they have assigned.
     private var believed: [Slot: Epoch] = [:]
     private var sequences: [Slot: SequenceNumber] = [:]
     private var nextID: UInt64 = 0
@@ -34,7 +34,7 @@ final class LaneWorld {
     private var results: [MutationID: LaneOutcome.Result] = [:]
 
     private(set) var violations: [String] = []
-    /// What happened how often, so that a test can see that a run was worth something.
+    /// Counts of each kind of event, so that a test can see that a run was worth something.
     private(set) var happened: [String: Int] = [:]
 
     private static let slots: [Slot] = (0..<5).compactMap { Slot(rawValue: $0) }

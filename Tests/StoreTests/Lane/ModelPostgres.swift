@@ -15,7 +15,7 @@ struct ModelPostgres {
         var isVoid: Bool
     }
 
-    /// What became of a batch.
+    /// The outcome of a batch.
     enum Answer {
         case committed
         case fenced

@@ -11,7 +11,7 @@ import NIOConcurrencyHelpers
 /// Stands between lanes and a Postgres on a Unix socket, reads what the lanes send, and does to their commits what a bad
 /// network would do, at exactly the chosen place.
 final class PostgresProxy: Sendable {
-    /// What happens to a batch whose fence has been sent, before its COMMIT is.
+    /// A fault that hits a batch after its fence is sent and before its COMMIT is.
     enum Fault: Sendable {
         case none
         /// The COMMIT reaches the server this much later.

@@ -12,7 +12,7 @@ import Testing
             #expect(taken.count == 10)
             #expect(taken.values.allSatisfy { $0 == .init(epoch: 1, reason: .free) })
             #expect(try await cluster.leases.takeOver(slots(0...9), for: cluster.nodes[1]).isEmpty)
-            // What it has already it does not take again.
+            // A node does not take slots again that it already owns.
             #expect(try await cluster.leases.takeOver(slots(0...9), for: cluster.nodes[0]).isEmpty)
         }
     }
@@ -176,7 +176,7 @@ import Testing
             let taken = try await cluster.leases.takeOver(slots(0...1), for: taker, consented: held)
             #expect(taken.values.allSatisfy { $0 == .init(epoch: 2, reason: .consented) })
             #expect(taken.count == 2)
-            // What it has already a node does not take again.
+            // A node does not take slots again that it already owns.
             let own = taken.mapValues(\.epoch)
             #expect(try await cluster.leases.takeOver(slots(0...1), for: taker, consented: own).isEmpty)
         }
@@ -302,7 +302,7 @@ import Testing
             #expect(given == even.mapValues { $0 + 1 })
             #expect(try await cluster.generation(of: owner, slots(0...0)[0]) == generation + 1)
             #expect(try await cluster.leases.owned(by: successor) == given)
-            // What it has not (any more) it cannot give.
+            // A node cannot release slots that it does not own, or no longer owns.
             #expect(try await cluster.leases.release(even, of: owner, to: successor).isEmpty)
             let stale = held.mapValues { $0 + 5 }
             #expect(try await cluster.leases.release(stale, of: owner, to: successor).isEmpty)

@@ -121,7 +121,7 @@ struct AccountTests {
         }
     }
 
-    /// What stood in the database before a token knew its predecessor.
+    /// Covers logins stored before a token recorded its predecessor.
     @Test func loginsOfEarlierVersionsGoOn() async throws {
         let database = try await TestPostgres.shared.emptyDatabase().open(connections: 2)
         let step = try #require(Migration.all.first { $0.name == "refresh" })

@@ -3,7 +3,7 @@ import Testing
 
 @testable import FluxStore
 
-/// What a new owner learns of a channel.
+/// The channel state that a new owner loads.
 struct ChannelActivationTests {
     private let channelID = Fixture.id(500)
 

@@ -3,7 +3,7 @@ import Testing
 
 @testable import FluxStore
 
-/// What a lane writes comes back as it was, a repeated batch changes nothing, and a collision is never passed over.
+/// A lane's writes read back unchanged, a repeated batch changes nothing, and a collision is never passed over.
 struct LaneStatementsTests {
     private let channelID = Fixture.id(500)
 
@@ -94,7 +94,7 @@ struct LaneStatementsTests {
             try await database.insert([original])
             try await database.apply(LaneStatements.updateMessages([MessageRow(first), MessageRow(last)]))
             let read = try await Messages(database).find(original.id, in: channelID, guildID: Fixture.id(600))
-            // What an edit cannot change is what it was.
+            // Fields that an edit cannot change keep their values.
             last.seq = 1
             last.epoch = 1
             last.kind = .plain

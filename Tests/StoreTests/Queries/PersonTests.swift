@@ -3,7 +3,7 @@ import Testing
 
 @testable import FluxStore
 
-/// What belongs to one person: relationships, DMs, read states, settings, and the outbox between people.
+/// The data that belongs to one person: relationships, DMs, read states, settings, and the outbox between people.
 struct PersonTests {
     private let ada = Fixture.id(1)
     private let bob = Fixture.id(2)
@@ -177,7 +177,7 @@ struct PersonTests {
                 .setReadState(state(inGuild, 9), version: 2),  // late, and passed over
                 .setReadState(state(dm, 11), version: 1))
             let later = try await readStates.list(of: ada)
-            // What the client counted stands apart: the messages themselves say how many mention the person.
+            // The client's count is kept separately: the messages themselves say how many mention the person.
             #expect(later.map(\.state.mentionCount) == [1, 0])
             #expect(later[0].markedCount == 5 && later[0].version == 3)
             // Who has left the guild has no read state there.

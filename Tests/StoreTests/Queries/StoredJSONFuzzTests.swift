@@ -44,7 +44,7 @@ import Testing
                 continue
             }
             read += 1
-            // What was read can be stored again, means the same then, and can be shown.
+            // A value that was read can be stored again with the same meaning, and can be shown.
             if let again = MessageExtras.encode(stored) {
                 var twice = message
                 try MessageExtras.decode(again, into: &twice)

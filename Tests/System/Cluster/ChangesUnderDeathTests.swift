@@ -17,7 +17,7 @@ extension HeavyTests {
             let people: [Population.Person]
             let clients: [HTTPClient]
 
-            /// What has to be there in the end.
+            /// The expected final state.
             struct Expectation: Sendable {
                 var roles: Set<String> = []
                 var channels: Set<String> = []
@@ -43,7 +43,7 @@ extension HeavyTests {
                 var round = 0
                 while isGoing() {
                     round += 1
-                    // What stays is little, because a guild holds 250 roles.
+                    // Few are kept, because a guild holds at most 250 roles.
                     let stays = round.isMultiple(of: 20)
                     let name = "n\(round)"
                     let role = try id(await expect(200, .POST, "/guilds/\(guild)/roles", ["name": .string(name)], &all))
@@ -69,7 +69,8 @@ extension HeavyTests {
                 return all
             }
 
-            /// What touches several keys: a friendship is made by one and ended by the other, and a member is banned and comes back.
+            /// Makes changes that touch several keys: a friendship is made by one and ended by the other, and a member is banned and comes
+            /// back.
             private func meet(inviting code: String, _ all: inout Expectation) async throws {
                 let path = "/users/@me/relationships/"
                 for (own, other) in [(0, 1), (1, 0)] {
@@ -82,7 +83,7 @@ extension HeavyTests {
                 _ = try await expect(204, .DELETE, path + people[0].id, nil, &all, as: clients[1])
             }
 
-            /// What each of the two is to the other, and whether the guild has the member that has the guild.
+            /// Checks the two people's relationship from both sides, and that guild and member agree on the membership.
             private func checkPeople() async throws {
                 func kind(_ own: Int, _ other: Int) async throws -> Int? {
                     try await clients[own].send(.GET, "/api/v10/users/@me/relationships").body.arrayValue?

@@ -4,7 +4,7 @@ import Testing
 
 /// `flux-bench chaos` on a cluster while a test does something to it, and the audit at the end.
 struct ChaosRun {
-    /// What a cluster promises beyond the audit. Where a promise is not kept yet, nothing is asserted about it.
+    /// A guarantee of the cluster beyond those in the audit. Where a promise is not kept yet, nothing is asserted about it.
     enum Promise {
         /// Sessions of a node that is drained or stopped are taken up on another one.
         static let sessionsMove = true

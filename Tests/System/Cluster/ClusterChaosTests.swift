@@ -135,7 +135,7 @@ extension HeavyTests {
             }
         }
 
-        /// What the larger side decides by votes it cannot write down.
+        /// The larger side cannot store the decisions that it reaches by vote.
         @Test func onlyTheSmallerSideReachesPostgres() async throws {
             try await ClusterProcess.with(3) { cluster in
                 let run = try await ChaosRun("small side", on: cluster)

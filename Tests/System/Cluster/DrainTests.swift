@@ -2,7 +2,7 @@ import FluxCore
 import Foundation
 import Testing
 
-/// What `flux node` says where a node cannot do what it is asked: nobody takes its slots, or it does not answer at all.
+/// The output of `flux node` when a node cannot do as asked: nobody takes its slots, or it does not answer at all.
 @Suite(.serialized, .timeLimit(.minutes(5))) struct DrainTests {
     private static func command(
         _ arguments: [String], on node: NodeProcess
@@ -28,7 +28,7 @@ import Testing
                     "\(refused.errors)")
                 #expect(await Self.slots(0, of: cluster) ?? 0 > 0)
             }
-            // What cannot be given away keeps the node from leaving, too.
+            // Slots that cannot be given away keep the node from leaving, too.
             let stayed = try await Self.command(["leave"], on: cluster[0])
             #expect(stayed.ending == .exit(16), "\(stayed.errors)")
             #expect(try await Self.command(["status"], on: cluster[0]).ending == .exit(0))

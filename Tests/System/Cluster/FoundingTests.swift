@@ -63,7 +63,7 @@ import Testing
                 let nodes = try JSON.parse(Array(listed.output.utf8))["nodes"]?.arrayValue
                 #expect(nodes?.map { $0["name"]?.stringValue } == [node.name])
 
-                // What it was before is nothing to the new cluster.
+                // The node's former identity means nothing to the new cluster.
                 #expect(try await node.stop() == .exit(0))
                 try former.write(to: URL(fileURLWithPath: identity))
                 try node.relaunch()

@@ -62,7 +62,7 @@ struct ChannelLog: Sendable {
         return answer.body
     }
 
-    /// What is wrong with it by itself (I2), and against what was acknowledged (I3, I4).
+    /// Returns the log's violations, on its own (I2) and against the acknowledged sends (I3, I4).
     func violations(of ledger: SendLedger, allowingVoids: Bool = false) -> [String] {
         order(allowingVoids: allowingVoids) + against(ledger)
     }

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What one client believes about one channel's log, kept as protocol 10.5 tells a client to keep it.
+/// One client's view of one channel's log, kept as protocol 10.5 prescribes.
 struct ChannelView: Sendable {
     struct Entry: Sendable, Equatable {
         let epoch: Int
@@ -55,7 +55,7 @@ struct ChannelView: Sendable {
     func differences(from log: ChannelLog, of client: String) -> [String] {
         var differences: [String] = []
         for (seq, entry) in entries.sorted(by: { $0.key < $1.key }) where log.entries[seq] != entry {
-            // What was shown and could not be committed was taken back by a later number.
+            // An event that was shown and could not be committed was taken back by a later number.
             if log.entries[seq] == nil, seq <= log.lastSeq, isTakenBack(entry, after: seq) { continue }
             differences.append(
                 "\(client) holds \(entry) at \(seq) in \(log.channel), which is "

@@ -63,11 +63,11 @@ struct ChatWorld: Sendable {
         }
     }
 
-    /// What happens to the node or its Postgres while they talk: called once everybody is there, it returns when both
-    /// are well again.
+    /// A fault that hits the node or its Postgres while the clients talk: called once everybody is there, it returns when both are well
+    /// again.
     typealias Fault = @Sendable (Progress, _ generator: inout SeededGenerator) async throws -> Void
 
-    /// What a round was like, for the log of the test.
+    /// The summary of a round, for the test's log.
     struct Report: CustomStringConvertible {
         var messages = 0
         var repeats = 0

@@ -9,9 +9,9 @@ actor GatewayMember {
     private let channels: [String]
     private let ledger: SendLedger
 
-    /// What it believes, by channel.
+    /// The client's views, by channel.
     private(set) var views: [String: ChannelView] = [:]
-    /// What a server must not do, as it has noticed.
+    /// The server's violations that this client has noticed.
     private(set) var violations: [String] = []
     /// How often RESUME was answered with INVALID_SESSION.
     private(set) var lostSessions = 0
@@ -21,7 +21,7 @@ actor GatewayMember {
     private var announced: [String: ChannelView.Position] = [:]
     /// Whether the logs that READY showed to have moved have not all been asked for.
     private var owesCatchUp = false
-    /// What left on this connection, in order, and how many acknowledgements came before it.
+    /// The sends on this connection, in order, and how many acknowledgements came before it.
     private var sentHere: [SendLedger.Send] = []
     private var acknowledgedBefore = 0
 
@@ -229,7 +229,7 @@ actor GatewayMember {
         }
     }
 
-    /// What this client has to complain about, in the end.
+    /// Returns the violations that this client has found by the end.
     func complaints(against logs: [String: ChannelLog]) -> [String] {
         var found = violations + gateway.violations.map { "\(person.name): \($0)" }
         for (channel, view) in views {

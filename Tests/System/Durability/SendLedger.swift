@@ -1,6 +1,6 @@
 import NIOConcurrencyHelpers
 
-/// What all clients have sent and what they were told about it. A nonce names one message of one author in one channel.
+/// A record of all clients' sends and the answers to them. A nonce names one message of one author in one channel.
 final class SendLedger: Sendable {
     struct Send: Sendable, Hashable {
         let author: String
@@ -25,7 +25,7 @@ final class SendLedger: Sendable {
 
     /// Everything that was to be sent.
     var intents: [Send] { state.withLockedValue(\.intents) }
-    /// What was acknowledged.
+    /// The acknowledged sends.
     var answers: [Send: Answer] { state.withLockedValue(\.answers) }
     /// How many acknowledgements came for what was acknowledged already.
     var repeats: Int { state.withLockedValue(\.repeats) }

@@ -59,7 +59,7 @@ extension HeavyTests {
                     print("  round \(number): \(report)")
                     discarded += report.entriesDiscarded
                 }
-                // What is shown while a lane stands still does not survive, and the clients are told.
+                // Messages shown while a lane stands still do not survive, and the clients are told.
                 try #require(discarded > 0)
             }
         }

@@ -43,7 +43,7 @@ final class ChildProcess: Sendable {
     ) throws {
         output = directory.file(name + ".out")
         errors = directory.file(name + ".log")
-        // What the caller's shell says about Flux must not change a test.
+        // Flux variables in the caller's shell must not change a test.
         let inherited = ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("FLUX_") }
         let process = try Self.spawn(
             [executable] + arguments, environment: inherited.merging(environment) { $1 }, input: input, output: output,
@@ -104,10 +104,10 @@ final class ChildProcess: Sendable {
     /// How it ended; nil while it runs.
     var ended: Ending? { ending.withLockedValue(\.self) }
 
-    /// What it wrote to standard output, of its predecessors of the same name too.
+    /// The standard output of the process and its predecessors of the same name.
     var standardOutput: String { (try? String(contentsOfFile: output, encoding: .utf8)) ?? "" }
 
-    /// What it wrote to standard error, of its predecessors of the same name too.
+    /// The standard error of the process and its predecessors of the same name.
     var standardError: String { (try? String(contentsOfFile: errors, encoding: .utf8)) ?? "" }
 
     /// Sends a signal, if it still runs.

@@ -9,7 +9,7 @@ final class ClusterProcess: Sendable {
     let network = TestNetwork()
     private let directories = NIOLockedValueBox<[SystemDirectory]>([])
     private let members = NIOLockedValueBox<[NodeProcess]>([])
-    /// What every node is told on its command line.
+    /// The command-line arguments of every node.
     private let arguments: [String]
 
     private init(_ postgres: PostgresProcess, _ arguments: [String]) {

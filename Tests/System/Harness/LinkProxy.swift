@@ -48,7 +48,7 @@ final class LinkProxy: Sendable {
     /// Tells where to pass things on.
     func serve(_ backend: Int) { self.backend.withLockedValue { $0 = backend } }
 
-    /// What was kept and is cut no longer goes on its way.
+    /// Passes on the bytes held on links that are no longer cut.
     func networkChanged() { for link in links.withLockedValue({ Array($0.values) }) { link.passSoon() } }
 
     /// Ends it and its connections.
@@ -91,7 +91,7 @@ final class LinkProxy: Sendable {
 /// `@unchecked Sendable` is sound because everything that changes is touched on that loop alone: the taps run there, and
 /// `passSoon` and `breakSoon` go there.
 private final class ProxiedLink: @unchecked Sendable {
-    /// What goes one way.
+    /// One direction of a link.
     final class Direction {
         fileprivate let target: any NIOCore.Channel
         fileprivate let isBack: Bool

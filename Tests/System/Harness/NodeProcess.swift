@@ -4,7 +4,7 @@ import NIOConcurrencyHelpers
 
 /// A real node: `flux node run` in a directory of its own, on ports that it keeps when it is started again.
 final class NodeProcess: Sendable {
-    /// What differs from a node with a private Postgres and no rate limits.
+    /// The differences from a node with a private Postgres and no rate limits.
     struct Options: Sendable {
         /// A Postgres that the test runs; nil: the node runs a private one.
         var databaseURL: String?
@@ -63,7 +63,7 @@ final class NodeProcess: Sendable {
     private static func launch(
         _ options: Options, _ directory: SystemDirectory, port: Int, adminPort: Int, clusterPort: Int
     ) throws -> ChildProcess {
-        // What is a member needs no token, so that every start but the first is that of any node.
+        // A member needs no token, so every start but the first is that of any node.
         let isMember = FileManager.default.fileExists(atPath: directory.file("identity.json"))
         var arguments = ["node", "run"]
         if let joining = options.joining, !isMember {
@@ -93,14 +93,14 @@ final class NodeProcess: Sendable {
     var clusterAddress: String { "127.0.0.1:\(clusterPort)" }
     /// Its name in the cluster.
     var name: String { "node-\(port)" }
-    /// What it has logged, and its predecessors in the same directory.
+    /// The log of the node and its predecessors in the same directory.
     var log: String { process.standardError }
     /// The last lines of that.
     var logTail: String { log.split(separator: "\n").suffix(40).joined(separator: "\n") }
     /// The postmaster of its private Postgres.
     var postmaster: pid_t? { SystemDirectory.postmaster(in: directory.path) }
 
-    /// What `node.json` says, while it serves.
+    /// The contents of `node.json`, while the node serves.
     var card: JSON? {
         FileManager.default.contents(atPath: directory.file("node.json")).flatMap { try? JSON.parse(Array($0)) }
     }

@@ -6,7 +6,7 @@ import Foundation
     import Darwin
 #endif
 
-/// What systemd listens on for a service of `Type=notify`: a datagram socket whose path the process finds in `NOTIFY_SOCKET`.
+/// The socket that systemd listens on for a service of `Type=notify`: a datagram socket whose path the process finds in `NOTIFY_SOCKET`.
 final class NotifySocket: Sendable {
     let path: String
     private let descriptor: Int32
@@ -31,7 +31,7 @@ final class NotifySocket: Sendable {
 
     deinit { close(descriptor) }
 
-    /// What was told and not read yet, oldest first. Does not wait.
+    /// Returns the unread messages, oldest first. Does not wait.
     func messages() -> [String] {
         var messages: [String] = []
         var buffer = [UInt8](repeating: 0, count: 4096)

@@ -7,7 +7,7 @@ import NIOPosix
 ///
 /// It reads as much of Postgres's protocol as that takes. Other connections than those of lanes are only passed through.
 final class PostgresProxy: Sendable {
-    /// What happens to the next batch that a lane sends.
+    /// A fault that hits the next batch that a lane sends.
     enum Fault: Sendable, Equatable {
         /// Nothing more is passed on for so long, then it goes on. When the node is gone by then, what it has sent is still
         /// passed on, COMMIT too.
@@ -121,7 +121,7 @@ private final class PostgresLink: @unchecked Sendable {
     private let server: any NIOCore.Channel
     private let proxy: PostgresProxy
 
-    /// What the client has sent and has not been passed on.
+    /// Bytes from the client that have not been passed on.
     private var pending = ByteBuffer()
     private var isStarted = false
     private var isLane = false
@@ -229,7 +229,7 @@ private final class PostgresLink: @unchecked Sendable {
 
     func received(fromServer bytes: ByteBuffer) {
         guard isSwallowing else { return client.writeAndFlush(bytes, promise: nil) }
-        // What says that the transaction is durable.
+        // This reply says that the transaction is durable.
         if String(decoding: bytes.readableBytesView, as: UTF8.self).contains("COMMIT") { breakNow() }
     }
 

@@ -20,7 +20,7 @@ struct ServerCertificate: Sendable {
         return files
     }
 
-    /// What tells a node to use it.
+    /// The arguments that make a node use the certificate.
     var arguments: [String] { ["--set", "tls.cert=\(certificate)", "--set", "tls.key=\(key)"] }
 
     /// The certificate that is in the file, or in other text, as base64.

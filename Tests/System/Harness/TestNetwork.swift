@@ -1,9 +1,8 @@
 import Foundation
 import NIOConcurrencyHelpers
 
-/// What lies between the nodes of a ``ClusterProcess`` and between each of them and Postgres: proxies that pass bytes on, or
-/// keep them where the network is cut. Nothing is closed by a cut, as nothing is where packets are lost, and what was kept
-/// goes on its way when the network is mended.
+/// The network between the nodes of a ``ClusterProcess``, and between each of them and Postgres. Its proxies pass bytes on, or hold them
+/// where the network is cut. Like packet loss, a cut closes no connection. Held bytes are passed on when the network is mended.
 final class TestNetwork: Sendable {
     /// An end of a connection.
     enum Place: Hashable, Sendable {

@@ -1,7 +1,7 @@
 import FluxCore
 import Testing
 
-/// Postgres goes away and comes back (design 6): people go on talking, nothing is acknowledged that is not durable, and
+/// Postgres goes away and comes back: people go on talking, nothing is acknowledged that is not durable, and
 /// what waits too long is taken back in so many words.
 @Suite struct OutageTests {
     @Test func anOutageOfTenSecondsIsWaitedOut() async throws {

@@ -2,7 +2,8 @@ import FluxCore
 import Foundation
 import Testing
 
-/// What a node refuses to start on, in which words and with which exit status; and what it takes up from a predecessor.
+/// The conditions under which a node refuses to start, with their messages and exit statuses. Also the state that it takes over from a
+/// predecessor.
 @Suite struct StartTests {
     @Test(arguments: ["fsync", "synchronous_commit"])
     func aPostgresThatLosesCommitsIsRefused(_ setting: String) async throws {

@@ -29,7 +29,7 @@ import Testing
             try await node.restart()
             let log = try await ChannelLog.read(channel, with: node.client(bob))
             #expect(log.violations(of: SendLedger()) == [])
-            // What was acknowledged is there, and so is all else that was shown: the lanes were emptied.
+            // Every acknowledged message is stored, and so is every other one that was shown: the lanes were emptied.
             let stored = Set(log.messages.compactMap(\.nonce))
             #expect(Set(sender.acknowledgedNonces).isSubset(of: stored))
             let shown = listener.messages(in: channel).compactMap { $0.data["nonce"]?.stringValue }

@@ -3,7 +3,7 @@ import Foundation
 
 /// One run of `flux-bench` as a process, and what it says.
 final class BenchRun: Sendable {
-    /// What a finished run printed with `--json`.
+    /// The report that a finished run printed with `--json`.
     struct Report: Sendable {
         let ending: ChildProcess.Ending
         let json: JSON
@@ -45,7 +45,7 @@ final class BenchRun: Sendable {
             of: ChildProcess.bench, named: "bench", in: directory, input: input)
     }
 
-    /// What it has said so far about how it goes on.
+    /// The run's progress messages so far.
     var notices: String { process.standardError }
 
     /// Whether its report is there.

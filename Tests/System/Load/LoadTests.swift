@@ -67,7 +67,7 @@ import Testing
         }
     }
 
-    /// What each planted fault has to be called.
+    /// The names under which each planted fault must be reported.
     private static let names: [FaultyGateway.Fault: Set<String>] = [
         .drop: ["gap-in-s", "lost"], .double: ["repeat-in-s", "duplicate"], .swap: ["disorder-in-s", "disorder"],
         .alterEvent: ["conflict"], .alterAnswer: ["differs-from-answer"],

@@ -1,8 +1,7 @@
 import FluxCore
 
-/// What a gateway session has been told, and whether it could have been told so (protocol 7.5, 10.5): `s` grows by one,
-/// also across a resume; in each channel `seq` grows by one within an epoch, epochs never shrink, and no message is
-/// announced twice.
+/// Records a gateway session's dispatches and checks them against the rules (protocol 7.5, 10.5): `s` grows by one, also across a resume;
+/// in each channel `seq` grows by one within an epoch, epochs never shrink, and no message is announced twice.
 struct DispatchLedger {
     /// One dispatch.
     struct Dispatch: Sendable {
@@ -18,7 +17,7 @@ struct DispatchLedger {
 
     /// Everything, in the order it came.
     private(set) var dispatches: [Dispatch] = []
-    /// What broke a rule, in words. Empty at the end of every test.
+    /// Descriptions of the rule violations. Empty at the end of every test.
     private(set) var violations: [String] = []
     /// The last `s`; nil before READY.
     private(set) var lastSequence: Int?

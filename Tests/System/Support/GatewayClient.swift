@@ -33,7 +33,7 @@ final class GatewayClient: Sendable {
         }
     }
 
-    /// What kept a test from going on.
+    /// A failure that kept a test from going on.
     enum Failure: Error, CustomStringConvertible {
         case timedOut(waitingFor: String, state: String)
         case connectionEnded(closeCode: Int?)
@@ -103,7 +103,7 @@ final class GatewayClient: Sendable {
     var lastSequence: Int? { state.withLockedValue { $0.ledger.lastSequence } }
     var sessionID: String? { state.withLockedValue { $0.sessionID } }
     var isConnected: Bool { state.withLockedValue { $0.isConnected } }
-    /// What the last close frame of the server said.
+    /// The code of the server's last close frame.
     var closeCode: Int? { state.withLockedValue { $0.closeCode } }
     /// How often op 7 came.
     var reconnectRequests: Int { state.withLockedValue { $0.reconnectRequests } }

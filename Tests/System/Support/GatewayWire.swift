@@ -8,7 +8,7 @@ final class GatewayWire: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
-    /// What comes up from the connection.
+    /// An event from the connection.
     enum Event {
         /// The upgrade is done.
         case opened

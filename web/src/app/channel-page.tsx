@@ -78,7 +78,7 @@ function GuildTitle({ channel }: { channel: Channel }) {
   );
 }
 
-/** What stands where a channel has no messages yet: for somebody who is alone in a new community, how to go on. */
+/** The placeholder for a channel without messages. It shows the next steps to somebody who is alone in a new community. */
 function Beginning({ channel }: { channel: Channel }): ReactNode {
   const guild = channel.guild_id;
   const isAlone = useValue(() => {

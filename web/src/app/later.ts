@@ -1,6 +1,6 @@
 /**
- * What nobody needs for the first channel, in one file that is loaded with the first of it. Many small files would cost the first load: what
- * each of them shares with it would have to stand in a file of its own.
+ * Code that the first channel does not need, in one file that loads when any of it is first used. Many small files would slow the first
+ * load: the code that each shares with it would need a file of its own.
  */
 export { DirectList } from "../features/direct/list";
 export { DirectTitle } from "../features/direct/title";

@@ -13,7 +13,7 @@ import { PersonCard } from "../features/profile/card";
 import { StatusDialog } from "../features/profile/status";
 import { useValue } from "../ui/value";
 
-/** What a feature has asked for over the page. */
+/** Shows the overlay that a feature has asked for. */
 export function Wanted() {
   const wanted = useValue(() => overlay.get(), []);
   switch (wanted?.what) {

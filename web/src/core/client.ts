@@ -14,14 +14,14 @@ export type Phase = "starting" | "out" | "in";
 /** The line to the server. `away`: it has failed and is tried again at `retryAt` (milliseconds since 1970). */
 export type Line = { state: "connecting" | "open" } | { state: "offline" } | { state: "away"; retryAt: number };
 
-/** What the server takes at most: bytes of a file, files of a message, characters of its text. */
+/** The server's limits: bytes of a file, files of a message, characters of its text. */
 export interface Limits {
   readonly fileSize: number;
   readonly files: number;
   readonly text: number;
 }
 
-/** What is known and what can be done, for every feature. Made once, in core/start.ts, and imported from there as `client`. */
+/** The state and actions available to every feature. Made once, in core/start.ts, and imported from there as `client`. */
 export interface Client {
   readonly phase: Value<Phase>;
   readonly line: Value<Line>;
@@ -35,7 +35,7 @@ export interface Client {
   /** Messages, edits, reactions and files on their way out, also those written offline. */
   readonly outbox: Outbox;
   readonly drafts: Drafts;
-  /** What is asked for by REST and kept for a while: profiles, invites, bans, pins … */
+  /** Data fetched by REST and cached for a while: profiles, invites, bans, pins … */
   readonly queries: Queries;
   /** Calls to the REST API; they fail with an `ApiError`. */
   readonly api: Api;

@@ -270,7 +270,7 @@ export class FluxClient implements Client {
   #dispatch(t: string, d: unknown): void {
     apply(this.store, t, d);
     this.histories.take(t, d);
-    // What changes all the time is not worth a save of everything.
+    // State that changes all the time is not worth a save of everything.
     if (!/^(MESSAGE|TYPING|PRESENCE|READ|VOICE)/.test(t)) {
       this.#saving ??= setTimeout(() => this.#saveStore(), Math.max(soon, this.#saved + rarely - Date.now()));
     }
@@ -316,7 +316,7 @@ export class FluxClient implements Client {
   }
 }
 
-/** What `GET /gateway` answers, as far as it is asked here. */
+/** The part of the `GET /gateway` response that is used here. */
 interface Gate {
   limits?: { attachment_size: number; attachments: number; message_length: number };
 }

@@ -7,7 +7,7 @@ import type { MissingMembers } from "./store/missing-members";
 
 const typingTime = 10_000;
 
-/** What has to be done or asked besides because of an event, or of messages that were loaded. */
+/** The extra actions and requests that an event or newly loaded messages call for. */
 export class FollowUps {
   readonly #api: Api;
   readonly #store: Memory;

@@ -10,13 +10,13 @@ export function spotOf(event: { clientX: number; clientY: number; currentTarget:
 }
 
 /**
- * What can lie over the page from anywhere in the app. A feature says what it wants to see and need not know who shows it:
+ * An overlay that any part of the app can show over the page. A feature says what it wants to see and need not know who shows it:
  * `show({ what: "person", user, guild, at: event.currentTarget })`.
  */
 export type Overlay =
   /** The card of a person, beside what was pressed. */
   | { what: "person"; user: Id; guild?: Id; at: Spot }
-  /** What one can do with a community, a channel, a conversation. */
+  /** The menu of a community, a channel or a conversation. */
   | { what: "guild-menu" | "channel-menu" | "conversation-menu"; id: Id; at: Spot; side?: "beside" | "end" }
   /** A link to invite people with. */
   | { what: "invite"; guild: Id; channel?: Id }
@@ -26,7 +26,7 @@ export type Overlay =
   | { what: "new-guild"; step?: "make" | "join" }
   /** Pass a message on. */
   | { what: "forward"; message: Message }
-  /** What one is up to, for all to see. */
+  /** The person's status, which everybody can see. */
   | { what: "status" }
   /** Jump to a channel, a person, a guild. */
   | { what: "jump" }

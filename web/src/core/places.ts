@@ -1,6 +1,6 @@
 import type { Id } from "./model/types";
 
-/** What an address of the client stands for. */
+/** The place that an address of the client stands for. */
 export type Place =
   | { at: "home" | "login" | "register" | "friends" | "nowhere" }
   | { at: "invite"; code: string }

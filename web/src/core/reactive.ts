@@ -18,7 +18,7 @@ interface Source extends Value<unknown> {
 
 /** Grows with every change of any cell: while it stands still, nothing that was computed is out of date. */
 let clock = 0;
-/** What the function that is being computed has read so far. */
+/** The sources that the running computation has read so far. */
 let reading: Map<Source, number> | undefined;
 
 let depth = 0;

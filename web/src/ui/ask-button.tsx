@@ -6,14 +6,14 @@ import { open } from "./over";
 
 interface AskButtonProps {
   icon: IconName;
-  /** What the button says. */
+  /** The button's label. */
   label: string;
   title: string;
-  /** What the deed is called in the question; the label, unless told. */
+  /** The action's name in the question; defaults to the label. */
   answer?: string;
   hard?: boolean;
   onAnswer: () => unknown;
-  /** What will happen. */
+  /** The explanation of the action's effect. */
   children: ReactNode;
 }
 

@@ -38,7 +38,7 @@ export function Button({ kind = "main", icon, submit, busy, onClick, children, c
 
 interface ToolProps extends Native {
   icon: IconName;
-  /** What it does: the name for screen readers, and the tip under the pointer. */
+  /** The button's purpose: the name for screen readers, and the tip under the pointer. */
   label: string;
   /** As people read it: "Ctrl+K". */
   shortcut?: string;

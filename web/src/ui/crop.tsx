@@ -26,7 +26,7 @@ const cropWords = table(
 
 interface CropperProps {
   file: File;
-  /** What comes out, in pixels; a smaller picture is not enlarged. */
+  /** The size of the output, in pixels; a smaller picture is not enlarged. */
   width: number;
   height: number;
   /** Shows the corners that will be cut away. */

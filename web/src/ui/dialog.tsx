@@ -102,9 +102,9 @@ export function Dialog({ title, onClose, wide, isFirm, onSubmit, className, chil
 
 interface AskProps {
   title: string;
-  /** What will happen. */
+  /** The explanation of the action's effect. */
   children: ReactNode;
-  /** What the button says: the deed itself, never "OK". */
+  /** The button's label: the action itself, never "OK". */
   answer: string;
   hard?: boolean;
   /** The dialog closes when it has run; when it fails, the dialog stays, and the caller says why. */

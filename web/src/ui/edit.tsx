@@ -5,7 +5,7 @@ import { Button } from "./button";
 import { useValue } from "./value";
 import { useWords } from "./words";
 
-/** What was changed and not saved, by the name of its form. It waits there when the person looks at another page. */
+/** Unsaved edits, by the name of their form. They are kept while the person looks at another page. */
 const edits = new Cell<Readonly<Record<string, object>>>({});
 
 export interface Edit<T extends object> {

@@ -6,9 +6,9 @@ import { useWords } from "./words";
 
 interface Around {
   label: string;
-  /** What helps to fill it in. */
+  /** A hint that helps to fill in the field. */
   hint?: ReactNode;
-  /** What is wrong with it, and what would be right. It takes the place of the hint. */
+  /** The error message, which also says how to fix the value. It takes the place of the hint. */
   error?: string | undefined;
 }
 

@@ -1,7 +1,7 @@
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef } from "react";
 import { type Box, position, type Side } from "./place";
 
-/** What something floats beside: an element, or the point that was pressed. */
+/** The anchor of a floating element: an element, or the point that was pressed. */
 export type Anchor = Element | { x: number; y: number };
 
 export function boxOf(anchor: Anchor): Box {
@@ -107,7 +107,7 @@ export function useFocusReturn(element: RefObject<HTMLElement>): void {
       const now = document.activeElement;
       const lost = !now || now === document.body || inside?.contains(now);
       if (!lost) return;
-      // What was pressed may be gone, as a menu's item is: then the keyboard goes on at the page.
+      // The pressed element may be gone, as a menu item is: the keyboard focus then goes to the page.
       const back = before instanceof HTMLElement && before.isConnected && before !== document.body ? before : undefined;
       (back ?? document.querySelector<HTMLElement>("main[tabindex]"))?.focus({ preventScroll: true });
     };

@@ -5,8 +5,8 @@ import { Derived } from "../core/reactive";
 const patience = 200;
 
 /**
- * What the function computes, as `useValue`, but looked at only once a frame: for what may change hundreds of times a second. List what else it
- * uses in `inputs`.
+ * Returns the function's value like `useValue`, but checks it only once a frame: for values that may change hundreds of times a second.
+ * List its other dependencies in `inputs`.
  */
 export function useEachFrame<T>(compute: () => T, inputs: readonly unknown[]): T {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the caller lists them, as for useMemo

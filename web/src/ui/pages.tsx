@@ -18,7 +18,7 @@ export interface Page {
 }
 
 interface PagesProps {
-  /** What the pages are about: stands above their list. */
+  /** The title of the pages, shown above their list. */
   title: string;
   /** A picture before it. */
   head?: ReactNode;

@@ -6,9 +6,9 @@ import { uiWords } from "./ui-words";
 interface PartProps {
   /** Shows while the part is being loaded. */
   waiting?: ReactNode;
-  /** What the part is about: when that changes, a part that failed is tried anew. */
+  /** The part's subject: when that changes, a part that failed is tried anew. */
   of?: string;
-  /** What happens in place of the message: for a part that has no room of its own. */
+  /** A callback that runs in place of the message: for a part that has no room of its own. */
   onBroken?: () => void;
   children: ReactNode;
 }

@@ -18,7 +18,7 @@ const pictureWords = table(
   },
 );
 
-/** What the server takes of a picture that is not cut here. */
+/** The largest size that the server accepts for a picture that is not cropped here. */
 const largest = 8 << 20;
 
 interface PictureFieldProps {
@@ -42,7 +42,7 @@ export function PictureField({ label, hint, hasPicture, onChange, children, ...s
   const [file, setFile] = useState<File>();
   const choose = (chosen: File | undefined) => {
     if (!chosen) return;
-    // What moves would stand still after cutting: it goes as it is.
+    // Cropping would freeze an animation, so it is sent as it is.
     if (chosen.type !== "image/gif") setFile(chosen);
     else if (chosen.size > largest) toast(words.large);
     else readAsAddress(chosen).then(onChange);

@@ -3,7 +3,8 @@ import { queries } from "../core/query/shared";
 import { useValue } from "./value";
 
 /**
- * What the server answers to a question, kept by its key: `useQuery(`profile/${id}`, (signal) => client.api.get(`/users/${id}/profile`, {}, signal))`.
+ * Returns the server's answer to a query, cached by its key:
+ * `useQuery(`profile/${id}`, (signal) => client.api.get(`/users/${id}/profile`, {}, signal))`.
  * The last answer shows while a newer one is fetched.
  */
 export function useQuery<T>(key: string, fetch: (signal: AbortSignal) => Promise<T>, staleAfter?: number): Answer<T> {

@@ -1,4 +1,4 @@
-/** What a keyboard takes at least; less is a bar of the browser. */
+/** The minimum height of a keyboard; less is a bar of the browser. */
 const keyboard = 120;
 
 /**

@@ -1,12 +1,12 @@
 import { type KeyboardEvent, type ReactNode, useId } from "react";
 
 interface TabsProps<V extends string> {
-  /** What is chosen by them. */
+  /** The name of the choice that the tabs offer. */
   label: string;
   value: V;
   tabs: readonly { value: V; label: string; count?: number }[];
   onChange(value: V): void;
-  /** What belongs to the open tab. */
+  /** The content of the open tab. */
   children: ReactNode;
 }
 

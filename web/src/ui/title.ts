@@ -1,7 +1,7 @@
 import { useEffect } from "react";
 import { Cell } from "../core/reactive";
 
-/** What the screen that is open is called. */
+/** The title of the open screen. */
 export const title = new Cell("");
 
 /** Names the page while the view is there: in the browser's tab, and to screen readers. */

@@ -19,7 +19,7 @@ export function Tips() {
   useLayoutEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let over: Element | null = null;
-    // What a tip says may only be on its way when it shows.
+    // A tip's text may still be loading when the tip shows.
     let news: MutationObserver | undefined;
     const hide = () => {
       clearTimeout(timer);

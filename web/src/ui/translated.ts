@@ -4,7 +4,7 @@
  */
 export function liveWithTranslation(): void {
   const { removeChild, insertBefore } = Node.prototype;
-  /** What stands where a text of this parent stood, if there can be no doubt. */
+  /** Finds the node that replaced a text of this parent, if there can be no doubt. */
   const standIn = (parent: Node): Node | null => {
     const fonts = [...parent.childNodes].filter(({ nodeName }) => nodeName === "FONT");
     return fonts.length === 1 ? (fonts[0] ?? null) : null;

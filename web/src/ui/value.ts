@@ -2,8 +2,8 @@ import { useMemo, useSyncExternalStore } from "react";
 import { Derived, sameList } from "../core/reactive";
 
 /**
- * What the function computes from cells, tables and other values of core; the view is drawn again when that changes. List what else it uses
- * in `inputs`. A list that holds the same things as before counts as unchanged.
+ * Returns the value that the function computes from cells, tables and other values of core; the view is drawn again when it changes. List
+ * its other dependencies in `inputs`. A list that holds the same things as before counts as unchanged.
  */
 export function useValue<T>(compute: () => T, inputs: readonly unknown[]): T {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the caller lists them, as for useMemo

@@ -35,7 +35,7 @@ async function install(): Promise<void> {
   const cache = await caches.open(shell);
   await Promise.all(
     FILES.map(async (path) => {
-      // What has the same name has the same content, and need not be loaded again.
+      // A file that has the same name has the same content, and need not be loaded again.
       const known = path.startsWith(hashed) ? await caches.match(path) : undefined;
       if (known) await cache.put(path, known);
       else await cache.add(new Request(path, { cache: "no-cache" }));

@@ -15,7 +15,7 @@ PASSWORD = "correct horse"
 PATIENCE = 60_000
 CHROMIUM = {"executable_path": "/usr/bin/chromium", "args": ["--no-sandbox", "--disable-dev-shm-usage"]}
 SCREENSHOTS = Path(__file__).parents[2] / "screenshots"
-# What the browser says by itself where tests take away the line, or what it has only on HTTPS.
+# Messages that the browser logs by itself when tests cut the network, or about features that it has only on HTTPS.
 EXPECTED = re.compile(
     r"net::ERR_|WebSocket connection to .* failed|Failed to load resource|Failed to fetch dynamically imported"
     r"|Cross-Origin-Opener-Policy header has been ignored|Service Worker registration blocked"

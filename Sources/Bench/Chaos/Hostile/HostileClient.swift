@@ -247,7 +247,7 @@ extension HostileClient: GatewayConnection.Delegate {
             return
         }
         var position = 1
-        // What it reads may have made it leave.
+        // An event that the client reads may make it disconnect.
         while connection === self.connection, position < message.count,
             let end = JSONExtent.end(of: message, from: position)
         {

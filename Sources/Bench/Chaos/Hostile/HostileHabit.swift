@@ -1,4 +1,4 @@
-/// What a client does that does not behave well, though nobody would call it an attack.
+/// A way in which a client misbehaves, short of an attack.
 enum HostileHabit: String, CaseIterable, Sendable {
     /// Says that its heart beats and is gone in the same moment, with a reset.
     case vanishes = "vanished by reset"

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What the clients that behave badly have done, and what came of it.
+/// Counts of the misbehaving clients' actions and their results.
 struct HostileTally: Sendable {
     var visits: [HostileHabit: Int] = [:]
     /// Sessions that were taken up again, and that could not be.

@@ -53,7 +53,7 @@ struct Audit {
                 voids += 1
                 // Whether what was shown there was taken back, the views tell.
                 guard !shownSeqs.contains(seq) else { continue }
-                // What was refused leaves a void each.
+                // Each refused write leaves a void.
                 unexplained += 1
                 if unexplained > 0 {
                     violations.note(.hole, "\(name(record.channel)): nothing at \(seq) of \(record.lastSeq)")
@@ -101,7 +101,7 @@ struct Audit {
         }
     }
 
-    /// What was shown at a place that stands has to be what stands there.
+    /// Checks that the event shown at each surviving place is the one stored there.
     private mutating func checkIdentities(of record: ChannelRecord, shown: [Place: EventIdentity]) {
         for (place, identity) in shown {
             guard let entry = record.entries[place.seq], entry.epoch == place.epoch else { continue }
@@ -195,7 +195,7 @@ struct Audit {
         if view.taken.isEmpty, runs.clipped(to: range) == view.held.clipped(to: range) { return }
         for place in view.held.places where !view.taken.contains(place.seq) {
             guard record.entries[place.seq]?.epoch != place.epoch else { continue }
-            // What was shown and could not be committed is taken back by a later number.
+            // An event that was shown and could not be committed is taken back by a later number.
             if record.entries[place.seq] == nil, isTakenBack(place, in: record, shown) { continue }
             violations.note(
                 .falseEvent,

@@ -23,7 +23,7 @@ struct ChannelRecord: Sendable {
     var lastSeq = 0
     /// Oldest first.
     var messages: [Stored] = []
-    /// What could not be read or was told in a wrong order.
+    /// Violations for entries that were unreadable or out of order.
     var complaints: [Violation] = []
 
     /// The numbers that stand, as runs, for a quick comparison with what clients hold.

@@ -1,10 +1,9 @@
-/// What one client believes about one channel's log, kept as protocol 10.5 tells a client to keep it, and what of it could not
-/// have been told so.
+/// One client's view of one channel's log, kept as protocol 10.5 prescribes. It also detects events that break the protocol.
 ///
 /// Live events have to come by growing number without a gap; what the log tells after a lost session may leave out numbers
 /// that were never committed. Whether a number that never came is lost, the log decides in the end (``Audit``).
 struct ChannelView {
-    /// What was wrong with an event.
+    /// A fault found in an event.
     enum Finding: Equatable {
         case duplicate
         case disorder
@@ -83,7 +82,7 @@ struct ChannelView {
             held.append(place)
             return .replacedSilently
         }
-        // What READY counted and nobody had shown to this client did not survive: the new owner gives the number again.
+        // An entry that READY counted but this client never saw did not survive: the new owner gives the number again.
         guard held.isEmpty, place.epoch > base.epoch, place.seq <= base.seq else { return .duplicate }
         base = Place(epoch: place.epoch, seq: place.seq - 1)
         held.append(place)
@@ -132,7 +131,7 @@ struct ChannelView {
         return place.seq > ready.seq || place.epoch > ready.epoch
     }
 
-    /// What the client saw stands only up to a number.
+    /// Drops the events that the client saw after `seq`.
     mutating func rollBack(to seq: Int) {
         rolledBack += held.cut(above: seq)
         rewind(to: seq)

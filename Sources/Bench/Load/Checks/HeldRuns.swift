@@ -70,7 +70,7 @@ struct HeldRuns: Sendable, Equatable {
         return removed
     }
 
-    /// What lies in a range of numbers.
+    /// Returns the runs clipped to a range of numbers.
     func clipped(to range: ClosedRange<Int>) -> HeldRuns {
         var clipped = HeldRuns()
         for run in runs where run.last >= range.lowerBound && run.first <= range.upperBound {

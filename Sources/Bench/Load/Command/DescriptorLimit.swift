@@ -2,7 +2,7 @@ import Foundation
 
 /// How many files, and so connections, this process may have open.
 enum DescriptorLimit {
-    /// What is kept for everything that is no session: REST connections, the event loops' own, files.
+    /// Descriptors reserved for everything but sessions: REST connections, the event loops' own, files.
     static let reserve = 300
 
     /// Raises the soft limit to the hard one and checks that so many connections fit.

@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// What the commands have in common: they make a run, put load on, and end with a verdict.
+/// The steps that all load commands share: they make a run, put load on, and end with a verdict.
 enum LoadCommand {
     /// Runs a load; ends with the status of its verdict.
     static func run(

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Foundation
 
-/// What all loads are told on the command line.
+/// The command-line options that all loads share.
 struct LoadOptions: ParsableArguments {
     @Option(
         name: .customLong("url"),

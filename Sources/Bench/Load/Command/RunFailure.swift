@@ -5,7 +5,7 @@ struct RunFailure: Error, Sendable, CustomStringConvertible {
     init(_ description: String) { self.description = description }
 }
 
-/// What the process tells its caller at its end.
+/// The exit status of the process.
 enum BenchStatus {
     /// The run could not be made.
     static let failed: Int32 = 1

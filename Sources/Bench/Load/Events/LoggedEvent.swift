@@ -21,7 +21,7 @@ final class LoggedEvent {
     }
 }
 
-/// What an event's body says.
+/// The fields read from an event's body.
 struct EventBody {
     let channelID: UInt64
     let identity: EventIdentity

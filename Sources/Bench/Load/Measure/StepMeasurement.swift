@@ -1,4 +1,4 @@
-/// What a loop measures while a step runs. Only messages that were due from a moment on count: those before are the warm-up.
+/// A loop's measurements during one step. Only messages that were due from a moment on count: those before are the warm-up.
 struct StepMeasurement: Sendable {
     private(set) var from: UInt64 = .max
     /// From the moment a message was due until a session had it; until its acknowledgement; until it was sent.

@@ -20,7 +20,7 @@ struct RESTAnswer: Sendable {
 
     /// The body; null when there is none.
     var json: JSON { (try? JSON.parse(body)) ?? .null }
-    /// What it says, short enough for a report.
+    /// The status and body, shortened for a report.
     var summary: String { "\(status) \(String(decoding: body.prefix(200), as: UTF8.self))" }
 }
 
@@ -28,6 +28,6 @@ struct RESTAnswer: Sendable {
 enum RESTFailure: Error, Sendable, Equatable {
     /// Nothing was sent: the node could not be reached.
     case unreachable
-    /// What became of the request is not known: the connection ended, or no answer came in time.
+    /// The request's outcome is unknown: the connection ended, or no answer came in time.
     case unanswered
 }

@@ -1,6 +1,6 @@
 import Foundation
 
-/// What a run says while it goes on, on standard error.
+/// A run's progress messages, written to standard error.
 enum Notices {
     static func say(_ text: String) { FileHandle.standardError.write(Data(("flux-bench: " + text + "\n").utf8)) }
 }

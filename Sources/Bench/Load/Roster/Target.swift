@@ -5,7 +5,7 @@ struct Target: Sendable, Hashable, CustomStringConvertible {
     /// Over TLS.
     let isSecured: Bool
 
-    /// What stands in `Host`.
+    /// The value of the `Host` header.
     var authority: String { host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)" }
     var description: String { "\(isSecured ? "https" : "http")://\(authority)" }
 

@@ -1,4 +1,4 @@
-/// What a loop has counted since it began.
+/// A loop's counters since it started.
 struct LoadCounters: Sendable {
     /// Sends that were due.
     var sends = 0

@@ -1,6 +1,6 @@
 /// Who connects, which channels count, and who sends where.
 struct LoadPlan: Sendable {
-    /// What the load is, for the report.
+    /// The name of the load in the report.
     let title: String
     let people: [Person]
     let channels: ChannelTable

@@ -1,4 +1,4 @@
-/// What the end of a run brings to light.
+/// The findings at the end of a run.
 struct LoadVerdict: Sendable {
     var violations = ViolationLog()
     /// Messages that the audit found in the histories, and empty numbers of the logs.

@@ -1,4 +1,4 @@
-/// What a client believes about a channel at the end of a run.
+/// A client's view of a channel at the end of a run.
 struct ViewEvidence: Sendable {
     /// The channel's number in the run's table.
     let channel: Int
@@ -16,7 +16,7 @@ struct ViewEvidence: Sendable {
 /// A session at the end of a run.
 struct SessionEvidence: Sendable {
     let name: String
-    /// What it lacked of being connected, with nothing that it still had to ask for.
+    /// The reason the client was not connected and caught up, if any.
     let lack: String?
     let views: [ViewEvidence]
     /// By mark.

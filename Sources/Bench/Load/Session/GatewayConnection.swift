@@ -23,7 +23,7 @@ final class GatewayConnection: ChannelInboundHandler {
     private var isUpgraded = false
     private var hasEnded = false
     private var closeCode: Int?
-    /// What came and is not a whole frame yet.
+    /// Received bytes that do not form a whole frame yet.
     private var received = ByteBuffer()
     /// The parts of a fragmented message.
     private var fragments: ByteBuffer?

@@ -27,7 +27,7 @@ final class LoadSession {
     var channelNumbers: [Int] = []
     /// Sends that wait for an answer, or for a connection.
     var open: Deque<Int> = []
-    /// What left on this connection and was not answered, in order.
+    /// The unanswered sends on this connection, in order.
     var onWire: Deque<Int> = []
     /// Where READY says that channels stand whose log has still to be asked for; by slot.
     var owed: [Int] = []
@@ -76,7 +76,7 @@ final class LoadSession {
     /// Whether it is connected, and knows all it has to know.
     var isWhole: Bool { lack == nil }
 
-    /// What it lacks of that.
+    /// The reason the session is not connected and caught up, if any.
     var lack: String? {
         if !isLive { return "was not connected: \(machine.state)" }
         if !absent.isEmpty { return "was not shown the guilds of \(absent.count) channels" }
@@ -122,7 +122,7 @@ final class LoadSession {
     /// READY or RESUMED has to come within a time from now on.
     func beganOpening() { openedAt = Clock.now }
 
-    /// What has begun with ``connect()`` is done.
+    /// Completes the opening that ``connect()`` began.
     func opened() {
         guard isOpening else { return }
         isOpening = false

@@ -1,4 +1,4 @@
-/// What stands before the body of a dispatch, `{"op":0,"s":17,"t":"MESSAGE_CREATE","d":`, found without parsing.
+/// The prefix before a dispatch's body, `{"op":0,"s":17,"t":"MESSAGE_CREATE","d":`, found without parsing.
 ///
 /// Exactly this form is recognised, which is how a Flux writes it; any other spelling of the same payload is left to the
 /// parser, so that recognition decides about speed alone.

@@ -1,4 +1,4 @@
-/// What a gateway connection asks the server to write (protocol 7.2, 10.4).
+/// The wire format that a gateway connection requests from the server (protocol 7.2, 10.4).
 struct WireMode: Sendable, Equatable {
     /// Many payloads a frame.
     var isBatched = false

@@ -5,7 +5,7 @@ import FluxCore
 /// The slot is part of the address because it does not follow from the key alone: a guild's channel lives in its guild's
 /// slot. An actor runs on the event loop of its slot, so all actors of one slot share a loop.
 public struct ActorAddress: Hashable, Sendable, WireCodable, CustomStringConvertible {
-    /// What it is.
+    /// The kind of actor.
     public let kind: ActorKind
     /// Which one of its kind.
     public let key: UInt64

@@ -17,7 +17,7 @@ struct ActorTicket: Hashable, Sendable {
 ///   either the old activation or starts a new one.
 /// - An actor whose slot is lost is gone at once; an activation that was under way for it is thrown away when it ends.
 struct ActorDirectory<Resident, Work> {
-    /// What to do with a call.
+    /// The decision on how to handle a call.
     enum Admission {
         /// The actor is here: run it, and report `finished` with the ticket when it is answered.
         case run(Resident, ActorTicket)
@@ -29,7 +29,7 @@ struct ActorDirectory<Resident, Work> {
         case refuse
     }
 
-    /// What became of an activation.
+    /// The outcome of an activation.
     enum Settlement {
         /// The actor is in place: run these, in this order.
         case run([Work], ActorTicket)

@@ -1,4 +1,4 @@
-/// What sort of actor an address means. The cluster routes by it and does not know what it stands for.
+/// The kind of actor that an address refers to. The cluster routes by it and does not know what it stands for.
 public struct ActorKind: RawRepresentable, Hashable, Sendable, WireCodable {
     /// The number that stands in addresses; never changes its meaning.
     public let rawValue: UInt8

@@ -118,7 +118,7 @@ extension ActorLoop {
         case .unlinked, .full: notSent(call)
         // Waiting makes it no smaller.
         case .tooLarge: end(call, CallError.malformed(.limitExceeded("arguments")))
-        // What an older node would answer.
+        // An older node would give the same answer.
         case .tooNew: end(call, CallError.unknownTarget)
         }
     }

@@ -11,7 +11,7 @@ struct SlotPause {
     var whenQuiet: (() -> Void)?
 }
 
-/// Slots whose callers wait (design 5): calls that have begun come to their end, later ones are held until the slot goes on
+/// Slots whose callers wait: calls that have begun come to their end, later ones are held until the slot goes on
 /// here or is another node's, and then run or are sent on in the order in which they came.
 extension ActorLoop {
     /// Holds the callers of a slot from here on. `whenQuiet` is called on this loop when no call runs in its actors any

@@ -2,10 +2,10 @@ import FluxCore
 import NIOCore
 
 /// Calls that reach nobody now: they wait here instead of failing, and leave when the routing names another owner, when a link
-/// comes up, or, as neither may ever be heard of, from time to time (design 4). Those whose order counts may have to wait for
+/// comes up, or, as neither may ever be heard of, from time to time. Those whose order counts may have to wait for
 /// the answer to an earlier one, too.
 extension ActorLoop {
-    /// What there is to hope for.
+    /// The prospect of finding an owner for a stalled call.
     enum Hope {
         /// Somebody was just named: it is tried again at once.
         case named
@@ -56,7 +56,7 @@ extension ActorLoop {
     func wakeStalled(in slots: Set<Slot>) {
         guard !stalled.isEmpty else { return }
         let woken = stalled.take { slots.contains($0.slot) }
-        // What was in vain before says nothing of the new owner.
+        // Earlier failed attempts say nothing about the new owner.
         for call in woken { call.attempts = 0 }
         routeAgain(woken)
     }

@@ -1,6 +1,6 @@
 import NIOCore
 
-/// What a node does when a hot call of one number reaches an actor.
+/// The handler that a node runs when a hot call with a given number reaches an actor.
 final class CallHandler<Target: KeyedActor, Arguments: WireCodable, Reply: WireCodable>: AnyCallHandler {
     typealias Body = @Sendable (isolated Target, Arguments, Responder<Reply>) -> Void
 

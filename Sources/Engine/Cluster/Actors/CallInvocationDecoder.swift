@@ -2,7 +2,7 @@ import Distributed
 
 /// Gives the arguments to a distributed func that is about to run: the caller's own values, or what another node sent.
 public struct CallInvocationDecoder: DistributedTargetInvocationDecoder, Sendable {
-    /// What arguments and results must be.
+    /// The protocol that arguments and results must conform to.
     public typealias SerializationRequirement = any WireCodable
 
     private enum Source {

@@ -3,7 +3,7 @@ import Distributed
 /// Records the arguments of a distributed func. On the way to an actor of this node they stay the values they are; only for
 /// another node are they encoded.
 public struct CallInvocationEncoder: DistributedTargetInvocationEncoder, Sendable {
-    /// What arguments and results must be.
+    /// The protocol that arguments and results must conform to.
     public typealias SerializationRequirement = any WireCodable
 
     private(set) var arguments: [any WireCodable] = []

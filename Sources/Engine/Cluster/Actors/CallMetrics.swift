@@ -1,6 +1,6 @@
 import Metrics
 
-/// What the actor system reports: how actors come and go, and how calls fail in the system.
+/// The actor system's metrics: how actors come and go, and how calls fail in the system.
 struct CallMetrics: Sendable {
     let activations = Counter(label: "flux_actor_activations_total")
     let activationFailures = Counter(label: "flux_actor_activation_failures_total")

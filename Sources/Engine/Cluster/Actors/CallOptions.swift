@@ -26,7 +26,7 @@ public struct CallOptions: Sendable {
         self.onRepeat = onRepeat
     }
 
-    /// What applies to the current task.
+    /// The options of the current task.
     @TaskLocal public static var current = CallOptions()
 }
 

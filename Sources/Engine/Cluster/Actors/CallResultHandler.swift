@@ -2,7 +2,7 @@ import Distributed
 
 /// Takes what a distributed func returned or threw.
 public struct CallResultHandler: DistributedTargetInvocationResultHandler {
-    /// What arguments and results must be.
+    /// The protocol that arguments and results must conform to.
     public typealias SerializationRequirement = any WireCodable
 
     let returned: @Sendable (any WireCodable) -> Void

@@ -11,8 +11,7 @@ extension ClusterActorSystem {
 
     /// Takes up slots whose leases this node holds already. The loops know of them before calls are sent there.
     ///
-    /// What is told from one thread about slots (this, `giveUp`, `sendOn`, `pause`, `resume`) happens on each loop in that
-    /// order.
+    /// Slot changes made from one thread (this, `giveUp`, `sendOn`, `pause`, `resume`) apply on each loop in the order they were made.
     public func takeUp(_ slots: [Slot: Epoch]) {
         // Actors of an earlier epoch, if any, must not see the new one.
         giveUp(slots.mapValues { $0 - 1 })
@@ -99,7 +98,7 @@ extension ClusterActorSystem {
         await onEachLoop { $0.outstandingCount }.reduce(0, +)
     }
 
-    /// What this node knows of a slot.
+    /// Returns a slot's assignment, as this node knows it.
     public func assignment(of slot: Slot) -> SlotTable.Assignment {
         currentRouting.slots[slot]
     }

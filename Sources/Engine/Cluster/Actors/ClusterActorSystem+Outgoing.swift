@@ -1,5 +1,5 @@
 extension ClusterActorSystem {
-    /// What became of a frame that was to be sent.
+    /// The outcome of trying to send a frame.
     enum Dispatch {
         /// The transport has it.
         case sent

@@ -28,7 +28,7 @@ public final class ClusterActorSystem: DistributedActorSystem, Sendable {
     public typealias InvocationDecoder = CallInvocationDecoder
     /// Takes results of distributed funcs.
     public typealias ResultHandler = CallResultHandler
-    /// What arguments and results must be.
+    /// The protocol that arguments and results must conform to.
     public typealias SerializationRequirement = any WireCodable
 
     /// Who this node is.
@@ -100,7 +100,7 @@ public final class ClusterActorSystem: DistributedActorSystem, Sendable {
         routing.withLockedValue { $0.slots.owner(of: slot) == identity.id }
     }
 
-    /// What this node knows of where actors live.
+    /// This node's current view of where actors live.
     var currentRouting: Routing {
         routing.withLockedValue { $0 }
     }

@@ -5,7 +5,7 @@ import NIOCore
 ///
 /// It has two sides. The waiting side (`token`, `sentTo`, `attempts`, the completion in the subclasses) is
 /// used only on the loop that the reply goes to, the running side (`run`) only on the loop of the target's slot.
-/// What they share does not change. That is why the unchecked `Sendable` holds here and in the subclasses.
+/// Their shared state is immutable. That is why the unchecked `Sendable` holds here and in the subclasses.
 class OutstandingCall: Delivery, @unchecked Sendable {
     let address: ActorAddress
     let deadline: NIODeadline
@@ -46,7 +46,7 @@ class OutstandingCall: Delivery, @unchecked Sendable {
         self.home = home
     }
 
-    /// What another node has to run.
+    /// The method that another node has to run.
     func method(in version: WireVersion) -> ClusterFrame.Method { preconditionFailure("overridden") }
 
     /// The version since which there is such a call.

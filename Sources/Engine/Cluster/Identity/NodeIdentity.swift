@@ -3,7 +3,7 @@
 /// The same name after a restart is the same member with a higher incarnation; what an earlier incarnation held is no
 /// longer its own.
 public struct NodeIdentity: Hashable, Sendable, WireCodable {
-    /// What people call the node; unique in the cluster.
+    /// The node's human-readable name; unique in the cluster.
     public let name: String
     /// The node's number.
     public let id: NodeID

@@ -1,4 +1,4 @@
-/// What is to be done at a later moment, in the order it came.
+/// A list of deferred work, in order of arrival.
 ///
 /// Doing one thing may lead back here before it is done: inside a write NIO reads, closes and fails promises, and what
 /// that starts adds to the list. So all things are taken out before the first is done, and nobody holds the list

@@ -4,7 +4,7 @@ import NIOCore
 /// A piece of work for an event loop.
 public typealias LoopWork = @Sendable () -> Void
 
-/// What one loop collects while it works, and does when it has done the rest: its turn.
+/// One turn of a loop: the tasks that it collects while it works and runs when the rest is done.
 ///
 /// The end of a turn is one `execute`, scheduled by the first thing that is collected; NIO runs it after the socket events
 /// and the tasks that were there before. Then, in this order: local work, in the order it came; the hooks of

@@ -1,7 +1,7 @@
 /// A member of the cluster as its row in Postgres describes it. Who the members are is decided there; who of them is
 /// alive is found out by `Membership`.
 public struct ClusterMember: Hashable, Sendable {
-    /// What the operator, or the node itself, has said about its place.
+    /// A member's status in the cluster, as declared by the operator or by the node itself.
     public enum Standing: Sendable {
         /// Takes part in everything.
         case active
@@ -17,7 +17,7 @@ public struct ClusterMember: Hashable, Sendable {
     public var address: String
     /// Its share of the slots, relative to the others'.
     public var weight: Double
-    /// What was said about its place.
+    /// The member's declared status in the cluster.
     public var standing: Standing
 
     /// A row from its columns.

@@ -1,4 +1,4 @@
-/// What somebody holds a member to be.
+/// One node's claim about a member's health.
 public struct HealthRumour: Hashable, Sendable {
     /// Whom it is about.
     public var node: NodeID

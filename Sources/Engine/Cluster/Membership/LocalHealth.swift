@@ -12,6 +12,6 @@ struct LocalHealth: Sendable {
     mutating func worsen(by points: Int = 1) { score = min(worst, score + points) }
     mutating func improve() { score = max(0, score - 1) }
 
-    /// What a wait of a healthy node is for this one.
+    /// Lengthens a healthy node's wait according to this node's health score.
     func lengthened(_ wait: Duration) -> Duration { wait * (score + 1) }
 }

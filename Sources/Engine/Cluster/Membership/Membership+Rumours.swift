@@ -2,7 +2,7 @@
 extension Membership {
     // MARK: Learning
 
-    /// What a message says by having come.
+    /// Draws the conclusions that follow from a message's arrival alone.
     mutating func hear(_ message: MembershipMessage, from sender: NodeID) {
         // A message of an incarnation that is over says nothing.
         guard let index = known.index(forKey: sender),

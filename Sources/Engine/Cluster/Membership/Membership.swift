@@ -1,6 +1,6 @@
 import FluxCore
 
-/// Who of the members is alive: SWIM with Lifeguard, without I/O (design 5).
+/// Who of the members is alive: SWIM with Lifeguard, without I/O.
 ///
 /// - Das, Gupta and Motivala, "SWIM: Scalable Weakly-consistent Infection-style Process Group Membership Protocol", 2002.
 /// - Dadgar, Phillips and Currey, "Lifeguard: Local Health Awareness for More Accurate Failure Detection", 2018.
@@ -28,13 +28,13 @@ import FluxCore
 /// A shell calls `advance` at `nextWakeUp` and reports what happens; each call returns what is to be done, in order. Times
 /// are durations since an arbitrary fixed moment and do not go back.
 public struct Membership: Sendable {
-    /// What the shell is to do.
+    /// An action for the shell to perform.
     public enum Action: Hashable, Sendable {
         /// Send; when there is no link the message is dropped.
         case send(MembershipMessage, to: NodeID)
         /// A member is held to be otherwise than before.
         case changed(MemberChange)
-        /// What a member reports about itself, or to whom it has links, is new.
+        /// A member's report about itself or its links has changed.
         case reported(NodeReport)
         /// Probes over this link stay without an answer while others get one: break it and make it anew.
         case remakeLink(NodeID)
@@ -44,7 +44,7 @@ public struct Membership: Sendable {
         case superseded
     }
 
-    /// What is known of another member.
+    /// The known state of another member.
     struct Known {
         var member: ClusterMember
         var state: HealthRumour
@@ -143,7 +143,7 @@ public struct Membership: Sendable {
     /// This node's health score: 0 is well.
     public var healthScore: Int { localHealth.score }
 
-    /// What this node believes, for those that decide on it.
+    /// This node's view of the cluster, for the components that decide from it.
     public var view: MembershipView {
         var members = known.mapValues { known in
             MembershipView.Entry(
@@ -196,7 +196,7 @@ public struct Membership: Sendable {
         return finish()
     }
 
-    /// What this node has to say about itself has changed.
+    /// Updates this node's report about itself.
     public mutating func report(
         isReady: Bool, isDraining: Bool, hasDatabase: Bool, at now: Duration
     ) -> [Action] {

@@ -1,5 +1,5 @@
-/// The numbers of failure detection, with what they follow from (design 5: a dead process whose host refuses is confirmed
-/// in less than 2 s, a silent one in less than 5 s, one that was paused for 1 s is not).
+/// The parameters of failure detection, with their reasons. A dead process whose host refuses connections is confirmed dead in less than 2
+/// s, a silent one in less than 5 s. A process that was paused for 1 s is not confirmed dead.
 public struct MembershipConfiguration: Sendable {
     /// One member is probed in each interval.
     public var probeInterval: Duration = .milliseconds(500)
@@ -47,6 +47,6 @@ public struct MembershipConfiguration: Sendable {
     /// How many probes for others may be under way; beyond it they are told that there is no answer.
     public var relayedProbes = 256
 
-    /// The numbers of design 5.
+    /// Creates the default timings and limits of failure detection.
     public init() {}
 }

@@ -1,6 +1,6 @@
-/// What two nodes say to each other to find out who is alive.
+/// A message that two nodes exchange to find out who is alive.
 public struct MembershipMessage: Hashable, Sendable {
-    /// What it is for.
+    /// The purpose of the message.
     public enum Kind: Hashable, Sendable {
         /// Are you there?
         case ping(sequence: UInt64)
@@ -22,7 +22,7 @@ public struct MembershipMessage: Hashable, Sendable {
     public var incarnation: Int64
     /// How often the sender's incarnation has refuted.
     public var refutation: UInt32
-    /// What it is for.
+    /// The purpose of the message.
     public var kind: Kind
     /// News that it carries.
     public var rumours: [Rumour]

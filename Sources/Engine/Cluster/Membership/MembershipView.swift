@@ -1,4 +1,4 @@
-/// What one node believes of the cluster at one moment.
+/// One node's view of the cluster at one moment.
 public struct MembershipView: Hashable, Sendable {
     /// One member.
     public struct Entry: Hashable, Sendable {
@@ -6,7 +6,7 @@ public struct MembershipView: Hashable, Sendable {
         public var member: ClusterMember
         /// How it is held to be.
         public var health: Health
-        /// What it last said about itself, if that was of this incarnation.
+        /// The member's latest report about itself, if it came from this incarnation.
         public var report: NodeReport?
         /// This node has a link to it that works.
         public var isLinked: Bool

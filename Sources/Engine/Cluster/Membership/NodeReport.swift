@@ -1,4 +1,4 @@
-/// What a member says about itself.
+/// A member's report about itself.
 public struct NodeReport: Hashable, Sendable {
     /// Who says it.
     public var node: NodeID

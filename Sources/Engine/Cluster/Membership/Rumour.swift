@@ -2,7 +2,7 @@
 public enum Rumour: Hashable, Sendable {
     /// How the member is held to be.
     case health(HealthRumour)
-    /// What the member says about itself.
+    /// The member's report about itself.
     case report(NodeReport)
 
     /// Whom it is about.

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// One slot on its planned way to another node (design 5), as the owner sees it.
+/// One slot on its planned way to another node, as the owner sees it.
 ///
 ///     offered → copying → flushing → sending the difference → releasing → gone
 ///
@@ -14,7 +14,7 @@ struct Handover: Sendable {
         case copying
         /// The slot is paused; what it has decided is being committed.
         case flushing
-        /// What has changed since the copy is being sent.
+        /// The changes made since the copy are being sent.
         case sendingDifference
         /// Postgres is being told.
         case releasing

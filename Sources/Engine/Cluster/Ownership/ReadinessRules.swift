@@ -20,7 +20,7 @@ public enum UnreadyReason: Hashable, Sendable {
     }
 }
 
-/// When a node is not fit to serve (design 5, I9). A pure value; the caller says what is the case, and when.
+/// The rules for when a node is not fit to serve (I9). A pure value; the caller supplies the facts and the time.
 struct ReadinessRules: Sendable {
     private var lastAnswer: Duration
     private var isClockOff = false
@@ -61,7 +61,7 @@ struct ReadinessRules: Sendable {
             uniqueKeysWithValues: missing.map { ($0, unlinkedSince[$0] ?? now) })
     }
 
-    /// What is the matter now.
+    /// Returns the current reasons why the node is not ready.
     func reasons(in view: MembershipView, at now: Duration) -> Set<UnreadyReason> {
         var reasons: Set<UnreadyReason> = []
         if !hasDatabase(at: now) { reasons.insert(.noDatabase) }

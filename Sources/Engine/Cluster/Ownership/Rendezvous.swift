@@ -52,7 +52,7 @@ public struct Rendezvous: Sendable {
         return best
     }
 
-    /// What a slot and a node share by chance: between 0 and 1, and neither.
+    /// Hashes a slot and a node to a number strictly between 0 and 1.
     private static func fraction(_ slot: Slot, _ node: NodeID) -> Double {
         let hash = mix(UInt64(slot.rawValue) << 16 | UInt64(node.rawValue))
         // 53 bits, moved by a half so that the logarithm of 0 is never asked for.

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What a node needs to know to find an actor: the owners of the slots, and the kinds whose keys name their node.
+/// The data that a node needs to find an actor: the owners of the slots, and the kinds whose keys name their node.
 ///
 /// A value that each loop has a copy of; a newer copy has a higher revision.
 struct Routing: Sendable {

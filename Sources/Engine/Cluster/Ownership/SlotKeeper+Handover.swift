@@ -116,7 +116,7 @@ extension SlotKeeper {
         return finish()
     }
 
-    /// What became of a release.
+    /// The outcome of a release.
     public enum ReleaseOutcome: Hashable, Sendable {
         /// The successor owns the slot, at this epoch.
         case released(Epoch)
@@ -126,7 +126,7 @@ extension SlotKeeper {
         case unknown
     }
 
-    /// What became of the release of the slot that was held at `epoch`.
+    /// Handles the outcome of releasing the slot that was held at `epoch`.
     public mutating func released(
         _ slot: Slot, _ epoch: Epoch, _ outcome: ReleaseOutcome, at now: Duration
     ) -> [Action] {
@@ -182,7 +182,7 @@ extension SlotKeeper {
 
     /// Calls off what took too long or has lost its aim, and looks after offers of which nothing was heard.
     mutating func endWhatIsLate() {
-        // What begins in this turn is not late in it.
+        // Work that begins in this turn cannot be overdue in it.
         guard isAimDoubtful || nextWakeUp <= now else { return }
         defer { isAimDoubtful = false }
         if !handovers.isEmpty {

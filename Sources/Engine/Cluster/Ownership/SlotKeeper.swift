@@ -1,6 +1,6 @@
 import FluxCore
 
-/// Which slots this node owns, which it takes, and which it gives away: design 5 without I/O.
+/// Decides which slots this node owns, takes and gives away. It does no I/O.
 ///
 /// Where a slot should be follows from who is alive (weighted rendezvous hashing over the living, ready nodes that do not
 /// drain); whose it is stands in Postgres alone. This machine moves the second towards the first and decides nothing that
@@ -17,7 +17,7 @@ import FluxCore
 /// A shell reports events; each call returns what is to be done, in order. It calls `advance` at `nextWakeUp`. Every action
 /// that asks for an outcome gets exactly one report of it. Times are durations since an arbitrary fixed moment.
 public struct SlotKeeper: Sendable {
-    /// What the shell is to do.
+    /// An action for the shell to perform.
     public enum Action: Hashable, Sendable {
         // In Postgres.
 
@@ -57,7 +57,7 @@ public struct SlotKeeper: Sendable {
 
         /// Send; when there is no link the message is dropped.
         case send(SlotMessage, to: NodeID)
-        /// What `Membership.report` is to say.
+        /// The values to pass to `Membership.report`.
         case report(isReady: Bool, isDraining: Bool, hasDatabase: Bool)
         /// The node is unfit for this reason, or no more.
         case unready(UnreadyReason, Bool)
@@ -100,7 +100,7 @@ public struct SlotKeeper: Sendable {
         let until: Duration
     }
 
-    /// What this node has written about a member.
+    /// A verdict that this node has written about a member.
     struct Verdict: Sendable {
         let subject: NodeIdentity
         var isWritten = false
@@ -116,7 +116,7 @@ public struct SlotKeeper: Sendable {
     var view: MembershipView {
         didSet { peers = SlotPeers(view) }
     }
-    /// What of the view is asked for at every slot.
+    /// The part of the view that is consulted for every slot.
     private(set) var peers: SlotPeers
     var rules: ReadinessRules
     var reasons: Set<UnreadyReason> = [] {
@@ -131,7 +131,7 @@ public struct SlotKeeper: Sendable {
     /// Members that were told of this node's slots when their link came up.
     var greeted: Set<NodeID> = []
 
-    /// What is known of all leases.
+    /// The known state of all leases.
     var leases = LeaseTable()
     var hasReadLeases = false
     var needsLeases = true
@@ -159,7 +159,7 @@ public struct SlotKeeper: Sendable {
     /// Owners whose heartbeats have stopped to reach Postgres.
     private(set) var absentHolders: AbsentHolders
     var consents = SlotMap<Consent>()
-    /// What was asked for and is not answered.
+    /// The slots whose request is still unanswered.
     var asked: [Slot]?
     var takeOverDelay: Duration
     var mayTakeOverAt: Duration
@@ -259,7 +259,7 @@ public struct SlotKeeper: Sendable {
         return finish()
     }
 
-    /// What `Membership` believes has changed.
+    /// Handles a change of the `Membership` view.
     public mutating func changed(_ view: MembershipView, at now: Duration) -> [Action] {
         begin(at: now)
         self.view = view
@@ -327,7 +327,7 @@ public struct SlotKeeper: Sendable {
         return actions
     }
 
-    /// What is due has been done, so only what lies ahead counts.
+    /// Plans the next wake-up. All due work is done, so only future deadlines count.
     private mutating func planWakeUp() {
         var next: Duration?
         func consider(_ deadline: Duration) {
@@ -369,7 +369,7 @@ public struct SlotKeeper: Sendable {
             if reason.endsSessions { actions.append(.endSessions(reason)) }
         }
         for reason in reasons.subtracting(current).sorted() { actions.append(.unready(reason, false)) }
-        // What other nodes did in the meantime was not heard of.
+        // This node missed the changes that other nodes made in the meantime.
         if reasons.contains(.noDatabase), !current.contains(.noDatabase) { needsLeases = true }
         if reasons != current { reconsider() }
         reasons = current

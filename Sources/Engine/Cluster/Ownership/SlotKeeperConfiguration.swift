@@ -1,4 +1,4 @@
-/// The numbers of slots that change hands (design 5).
+/// The numbers of slots that change hands.
 public struct SlotKeeperConfiguration: Sendable {
     /// How many slots a node gives away at a time.
     public var handovers = 8
@@ -30,6 +30,6 @@ public struct SlotKeeperConfiguration: Sendable {
     /// How often the leases are read anew, and the own ones announced to somebody, in case news was lost.
     public var refreshInterval: Duration = .seconds(10)
 
-    /// The numbers of design 5.
+    /// Creates the default timings and limits of slot ownership.
     public init() {}
 }

@@ -22,7 +22,7 @@ struct SlotMap<Value: Sendable>: Sendable {
         }
     }
 
-    /// What is made of each slot of which there is something, in growing order; without those of which nothing is made.
+    /// Transforms each slot that has a value, in ascending order, and drops nil results.
     func compactMap<Result>(_ transform: (Slot, Value) -> Result?) -> [Result] {
         var results: [Result] = []
         guard count > 0 else { return results }

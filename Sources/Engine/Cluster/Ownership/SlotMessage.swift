@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What the keepers of slots say to each other.
+/// A message between slot keepers.
 public enum SlotMessage: Hashable, Sendable {
     /// The slot is to be yours; may its state be sent?
     case offer(Slot, Epoch)

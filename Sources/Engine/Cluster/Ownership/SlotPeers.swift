@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What of the members decides about slots. A keeper asks for it at each of many slots, so a member is found by its number
+/// The member data that decisions about slots depend on. A keeper asks for it at each of many slots, so a member is found by its number
 /// without hashing.
 struct SlotPeers: Sendable {
     struct Peer: Sendable {

@@ -26,7 +26,7 @@ public struct SlotTable: Sendable {
         assignments = Array(repeating: Assignment(node: nil, epoch: 0), count: Slot.count)
     }
 
-    /// What is known of the slot.
+    /// The slot's known assignment.
     public subscript(slot: Slot) -> Assignment {
         assignments[Int(slot.rawValue)]
     }

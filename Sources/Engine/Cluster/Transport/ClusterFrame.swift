@@ -1,7 +1,7 @@
 import FluxCore
 
-/// What two nodes say to each other once they are connected: one byte of version, one of kind, the fields of the kind, and
-/// then, up to the end, the arguments, the reply or the event's payload.
+/// A frame between two connected nodes: one byte of version, one of kind, the fields of the kind, and then, up to the end, the arguments,
+/// the reply or the event's payload.
 enum ClusterFrame {
     /// Runs something on an actor.
     case call(CallHead)
@@ -16,7 +16,7 @@ enum ClusterFrame {
         let token: UInt64
     }
 
-    /// What stands before the arguments.
+    /// The header before a call's arguments.
     struct CallHead {
         let reference: CallReference
         let address: ActorAddress
@@ -27,7 +27,7 @@ enum ClusterFrame {
         var since = WireVersion.oldest
     }
 
-    /// What is called.
+    /// The method to call.
     enum Method: Hashable {
         /// A hot call or a distributed func by its number.
         case number(UInt16)
@@ -35,7 +35,7 @@ enum ClusterFrame {
         case name(String)
     }
 
-    /// What stands before the reply.
+    /// The header before a reply.
     struct ReplyHead {
         let reference: CallReference
         let outcome: Outcome
@@ -53,7 +53,7 @@ enum ClusterFrame {
         case refused(failureNumber: UInt16)
     }
 
-    /// What stands before an event's payload.
+    /// The header before an event's payload.
     struct EventHead {
         let event: ClusterEvent
     }

@@ -24,7 +24,7 @@ public protocol Transport: Sendable {
     func attach(_ system: ClusterActorSystem)
 }
 
-/// What became of a frame that a transport was to send.
+/// The outcome of asking a transport to send a frame.
 public enum TransportOutcome: Sendable {
     /// It is on its way: it arrives, or the link is lost.
     case accepted

@@ -4,12 +4,12 @@
 /// cluster. This build has one, `own`; the others stand for builds to come (I10): they speak later versions and, as a later
 /// build may, put fields at the end of records that no present one knows.
 public struct WireDialect: Hashable, Sendable {
-    /// What is spoken.
+    /// The supported wire versions.
     public var versions: WireVersionRange
     /// Whether each record, call, reply and event ends with bytes that nobody knows.
     public var addsUnknownFields: Bool
 
-    /// What this build speaks.
+    /// This build's dialect.
     public static let own = WireDialect(versions: .own)
     /// A build that comes after this one: the next version, and the one that this build speaks.
     public static let next = ahead(1)
@@ -31,6 +31,7 @@ public struct WireDialect: Hashable, Sendable {
             addsUnknownFields: true)
     }
 
-    /// What a later build adds: neither text nor a number nor a list can be read from it by who takes it for its own.
+    /// Stand-in bytes for fields that a later build adds. A reader that mistakes them for its own field cannot decode them as text, a
+    /// number or a list.
     static let unknownFields: [UInt8] = [0xFE, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0x7F]
 }

@@ -1,4 +1,4 @@
-/// What a reader accepts before it gives up with `WireError.limitExceeded`.
+/// The limits beyond which a reader fails with `WireError.limitExceeded`.
 public struct WireLimits: Sendable {
     /// The most bytes that one string or byte array may have.
     public var maximumByteCount: Int

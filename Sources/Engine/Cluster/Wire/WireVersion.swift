@@ -11,7 +11,7 @@ public struct WireVersion: RawRepresentable, Hashable, Comparable, Sendable {
         self.rawValue = rawValue
     }
 
-    /// What this build speaks. Who writes to a peer asks what was agreed on with it (`WireDialect`, `Transport.version`).
+    /// This build's wire version. Code that writes to a peer uses the version agreed with that peer (`WireDialect`, `Transport.version`).
     public static let current = WireVersion(rawValue: 2)
     /// The oldest version that this build still reads and writes.
     public static let oldest = WireVersion(rawValue: 1)
@@ -29,7 +29,7 @@ public struct WireVersionRange: Hashable, Sendable, CustomStringConvertible {
     /// The newest one.
     public let current: WireVersion
 
-    /// What this build speaks.
+    /// The versions that this build supports.
     public static let own = WireVersionRange(oldest: .oldest, current: .current)
 
     /// A range; the two are put in order.

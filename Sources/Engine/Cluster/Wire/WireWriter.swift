@@ -3,7 +3,7 @@
 ///
 /// Appends to one growing array; never fails.
 public struct WireWriter: Sendable {
-    /// What has been written.
+    /// The bytes written so far.
     public private(set) var bytes: [UInt8]
     /// The version that the reader of these bytes speaks.
     public let version: WireVersion
@@ -20,8 +20,8 @@ public struct WireWriter: Sendable {
         bytes.reserveCapacity(capacity)
     }
 
-    /// What is being written (a kind of event, a call, a case of an enum) exists since this version. A frame with it is not
-    /// sent over a link of an older one.
+    /// Records the version that introduced the item being written (a kind of event, a call, a case of an enum). A frame with it is not sent
+    /// over a link of an older one.
     public mutating func require(_ version: WireVersion) {
         needed = max(needed, version)
     }
@@ -111,7 +111,7 @@ public struct WireWriter: Sendable {
         }
     }
 
-    /// What a build to come may add at this place; nothing in this one.
+    /// Marks a place where a future build may add fields. This build adds none.
     mutating func addUnknownFields() {
         if addsUnknownFields { bytes.append(contentsOf: WireDialect.unknownFields) }
     }

@@ -6,7 +6,7 @@ public struct APIError: Error, Sendable, Equatable {
     public var code: Int
     /// A sentence for people.
     public var message: String
-    /// What is wrong with which field, with code 50035.
+    /// The errors by field, with code 50035.
     public var form: FormErrors?
     /// Seconds after which a repeat may succeed: with 429 in the body, with 503 in a header.
     public var retryAfter: Double?

@@ -1,4 +1,4 @@
-/// What is wrong with the fields of a refused body (protocol 3.5, code 50035).
+/// The field errors of a refused body (protocol 3.5, code 50035).
 public struct FormErrors: Sendable, Equatable {
     /// One complaint about one field.
     public struct Entry: Sendable, Equatable {

@@ -123,7 +123,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
 }
 
 extension EventKind {
-    /// What a bot must have asked for to get this event of a guild; nil where nothing is needed.
+    /// The intent that a bot needs to get this event from a guild; nil where nothing is needed.
     public var guildIntent: Intents? {
         switch self {
         case .guildCreate, .guildUpdate, .guildDelete, .guildRoleCreate, .guildRoleUpdate, .guildRoleDelete,
@@ -144,7 +144,7 @@ extension EventKind {
         }
     }
 
-    /// What a bot must have asked for to get this event of a direct conversation; nil where nothing is needed.
+    /// The intent that a bot needs to get this event from a direct conversation; nil where nothing is needed.
     public var directIntent: Intents? {
         switch self {
         case .messageCreate, .messageUpdate, .messageDelete, .messageDeleteBulk, .channelPinsUpdate: .directMessages

@@ -1,4 +1,4 @@
-/// One of the 1024 hash buckets over which keyed actors are spread (design 2).
+/// One of the 1024 hash buckets over which keyed actors are spread.
 ///
 /// A guild and its channels live in the slot of the guild's id, a direct conversation in that of its channel's id, a user
 /// in that of the user's id. The mapping is part of what is stored, so it must never change.

@@ -106,7 +106,7 @@ public typealias WebhookID = Snowflake
 /// The id of a login, that is of one family of access and refresh tokens.
 public typealias LoginID = Snowflake
 
-/// How often the ownership of a slot has changed; grows by one at every acquisition (design 2).
+/// How often the ownership of a slot has changed; grows by one at every acquisition.
 public typealias Epoch = Int64
 /// A channel's dense number of a durable change, from 1 (protocol 10.5).
 public typealias SequenceNumber = Int64

@@ -1,4 +1,4 @@
-/// Mints the ids of one node, without a clock of its own (design 5, "Ids").
+/// Mints the ids of one node, without a clock of its own.
 ///
 /// Guarantees: every id is greater than each earlier one of this minter, also when the clock goes backwards; greater than
 /// the id it is asked to exceed; unique among nodes with different node numbers; and minted below the high-water that

@@ -229,7 +229,7 @@ public struct JSONLimits: Sendable {
 
 /// Why a document is not JSON, and at which byte.
 public struct JSONError: Error, Sendable, Equatable {
-    /// What is wrong.
+    /// The cause of the error.
     public enum Reason: Sendable, Equatable {
         case endOfInput
         case unexpectedByte

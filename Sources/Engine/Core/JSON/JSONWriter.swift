@@ -4,7 +4,7 @@
 /// writer remembers a single bit, whether a comma is due before what comes next. Strings without a byte to escape are
 /// copied in one piece.
 public struct JSONWriter: Sendable {
-    /// What has been written.
+    /// The bytes written so far.
     public var bytes: [UInt8]
 
     @usableFromInline var commaDue = false

@@ -58,23 +58,23 @@ public struct Permissions: OptionSet, Hashable, Sendable {
     /// Every permission that has a name.
     public static let all = Permissions(rawValue: 0x001E_417F_FFFF_FFFF)
 
-    /// What `@everyone` may do in a new guild.
+    /// The permissions of `@everyone` in a new guild.
     public static let everyoneDefault: Permissions = [
         .createInstantInvite, .addReactions, .viewChannel, .sendMessages, .embedLinks, .attachFiles,
         .readMessageHistory, .useExternalEmojis, .connect, .speak, .useVAD, .changeNickname, .useApplicationCommands,
         .sendMessagesInThreads,
     ]
 
-    /// What the recipients of a direct conversation may do in it.
+    /// The permissions of the recipients in a direct conversation.
     public static let directMessage: Permissions = [
         .addReactions, .viewChannel, .sendMessages, .embedLinks, .attachFiles, .readMessageHistory, .useExternalEmojis,
         .connect, .speak, .useVAD, .useApplicationCommands,
     ]
 
-    /// What a timed-out member keeps.
+    /// The permissions that a timed-out member keeps.
     public static let whileTimedOut: Permissions = [.viewChannel, .readMessageHistory]
 
-    /// What cannot be done where one may not send.
+    /// The permissions that depend on the permission to send.
     static let needSending: Permissions = [.sendTTSMessages, .attachFiles, .embedLinks, .mentionEveryone]
 }
 

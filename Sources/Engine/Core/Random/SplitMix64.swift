@@ -1,6 +1,6 @@
 /// Random numbers that a seed repeats: Steele, Lea and Flood, "Fast Splittable Pseudorandom Number Generators", 2014.
 ///
-/// For state machines, which draw only what was given to them (design 9): the seed is given. Not for secrets.
+/// For state machines, which draw only what was given to them: the seed is given. Not for secrets.
 public struct SplitMix64: RandomNumberGenerator, Sendable {
     private var state: UInt64
 

@@ -25,11 +25,11 @@ public struct AllowedMentions: Sendable, Equatable {
         self.repliedUser = repliedUser
     }
 
-    /// What holds where the sender says nothing: everybody mentioned is notified.
+    /// The default when the sender specifies nothing: everybody mentioned is notified.
     public static let everything = AllowedMentions(
         parseUsers: true, parseRoles: true, parseEveryone: true, repliedUser: true)
 
-    /// What is left of the mentions in a text.
+    /// Returns the mentions of a text that are allowed.
     public func filter(_ scanned: ScannedMentions) -> ScannedMentions {
         var kept = ScannedMentions()
         kept.users = parseUsers ? scanned.users : scanned.users.filter(users.contains)

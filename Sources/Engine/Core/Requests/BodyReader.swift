@@ -3,7 +3,7 @@
 ///
 /// Lengths count Unicode scalar values, as protocol 5.5 says.
 public struct BodyReader: Sendable {
-    /// What was wrong so far.
+    /// The errors found so far.
     public var errors = FormErrors()
 
     private let object: JSONObject

@@ -42,7 +42,7 @@ struct ComponentForm {
         return form.numbered(.array(field.value ?? []))
     }
 
-    /// What stands in the texts, for those whom it mentions.
+    /// Collects the components' text, so that mentions can be found in it.
     static func text(of components: JSON) -> String {
         var texts: [String] = []
         func visit(_ component: JSON) {
@@ -125,7 +125,7 @@ struct ComponentForm {
         let customID = customID(&reader)
         let url = reader.link("url", length: 512, schemes: ["http", "https", "discord"]).json
         let article = reader.snowflake("sku_id").value.map { JSON($0) }
-        // What a button does, by its style: it is exactly one of the three.
+        // A button has exactly one of these three actions. Its style decides which.
         let actions = ["custom_id": customID, "url": url, "sku_id": article]
         let needed = style == 5 ? "url" : style == 6 ? "sku_id" : "custom_id"
         for (key, value) in actions.sorted(by: { $0.key < $1.key }) where style != nil {
@@ -212,7 +212,7 @@ struct ComponentForm {
         .bool(reader.bool(key).value ?? false)
     }
 
-    /// What the bot calls the component: each of a message by another name.
+    /// Reads the bot's name for the component, which must be unique within a message.
     private mutating func customID(_ reader: inout BodyReader) -> JSON? {
         guard let id = reader.string("custom_id", length: 1...100).value else { return nil }
         if !customIDs.insert(id).inserted {

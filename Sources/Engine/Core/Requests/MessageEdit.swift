@@ -7,7 +7,7 @@ public struct MessageEdit: Sendable, Equatable {
     public var allowedMentions: AllowedMentions?
     /// An array of components, as they are stored.
     public var components: JSON?
-    /// What to keep by real id, and new files by placeholder.
+    /// The attachments to keep, by real id, and new files, by placeholder.
     public var attachments: [AttachmentPlaceholder]?
     /// All flags that the message is to have.
     public var flags: Int?

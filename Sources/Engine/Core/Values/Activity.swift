@@ -1,4 +1,4 @@
-/// What somebody is doing (protocol 6.7), cleaned of what was sent beyond it.
+/// A user's activity (protocol 6.7), stripped of any extra fields that were sent.
 public struct Activity: Sendable, Equatable {
     /// 0 game, 1 streaming, 2 listening, 3 watching, 4 custom, 5 competing.
     public var kind: Int

@@ -16,7 +16,7 @@ public enum FileName {
         return String(scalars.prefix(limit - kept.unicodeScalars.count)) + kept
     }
 
-    /// What follows the last dot, in its own case; nil if there is none or it is empty or longer than 16 bytes.
+    /// Returns the text after the last dot, with its case kept; nil if there is none or it is empty or longer than 16 bytes.
     public static func `extension`(of name: String) -> String? {
         guard let dot = name.lastIndex(of: "."), dot != name.startIndex else { return nil }
         let rest = name[name.index(after: dot)...]

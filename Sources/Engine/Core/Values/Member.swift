@@ -7,7 +7,7 @@ public struct Member: Sendable, Equatable {
     public var avatar: String?
     /// Image hash of the banner shown in this guild.
     public var banner: String?
-    /// What the member says of themselves in this guild; empty where nothing.
+    /// The member's self-description in this guild; empty if there is none.
     public var bio: String
     /// Without `@everyone`, each once.
     public var roles: [RoleID]

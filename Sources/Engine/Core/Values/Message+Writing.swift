@@ -1,5 +1,5 @@
 extension Message {
-    /// What stands for the message that this one answers.
+    /// The representation of the message that this one replies to.
     public enum Referenced: Sendable, Equatable {
         /// This is no reply: the key is left out.
         case absent
@@ -9,7 +9,7 @@ extension Message {
         case message([UInt8])
     }
 
-    /// What the events of a guild carry besides.
+    /// The extra fields that guild events carry.
     public struct GuildContext: Sendable, Equatable {
         public var guildID: GuildID
         /// The author's member object without its user, encoded; nil for a webhook or one who has left.

@@ -1,4 +1,4 @@
-/// What a message answers, forwards or tells of (protocol 6.5).
+/// A reference to the item that a message replies to, forwards or announces (protocol 6.5).
 public struct MessageReference: Sendable, Equatable {
     /// How it is referred to; the raw value is the `type` of the wire.
     public enum Kind: Int, Sendable {

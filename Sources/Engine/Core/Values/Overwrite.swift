@@ -1,4 +1,4 @@
-/// What a channel gives to or takes from one role or one member (protocol 4 and 6.4).
+/// The permissions that a channel grants or denies to one role or member (protocol 4 and 6.4).
 public struct Overwrite: Sendable, Equatable {
     /// Whom an overwrite is for; the raw value is the `type` of the wire.
     public enum Kind: Int, Sendable {

@@ -6,13 +6,13 @@ public enum PresenceStatus: String, Sendable, CaseIterable {
     case invisible
     case offline
 
-    /// What others are told: an invisible one is offline.
+    /// The status shown to others: an invisible user appears offline.
     public var shown: PresenceStatus {
         self == .invisible ? .offline : self
     }
 }
 
-/// What others see of somebody's sessions together.
+/// The combined presence of a user's sessions, as others see it.
 public struct Presence: Sendable, Equatable {
     public var userID: UserID
     public var status: PresenceStatus

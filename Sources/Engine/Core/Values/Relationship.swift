@@ -1,4 +1,4 @@
-/// What one person is to another, from the side of one of them (protocol 9.1).
+/// The relationship between two people, from the side of one of them (protocol 9.1).
 public struct Relationship: Sendable, Equatable {
     /// The raw value is the `type` of the wire.
     public enum Kind: Int, Sendable {

@@ -86,7 +86,7 @@ extension Unicode.Scalar {
         value > 0x7F && properties.isEmoji && !properties.isEmojiPresentation
     }
 
-    /// What keycaps are made of.
+    /// True for a character that can be the base of a keycap.
     fileprivate var isKeycapBase: Bool { value <= 0x7F && properties.isEmoji }
 
     fileprivate var isRegionalIndicator: Bool { (0x1F1E6...0x1F1FF).contains(value) }

@@ -8,7 +8,7 @@ struct JPEGSegments: Sequence, IteratorProtocol {
         let marker: UInt8
         /// All of it: marker, length and content, and behind a scan's header the scan itself.
         let range: Range<Int>
-        /// What it says, without marker and length.
+        /// The segment's payload, without marker and length.
         let content: Range<Int>
 
         /// Whether its content begins with a text; what follows the segment does not count.
@@ -56,7 +56,7 @@ struct JPEGSegments: Sequence, IteratorProtocol {
     }
 }
 
-/// What a JPEG's frame header says (ITU T.81 B.2.2).
+/// The fields of a JPEG's frame header (ITU T.81 B.2.2).
 struct JPEGFrame {
     let width: Int
     let height: Int

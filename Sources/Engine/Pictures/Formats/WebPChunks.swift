@@ -42,7 +42,7 @@ struct WebPChunks: Sequence, IteratorProtocol {
     static let alpha = PNGChunks.name("ALPH")
     static let frame = PNGChunks.name("ANMF")
 
-    /// What a file begins with: `length` counts all that follows the number itself.
+    /// Builds the file header: `length` counts all that follows the number itself.
     static func header(length: Int) -> [UInt8] { Array("RIFF".utf8) + little(length) + Array("WEBP".utf8) }
 
     /// A number of four bytes, lowest first.

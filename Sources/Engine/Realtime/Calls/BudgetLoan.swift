@@ -44,7 +44,7 @@ struct BudgetLoanRequest: WireCodable, Equatable {
     }
 }
 
-/// What it gets.
+/// The part of a budget that a node is lent.
 struct BudgetLoan: WireCodable, Equatable {
     /// Calls that it may let through; 0: nothing is left.
     var granted: Int

@@ -23,7 +23,7 @@ struct BudgetRequest: WireCodable, Equatable {
     }
 }
 
-/// What the channel says; nil where nothing is limited.
+/// The channel's rate limit decision; nil where nothing is limited.
 struct BudgetReply: WireCodable, Equatable {
     var decision: RateWindow.Decision?
 

@@ -2,7 +2,7 @@ import FluxCore
 import FluxStore
 
 extension DirectCorrection {
-    /// What a page of the log comes to, which was read when all that was live was final.
+    /// Builds the correction from a page of the log that was read when all live entries were final.
     /// - Parameters:
     ///   - page: what happened after the entry that the recipient was shown last, at most `ChannelEvents.pageLimit` events.
     ///   - bodies: those of it that are told, with their kinds and bodies, in order.

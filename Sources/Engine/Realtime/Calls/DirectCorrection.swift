@@ -1,12 +1,12 @@
 import FluxCluster
 import FluxCore
 
-/// What brings a recipient of a conversation to what was committed in it (I5, I6).
+/// A correction that brings a recipient to the committed state of a conversation (I5, I6).
 package struct DirectCorrection: WireCodable, Equatable {
     package var channelID: ChannelID
     /// Of what was shown, only numbers up to this one stand; nil if all does.
     package var standsUpTo: SequenceNumber?
-    /// What was committed after that, in order.
+    /// The events committed after that, in order.
     package var missed: [DirectEvent]
     /// Where the log stands with these.
     package var head: DirectHead

@@ -111,7 +111,7 @@ struct GuildWatch: WireCodable, Equatable {
     }
 }
 
-/// What others see of a user from now on.
+/// A user's presence, as others see it from now on.
 struct MemberPresence: WireCodable, Equatable {
     var presence: Presence
 

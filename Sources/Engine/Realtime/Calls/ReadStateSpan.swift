@@ -4,7 +4,7 @@ import FluxCore
 /// Where one channel's entry stands in the `read_state` of READY. The user's actor writes them all; which of them a session shows is
 /// known when the guilds have said what the user may view.
 struct ReadStateSpan: WireCodable, Equatable {
-    /// What stands before the first entry.
+    /// The bytes before the first entry.
     static let prefix = Array(#"{"entries":["#.utf8)
 
     var channelID: ChannelID

@@ -29,7 +29,7 @@ struct SessionAttachment: WireCodable, Equatable {
     }
 }
 
-/// What a User actor tells a session that begins: the parts of READY that are the user's, and where its stream stands.
+/// A User actor's answer to a new session: the parts of READY that are the user's, and where its stream stands.
 struct UserOpening: WireCodable, Equatable {
     struct Section: WireCodable, Equatable {
         var name: String

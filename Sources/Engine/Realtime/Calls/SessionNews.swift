@@ -1,7 +1,7 @@
 import FluxCluster
 import FluxCore
 
-/// What became of a session, for its User actor.
+/// A change in a session's state, reported to its User actor.
 struct SessionNews: WireCodable, Equatable {
     enum News: Equatable {
         /// Op 3.

@@ -5,7 +5,7 @@ import FluxCore
 enum UserCalls {
     /// Where does one of the user's sessions live?
     static let whereabouts = Call<UserActor, SessionQuestion, SessionWhereabouts>(number: 28, isIdempotent: true)
-    /// What became of one of the user's sessions.
+    /// Reports a change in the state of one of the user's sessions.
     static let session = Call<UserActor, SessionNews, Nothing>(number: 20, isIdempotent: true)
     /// A node's relay wants the user's stream.
     static let register = Call<UserActor, RelayRegistration, RelayWelcome>(number: 27, isIdempotent: true)

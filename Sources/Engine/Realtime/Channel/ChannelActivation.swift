@@ -43,7 +43,8 @@ extension ChannelActor {
         return channel
     }
 
-    /// What an earlier owner has shown in vain and could not take back any more: its void entries have no answer in the log.
+    /// Finds the corrections for failed changes that an earlier owner showed and could no longer take back: its void entries have no answer
+    /// in the log.
     private static func inheritedCorrections(
         of channel: Channel, _ services: EngineServices
     ) async throws(APIError) -> [PendingChanges.Correction] {

@@ -4,8 +4,8 @@ import FluxCore
 import FluxStore
 import NIOCore
 
-/// Taking back what was shown and will never be durable (design 6, protocol 10.5): a MESSAGE_DELETE, or the state that stands,
-/// with the next number.
+/// Takes back changes that were shown but will never be durable (protocol 10.5). A MESSAGE_DELETE, or the surviving state, goes out with
+/// the next number.
 extension ChannelActor {
     /// Something is owed since just now.
     func takeBack(_ correction: PendingChanges.Correction) {

@@ -25,7 +25,7 @@ extension ChannelActor {
         return .forwarded(stored(try Self.snapshot(of: message), among: []), reference)
     }
 
-    /// What a forward shows of a message. Of one that is a forward itself it shows what that does.
+    /// Returns the snapshot of a message that a forward shows. For a message that is itself a forward, that is the snapshot it carries.
     private static func snapshot(of message: JSON) throws(APIError) -> JSON {
         if let inner = message["message_snapshots"]?.arrayValue?.first { return inner }
         let kind = message["type"]?.intValue.flatMap(MessageKind.init(rawValue:))

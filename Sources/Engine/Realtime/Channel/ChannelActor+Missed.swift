@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 import FluxStore
 
-/// What people of a conversation have missed of it, or were shown in vain (I5, I6).
+/// Corrections for events that a conversation's recipients missed, or were shown but that were never committed (I5, I6).
 extension ChannelActor {
     /// A recipient's actor asks. Answered when everything that is live now is final.
     func missed(_ question: DirectQuestion, _ respond: Responder<DirectCorrection>) {

@@ -66,7 +66,7 @@ extension ChannelActor {
         return CommandReply(status: 200, body: try await render(found, for: command.caller.userID))
     }
 
-    /// What happened after a seq (protocol 10.5).
+    /// Returns the events after a seq (protocol 10.5).
     func events(
         after: SequenceNumber, limit: Int, epoch: Epoch?, _ command: ChannelCommand
     ) async throws -> CommandReply {

@@ -52,11 +52,11 @@ extension ChannelActor {
         }
     }
 
-    /// What a send refers to, once it has been looked up.
+    /// The message that a send refers to, once it has been looked up.
     enum ResolvedReference {
         /// A message of this channel, to which the new one is a reply.
         case found(Message, author: User)
-        /// What a forward shows, and from where.
+        /// The snapshot that a forward shows, and its source.
         case forwarded(JSON, MessageReference)
         case missing
     }
@@ -186,8 +186,7 @@ extension ChannelActor {
         message.components = stored(components, among: files)
     }
 
-    /// Gives a new message its number, hands it to the lane and shows it to everyone (design 6: the broadcast does not wait
-    /// for the commit).
+    /// Gives a new message its number, hands it to the lane and shows it to everyone. The broadcast does not wait for the commit.
     func show(
         _ unnumbered: Message, by author: Participant, mentions: [User], referenced: Message.Referenced,
         nonce: NonceTable.Key?, key: NonceTable.Key? = nil, answers: [SendAnswer]

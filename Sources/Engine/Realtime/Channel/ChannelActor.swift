@@ -4,7 +4,7 @@ import FluxCluster
 import FluxCore
 import FluxStore
 
-/// Owns one channel or DM: gives its messages their order, shows them at once, and answers when they are durable (design 4, 6).
+/// Owns one channel or DM: gives its messages their order, shows them at once, and answers when they are durable.
 ///
 /// Runs on the loop of its slot, with its guild. The work is spread over extensions: sending, editing, reactions, reading.
 distributed actor ChannelActor: KeyedActor {
@@ -107,7 +107,7 @@ distributed actor ChannelActor: KeyedActor {
 
     // MARK: Rights
 
-    /// What the caller may do here, having checked in the order of protocol 3.5 that the channel exists and may be viewed.
+    /// Returns the caller's permissions here. First checks, in the order of protocol 3.5, that the channel exists and may be viewed.
     func permissions(of caller: Caller) throws(APIError) -> Permissions {
         try conversation.permissions(of: caller.userID, in: channelID)
     }
@@ -116,7 +116,7 @@ distributed actor ChannelActor: KeyedActor {
         guard try permissions(of: caller).isSuperset(of: needed) else { throw .missingPermissions }
     }
 
-    /// What a caller has to be allowed to at the moment when a change of theirs is decided.
+    /// The permission that a caller must hold at the moment their change is decided.
     struct WriteRight {
         let caller: Caller
         /// All of these.
@@ -242,7 +242,7 @@ distributed actor ChannelActor: KeyedActor {
         _ messages: [MessageTransition], _ reactions: [ReactionChange], by sequence: SequenceNumber,
         _ result: LaneOutcome.Result
     ) {
-        // What is lost is for the next owner to say.
+        // The next owner decides the outcome of a lost change.
         guard result != .lost else { return }
         for transition in messages {
             let id = transition.former.id
@@ -268,8 +268,8 @@ distributed actor ChannelActor: KeyedActor {
         conversation.publish(kind, body: payload, in: channelID, entry)
     }
 
-    /// What was asked for is so already. An owner that has lost the channel and does not know it yet must not say that, nor one whose
-    /// last change comes to nothing: the fence is asked, behind that change.
+    /// Confirms a request that changes nothing, by checking the fence after the last change. An owner must not confirm it if it has
+    /// unknowingly lost the channel, or if its last change fails.
     func commitNothing() async throws {
         try await loop.commit(.statements([]), slot: slot, epoch: state.epoch).get()
     }

@@ -2,7 +2,7 @@ import Collections
 import FluxCore
 import FluxStore
 
-/// What a channel's owner decides from: its numbers, its newest messages, its nonces, and what is not final yet.
+/// The state that a channel's owner decides from: its numbers, its newest messages, its nonces, and what is not final yet.
 ///
 /// A value without I/O. Guarantees I2 within its epoch: seqs are dense, ids grow with them.
 package struct ChannelState {
@@ -15,11 +15,11 @@ package struct ChannelState {
     package private(set) var tail: MessageTail
     package private(set) var nonces: NonceTable
     package private(set) var settlement: SettlementQueue
-    /// What was shown of messages and is not final.
+    /// Message changes that were shown and are not final.
     private var pending = PendingChanges()
     private var pendingReactions = PendingReactions()
-    /// What has to be shown instead of what will not be durable and no lane has taken yet, oldest first. No more than the lane
-    /// held, and what an earlier owner left: what the voids of `Channels.voidHorizon` numbers speak of.
+    /// Corrections for changes that will not be durable, oldest first, until a lane takes them. They are bounded by the changes the lane
+    /// held plus those an earlier owner left: the subjects of the voids among `Channels.voidHorizon` numbers.
     package private(set) var owedCorrections: Deque<PendingChanges.Correction> = []
     package var lastPinAt: Timestamp?
 
@@ -84,7 +84,7 @@ package struct ChannelState {
 
     private mutating func decided(_ former: Message, _ sequence: SequenceNumber) {
         pending.decided(former.id, sequence, from: former)
-        // What was to be shown again is not the newest any more.
+        // The state that was to be shown again is no longer the newest.
         owedCorrections.removeAll { if case .state(let message) = $0 { message.id == former.id } else { false } }
     }
 

@@ -1,11 +1,11 @@
 import FluxCore
 
-/// What a channel needs of the place it belongs to: who may do what, who people are, and where its events go.
+/// A channel's interface to the place it belongs to: who may do what, who people are, and where its events go.
 ///
-/// A guild's channel finds it in its guild, which lives on the same loop, so that a permission change and a send meet there
-/// (design 4). A DM finds it in its recipients.
+/// A guild's channel finds it in its guild, which lives on the same loop, so that a permission change and a send meet there.
+/// A DM finds it in its recipients.
 protocol Conversation: AnyObject {
-    /// What the caller may do in the channel.
+    /// Returns the caller's permissions in the channel.
     /// - Throws: `.unknownChannel` if it is gone, `.missingAccess` if the caller may not view it.
     func permissions(of userID: UserID, in channelID: ChannelID) throws(APIError) -> Permissions
 

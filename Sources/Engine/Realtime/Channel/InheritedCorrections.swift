@@ -2,8 +2,9 @@ import FluxCore
 import FluxStore
 
 extension PendingChanges.Correction {
-    /// What a new owner has to tell, because an earlier one showed it in vain and died before it could say so (I5): how everything stands
-    /// that the voids speak of, in their order; messages first, since who dropped one shows no reaction of it.
+    /// Returns the corrections that a new owner owes because an earlier one showed failed changes and died before taking them back (I5).
+    /// They give the current state of each void's subject, in the voids' order. Messages come first, since a client that dropped a message
+    /// shows none of its reactions.
     /// - Parameters:
     ///   - messages: what is stored of `voids.messages` and `voids.reactedMessages`; those that are gone are missing.
     ///   - standing: which of the reactions that the voids name are stored.
@@ -35,7 +36,7 @@ extension PendingChanges.Correction {
         return owed
     }
 
-    /// What the correction tells.
+    /// The subject of the correction.
     package var subject: EventSubject {
         switch self {
         case .deletion(let id): .messages([id])

@@ -33,7 +33,7 @@ struct MessageRenderer: Sendable {
         } catch { throw .notCommitted }
     }
 
-    /// What each reply of the page answers; those that answer nothing are left out.
+    /// Returns the message that each reply on the page refers to. Messages that are not replies are left out.
     func referenced(by page: [Message]) async -> [MessageID: Message.Referenced] {
         let replies = page.filter { $0.reference != nil && $0.kind == .reply }
         guard let first = replies.first else { return [:] }

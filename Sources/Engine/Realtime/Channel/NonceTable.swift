@@ -12,7 +12,7 @@ import FluxCore
 package struct NonceTable {
     /// How long a nonce is unique, in milliseconds.
     package static let lifetimeMilliseconds: Int64 = 600_000
-    /// What is sent in ten minutes at 1,600 messages a second.
+    /// Ten minutes of traffic at 1,600 messages a second.
     package static let maximumCount = 1_000_000
     private static let generationMilliseconds: Int64 = 60_000
 
@@ -25,13 +25,13 @@ package struct NonceTable {
         package let authorID: UserID
         private let name: Name
 
-        /// What a client calls its message.
+        /// Creates a key from a client's nonce for its message.
         package init(authorID: UserID, nonce: String) {
             self.authorID = authorID
             name = .nonce(nonce)
         }
 
-        /// What the edge calls a request.
+        /// Creates a key from the edge's idempotency key for a request.
         package init(authorID: UserID, idempotencyKey: UInt64) {
             self.authorID = authorID
             name = .key(idempotencyKey)
@@ -103,8 +103,8 @@ package struct NonceTable {
     package mutating func record(_ key: Key, messageID: MessageID) {
         let time = messageID.timestampMilliseconds
         let number = max(time / Self.generationMilliseconds, generations.last?.number ?? .min)
-        // What is over is told by the clock alone (`timeUntilRoom`): ids of a node that has started often run ahead of it by
-        // many minutes, and by them a nonce of just now would seem old.
+        // Only the clock decides expiry (`timeUntilRoom`): ids of a node that has started often run ahead of it by many minutes, and by
+        // them a nonce of just now would seem old.
         if generations.last?.number != number { generations.append(Generation(number: number)) }
         generations[generations.count - 1].messages[Digest(key)] = messageID
     }

@@ -1,12 +1,12 @@
 import FluxCore
 import FluxStore
 
-/// What has been decided of a channel's messages and is not final yet, so that what fails can be taken back (I5).
+/// A channel's message changes that are decided but not final, kept so that failed ones can be taken back (I5).
 ///
 /// A value without I/O. Fates come in any order; when the last one of a message is known, it follows whether everybody has been
 /// shown what stands.
 package struct PendingChanges {
-    /// What everybody who listens has to be shown, because they were shown something that does not stand.
+    /// A correction that all listeners need, because they were shown a change that did not survive.
     package enum Correction {
         /// The message never came to be.
         case deletion(MessageID)
@@ -26,7 +26,7 @@ package struct PendingChanges {
     }
 
     private struct Entry {
-        /// What is durable; nil for a message that is not, or not any more.
+        /// The durable state of the message; nil if it is not stored yet, or not any more.
         var standing: Message?
         /// The number of the change that made it so; 0 for what was there before.
         var standingSequence: SequenceNumber = 0

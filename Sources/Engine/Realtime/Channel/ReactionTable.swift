@@ -34,7 +34,7 @@ package struct ReactionTable {
         if users[emoji]?.isEmpty ?? false { users[emoji] = nil }
     }
 
-    /// What clearing takes away: everything, or what was given with one emoji.
+    /// Returns the reactions that clearing removes: all, or those with one emoji.
     func given(with emoji: String?) -> [(emoji: String, userID: UserID)] {
         users.flatMap { key, userIDs in
             emoji == nil || emoji == key ? userIDs.map { (emoji: key, userID: $0) } : []

@@ -3,7 +3,7 @@ import FluxCore
 import FluxStore
 import Logging
 
-/// What a node's part in the cluster stands on.
+/// The dependencies of a node's cluster layer.
 public struct ClusterFoundations: Sendable {
     /// The engine, which was not started yet.
     public var realtime: Realtime
@@ -13,7 +13,7 @@ public struct ClusterFoundations: Sendable {
     public var leases: Database
     /// The way to the other nodes, attached to the engine's actor system; nil for a node that runs alone.
     public var links: LinkTransport?
-    /// What the links tell.
+    /// The source of link events.
     public var watch = LinkWatch()
     /// Hears what the node has to know of it.
     public var events = ClusterEvents()
@@ -29,7 +29,7 @@ public struct ClusterFoundations: Sendable {
     }
 }
 
-/// What a node hears of its part in the cluster. From one thread, in order; must not block.
+/// Callbacks from a node's cluster layer. They run on one thread, in order, and must not block.
 public struct ClusterEvents: Sendable {
     /// The node is not fit to serve for this reason, or no more.
     public var unready: @Sendable (UnreadyReason, Bool) -> Void = { _, _ in }

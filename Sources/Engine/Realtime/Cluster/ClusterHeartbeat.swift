@@ -15,7 +15,7 @@ struct ClusterHeartbeat: Sendable {
     /// How far the node's clock may be off Postgres's.
     static let clockTolerance = Duration.seconds(1)
 
-    /// What a beat has found out.
+    /// The findings of a heartbeat.
     struct Answer: Sendable {
         /// The rows of all members.
         var members: [ClusterMember]
@@ -33,7 +33,7 @@ struct ClusterHeartbeat: Sendable {
         var isOff: Bool
     }
 
-    /// What came of a beat.
+    /// The outcome of a heartbeat.
     enum Outcome: Sendable {
         case answered(Answer)
         /// There was no answer in time.

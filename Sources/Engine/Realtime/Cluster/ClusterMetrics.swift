@@ -2,7 +2,7 @@ import FluxCluster
 import FluxStore
 import Metrics
 
-/// What a node's part in the cluster reports, with units in the names.
+/// The metrics of a node's cluster layer, with units in the names.
 struct ClusterMetrics: Sendable {
     /// How a pause of a slot ended.
     enum HandoverOutcome: String {

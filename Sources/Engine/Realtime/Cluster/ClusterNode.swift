@@ -4,7 +4,7 @@ import FluxStore
 import Logging
 import NIOConcurrencyHelpers
 
-/// One node's part in its cluster: it is a member, knows who else lives, and owns its share of the slots (design 5).
+/// One node's part in its cluster: it is a member, knows who else lives, and owns its share of the slots.
 ///
 /// The thin shell around `Membership` and `SlotKeeper`, on a thread of its own: what takes long on the engine's loops does
 /// not make this node look ill. `MembershipDriver` and `SlotDriver` perform what the two decide; `ClusterHeartbeat` and
@@ -15,7 +15,7 @@ import NIOConcurrencyHelpers
 ///
 /// `@unchecked Sendable` is sound because what changes is touched only on `loop`, or stands behind `life`.
 public final class ClusterNode: @unchecked Sendable {
-    /// What nodes say to each other, by event number; never another meaning.
+    /// The event numbers of frames between nodes. A number never changes its meaning.
     enum Frame {
         static let membership: ClusterEvent = 16
         static let slots: ClusterEvent = 17

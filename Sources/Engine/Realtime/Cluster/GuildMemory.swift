@@ -1,7 +1,7 @@
 import FluxCluster
 import FluxCore
 
-/// What a Guild actor leaves to its successor.
+/// The state that a Guild actor leaves to its successor.
 package struct GuildMemory: WireCodable, Equatable {
     var guildID: GuildID
     /// Members who are not offline.

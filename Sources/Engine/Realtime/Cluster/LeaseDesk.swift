@@ -3,8 +3,8 @@ import FluxCore
 import FluxStore
 import Logging
 
-/// What a node asks of Postgres about slots and members, in the words of the machines that decide (design 5). Holds nothing;
-/// each call is a statement or a transaction, and says when nothing came of it.
+/// A node's Postgres queries about slots and members, in the terms of the state machines that decide. Holds nothing; each call
+/// is a statement or a transaction, and says when nothing came of it.
 struct LeaseDesk: Sendable {
     let store: LeaseStore
     let node: FluxStore.NodeIdentity

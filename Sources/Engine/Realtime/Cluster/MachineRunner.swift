@@ -30,7 +30,7 @@ final class MachineRunner<Machine: TimedMachine>: @unchecked Sendable {
     private(set) var machine: Machine
     private var alarm: Scheduled<Void>?
     private var isStopped = false
-    /// What happens now, and what that made happen.
+    /// The current event and the events that it caused.
     private var events = Deque<Event>()
 
     init(_ machine: Machine, on loop: ClusterLoop) {

@@ -10,7 +10,7 @@ final class MembershipDriver: @unchecked Sendable {
     struct Ways {
         /// Sends; dropped without a link.
         var send: (MembershipMessage, NodeID) -> Void
-        /// What this node believes of the cluster is new.
+        /// Called when this node's view of the cluster changes.
         var viewChanged: (MembershipView) -> Void
         /// The rows of the members are wanted before their time.
         var readMembers: () -> Void
@@ -34,7 +34,7 @@ final class MembershipDriver: @unchecked Sendable {
         runner.afterEvent = { [unowned self] in tellView() }
     }
 
-    /// What this node believes.
+    /// This node's view of the cluster.
     var view: MembershipView { told }
 
     /// Begins to probe.
@@ -48,7 +48,7 @@ final class MembershipDriver: @unchecked Sendable {
         happen { $0.received(message, from: node, at: $1) }
     }
 
-    /// What the links tell.
+    /// Handles a link event.
     func heard(_ event: LinkEvent) {
         switch event {
         case .up(let peer, _): happen { $0.linkMade(to: peer, at: $1) }
@@ -58,7 +58,7 @@ final class MembershipDriver: @unchecked Sendable {
         }
     }
 
-    /// What this node says of itself.
+    /// Updates this node's report about itself.
     func report(isReady: Bool, isDraining: Bool, hasDatabase: Bool) {
         happen { $0.report(isReady: isReady, isDraining: isDraining, hasDatabase: hasDatabase, at: $1) }
     }

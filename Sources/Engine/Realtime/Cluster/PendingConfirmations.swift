@@ -1,7 +1,7 @@
 import FluxCluster
 
-/// What waits until other nodes have confirmed it: a change, until their relays have applied it (I7); what a node that leaves has
-/// said, until they have read it. A value without I/O.
+/// Items that wait for confirmation from other nodes. A change waits until their relays have applied it (I7). A leaving node's messages
+/// wait until they have been read. A value without I/O.
 ///
 /// A node is waited for until it has confirmed, or until it is known that it needs not or cannot.
 package struct PendingConfirmations<Subject: Sendable>: Sendable {
@@ -44,7 +44,7 @@ package struct PendingConfirmations<Subject: Sendable>: Sendable {
     /// Waits no longer; nothing is called back.
     package mutating func abandon(_ ticket: UInt64) { waiting[ticket] = nil }
 
-    /// What still waits, with its tickets: the nodes are asked again.
+    /// The items still waiting, with their tickets: the nodes are asked again.
     package var outstanding: [(ticket: UInt64, waiting: Waiting)] { waiting.map { ($0.key, $0.value) } }
 
     private mutating func take(_ ticket: UInt64) -> (@Sendable () -> Void)? {

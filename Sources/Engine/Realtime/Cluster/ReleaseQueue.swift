@@ -6,7 +6,7 @@ import FluxCore
 /// the one before was under way. A release locks the row of its lane, so that several at once would wait for each other, each
 /// for a commit of its own, with the slots' callers behind them.
 struct ReleaseQueue {
-    /// What goes in one transaction.
+    /// The releases that share one transaction.
     struct Group: Sendable, Equatable {
         let successor: NodeIdentity
         var slots: [Slot: Epoch]
@@ -31,6 +31,6 @@ struct ReleaseQueue {
         return next
     }
 
-    /// What was under way has its answer.
+    /// Records that the request in flight was answered.
     mutating func ended() { isBusy = false }
 }

@@ -11,7 +11,7 @@ final class SlotDriver: @unchecked Sendable {
     struct Ways {
         /// Sends; dropped without a link.
         var send: (SlotMessage, NodeID) -> Void
-        /// What membership is to say of this node.
+        /// Passes this node's state to membership, which reports it.
         var report: (_ isReady: Bool, _ isDraining: Bool, _ hasDatabase: Bool) -> Void
         /// The node is unfit for this reason, or no more.
         var unready: (UnreadyReason, Bool) -> Void
@@ -76,7 +76,7 @@ final class SlotDriver: @unchecked Sendable {
     /// The node can own slots from now on.
     func open() { happen { $0.open(at: $1) } }
 
-    /// What membership believes has changed.
+    /// Handles a change of the membership view.
     func changed(_ view: MembershipView) { happen { $0.changed(view, at: $1) } }
 
     /// A node says something about slots.

@@ -1,7 +1,7 @@
 import FluxCluster
 import FluxCore
 
-/// What the keeper of slots lets the engine do. Called from one thread, so that what is told of one slot happens in order.
+/// The engine operations that the slot keeper drives. Called from one thread, so that the operations on one slot happen in order.
 struct SlotHands: Sendable {
     let services: EngineServices
     let transfers: SlotTransfers

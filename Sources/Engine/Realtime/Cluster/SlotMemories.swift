@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 import NIOConcurrencyHelpers
 
-/// What former owners have left to the actors of slots that are, or are about to be, this node's. Safe from every thread.
+/// The state that former owners left to the actors of slots that this node owns or is about to own. Safe from every thread.
 ///
 /// Bounded by the hand-overs that a node accepts at a time, and by time: what no actor has asked for within a minute of the
 /// slot's arrival is of no use to anybody, as every listener turns to the new owner at once.
@@ -37,7 +37,7 @@ package final class SlotMemories: Sendable {
     /// The hand-over was called off.
     package func drop(_ slot: Slot) { entries.withLockedValue { $0[slot] = nil } }
 
-    /// What is left to the user's actor, which is made at this epoch; once, and only if no other owner was between.
+    /// Takes the state left to the user's actor, which is created at this epoch; once, and only if no other owner was between.
     package func take(user: UserID, at epoch: Epoch) -> UserMemory? {
         let slot = Slot(of: user)
         return entries.withLockedValue { entries in

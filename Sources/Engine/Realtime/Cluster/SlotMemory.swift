@@ -1,8 +1,8 @@
 import FluxCluster
 import FluxCore
 
-/// What the actors of a slot know and Postgres does not: what a planned hand-over brings to the next owner, so that nobody
-/// notices it (design 5). After the death of an owner there is none, and what depends on it begins anew.
+/// The state of a slot's actors that is not in Postgres. A planned hand-over carries it to the next owner, so that nobody notices the move.
+/// After an owner's death there is none, and everything that depends on it starts afresh.
 package struct SlotMemory: WireCodable, Equatable {
     package var users: [UserMemory] = []
     package var guilds: [GuildMemory] = []

@@ -7,7 +7,7 @@ import NIOConcurrencyHelpers
 /// At most one transfer a slot is under way; the keeper of slots looks after its time and calls it off when the link breaks. What
 /// comes late for one that was called off does not end the next.
 final class SlotTransfers: Sendable {
-    /// What the frames carry. A number never changes its meaning.
+    /// The event numbers of the frames. A number never changes its meaning.
     enum Frame {
         static let memory: ClusterEvent = 18
         static let taken: ClusterEvent = 19
@@ -112,7 +112,7 @@ final class SlotTransfers: Sendable {
 }
 
 extension EngineLoop {
-    /// What the active actors of a slot know and Postgres does not.
+    /// Collects the state of a slot's active actors that is not in Postgres.
     func memory(of slot: Slot) -> SlotMemory {
         var memory = SlotMemory()
         for actor in services.system.active(in: slot) {

@@ -1,7 +1,7 @@
 import FluxCluster
 import FluxCore
 
-/// What a User actor leaves to its successor.
+/// The state that a User actor leaves to its successor.
 package struct UserMemory: WireCodable, Equatable {
     /// One of the user's sessions.
     package struct Session: WireCodable, Equatable {
@@ -35,7 +35,7 @@ package struct UserMemory: WireCodable, Equatable {
     package var userID: UserID
     /// The last event of the stream; every relay that followed it has applied it.
     package var position: StreamPosition
-    /// What they have been shown by then, as `UserActor.version` says it.
+    /// The version that the relays have been shown by then, in the form of `UserActor.version`.
     package var version: UInt64
     var sessions: [Session]
     /// How far each of the user's conversations was shown.

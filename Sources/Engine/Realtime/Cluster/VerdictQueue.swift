@@ -33,6 +33,6 @@ struct VerdictQueue {
         return next
     }
 
-    /// What was under way has its answer.
+    /// Records that the request in flight was answered.
     mutating func ended() { isBusy = false }
 }

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What can be asked of a channel: the messages, reactions and pins of protocol 5.5 and 5.6, and its events (10.5).
+/// An operation on a channel: the messages, reactions and pins of protocol 5.5 and 5.6, and its events (10.5).
 public enum ChannelOperation: Sendable, Equatable {
     /// Where a page of history lies.
     public enum Page: Sendable, Equatable {
@@ -33,7 +33,7 @@ public enum ChannelOperation: Sendable, Equatable {
     case pin(MessageID)
     case unpin(MessageID)
 
-    /// What happened after a number the caller holds; `epoch` is that number's.
+    /// Reads the events after a number that the caller holds; `epoch` is that number's.
     case events(after: SequenceNumber, limit: Int, epoch: Epoch?)
 }
 

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What a performed command answers: the status and the body of a REST answer.
+/// The reply to a command: the status and the body of a REST answer.
 public struct CommandReply: Sendable, Equatable {
     /// 200, 201, or 204 with an empty body.
     public var status: Int

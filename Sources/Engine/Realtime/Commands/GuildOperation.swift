@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What can be asked of a guild: protocol 5.4, the changes of channels in 5.5, and adding a bot (5.8).
+/// An operation on a guild: protocol 5.4, the changes of channels in 5.5, and adding a bot (5.8).
 public enum GuildOperation: Sendable, Equatable {
     /// Makes the guild; its id was minted by the edge. Body: `name`, `icon`, `channels`.
     case create

@@ -2,7 +2,7 @@ import FluxCore
 import FluxStore
 
 extension PerformedCommand {
-    /// What is stored of a command with its changes; nil for one that the edge does not repeat.
+    /// Creates the record that is stored with a command's changes; nil for one that the edge does not repeat.
     init?(_ idempotencyKey: UInt64, of targetKey: Snowflake, answered reply: CommandReply, at now: Timestamp = .now()) {
         guard idempotencyKey != 0 else { return nil }
         self.init(
@@ -14,7 +14,7 @@ extension PerformedCommand {
 }
 
 extension EngineServices {
-    /// What a command was answered when it was carried out, if it was, whoever was the owner then.
+    /// Returns the original reply to a command if it was already carried out, by whichever owner.
     /// - Throws: `.notCommitted` if Postgres cannot say.
     func reply(
         to idempotencyKey: UInt64, of targetKey: Snowflake, knowing keys: PerformedKeys

@@ -1,7 +1,7 @@
 import FluxCluster
 import FluxCore
 
-/// What a person or bot asks of their own account: protocol 5.2, 5.3, 9 and 10.3.
+/// An operation of a person or bot on their own account: protocol 5.2, 5.3, 9 and 10.3.
 public enum UserOperation: Sendable, Equatable {
     /// The own user object.
     case get

@@ -26,7 +26,7 @@ enum ActorRegistration {
 }
 
 extension APIError {
-    /// What a caller outside of the engine is told of a call that got no answer.
+    /// Converts the error of an unanswered call for a caller outside the engine.
     init(_ error: CallError) {
         switch error {
         case .refused(let failure as APIError): self = failure

@@ -3,7 +3,7 @@ import FluxCore
 import FluxStore
 import NIOConcurrencyHelpers
 
-/// Where a channel lives: in its guild's slot, or in one of its own for a DM. Never changes (design 4).
+/// Where a channel lives: in its guild's slot, or in one of its own for a DM. Never changes.
 struct ChannelLocation: Equatable {
     /// Nil for a DM.
     var guildID: GuildID?

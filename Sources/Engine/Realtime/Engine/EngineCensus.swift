@@ -1,4 +1,4 @@
-/// What an engine holds at a moment.
+/// Counts of the objects that an engine holds at one moment.
 public struct EngineCensus: Sendable {
     public var sessions = 0
     /// Of them, those that wait for their client.

@@ -44,7 +44,7 @@ final class EngineLoop: @unchecked Sendable {
     var guilds: [GuildID: GuildHome] = [:]
     /// How many channels of each guild are active on this loop.
     private var activeChannels: [GuildID: Int] = [:]
-    /// What waits for room in a lane.
+    /// The queue of senders that wait for room in a lane.
     let gate: LaneGate
     private var settlements: [MutationID: Settlement] = [:]
     private var nextMutation: UInt64 = 0
@@ -86,7 +86,7 @@ final class EngineLoop: @unchecked Sendable {
             },
             whenWritten: { [mesh = services.mesh, index] loop, completion in
                 mesh.post(to: loop) {
-                    // What the loop got before has been written by the time that its turn ends.
+                    // Events that the loop received earlier are written by the end of its turn.
                     mesh.atEndOfTurn { mesh.post(to: index) { completion() } }
                 }
             },
@@ -251,7 +251,7 @@ final class EngineLoop: @unchecked Sendable {
         return gate.wait(forLane: services.lanes.lane(of: slot), at: now, proceed: proceed, giveUp: giveUp)
     }
 
-    /// What a lane found out of this loop's changes.
+    /// Handles the outcomes that a lane reports for this loop's changes.
     func settle(_ outcomes: [LaneOutcome]) {
         var lost: [Slot: Epoch] = [:]
         for outcome in outcomes {

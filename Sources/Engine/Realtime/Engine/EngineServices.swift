@@ -5,7 +5,7 @@ import Logging
 import NIOConcurrencyHelpers
 import Synchronization
 
-/// What every actor and session of a node shares. Everything here is safe from every thread.
+/// The services that every actor and session of a node shares. Everything here is safe from every thread.
 public final class EngineServices: Sendable {
     let system: ClusterActorSystem
     let mesh: LoopMesh
@@ -30,7 +30,7 @@ public final class EngineServices: Sendable {
     let relationships: Relationships
     let readStates: ReadStates
     let userSettings: Settings
-    /// What is asked for once or twice a session, gathered: thousands that come back at once are a few batches.
+    /// Batches the lookups that each session makes once or twice. Thousands of sessions that return at once cost only a few batches.
     let userLoading: Lookups<UserID, LoadedUser>
     let readyParts: Lookups<UserID, ReadyParts>
     /// Mentions of people in channels that they have never opened.
@@ -48,7 +48,7 @@ public final class EngineServices: Sendable {
     let links: StreamLinks
     let moves: SessionMoves
     let rollCalls: RollCalls
-    /// What former owners of this node's slots have left.
+    /// The state that former owners of this node's slots have left.
     let slotMemories = SlotMemories()
     private let draining = Atomic<Bool>(false)
     private let apart = Atomic<Bool>(false)

@@ -1,4 +1,4 @@
-/// What the engine needs to know of the node's configuration.
+/// The part of the node's configuration that the engine needs.
 public struct EngineSettings: Sendable {
     /// The origin before `/attachments/…`, without a slash at its end; `public_url` of the configuration.
     public var mediaBase: String

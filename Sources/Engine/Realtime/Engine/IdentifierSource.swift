@@ -8,7 +8,7 @@ public final class IdentifierSource: Sendable {
     public init(_ minter: SnowflakeMinter) { self.minter = NIOLockedValueBox(minter) }
 
     /// A new id, greater than `floor` and than all minted before.
-    /// - Throws: `APIError.notCommitted` at the reserved high-water, until the node has reserved more (design 5).
+    /// - Throws: `APIError.notCommitted` at the reserved high-water, until the node has reserved more.
     public func next(above floor: Snowflake? = nil) throws(APIError) -> Snowflake {
         let now = Timestamp.now().milliseconds
         guard let id = minter.withLockedValue({ $0.mint(atMilliseconds: now, above: floor) }) else {

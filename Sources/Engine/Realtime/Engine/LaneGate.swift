@@ -1,9 +1,8 @@
 import Collections
 import FluxCore
 
-/// What waits on one loop for room in lanes that are at their bound (design 6): senders wait, in the order in which they came,
-/// until the lane has committed something, and are refused when that takes too long or too many wait (I8). Confined to its
-/// loop; without I/O.
+/// One loop's queue for room in full lanes. Senders wait in order of arrival until the lane has committed something. They are
+/// refused when that takes too long or too many wait (I8). Confined to its loop; without I/O.
 final class LaneGate {
     /// How long one waits; with the time that a lane holds a change, less than a command's deadline.
     static let patienceMilliseconds: UInt64 = 20_000

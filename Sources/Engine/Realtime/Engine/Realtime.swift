@@ -15,7 +15,7 @@ public final class Realtime: SessionService, Sendable {
     /// Tells the clients to come back elsewhere, while the node drains or is cut off.
     private let farewell = SingleTask()
 
-    /// What the engine stands on.
+    /// The engine's dependencies.
     public struct Foundations: Sendable {
         public var system: ClusterActorSystem
         public var mesh: LoopMesh
@@ -213,7 +213,7 @@ public final class Realtime: SessionService, Sendable {
             for: ArrivingClient(sequence: sequence, identity: identity, transport: transport, completion: completion))
     }
 
-    /// What the engine holds right now, for the metrics.
+    /// Counts the objects that the engine holds right now, for the metrics.
     public func census() async -> EngineCensus {
         var census = EngineCensus()
         for loop in loops {

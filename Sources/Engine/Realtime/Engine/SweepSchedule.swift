@@ -20,7 +20,7 @@ package struct SweepSchedule {
 
     package init() {}
 
-    /// What is due now. - Parameter owned: the slots of this node.
+    /// Returns the work that is due now. - Parameter owned: the slots of this node.
     package func look(into owned: [Slot: Epoch], at now: Duration) -> Look {
         let isFull = nextFull.map { now >= $0 } ?? true
         let wanted = isFull ? owned : owned.filter { swept[$0.key] != $0.value }

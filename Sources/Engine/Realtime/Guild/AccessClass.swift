@@ -10,7 +10,7 @@ struct AccessKey: Hashable, Sendable {
     var individual: UserID?
 }
 
-/// What the members of one class may do: computed once, shared by all of them.
+/// The permissions of the members of one class: computed once, shared by all of them.
 struct AccessClass: Sendable {
     /// In the guild as a whole.
     var base: Permissions

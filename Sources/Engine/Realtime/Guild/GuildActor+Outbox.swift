@@ -3,7 +3,7 @@ import FluxCluster
 import FluxCore
 import FluxStore
 
-/// What a change of the guild means for others, and what changes of others mean for it (I11).
+/// The effects of the guild's changes on other actors, and of their changes on the guild (I11).
 extension GuildActor {
     /// Up to how many people a caller's answer waits for; the deletion of a large guild reaches its members later.
     static var awaitedNotices: Int { 100 }

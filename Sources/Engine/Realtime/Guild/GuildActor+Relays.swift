@@ -39,7 +39,7 @@ extension GuildActor {
         return RelayWelcome(owner: services.system.identity.id, continuation: next.0)
     }
 
-    /// What brings a relay that has shown `view` to what was committed when this owner began; nil if that cannot be had.
+    /// Returns the corrections that bring a relay from `view` to the state committed when this owner began; nil if they are unavailable.
     private func corrections(for view: RelayView) async -> [ChannelCorrection]? {
         guard let channels = home.succession.channelsToCorrect(in: view) else { return nil }
         var corrections: [ChannelCorrection] = []

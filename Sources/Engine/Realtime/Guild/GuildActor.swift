@@ -3,7 +3,7 @@ import FluxCluster
 import FluxCore
 import FluxStore
 
-/// Owns one guild: every change of it passes here, is committed first and told then (design 4, I7).
+/// Owns one guild: every change passes through here, and is committed before it is announced (I7).
 distributed actor GuildActor: KeyedActor {
     typealias ActorSystem = ClusterActorSystem
 
@@ -105,7 +105,7 @@ distributed actor GuildActor: KeyedActor {
         }
     }
 
-    /// What the guild's next owner needs of what is not stored.
+    /// The unstored state that the guild's next owner needs.
     var memory: GuildMemory {
         GuildMemory(guildID: home.guildID, presences: home.state?.presences.values.map(MemberPresence.init) ?? [])
     }
@@ -141,19 +141,19 @@ distributed actor GuildActor: KeyedActor {
         return plan.reply
     }
 
-    /// What a change was answered that an earlier try has made: here, or at an owner that could not say so any more (I4).
+    /// Returns the reply to a change that an earlier try already made, here or at an owner that could no longer answer (I4).
     private func replyToEarlierTry(of command: GuildCommand) async throws(APIError) -> CommandReply? {
         guard !command.operation.isRead,
             let reply = try await services.reply(to: command.idempotencyKey, of: home.guildID, knowing: performed)
         else { return nil }
-        // What the answer promises: it is in force, and whom it concerns has taken it in (`settle`).
+        // The answer promises that the change is in force and that those affected have applied it (`settle`).
         await confirm()
         await services.hint(command.subjects.map { StreamKey(kind: .user, id: $0) })
         return reply
     }
 
-    /// What was asked for is so already. An owner that has lost the guild and does not know it yet must not say that, so the fence
-    /// is asked; and what is so must be in force, as after a change.
+    /// Confirms a request that changes nothing. It checks the fence, because an owner that has unknowingly lost the guild must not confirm
+    /// it. The current state must also be in force, as after a change.
     private func commitNothing() async throws {
         try await commit([])
         await confirm()
@@ -228,7 +228,7 @@ distributed actor GuildActor: KeyedActor {
 
     func unwatch(_ userID: UserID, on node: NodeID) { home.unwatch(userID, on: node) }
 
-    /// A member's presence changed. It goes only where somebody listens (design 7).
+    /// A member's presence changed. It goes only where somebody listens.
     func receive(_ presence: Presence) {
         guard let event = home.state?.apply(presence), loop.relays.hasSubscribers(home.publisher.key) else { return }
         home.publish(event)

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// Parts of GUILD_CREATE that are encoded once and copied for each session (design 8, "Storm").
+/// Parts of GUILD_CREATE that are encoded once and copied for each session, to keep reconnect storms cheap.
 struct GuildBodyCache {
     /// The members of the guild object, roles included, without braces.
     private(set) var guild: [UInt8]?

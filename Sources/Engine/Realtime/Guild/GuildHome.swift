@@ -3,7 +3,7 @@ import FluxCore
 import FluxStore
 
 /// A guild in memory, as its actor and those of its channels share it. All of them run on the loop of its slot, so that a
-/// permission change and a send meet here (design 4).
+/// permission change and a send meet here.
 ///
 /// `@unchecked Sendable` is sound because only that loop touches it: it is handed to actors of the same slot alone.
 final class GuildHome: Conversation, @unchecked Sendable {
@@ -52,12 +52,12 @@ final class GuildHome: Conversation, @unchecked Sendable {
         watchers.replace(users, on: node, at: publisher.position)
     }
 
-    /// What listeners of the stream have been shown by now.
+    /// The state that listeners of the stream have been shown by now.
     var view: RelayView { RelayView(heads: state?.heads ?? [], version: version) }
 
     // MARK: Changes
 
-    /// What is stored for a plan; of a founding, too, which has no guild yet.
+    /// Returns the statements that store a plan. This includes a founding, which has no guild yet.
     func statements(for plan: GuildPlan) -> [Statement] {
         let advance = Statement.setGuildVersion(version + 1, of: guildID)
         if let state { return state.statements(for: plan.changes) + [advance] }

@@ -18,7 +18,7 @@ enum GuildLimits {
     static let bio = 0...190
     static let topic = 0...1024
     static let description = 0...300
-    /// What is kept of a reason.
+    /// The length to which a reason is cut.
     static let reason = 512
 
     /// Seconds.

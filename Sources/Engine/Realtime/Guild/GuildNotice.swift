@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 import FluxStore
 
-/// What a guild's actor is told through the outbox, by users' actors and by itself.
+/// A notice that a guild's actor gets through the outbox, from users' actors or from itself.
 enum GuildNotice: WireCodable, Equatable {
     /// A member's account looks different.
     case userChanged(UserID)

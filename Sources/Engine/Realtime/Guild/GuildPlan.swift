@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What a command comes to: the changes to be committed, applied and told, and what its caller is answered then.
+/// The plan for a command: the changes to commit, apply and announce, and the reply that the caller then gets.
 ///
 /// Made by `GuildState.plan`, which changes nothing. The actor commits `GuildState.statements(for:)` of the changes, then
 /// calls `GuildState.apply`, publishes the events it gives, and answers. Changes of one guild are planned one after the
@@ -8,7 +8,7 @@ import FluxCore
 package struct GuildPlan: Sendable, Equatable {
     /// All or nothing, in this order; empty for what only reads.
     package var changes: [GuildChange] = []
-    /// What the caller is answered once the changes are durable.
+    /// The reply to the caller once the changes are durable.
     var reply: CommandReply
     /// Messages that go with a ban, once it is durable.
     var purge: MessagePurge?
@@ -38,6 +38,6 @@ package struct GuildPlan: Sendable, Equatable {
 struct MessagePurge: Sendable, Equatable {
     var authorID: UserID
     var since: Timestamp
-    /// What is written later, by somebody who was let in again, stays.
+    /// The cut-off time. Later messages, from somebody who was let in again, stay.
     var until: Timestamp
 }

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What planning needs beside the guild: the time, new ids, and people whom the guild does not know.
+/// The inputs that planning needs besides the guild: the time, new ids, and people whom the guild does not know.
 package struct GuildPlanning {
     var now: Timestamp
     /// The users that `GuildState.unknownUsers(in:)` named, those who exist.

@@ -2,13 +2,13 @@ import FluxCore
 
 /// Who may do what, and who may see what (protocol 4).
 extension GuildState {
-    /// What a member may do in the guild as a whole; nothing for those who are none.
+    /// Returns a member's guild-wide permissions; empty for non-members.
     mutating func permissions(of userID: UserID) -> Permissions {
         guard let key = members[userID]?.access else { return [] }
         return accessClass(key).base
     }
 
-    /// What a member may do in a channel at a moment; nothing for those who are none, and in channels that do not exist.
+    /// Returns a member's permissions in a channel at a given time; empty for non-members and for channels that do not exist.
     mutating func permissions(of userID: UserID, in channelID: ChannelID, at now: Timestamp) -> Permissions {
         guard let place = members.index(forKey: userID), let index = slots.index(of: channelID) else { return [] }
         let access = accessClass(members.values[place].access)

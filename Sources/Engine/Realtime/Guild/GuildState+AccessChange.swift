@@ -1,11 +1,11 @@
 import FluxCore
 
-/// What a change does to what members see (I7, protocol 7.9).
+/// The effect of a change on the channels that members see (I7, protocol 7.9).
 extension GuildState {
     /// Makes a change that may alter what some members see.
     ///
-    /// What goes out of view goes before the event of the change, so that nobody learns of a channel that was just taken;
-    /// what comes into view comes after it. Members who see as before get the event alone.
+    /// Applies a change of access. Channels leave a member's view before the change's event, so that nobody learns about a channel that was
+    /// just taken away. Channels enter the view after it. Members whose view is unchanged get only the event.
     mutating func changingAccess(
         of affected: [UserID], _ change: (inout GuildState) -> GuildEvent?
     ) -> [GuildEvent] {
@@ -36,7 +36,7 @@ extension GuildState {
 /// Works out each pair of views once, and encodes each channel once, however many members see it come or go.
 private struct AccessDifferences {
     struct Difference {
-        /// What is seen before and after: the new view itself where nothing comes.
+        /// The channels visible both before and after. This is the new view itself if no channel is added.
         var common: ChannelVisibility
         var hidden: [StreamEvent]
         var revealed: [StreamEvent]

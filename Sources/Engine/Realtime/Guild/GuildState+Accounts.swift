@@ -1,8 +1,8 @@
 import FluxCore
 
 extension GuildState {
-    /// What it means for the guild that a member's account looks so now. Who has deleted it is a member no more. People give their guilds
-    /// away before; to whom a guild was given at that moment hands it on, and one without other people ends.
+    /// Returns the guild changes that follow from an update of a member's account. A deleted account stops being a member. People give
+    /// their guilds away before deleting; a guild given to them at that moment is handed on, or ends if it has no other people.
     func changes(with user: User) -> [GuildChange] {
         guard !isDeleted, let known = members[user.id]?.user else { return [] }
         var changes: [GuildChange] = known == user ? [] : [.userChanged(user)]

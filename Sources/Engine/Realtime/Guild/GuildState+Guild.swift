@@ -121,7 +121,7 @@ extension GuildState {
         writer.field("approximate_presence_count", presences.count)
     }
 
-    /// What a guild may switch on and off by itself. `INVITES_DISABLED` lets nobody in; the others are for clients to show.
+    /// The features that a guild may switch on and off by itself. `INVITES_DISABLED` lets nobody in; the others are for clients to show.
     private static let switchableFeatures: Set<String> = [
         "COMMUNITY", "DISCOVERABLE", "INVITES_DISABLED", "RAID_ALERTS_DISABLED",
     ]

@@ -151,7 +151,7 @@ extension GuildState {
         return GuildPlan(changes: departure(of: userID), reply: .nothing)
     }
 
-    /// What goes with a member: a bot's managed role.
+    /// Returns the changes that remove a member, including a bot's managed role.
     func departure(of userID: UserID) -> [GuildChange] {
         var changes: [GuildChange] = [.memberRemoved(userID)]
         let managed = roles.values.filter { $0.botID == userID }.map(\.id).sorted()

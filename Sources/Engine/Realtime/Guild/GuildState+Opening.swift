@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What a member's session is shown when it opens (protocol 6.6, GUILD_CREATE).
+/// The guild data that a member's session is shown when it opens (protocol 6.6, GUILD_CREATE).
 extension GuildState {
     /// The `d` of GUILD_CREATE without `unavailable`, and what the member may view; nil for those who are no members.
     ///

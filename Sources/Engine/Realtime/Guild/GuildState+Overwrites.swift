@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What channels give to and take from roles and members.
+/// Permission overwrites: the rights that channels grant or deny to roles and members.
 extension GuildState {
     mutating func setOverwrite(
         of target: Snowflake, in id: ChannelID, _ request: GuildRequest, _ actor: GuildActing

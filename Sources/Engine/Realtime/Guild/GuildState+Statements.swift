@@ -1,7 +1,7 @@
 import FluxCore
 import FluxStore
 
-/// What is written to make changes durable.
+/// The statements that make changes durable.
 extension GuildState {
     /// The writes of the changes of one plan, which go into one transaction. Asked before they are applied.
     package func statements(for changes: [GuildChange]) -> [Statement] {

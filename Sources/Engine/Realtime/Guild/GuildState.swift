@@ -1,7 +1,7 @@
 import FluxCore
 import FluxStore
 
-/// One guild: everything its actor decides from. A value without I/O, clock or randomness (design 4, 9).
+/// One guild: everything its actor decides from. A value without I/O, clock or randomness.
 ///
 /// `plan` checks a command in the order of protocol 3.5 and says what would change; `apply` changes it and gives the events
 /// in the order in which the guild's stream carries them. Rights are kept computed for each class of members with equal

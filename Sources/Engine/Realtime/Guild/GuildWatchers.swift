@@ -3,7 +3,7 @@ import FluxCore
 
 /// How many sessions of each member listen to a guild, on which node. A value.
 ///
-/// Only of members who listen, or have listened, changes of access are told (design 7). To know one too many does no harm; none is
+/// Only of members who listen, or have listened, changes of access are told. To know one too many does no harm; none is
 /// ever missed: the end of a session that an earlier owner had counted takes nobody away, and a relay begins anew if listeners
 /// of its own were not known when such a change was told (`knew`).
 package struct GuildWatchers {

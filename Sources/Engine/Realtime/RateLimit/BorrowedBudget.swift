@@ -1,16 +1,16 @@
-/// What a node has borrowed of one budget: it lets calls through as long as there is something left, asks for more when there
-/// is not, and refuses without asking when the lender has nothing. A value without a clock.
+/// A node's borrowed share of one budget: it lets calls through as long as there is something left, asks for more when there is not, and
+/// refuses without asking when the lender has nothing. A value without a clock.
 ///
 /// A loan counts from the moment it was asked for, so that it is over at the borrower no later than at the lender, however
 /// long the answer took and whatever the clocks say. When the lender cannot be reached the node lends itself a share of the
 /// limit for the length of a window: never everything, never nothing.
 struct BorrowedBudget {
-    /// What part of a limit a node lends itself when the lender cannot be reached: one in so many, at least one call.
+    /// The share of a limit that a node lends itself when the lender cannot be reached: one in so many, at least one call.
     static let ownShare = 4
     /// Loans in a row that were over when they came, after which the lender counts as not reached.
     static let staleLoans = 2
 
-    /// What becomes of a call.
+    /// The decision on a call.
     enum Step: Equatable {
         /// It was let through, or refused.
         case decided(RateWindow.Decision)
@@ -21,7 +21,7 @@ struct BorrowedBudget {
     }
 
     private var left = 0
-    /// What nobody had borrowed when the lender said so last.
+    /// The amount that nobody had borrowed, as the lender last reported it.
     private var unlent = 0
     /// The last loan is good before this.
     private var usableUntil: UInt64 = 0

@@ -2,7 +2,7 @@ import Distributed
 import FluxCluster
 import FluxCore
 
-/// Lends a person's budgets to the nodes that they call (design 8). It lives in the slot of the user and needs nothing of
+/// Lends a person's budgets to the nodes that they call. It lives in the slot of the user and needs nothing of
 /// Postgres, so that limits hold also for people of whom nothing else is in memory, and while Postgres is away. What was
 /// lent is forgotten when the slot gets another owner: then one window more may begin.
 distributed actor BudgetActor: KeyedActor {

@@ -4,8 +4,8 @@ import NIOConcurrencyHelpers
 import NIOCore
 import Synchronization
 
-/// What this node has borrowed of people's budgets; asks their lenders for more. The shell around `BorrowedBudget`: from any
-/// thread, one short lock a call, and a call to the lender for each portion.
+/// Holds this node's borrowed shares of people's budgets and asks their lenders for more. It is the shell around `BorrowedBudget`, usable
+/// from any thread. It takes one short lock a call, and calls the lender once for each portion.
 ///
 /// Bounded as `LocalRateLimiter` is: when too many budgets are open, a new one is let through uncounted.
 final class BudgetDesk: Sendable {

@@ -1,6 +1,6 @@
 import FluxCluster
 
-/// The budgets of one person, lent to the nodes in portions (design 8). A value without a clock.
+/// The budgets of one person, lent to the nodes in portions. A value without a clock.
 ///
 /// In one window no more is lent than the limit allows, and a loan is worth nothing when its window closes: so however a
 /// person spreads their calls over nodes, no window sees more of them. Bounded: windows that are over are dropped; beyond so

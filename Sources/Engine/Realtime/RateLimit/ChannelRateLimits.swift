@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What is limited per person and channel (protocol 3.6).
+/// A rate limit bucket per person and channel (protocol 3.6).
 public enum ChannelBucket: UInt8, Sendable, CaseIterable {
     case messageCreate = 1
     case messageChange = 2
@@ -9,8 +9,8 @@ public enum ChannelBucket: UInt8, Sendable, CaseIterable {
     case typing = 5
 }
 
-/// The limits of one channel. They live in the channel, so that they hold however a caller comes and on whichever node
-/// (design 8). Bounded: windows that are over are dropped; beyond the capacity new ones are not counted.
+/// The limits of one channel. They live in the channel, so that they hold however a caller comes and on whichever node.
+/// Bounded: windows that are over are dropped; beyond the capacity new ones are not counted.
 struct ChannelRateLimits {
     static let sweepAt = 4_096
     static let capacity = 65_536

@@ -11,7 +11,7 @@ public struct RateWindow: Sendable, Equatable {
         }
     }
 
-    /// What became of one use.
+    /// The decision on one use.
     public struct Decision: Sendable, Equatable {
         public var isAllowed: Bool
         /// Uses that a window allows.

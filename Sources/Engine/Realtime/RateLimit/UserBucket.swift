@@ -1,7 +1,6 @@
 import FluxCore
 
-/// What is limited per person, wherever in the cluster they call (protocol 3.6). What is limited per person and channel is a
-/// `ChannelBucket`.
+/// A rate limit bucket per person, across the whole cluster (protocol 3.6). Limits per person and channel use `ChannelBucket`.
 public enum UserBucket: UInt8, Sendable, CaseIterable {
     /// The limit over all routes.
     case everything = 1

@@ -14,7 +14,7 @@ public struct GatewayIdentity: Sendable, Equatable {
     }
 }
 
-/// What a client asks for in IDENTIFY (protocol 7.4), already checked for form by the gateway.
+/// A client's IDENTIFY request (protocol 7.4), already checked for form by the gateway.
 public struct IdentifyRequest: Sendable {
     /// Which events a bot wants; people get all whatever they say.
     public var intents: Intents

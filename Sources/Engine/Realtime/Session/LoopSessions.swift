@@ -27,7 +27,7 @@ final class LoopSessions {
     /// Sessions without a connection, by the time at which they lost it.
     private var detached: Deque<(key: SessionKey, since: UInt64)> = []
     private var openings: OpeningQueue<SessionKey>
-    /// What waits for sessions that are on their way to this loop.
+    /// Callbacks that wait for sessions on their way to this loop.
     private var arrivals: [SessionKey: [(Session?) -> Void]] = [:]
 
     init(loop: EngineLoop) {
@@ -320,7 +320,7 @@ final class LoopSessions {
 
     private func remove(_ session: Session) {
         guard session.phase != .ended else { return }
-        // What has come from another node and is not settled may live on there.
+        // A session whose move from another node is not settled may live on there.
         guard session.claim == nil else {
             drop(session)
             return loop.arrivals.ended(session)
@@ -347,7 +347,7 @@ final class LoopSessions {
         }
     }
 
-    /// Gives back replay memory at the node's bound: first of sessions that wait, then of all (design 8).
+    /// Gives back replay memory at the node's bound: first of sessions that wait, then of all.
     func shedReplay() {
         for session in sessions.values where session.isDetached { session.halveReplay() }
         if HeldEvents.bytes > services.limits.heldEventBytes {

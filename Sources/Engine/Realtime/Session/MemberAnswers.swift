@@ -1,7 +1,7 @@
 import Collections
 import FluxCore
 
-/// What a session was asked for members (op 8) and has not told yet: one request after the other, a chunk at a time.
+/// A session's unanswered member requests (op 8): one request after the other, a chunk at a time.
 ///
 /// All members of a large guild are more than a client takes at once, and more than its session keeps for a resume. So the
 /// next chunk is asked for when the client has taken the last. A value without I/O.
@@ -39,7 +39,7 @@ struct MemberAnswers {
         return true
     }
 
-    /// What to ask next; nil while a question is under way, or when there is none.
+    /// Returns the next question to ask; nil while a question is under way, or when there is none.
     /// - Parameter number: tells its answer from that to an earlier one.
     mutating func ask(_ number: UInt64) -> Question? {
         guard isDue, let request = waiting.first else { return nil }

@@ -12,7 +12,7 @@ package struct ReplayRing {
     package private(set) var count = 0
     /// The sequence number of the newest dispatch; 0 before the first.
     package private(set) var lastSequence: UInt64 = 0
-    /// What the held events cost in bytes.
+    /// The cost of the held events in bytes.
     package private(set) var cost = 0
     package let maximumCount: Int
     package let maximumCost: Int

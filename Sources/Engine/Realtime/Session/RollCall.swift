@@ -14,7 +14,7 @@ final class RollCall {
 
     init(loop: EngineLoop) { self.loop = loop }
 
-    /// What is known of sessions on a node may be wrong.
+    /// Marks the records of a node's sessions as possibly wrong.
     func doubt(_ node: NodeID) { doubted.insert(node) }
 
     /// Once a second.

@@ -5,7 +5,7 @@ import Logging
 /// Carries roll calls between nodes, and answers those of others. Safe from every thread; what is asked, and what follows from the
 /// answers, stands in each loop's `RollCall`.
 final class RollCalls: Sendable {
-    /// What the frames carry. A number never changes its meaning.
+    /// The event numbers of the frames. A number never changes its meaning.
     enum Frame {
         static let question: ClusterEvent = 21
         static let answer: ClusterEvent = 22

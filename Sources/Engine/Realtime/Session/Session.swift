@@ -21,7 +21,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     private(set) var ring: ReplayRing
     private(set) var transport: (any SessionTransport)?
     private var hold: AttachedSession?
-    /// What the session listens to, and its place in each stream.
+    /// The session's subscriptions, with its place in each stream.
     private(set) var subscriptions: [StreamKey: Subscription] = [:]
     private(set) var phase: Phase = .opening
     /// Whether the User actor knows of the session.
@@ -34,11 +34,11 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     var unavailableGuilds: Set<GuildID> = []
     /// Guilds that the client was told are gone, in doubt: their present owner has not confirmed it yet.
     var doubtedLosses: Set<GuildID> = []
-    /// What the client shows of its user.
+    /// The presence that the client shows for its user.
     var presence = SessionPresence()
     var presenceBudget = RateWindow()
     var acknowledgements = PendingAcknowledgements()
-    /// What the client asked for members and was not told yet.
+    /// The client's unanswered member requests.
     var members = MemberAnswers()
     /// Where the session lives, once it has left the node that its id names.
     var home: SessionHome?
@@ -111,7 +111,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     /// The connection lets dispatches pass from the one after `sequence` on.
     func holdBack(after sequence: UInt64) { ring.owe(after: sequence) }
 
-    /// What follows `sequence`, for a connection that let it pass.
+    /// Returns the dispatch after `sequence`, for a connection that skipped it.
     func following(_ sequence: UInt64) -> FollowingDispatch {
         guard sequence < ring.lastSequence else {
             ring.owe(after: nil)
@@ -121,7 +121,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         return ring.dispatch(after: sequence).map(FollowingDispatch.event) ?? .lost
     }
 
-    /// What is to be sent again after `sequence`, or nil if it is not held any more.
+    /// Returns the events to resend after `sequence`, or nil if they are no longer held.
     func replay(after sequence: UInt64) -> [(sequence: UInt64, event: StreamEvent)]? {
         ring.dispatches(after: sequence)
     }
@@ -229,7 +229,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         }
     }
 
-    /// What another node needs to go on from here, without the dispatches, of which it gets those after `sequence`.
+    /// Returns the state that another node needs to continue from here. It omits the dispatches; that node gets those after `sequence`.
     /// - Parameter reached: up to where streams have been seen at least, whatever their last event was.
     func state(after sequence: UInt64, reached: [StreamKey: StreamPosition]) -> SessionState {
         SessionState(

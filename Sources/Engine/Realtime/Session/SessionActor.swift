@@ -5,7 +5,7 @@ import FluxStore
 
 /// Speaks for one session in the cluster, and opens it: puts READY together from what the user and the guilds say (protocol 7.7).
 ///
-/// Lives on the node that accepted the session, on the loop of its connection (design 4).
+/// Lives on the node that accepted the session, on the loop of its connection.
 distributed actor SessionActor: KeyedActor {
     typealias ActorSystem = ClusterActorSystem
 
@@ -28,7 +28,7 @@ distributed actor SessionActor: KeyedActor {
     /// does not know it yet knows nothing of those who have joined since.
     private static let toleratedRefusals = 4
 
-    /// What a guild says to a session that asks for it.
+    /// A guild's answer to a session that asks for it.
     private enum Answer {
         case opened(GuildOpening)
         /// The user is no member.
@@ -149,7 +149,7 @@ distributed actor SessionActor: KeyedActor {
             && session.subscriptions[.guild(id)] === subscription
     }
 
-    /// What READY says of the user. Waits while they have no owner, as long as that may take.
+    /// Fetches the user's part of READY. Waits while they have no owner, as long as that may take.
     /// - Returns: nil if the client has gone meanwhile.
     private func openUser() async throws -> UserOpening? {
         let end = loop.now + Self.patience

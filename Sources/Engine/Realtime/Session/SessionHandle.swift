@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What a connection may ask of the session it carries. Every call happens on the connection's event loop.
+/// A connection's interface to the session it carries. Every call happens on the connection's event loop.
 public protocol SessionHandle: AnyObject {
     /// The `session_id` that READY told the client.
     var identifier: String { get }
@@ -33,7 +33,7 @@ public protocol SessionHandle: AnyObject {
     func detach(closeCode: UInt16?)
 }
 
-/// What a connection that held back gives its client next.
+/// The next dispatch for the client of a connection that held back.
 public enum FollowingDispatch {
     case event(StreamEvent)
     /// The client has been given all: dispatches are taken again as they come.
@@ -42,7 +42,7 @@ public enum FollowingDispatch {
     case lost
 }
 
-/// What the gateway asks of the engine's sessions.
+/// The gateway's interface to the engine's sessions.
 public protocol SessionService: AnyObject, Sendable {
     /// Begins a session for a connection of the loop that this is called on. READY and what follows come through
     /// `transport`; `completion` is called on the same loop, before READY is delivered.

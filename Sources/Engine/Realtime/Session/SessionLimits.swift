@@ -12,7 +12,7 @@ public struct SessionLimits: Sendable {
     public var replayBytes = 8 << 20
     /// How many bytes of events the whole node may hold; beyond, the oldest of the waiting sessions go first.
     public var heldEventBytes = 512 << 20
-    /// How many sessions may be opening at a time on one loop; the others wait their turn (design 8, storms).
+    /// How many sessions may be opening at a time on one loop. In a reconnect storm the others wait their turn.
     public var concurrentOpenings = 64
     /// How many sessions may wait for their turn on one loop; beyond, clients are told to come back.
     public var waitingOpenings = 20_000

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What one session says of its user: op 3, or the `presence` of IDENTIFY (protocol 7.3, 7.4).
+/// The presence that one session reports for its user: op 3, or the `presence` of IDENTIFY (protocol 7.3, 7.4).
 public struct SessionPresence: Sendable, Equatable {
     /// Never `.offline`: an open session that wants to look so is invisible.
     public var status: PresenceStatus

@@ -5,8 +5,8 @@ import FluxCore
 /// Every call happens on the event loop of the connection, which is also the session's loop.
 public protocol SessionTransport: AnyObject {
     /// Puts one dispatch into the connection's buffer: `{"op":0,"s":sequence,"t":event.kind,"d":event.body}`.
-    /// What gathers in one turn of the loop leaves with one system call at its end. Runs once per subscriber and event:
-    /// it must not allocate, hop or wait. A connection whose client has enough to read lets it pass, and asks for it later
+    /// Events gathered in one turn of the loop leave with one system call at its end. Runs once per subscriber and event: it must not
+    /// allocate, hop or wait. A connection whose client has enough to read skips the event, and asks for it later
     /// (`SessionHandle.following`).
     func deliver(_ event: StreamEvent, sequence: UInt64)
 

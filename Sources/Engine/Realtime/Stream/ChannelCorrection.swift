@@ -1,12 +1,12 @@
 import FluxCluster
 import FluxCore
 
-/// What a relay has to take back of one channel, and what it missed (I5, I6).
+/// The events of one channel that a relay must take back, and those it missed (I5, I6).
 package struct ChannelCorrection: WireCodable, Equatable {
     package var channelID: ChannelID
     /// Of what the relay showed, only numbers up to this one stand.
     package var standsUpTo: SequenceNumber
-    /// What was committed after that, in order, marked as entries of the log.
+    /// The events committed after that, in order, marked as entries of the log.
     package var missed: [StreamEvent]
 
     package init(channelID: ChannelID, standsUpTo: SequenceNumber, missed: [StreamEvent]) {

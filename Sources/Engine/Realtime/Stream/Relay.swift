@@ -1,7 +1,7 @@
 import FluxCluster
 import FluxCore
 
-/// A node's copy of one stream (design 2): who listens to it, and its newest events. A value without I/O; `RelayHub`
+/// A node's copy of one stream: who listens to it, and its newest events. A value without I/O; `RelayHub`
 /// performs what it says.
 ///
 /// On the owner's node events come straight from the owner, and other nodes' relays are among the listeners. Elsewhere the
@@ -17,7 +17,7 @@ package struct Relay {
         case following(NodeID)
     }
 
-    /// What to do with an event that came.
+    /// The decision on a received event.
     package enum Reception: Equatable {
         /// Pass it on to these loops and nodes.
         case deliver
@@ -27,7 +27,7 @@ package struct Relay {
         case gap
     }
 
-    /// What the owner's answer comes to.
+    /// The result of applying the owner's answer.
     package struct Welcomed {
         /// Who listened before has missed something and must be told, before all else.
         var isBroken = false
@@ -43,7 +43,7 @@ package struct Relay {
     package struct Succession: Sendable {
         /// How far the relay had followed the former owner.
         package var from: StreamPosition
-        /// What brings its listeners to what was committed, at positions of this relay's own.
+        /// The events that bring the listeners to the committed state, at this relay's own positions.
         package var corrections: [StreamEvent]
         /// Where the new owner's part begins.
         package var start: StreamPosition
@@ -141,7 +141,7 @@ package struct Relay {
         return .deliver
     }
 
-    /// What the relay has after `position`, in order; nil if it does not reach back so far.
+    /// Returns the relay's events after `position`, in order; nil if it does not reach back so far.
     package func events(after position: StreamPosition) -> [StreamEvent]? {
         ring.events(after: position).map { Array($0) + held.filter { $0.position > position } }
     }
@@ -258,7 +258,7 @@ package struct Relay {
             guard missing > 0 else { break }
             guard case .log(let head, let kind, let messageID)? = event.mark, head.channelID == channel.channelID
             else { continue }
-            // What is older than a rollback has a smaller number; the newest of each number comes first from here.
+            // Entries older than a rollback have smaller numbers; the newest of each number comes first from here.
             guard head.sequence == channel.standsUpTo + missing else { return nil }
             guard kind == .messageCreate, let messageID else { return nil }
             retracted.append(event.retracting(messageID, of: channel.channelID))

@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 
 /// The relays of the streams whose slot is pinned to one loop. Takes in what the owners emit and passes it to the loops and
-/// nodes that listen: what gathers in one turn crosses to a loop in one batch, and to a node in one frame (design 7). Confined
+/// nodes that listen: what gathers in one turn crosses to a loop in one batch, and to a node in one frame. Confined
 /// to its loop.
 package final class RelayHub {
     package typealias Entry = (key: StreamKey, event: StreamEvent)
@@ -82,7 +82,7 @@ package final class RelayHub {
         return true
     }
 
-    /// What the relay holds after `position`, for a session that moved; nil if it does not reach back so far.
+    /// Returns the relay's events after `position`, for a session that moved; nil if it does not reach back so far.
     package func events(of key: StreamKey, after position: StreamPosition) -> [StreamEvent]? {
         relays[key]?.ring.events(after: position).map(Array.init)
     }
@@ -114,7 +114,7 @@ package final class RelayHub {
     /// Takes in an event from the stream's owner on this node.
     package func publish(_ event: StreamEvent, of key: StreamKey) { receive(event, of: key) }
 
-    /// What the owner has emitted after `position`; nil if that is not held.
+    /// Returns the events that the owner emitted after `position`; nil if they are not held.
     package func emitted(_ key: StreamKey, after position: StreamPosition) -> [StreamEvent]? {
         relays[key]?.events(after: position)
     }
@@ -168,7 +168,7 @@ package final class RelayHub {
         }
     }
 
-    /// What this node follows, by the node that it comes from.
+    /// The streams that this node follows, by source node.
     package var claims: [NodeID: [RelayClaim]] {
         var claims: [NodeID: [RelayClaim]] = [:]
         for (key, relay) in relays where relay.loops != 0 {
@@ -179,11 +179,11 @@ package final class RelayHub {
         return claims
     }
 
-    /// What a node has to be told that claims to follow streams of this one.
+    /// Checks a peer's claims to follow this node's streams, and returns those that are unfounded or behind.
     /// - Returns: the streams that it is not sent, and the heads of those of which it has not got all: a head that was sent
     ///   when they moved may have been lost with the last event.
     package func judge(_ claims: [RelayClaim], of peer: NodeID) -> (unfounded: [StreamKey], behind: [StreamHead]) {
-        // What has gathered for the node comes before the heads.
+        // Events buffered for the node go out before the heads.
         flushPeers()
         var (unfounded, behind): ([StreamKey], [StreamHead]) = ([], [])
         for claim in claims {
@@ -317,7 +317,7 @@ package final class RelayHub {
         swap(&batches, &peerBatches)
         for (peer, events) in batches {
             framesSent += 1
-            // What cannot be sent leaves a gap, which the node notices by the next event or head.
+            // A failed send leaves a gap, which the node notices at the next event or head.
             if !ways.send(peer, events) { for entry in events { moved.insert(entry.key) } }
         }
         batches.removeAll(keepingCapacity: true)
@@ -420,7 +420,7 @@ package final class RelayHub {
 }
 
 extension Relay {
-    /// What came of an event, with its listeners: to ask for them afterwards would copy the relay.
+    /// The outcome of receiving an event, with its listeners: to ask for them afterwards would copy the relay.
     fileprivate typealias Taken = (reception: Reception, loops: UInt64, peers: [NodeID: UInt64])
 
     /// Takes in an event, from another node where one is named.

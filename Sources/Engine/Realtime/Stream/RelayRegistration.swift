@@ -1,14 +1,14 @@
 import FluxCluster
 import FluxCore
 
-/// A node's relay asks the owner of a stream to be sent it, from where it stands (design 4).
+/// A node's relay asks the owner of a stream to be sent it, from where it stands.
 package struct RelayRegistration: WireCodable, Equatable {
     package var node: NodeID
     /// Which of the node's registrations for this stream it is; an end of an earlier one means nothing to it.
     package var number: UInt64
     /// The last event that the relay passed on; nil for a new relay.
     package var position: StreamPosition?
-    /// What it has shown; empty for a new relay.
+    /// The state that the relay has shown; empty for a new relay.
     package var view: RelayView
     /// Whose sessions listen to it there, each session once.
     package var listeners: [UserID]

@@ -1,8 +1,8 @@
 import FluxCluster
 import FluxCore
 
-/// What a relay has shown of the durable things in its stream: the head of each channel's log, and the version of the owner's
-/// own state. A later owner compares it with what was committed (I5, I6).
+/// The durable state that a relay has shown in its stream: the head of each channel's log, and the version of the owner's own state. A
+/// later owner compares it with what was committed (I5, I6).
 package struct RelayView: WireCodable, Equatable {
     package private(set) var heads: [ChannelID: ChannelHead]
     package private(set) var version: UInt64

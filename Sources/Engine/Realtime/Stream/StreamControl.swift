@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What subscribing sessions have to do at a point of a stream, besides passing on the event that carries it.
+/// An action that subscribing sessions take at a point of a stream, besides passing on the event that carries it.
 ///
 /// Controls travel in the stream itself, so that a change of access takes effect for every later event and no earlier one (I7).
 public enum StreamControl: Sendable, Equatable {
@@ -25,7 +25,7 @@ public enum StreamControl: Sendable, Equatable {
 /// One member's new view of a guild.
 public struct AccessChange: Sendable, Equatable {
     public var userID: UserID
-    /// What the member may view from here on.
+    /// The channels that the member may view from here on.
     public var visibility: ChannelVisibility
     /// Bodies of CHANNEL_CREATE for what came into view, in the order of the guild's list.
     public var revealed: [StreamEvent]

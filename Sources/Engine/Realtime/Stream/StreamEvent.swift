@@ -1,6 +1,6 @@
 import FluxCore
 
-/// One event of a stream: encoded once where it was decided, shared as bytes by every session that gets it (design 7).
+/// One event of a stream: encoded once where it was decided, shared as bytes by every session that gets it.
 ///
 /// Immutable, so that loops, replay rings and peers hold references to the same bytes.
 public final class StreamEvent: Sendable {
@@ -16,9 +16,9 @@ public final class StreamEvent: Sendable {
     public let intents: Intents
     /// The user whom the event is about and who gets it whatever they asked for; nil if there is none such.
     public let subject: UserID?
-    /// What the subscribing sessions themselves have to do with it; nil for a plain event.
+    /// The action that the subscribing sessions themselves must take; nil for a plain event.
     public let control: StreamControl?
-    /// What of it is durable; nil for what is told once and not kept.
+    /// The durable part of the event; nil for an event that is sent once and not kept.
     public let mark: StreamMark?
 
     public init(

@@ -1,7 +1,7 @@
 import FluxCore
 
 /// Names a stream: what one actor emits in order. A guild's carries the events of its channels too; what happens in a DM comes
-/// through the streams of its recipients (design 4).
+/// through the streams of its recipients.
 public struct StreamKey: Hashable, Sendable {
     public enum Kind: UInt8, Sendable {
         case guild = 1

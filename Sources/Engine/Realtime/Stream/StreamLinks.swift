@@ -6,7 +6,7 @@ import NIOConcurrencyHelpers
 /// A node's ways to the relays of other nodes, and their ways to it: frames in and out, and the leases. Safe from every thread;
 /// what it decides stands in `RelayLeases` and in each loop's `RelayHub`.
 final class StreamLinks: Sendable {
-    /// What the frames between relays carry. A number never changes its meaning.
+    /// The event numbers of the frames between relays. A number never changes its meaning.
     enum Frame {
         static let events: ClusterEvent = 1
         static let heads: ClusterEvent = 2

@@ -1,7 +1,7 @@
 import FluxCore
 
-/// What of an event is durable: by it a later owner of the stream can tell what a listener saw that did not survive, and what
-/// it missed that did (I5, I6). Events without a mark, such as typing, are not made up for.
+/// The durable part of an event: by it a later owner of the stream can tell what a listener saw that did not survive, and what it missed
+/// that did (I5, I6). Events without a mark, such as typing, are not made up for.
 public enum StreamMark: Sendable, Equatable {
     /// The event is this entry of a channel's log.
     case log(ChannelHead, EventKind, messageID: MessageID?)

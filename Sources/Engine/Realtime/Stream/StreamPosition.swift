@@ -1,6 +1,6 @@
 import FluxCore
 
-/// A point in a stream: the owner's epoch and the number of the event within it (design 2). Ordered by epoch, then number.
+/// A point in a stream: the owner's epoch and the number of the event within it. Ordered by epoch, then number.
 public struct StreamPosition: Hashable, Comparable, Sendable {
     /// The epoch of the slot under which the event was decided.
     public var epoch: Epoch

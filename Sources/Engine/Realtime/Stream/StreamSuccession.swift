@@ -1,7 +1,7 @@
 import FluxCore
 import FluxStore
 
-/// How an owner's stream goes on at a relay that asks for it (design 4): from where the relay stands, from here on, or, when the
+/// How an owner's stream goes on at a relay that asks for it: from where the relay stands, from here on, or, when the
 /// relay comes from an earlier owner, from what was committed when this owner began. A value without I/O.
 package struct StreamSuccession {
     /// The most channels in which a relay is corrected one by one; with more it begins anew.
@@ -11,7 +11,7 @@ package struct StreamSuccession {
     package let epoch: Epoch
     /// Where the owner's part of the stream begins.
     package let start: StreamPosition
-    /// What was committed by then.
+    /// The state committed by then.
     package let inherited: RelayView
 
     package init(epoch: Epoch, start: StreamPosition, inherited: RelayView) {
@@ -49,7 +49,7 @@ package struct StreamSuccession {
         return channels.count <= Self.maximumCorrections ? channels.sorted() : nil
     }
 
-    /// What brings a relay to what was committed in a channel.
+    /// Returns the correction that brings a relay to a channel's committed state.
     /// - Parameters:
     ///   - shown: what it has shown last.
     ///   - page: the channel's events after that, as of now.

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What receives the events of streams on one loop: a session.
+/// A receiver of stream events on one loop: a session.
 package protocol StreamSubscriber: AnyObject {
     var userID: UserID { get }
     /// An event for this subscriber, in stream order.
@@ -22,7 +22,7 @@ extension StreamSubscriber {
 }
 
 /// One subscriber's place in one stream on one loop. Follows "register first, buffer, take the snapshot with its position,
-/// drop what is at or before it" (design 4).
+/// drop what is at or before it".
 package final class Subscription {
     package enum Phase {
         /// Registered; events gather until the snapshot, or the replay of a session that moved, is here.

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// One loop's subscribers of every stream (design 7): an event reaches the loop once and is handed to each subscriber here,
+/// One loop's subscribers of every stream: an event reaches the loop once and is handed to each subscriber here,
 /// without a hop, a task or an allocation per subscriber. Confined to its loop.
 package final class SubscriptionRegistry {
     private final class StreamSubscribers {

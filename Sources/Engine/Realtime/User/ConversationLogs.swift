@@ -10,18 +10,18 @@ import FluxCore
 ///
 /// A value without I/O. It also knows what READY, which is read from Postgres, may not know yet.
 package struct ConversationLogs {
-    /// What is to be done, in order.
+    /// A step to perform. Steps run in order.
     package enum Step: Equatable {
         /// Pass the event on. - Parameter digest: of all logs, once it is shown; nil if more belongs to it.
         case show(DirectEvent, digest: UInt64?)
         /// Show that the message, which was shown, is none.
         case retract(MessageID, of: ChannelID, digest: UInt64?)
-        /// What is shown next may follow a gap, or something false, that nobody was there to be told of. Who turns up from before
-        /// it begins anew.
+        /// The next event may follow a gap or a false event that no listener was there to be told about. A listener that returns from
+        /// before that point starts afresh.
         case passOver
         /// Ask the conversation, and report `answered` or `unanswered`.
         case ask(DirectQuestion)
-        /// What is missing or wrong cannot be mended: who was shown it begins anew.
+        /// The gap or error cannot be repaired: listeners that were shown it start afresh.
         case breakOff
     }
 
@@ -43,7 +43,7 @@ package struct ConversationLogs {
         var isFinal = true
         /// The owner's epoch up to which it is known that what was shown stands.
         var epoch: Epoch = 0
-        /// What came while the conversation is asked; nil while it is not.
+        /// Events held back while the conversation is being queried; nil at other times.
         var held: [DirectEvent]?
         /// Something was heard meanwhile that the answer may not know of.
         var isDoubtful = false
@@ -156,7 +156,7 @@ package struct ConversationLogs {
         return heads.flatMap { heard($0.value, of: $0.key, isStored: false) }
     }
 
-    /// What is stored says where the conversation's log stands.
+    /// Compares the conversation's log with its stored head.
     package mutating func compared(_ head: DirectHead, of channelID: ChannelID) -> [Step] {
         heard(head, of: channelID, isStored: true)
     }
@@ -176,7 +176,7 @@ package struct ConversationLogs {
             logs[channelID] = log
             return []
         }
-        // What an owner says may be older than its events. What is stored is, as long as they are not committed, or will never be.
+        // A head from an owner may be older than its events. A stored head is older while they are uncommitted, or if they never commit.
         if !isStored, (its.epoch, its.lastSequence) <= (log.epoch, own.lastSequence) { return [] }
         guard log.held == nil else {
             logs[channelID]?.isDoubtful = true

@@ -1,7 +1,7 @@
 import FluxCore
 import FluxStore
 
-/// What is left of a person who has deleted their account: an id, which messages name, under a name that says so.
+/// The remains of a deleted account: an id, which messages name, under a name that says so.
 extension User {
     /// People's names have no capitals and no spaces, so nobody can have one that begins so.
     private static let deletedName = "Deleted User "

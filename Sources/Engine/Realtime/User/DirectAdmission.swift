@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 import FluxStore
 
-/// What is known of who may write in a DM (protocol 9.5). Until something changes, an answer holds.
+/// Cached answers on who may write in a DM (protocol 9.5). Until something changes, an answer holds.
 struct DirectAdmissions {
     private var answers: [UserID: Bool] = [:]
     /// Counts the changes, so that an answer that was read before one is no answer.

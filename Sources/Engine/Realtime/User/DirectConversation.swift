@@ -5,7 +5,7 @@ import FluxStore
 import struct NIOCore.TimeAmount
 
 /// The conversation of a DM or a group: its recipients, whether they let one another through, and the way of events through
-/// their User actors (design 4). Confined to the loop of its channel.
+/// their User actors. Confined to the loop of its channel.
 final class DirectConversation: Conversation {
     private var value: Channel
     private let people: [UserID: User]

@@ -1,7 +1,6 @@
 import FluxStore
 
-/// What is read together with an account and serves the session that woke its actor, so that a session of somebody who was
-/// away costs one question instead of four.
+/// Data read together with an account for the session that woke its actor. A returning user's session then costs one query instead of four.
 struct FreshUser {
     /// How long it serves, milliseconds: it is for the call that is about to come.
     static let lifetime: UInt64 = 1_000

@@ -14,7 +14,7 @@ import FluxStore
 /// one, changes nothing; and when both have heard the other's last word, both compute from the same two halves: there is no
 /// order of deliveries that leaves half a friendship.
 extension RelationshipSide {
-    /// What the halves come to, from this side.
+    /// The relationship that results from both halves, seen from this side.
     var resultingKind: Relationship.Kind? {
         if own.blocks { return .blocked }
         if peer.blocks { return nil }

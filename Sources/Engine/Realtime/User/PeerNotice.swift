@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 import FluxStore
 
-/// What one user's actor tells another's: the sender's half of their relationship, whole.
+/// A notice from one user's actor to another's: the sender's half of their relationship, whole.
 package struct PeerNotice: WireCodable, Equatable {
     package var senderID: UserID
     package var half: RelationshipHalf

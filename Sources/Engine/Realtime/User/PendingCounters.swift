@@ -11,14 +11,14 @@ final class PendingCounters {
 
     func ended(_ result: LaneOutcome.Result) {
         open -= 1
-        // What may have been stored, or not, outweighs what surely was not.
+        // A change that may have been stored outweighs one that surely was not.
         if result != .committed, self.result != .lost { self.result = result == .lost ? .lost : .withdrawn }
         guard open == 0 else { return }
         waiting?.resume(returning: self.result)
         waiting = nil
     }
 
-    /// What became of all of them, once that is known: `.committed` if all are durable. Asked once.
+    /// Returns the combined outcome, once it is known: `.committed` if all are durable. Asked once.
     func outcome(isolation: isolated (any Actor)? = #isolation) async -> LaneOutcome.Result {
         guard open > 0 else { return result }
         return await withCheckedContinuation { waiting = $0 }

@@ -2,7 +2,7 @@ import Collections
 import FluxCluster
 import FluxCore
 
-/// What a user's sessions say of them, and what others see of it together (protocol 7.9, 9.3). A value without I/O.
+/// The presences that a user's sessions report, and the merged presence that others see (protocol 7.9, 9.3). A value without I/O.
 ///
 /// The most present session counts: online before idle before dnd before invisible; a status that the user chose for all
 /// sessions wins. A session that has waited too long for its client counts no more until the client is back.
@@ -24,7 +24,7 @@ struct PresenceBoard {
 
     var sessionCount: Int { sessions.count }
 
-    /// What each session says, in the order in which they began.
+    /// Each session's presence, in the order in which the sessions began.
     var list: [(session: SessionKey, presence: SessionPresence)] {
         sessions.map { ($0.key, $0.value.presence) }
     }
@@ -81,7 +81,7 @@ struct PresenceBoard {
         sessions[session] = entry
     }
 
-    /// What others see.
+    /// Returns the merged presence that others see.
     func merged(_ userID: UserID) -> Presence {
         let present = sessions.values.filter { !$0.isAbsent }.map(\.presence)
         guard let leading = present.min(by: { Self.rank($0.status) < Self.rank($1.status) }) else {

@@ -1,7 +1,7 @@
 import FluxCore
 
-/// What a person or bot may change of their own account (protocol 5.2). Images come as their hashes; the edge has stored
-/// them. An address comes checked, from somebody who has given the password.
+/// The edits that a person or bot may make to their own account (protocol 5.2). Images come as their hashes; the edge has stored them. An
+/// address comes checked, from somebody who has given the password.
 enum ProfileEdit {
     static let usernameLength = 2...32
     static let globalNameLength = 1...32

@@ -18,7 +18,7 @@ extension UserActor {
             try await commitNothing()
             return .nothing
         }
-        // What is on its way would be there again.
+        // Writes still in flight would bring deleted data back.
         await settleOpenings()
         await settleCounters()
         let channels: [Channel]

@@ -4,7 +4,7 @@ import FluxStore
 
 import struct NIOCore.TimeAmount
 
-/// What a user's owner tells again in place of one that has died.
+/// Events that a user's owner sends again on behalf of an owner that died.
 extension UserActor {
     /// How soon the friends are asked how they look.
     private static var friendsDelay: TimeAmount { .seconds(2) }
@@ -35,7 +35,7 @@ extension UserActor {
     /// The most acks that are told again.
     private static var maximumLateMarks: Int { 100 }
 
-    /// What the user has read of late, as it is stored.
+    /// Returns the user's recent read marks, as stored.
     static func lateMarks(in loaded: LoadedUser, at now: Timestamp) -> [ReadMark] {
         loaded.readStates
             .filter { $0.version > 0 && $0.state.updatedAt.microseconds > now.microseconds - lateness }

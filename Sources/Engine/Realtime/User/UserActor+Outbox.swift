@@ -3,7 +3,7 @@ import FluxCluster
 import FluxCore
 import FluxStore
 
-/// What changes of others mean for the user (I11).
+/// The effects of other actors' changes on the user (I11).
 extension UserActor {
     /// Takes in what was waiting when the actor was made, once.
     func catchUp() async {

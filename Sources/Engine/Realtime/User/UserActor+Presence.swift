@@ -113,7 +113,7 @@ extension UserActor {
             for await case let answer? in group { answers.append(answer) }
             return answers
         }
-        // What a friend has told meanwhile is newer than the answer.
+        // A presence that a friend has sent meanwhile is newer than the answer.
         for presence in answers where friendPresences[presence.userID] == nil { _ = remember(presence) }
     }
 }

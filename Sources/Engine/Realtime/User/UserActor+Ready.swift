@@ -5,8 +5,8 @@ import FluxStore
 
 /// The parts of READY that only people get (protocol 7.7).
 extension UserActor {
-    /// What Postgres knows better than the actor: what was read with the account, or read now, together with that of others
-    /// whose sessions open. Of a bot little is needed, and nothing when Postgres is away.
+    /// Returns the parts of READY that Postgres knows better than the actor. They were read with the account, or are read now in a batch
+    /// with those of other opening sessions. A bot needs little, and nothing when Postgres is away.
     func readyParts(isBot: Bool) async throws(APIError) -> ReadyParts {
         if let fresh = takeFreshParts() { return fresh }
         await settleOpenings()
@@ -81,7 +81,7 @@ extension UserState {
         writer.endArray()
     }
 
-    /// What is stored, and of what is on its way there the newer. - Returns: where each entry stands.
+    /// Writes the stored read states, or those still being stored where they are newer. - Returns: where each entry stands.
     /// - Parameter guild: that of a channel which is not stored yet.
     func writeReadStates(
         _ stored: [StoredReadState], at now: Timestamp, to writer: inout JSONWriter, guild: (ChannelID) -> GuildID?

@@ -15,12 +15,12 @@ extension UserActor {
         return result
     }
 
-    /// What is stored with the changes of a command, so that it is not carried out again (I4).
+    /// Returns the record that is stored with a command's changes, so that the command is not carried out again (I4).
     func record(of command: UserCommand, answered reply: CommandReply) -> PerformedCommand? {
         command.operation.isRecorded ? PerformedCommand(command.idempotencyKey, of: userID, answered: reply) : nil
     }
 
-    /// What a change was answered that an earlier try has made: here, or at an owner that could not say so any more.
+    /// Returns the reply to a change that an earlier try already made, here or at an owner that could no longer answer.
     func replyToEarlierTry(of command: UserCommand) async throws(APIError) -> CommandReply? {
         guard command.operation.isRecorded,
             let reply = try await services.reply(to: command.idempotencyKey, of: userID, knowing: performed)

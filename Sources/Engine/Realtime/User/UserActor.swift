@@ -6,7 +6,7 @@ import FluxStore
 import struct NIOCore.Scheduled
 
 /// Owns one user: knows their sessions, tells others of their presence, decides what belongs to them alone, and passes on to
-/// their sessions what concerns them (design 4).
+/// their sessions what concerns them.
 ///
 /// The work is spread over extensions: commands, the outbox, presence, READY, the profile, conversations.
 distributed actor UserActor: KeyedActor {
@@ -36,9 +36,9 @@ distributed actor UserActor: KeyedActor {
     private var unsettledOpenings = 0
     private var openingWaiters: [CheckedContinuation<Void, Never>] = []
     var presence: PresenceBoard
-    /// What others were told last.
+    /// The presence last sent to others.
     var shownPresence: Presence
-    /// What friends show, for the presences of READY; those who are offline are missing.
+    /// The friends' presences, for READY; those who are offline are missing.
     var friendPresences: [UserID: Presence] = [:]
     /// Asking the friends how they look, once in the actor's life; later they tell by themselves.
     var friendsAsked: Task<Void, Never>?
@@ -49,7 +49,7 @@ distributed actor UserActor: KeyedActor {
     var performed: PerformedKeys
     /// A look into the outbox that waits for its turn; who wants one meanwhile waits for the same.
     var nextLook: Task<Void, Never>?
-    /// What was read with the account, until it is used or too old.
+    /// The data read with the account, kept until it is used or too old.
     private var fresh: FreshUser?
     /// Whether the outbox was looked into since the activation.
     var isCaughtUp = false
@@ -63,9 +63,9 @@ distributed actor UserActor: KeyedActor {
     /// Stands for what the actor itself knows of what is shown; nil if it has to be computed anew.
     private var ownDigest: UInt64?
 
-    /// What this owner's part of the stream follows.
+    /// The state that this owner's part of the stream continues from.
     private(set) var succession: UserSuccession
-    /// What the user has read since shortly before this owner began.
+    /// The user's read marks since shortly before this owner began.
     let lateMarks: [ReadMark]
     /// Whether what the owner before this one may have told in vain was told again.
     var isMadeUpFor = false
@@ -97,10 +97,10 @@ distributed actor UserActor: KeyedActor {
     /// Takes over what the former owner has left; before the first call. - Returns: what is to be done about the conversations.
     private func recall(_ memory: UserMemory) -> [ConversationLogs.Step] {
         let steps = conversations.recall(memory.conversations)
-        // What was stored since, by whoever, was shown to nobody.
+        // Changes stored since then, by any owner, were shown to nobody.
         if version == memory.version { succession.inherited = memory.position }
         presence.recall(memory.sessions)
-        // What became of them while the user had no owner was told to nobody.
+        // Changes to these sessions went unreported while the user had no owner.
         for node in presence.nodes { loop.rollCall.doubt(node) }
         refreshChosenPresence()
         // Nothing has changed for others.
@@ -111,7 +111,7 @@ distributed actor UserActor: KeyedActor {
     /// Something was not shown because nobody listens.
     func passOver() { succession.passedOver(after: publisher.position) }
 
-    /// What the user's next owner needs of what is not stored.
+    /// The unstored state that the user's next owner needs.
     var memory: UserMemory {
         UserMemory(
             userID: userID, position: publisher.position, version: version, sessions: presence.memory,
@@ -171,7 +171,7 @@ distributed actor UserActor: KeyedActor {
 
     /// A session begins: from here on it counts, and what READY says of the user is as of `position` or later.
     distributed func open(_ attachment: SessionAttachment) async throws -> UserOpening {
-        // What comes while the parts are read is said twice, in them and after them, but never not at all (I6).
+        // A change that arrives while the parts are read is sent twice, in them and after them, but is never missed (I6).
         var position = publisher.position
         var parts = try await readyParts(isBot: attachment.isBot)
         if !parts.outbox.isEmpty {
@@ -190,8 +190,8 @@ distributed actor UserActor: KeyedActor {
             position: position, ownUser: writer.bytes, guildIDs: guildIDs, sections: sections, readStates: readStates)
     }
 
-    /// What was read with the account, if that was just now and nothing was told since: then nothing is missing in it that does
-    /// not come behind the stream's position. Once.
+    /// Takes the parts read with the account, if they were just read and no event was sent since. Anything they lack then comes after the
+    /// stream's position. Returns them only once.
     func takeFreshParts() -> ReadyParts? {
         defer { fresh = nil }
         guard publisher.position == succession.start, let fresh, fresh.isGood(at: services.clock.milliseconds) else {
@@ -200,7 +200,7 @@ distributed actor UserActor: KeyedActor {
         return fresh.parts
     }
 
-    /// What became of a session.
+    /// Handles a change in a session's state.
     func heard(_ news: SessionNews) {
         presence.apply(news.news, to: news.session, at: news.home)
         announcePresence()
@@ -236,7 +236,7 @@ distributed actor UserActor: KeyedActor {
 
     // MARK: Events
 
-    /// What of the actor's durable state has been shown once an event is.
+    /// The part of the actor's durable state that has been shown once an event is shown.
     enum Shown {
         /// All of it.
         case all
@@ -268,7 +268,7 @@ distributed actor UserActor: KeyedActor {
     /// later owner tells whether anything was missed (I6).
     var version: UInt64 { stateDigest() &+ conversations.digest }
 
-    /// What a relay has shown that has everything up to now.
+    /// The view of a relay that is fully up to date.
     var view: RelayView { RelayView(version: version) }
 
     private func stateDigest() -> UInt64 {
@@ -290,8 +290,8 @@ distributed actor UserActor: KeyedActor {
         try await outcome(of: statements, record).get()
     }
 
-    /// What was asked for is so already. An owner that has lost the user and does not know it yet must not say that: the fence is
-    /// asked.
+    /// Confirms a request that changes nothing. It checks the fence, because an owner that has unknowingly lost the user must not confirm
+    /// it.
     func commitNothing() async throws { try await commit([]) }
 
     /// Commits that a conversation is open, without making its event wait.

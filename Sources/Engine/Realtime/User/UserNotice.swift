@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 import FluxStore
 
-/// What a user's actor is told through the outbox.
+/// A notice that a user's actor gets through the outbox.
 enum UserNotice: WireCodable, Equatable {
     /// The sender's half of a relationship, whole.
     case peer(PeerNotice)

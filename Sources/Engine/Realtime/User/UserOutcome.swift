@@ -1,7 +1,7 @@
 import FluxCore
 import FluxStore
 
-/// What applied changes have brought about.
+/// The effects of applied changes.
 package struct UserOutcome: Sendable, Equatable {
     /// For the user's own sessions, in this order.
     package var events: [UserEvent] = []

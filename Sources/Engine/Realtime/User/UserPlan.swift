@@ -1,7 +1,7 @@
 import FluxCore
 import FluxStore
 
-/// What a command, or the other side's word, comes to: made by planning, which changes nothing.
+/// The plan for a command or for a notice from the other side: made by planning, which changes nothing.
 ///
 /// The actor commits `UserState.writes(for:)` of the changes in one mutation, then calls `UserState.apply`, publishes the
 /// events that it gives, hints the targets of `notices`, and answers. The next plan is made only when the former one is

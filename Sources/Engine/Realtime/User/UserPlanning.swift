@@ -1,7 +1,7 @@
 import FluxCore
 import FluxStore
 
-/// What planning needs beside the state: the time, new ids, and what other keys know.
+/// The inputs that planning needs besides the state: the time, new ids, and what other keys know.
 package struct UserPlanning {
     var now: Timestamp
     /// The accounts that `UserState.unknownUsers` named, those who exist.
@@ -16,7 +16,7 @@ package struct UserPlanning {
     var newestMessages: [ChannelID: MessageID] = [:]
     /// The channel's number of the messages that are acknowledged in them.
     var sequences: [MessageID: SequenceNumber] = [:]
-    /// What is stored of the DM whose receipts are asked for.
+    /// The stored receipts of the DM that the request names.
     var receipts: [Receipt] = []
     /// The next id; throws `.notCommitted` where the node may mint none.
     var mint: () throws(APIError) -> Snowflake

@@ -14,10 +14,10 @@ package struct UserSettings: Sendable, Equatable {
         object = bytes.flatMap { try? JSON.parse($0) }?.objectValue ?? JSONObject()
     }
 
-    /// What is stored: what was ever set.
+    /// The stored form: every setting that was ever set.
     var json: JSON { .object(object) }
 
-    /// What clients are shown: the keys that they look for are there, set or not (protocol 9.5).
+    /// Returns the settings as clients see them: the keys that they look for are there, set or not (protocol 9.5).
     func shown(locale: String) -> JSON {
         var shown = JSONObject([
             .init(key: "theme", value: "dark"), .init(key: "locale", value: .string(locale)),
@@ -46,7 +46,7 @@ package struct UserSettings: Sendable, Equatable {
         object["friend_source_flags"]?[source.rawValue]?.boolValue ?? (source == .all)
     }
 
-    /// What decides about who may write to the person.
+    /// The settings that decide who may write to the person.
     static let admissionKeys = ["restricted_guilds", "default_guilds_restricted"]
 
     /// The guilds whose members may not write to the person.
@@ -66,7 +66,7 @@ package struct UserSettings: Sendable, Equatable {
         return !restrictsDirectMessages || guilds.contains { !restricted.contains($0) }
     }
 
-    /// What changes when the person joins guilds; nil if nothing does.
+    /// Returns the settings that change when the person joins guilds; nil if none do.
     func joining(_ guilds: [GuildID]) -> JSONObject? {
         let known = restrictedGuilds
         let new = Set(guilds).subtracting(known).sorted()

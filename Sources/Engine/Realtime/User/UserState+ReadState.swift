@@ -107,7 +107,7 @@ extension UserState {
             version: (former?.version ?? 0) + 1, isSilent: isSilent, isManual: isManual)
     }
 
-    /// What the others of a DM are let know, if there are any who may know.
+    /// Returns the receipt for the DM's other recipients, if any of them may see it.
     private func receipt(for mark: ReadMark, _ planning: UserPlanning) -> UserChange? {
         guard settings.readReceipts, !mark.isManual,
             let channel = planning.directChannels[mark.channelID], !channel.kind.isOfGuild,

@@ -19,7 +19,7 @@ extension UserState {
             changes: patch.isEmpty ? [] : changes, reply: .ok { $0.json(merged.shown(locale: locale)) })
     }
 
-    /// What the settings say of guilds that the user joins.
+    /// Returns the settings changes for guilds that the user joins.
     func joining(_ guilds: [GuildID]) -> [UserChange] {
         guard let patch = settings.joining(guilds), let merged = try? settings.merging(patch) else { return [] }
         return [.settings(merged, patch: patch)]

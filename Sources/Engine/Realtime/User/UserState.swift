@@ -1,8 +1,7 @@
 import FluxCore
 import FluxStore
 
-/// What belongs to one user: relationships, how far they have read, settings and notes. A value without I/O, clock or
-/// randomness (design 4, 9).
+/// One user's state: relationships, how far they have read, settings and notes. A value without I/O, clock or randomness.
 ///
 /// `plan` checks a command and says what would change; `writes` says how to make it durable; `apply` changes the state and
 /// gives the events. Bots have none of it and are refused.
@@ -70,7 +69,8 @@ package struct UserState: Sendable {
     /// When `takeReceipts` is to be asked again; nil while nothing waits.
     var nextReceipt: Timestamp? { throttle.nextOpening }
 
-    /// What the user's sessions get when somebody else of a DM has read; nil where they are not to know (protocol 10.3).
+    /// Returns the event for the user's sessions when another recipient of a DM has read it; nil where they are not to know
+    /// (protocol 10.3).
     func receiptEvent(_ receipt: Receipt) -> UserEvent? {
         guard !isBot, receipt.userID != userID, settings.readReceipts, !isBlocked(with: receipt.userID) else {
             return nil

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// How a user's stream goes on at a relay that asks for it (design 4). A value without I/O.
+/// How a user's stream goes on at a relay that asks for it. A value without I/O.
 ///
 /// A relay that comes from an earlier owner goes on if that one has handed the user over, or if all that it has shown is what
 /// stood when this owner began. Else, or when it has fallen too far behind, it begins anew: its sessions are few and are told
@@ -8,9 +8,9 @@ import FluxCore
 package struct UserSuccession {
     /// How the stream goes on at one relay.
     package struct Next {
-        /// What the relay is answered.
+        /// The answer to the relay.
         package let continuation: RelayWelcome.Continuation
-        /// What it is sent first, in order.
+        /// The events that the relay is sent first, in order.
         package let replayed: [StreamEvent]
         /// Whether the owner before this one may have told it something in vain, or not told it, that no version shows.
         package let isToBeMadeUpFor: Bool
@@ -22,7 +22,7 @@ package struct UserSuccession {
     package let start: StreamPosition
     /// Where the part of the owner before this one ended, if that one has handed the user over.
     package var inherited: StreamPosition?
-    /// What stood where this owner began, as `UserActor.version` says it.
+    /// The version at which this owner began, in the form of `UserActor.version`.
     package var inheritedVersion: UInt64 = 0
 
     /// The last event before something was passed over that nobody listened to; nil while nothing was.

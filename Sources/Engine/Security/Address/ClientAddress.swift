@@ -38,7 +38,7 @@ public struct ClientAddress: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// What limits by address count on: the address, or the /64 of an IPv6 address, because one customer has a whole /64.
+    /// The key for limits by address: the address, or the /64 of an IPv6 address, because one customer has a whole /64.
     public var limitingPrefix: [UInt8] { bytes.count == 16 ? Array(bytes[..<8]) : bytes }
 
     /// The usual text form; `unix` for a socket without addresses. IPv6 is written in full groups, not shortened.

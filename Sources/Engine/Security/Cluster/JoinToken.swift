@@ -1,5 +1,5 @@
-/// What an operator carries from a cluster to a node that is to join it: which cluster, how to know it, and a secret that is
-/// good once and for a while.
+/// The token that an operator carries from a cluster to a node that is to join it: which cluster, how to know it, and a secret that is good
+/// once and for a while.
 ///
 /// As text it is `flux1_` and base64url of cluster id (16 bytes), SHA-256 of the authority's certificate (32), secret (32), and the
 /// first 4 bytes of the SHA-256 of all that, so that a slip of the hand is told from a wrong token. Reading is total, and each
@@ -20,7 +20,7 @@ public struct JoinToken: Equatable, Sendable {
     /// The authority that the cluster's nodes show.
     public let authority: CertificateFingerprint
 
-    /// What the cluster lets its bearer in for. Never stored or logged.
+    /// The secret that admits its bearer to the cluster. Never stored or logged.
     public let secret: [UInt8]
 
     /// A new token.
@@ -59,13 +59,13 @@ public struct JoinToken: Equatable, Sendable {
         return Self.prefix + Base64URL.encode(content + Digest.sha256(content).prefix(Self.checkByteCount))
     }
 
-    /// What the store keeps: SHA-256 of the secret, which is random in full length, so that a slow hash would add nothing.
+    /// The hash that the store keeps: SHA-256 of the secret, which is random in full length, so that a slow hash would add nothing.
     public var secretHash: [UInt8] { Self.hash(ofSecret: secret) }
 
     /// The same for a secret that came over the wire.
     public static func hash(ofSecret secret: [UInt8]) -> [UInt8] { Digest.sha256(secret) }
 
-    /// What people call a token when they list or revoke it: the first 8 bytes of its hash in hexadecimal, which tells nothing
-    /// about the secret.
+    /// Returns the name by which people list or revoke a token: the first 8 bytes of its hash in hexadecimal, which tells nothing about the
+    /// secret.
     public static func identifier(ofHash hash: [UInt8]) -> String { Hexadecimal.encode(hash.prefix(8)) }
 }

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What stands in a node's certificate: which node of which cluster it is.
+/// The identity in a node's certificate: which node of which cluster it is.
 ///
 /// It is written as one host name, `node-17.0123456789abcdef0123456789abcdef.flux`, so that any tool that reads certificates
 /// shows it. The authority of the cluster vouches for it.
@@ -20,7 +20,7 @@ public struct NodeCertificate: Hashable, Sendable {
     /// The node's number.
     public let node: UInt16
 
-    /// What stands in the certificate of that node.
+    /// Creates the certificate identity of that node.
     public init(cluster: ClusterID, node: UInt16) {
         self.cluster = cluster
         self.node = node
@@ -46,8 +46,8 @@ public struct NodeCertificate: Hashable, Sendable {
     /// The name that stands in the certificate.
     public var hostName: String { "node-\(node).\(cluster).flux" }
 
-    /// What the authority is asked to sign for the node, from now on. A certificate's common name has 64 characters, so that a
-    /// longer name of a node is cut.
+    /// Builds the node's signing request for the authority, valid from now. A certificate's common name has 64 characters, so that a longer
+    /// name of a node is cut.
     public func request(name: String, at now: Timestamp) -> CertificateAuthority.Request {
         CertificateAuthority.Request(
             commonName: String(name.prefix(64)), hostNames: [hostName],

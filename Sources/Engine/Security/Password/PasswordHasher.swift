@@ -6,7 +6,7 @@
 /// as their UTF-8 bytes, unchanged. Verification takes equally long for a wrong password and, through
 /// ``verifyDummy(_:)``, for a user who does not exist.
 public final class PasswordHasher: Sendable {
-    /// What one hash costs. The defaults are the first choice of the OWASP password storage guide for Argon2id.
+    /// The cost parameters of one hash. The defaults are the first choice of the OWASP password storage guide for Argon2id.
     public struct Parameters: Sendable, Equatable {
         /// Memory in KiB, 19 MiB by default.
         public var memoryKibibytes: UInt32

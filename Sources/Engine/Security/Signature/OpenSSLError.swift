@@ -1,6 +1,6 @@
 import COpenSSL
 
-/// What OpenSSL said last on this thread, in words that may be logged: reasons only, never key material.
+/// OpenSSL's latest error on this thread, as text that is safe to log: reasons only, never key material.
 enum OpenSSLError {
     /// Empties the thread's error queue and gives its newest reason, or `fallback` where it holds none.
     ///

@@ -3,7 +3,7 @@ import FluxCore
 
 /// Signs certificates: a key on the curve P-256 and its own certificate. A cluster has one, for its nodes.
 public struct CertificateAuthority: Sendable {
-    /// What a certificate is for and for how long.
+    /// The purpose and lifetime of a certificate.
     public struct Request: Sendable {
         /// The common name of its subject, at most 64 characters.
         public var commonName: String

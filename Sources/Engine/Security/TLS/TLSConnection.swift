@@ -145,7 +145,7 @@ final class TLSConnection {
         output = fresh
     }
 
-    /// What was agreed on. Meaningful after the handshake.
+    /// The negotiated parameters. Meaningful after the handshake.
     var summary: TLSHandshake {
         var name: UnsafePointer<UInt8>?
         var length: UInt32 = 0

@@ -7,7 +7,7 @@ import COpenSSL
 final class TLSContextHandle: @unchecked Sendable {
     let pointer: OpaquePointer
 
-    /// What the ALPN callback reads; lives as long as the context.
+    /// The protocol list that the ALPN callback reads; lives as long as the context.
     private let protocols: UnsafeMutablePointer<flux_alpn_protocols>
 
     init(_ configuration: TLSConfiguration) throws(TLSError) {

@@ -42,7 +42,7 @@ public final class TLSHandler: ChannelDuplexHandler {
     /// A read was asked for that no plain bytes have answered yet.
     private var readIsDue = false
 
-    /// What the pipeline has not heard yet, in the order that it will: the handshake, what came, the end.
+    /// Events not yet passed to the pipeline, in delivery order: the handshake, the received data, the end.
     private var agreement: TLSHandshake?
     private var plain = ByteBuffer()
     private var ending: Ending?

@@ -1,4 +1,4 @@
-/// What the two ends agreed on. ``TLSHandler`` fires it as a user event when the handshake is done.
+/// The parameters that the two ends agreed on. ``TLSHandler`` fires it as a user event when the handshake is done.
 public struct TLSHandshake: Sendable, Equatable {
     /// `TLSv1.2` or `TLSv1.3`.
     public var version: String

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What an access token says: whose it is, of which login, and from when to when (protocol 10.1).
+/// The claims of an access token: whose it is, of which login, and from when to when (protocol 10.1).
 public struct AccessClaims: Sendable, Equatable {
     /// How long an access token lives: 15 minutes, in seconds.
     public static let lifetimeSeconds: Int64 = 15 * 60

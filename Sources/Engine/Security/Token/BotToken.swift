@@ -40,6 +40,6 @@ public struct BotToken: Sendable, Equatable {
         self.text = text
     }
 
-    /// What the store keeps: SHA-256 of the text. The secret is random in full length, so a slow hash would add nothing.
+    /// The hash that the store keeps: SHA-256 of the text. The secret is random in full length, so a slow hash would add nothing.
     public var hash: [UInt8] { Digest.sha256(text.utf8) }
 }

@@ -29,7 +29,7 @@ public struct JSONWebToken: Sendable, Equatable {
     /// The name of the key that signed it.
     public let keyID: String
 
-    /// What it says. Nothing of it is true before ``isSigned(by:)``.
+    /// The token's claims. Do not trust them before ``isSigned(by:)`` succeeds.
     public let claims: AccessClaims
 
     private let signedText: [UInt8]

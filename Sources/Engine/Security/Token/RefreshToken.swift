@@ -1,4 +1,4 @@
-/// What a login shows to get its next access token (protocol 10.1): 256 random bits, good once.
+/// The token that a login shows to get its next access token (protocol 10.1): 256 random bits, good once.
 public struct RefreshToken: Sendable, Equatable {
     /// How long one lives: 30 days, in seconds.
     public static let lifetimeSeconds: Int64 = 30 * 86400
@@ -26,6 +26,6 @@ public struct RefreshToken: Sendable, Equatable {
         self.text = text
     }
 
-    /// What the store keeps: SHA-256 of the text.
+    /// The hash that the store keeps: SHA-256 of the text.
     public var hash: [UInt8] { Digest.sha256(text.utf8) }
 }

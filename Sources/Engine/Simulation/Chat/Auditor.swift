@@ -4,13 +4,13 @@ import FluxCore
 /// Notes what happened and what should not have.
 struct Auditor {
     private let isTraced: Bool
-    /// What happened, if it is wanted.
+    /// The trace of the run, if one is wanted.
     private(set) var lines: [String] = []
-    /// What should not have happened, with its moment.
+    /// The violations, each with its time.
     private(set) var violations: [String] = []
-    /// What clients asked for.
+    /// The number of client requests.
     var operations = 0
-    /// What was broken on purpose.
+    /// The number of injected faults.
     var faults = 0
     /// A number that tells one history from another.
     private(set) var digest: UInt64 = 0xCBF2_9CE4_8422_2325

@@ -3,7 +3,7 @@ import FluxCore
 /// Something of each channel. They are a handful, so one is found sooner by looking at each than by hashing.
 struct ChannelMap<Value> {
     private var channels: [ChannelID] = []
-    /// What there is, in the order in which it came.
+    /// The values, in insertion order.
     private(set) var values: [Value] = []
 
     subscript(channel: ChannelID) -> Value? {

@@ -5,7 +5,7 @@ import FluxStore
 
 /// A channel at its owner: what `ChannelActor` does around `ChannelState`.
 final class ChannelOwner {
-    /// What comes of a write.
+    /// The outcome of a write.
     enum Answer {
         /// Durable: the message, and the number of the entry.
         case done(MessageID, SequenceNumber)
@@ -198,7 +198,7 @@ final class ChannelOwner {
         }
     }
 
-    /// What tells again whether a reaction is there.
+    /// Returns the event that restates whether a reaction exists.
     private func tell(_ change: ReactionChange, _ sequence: SequenceNumber) -> (EventKind, Int) {
         let number = world.ledger.add(
             Ledger.Decision(
@@ -234,7 +234,7 @@ final class ChannelOwner {
 
     // MARK: Reads
 
-    /// What happened after an entry that a client holds; read when all that is live is final.
+    /// Returns the events after an entry that a client holds; read when all that is live is final.
     func events(
         after sequence: SequenceNumber, epoch: Epoch?, limit: Int, for userID: UserID,
         _ respond: @escaping (ChannelEventPage?) -> Void

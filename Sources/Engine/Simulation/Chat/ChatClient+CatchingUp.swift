@@ -21,7 +21,7 @@ extension ChatClient {
     private func caughtUp(_ channel: ChannelID, _ view: View, _ page: ChannelEventPage) {
         if let point = page.rolledBackTo {
             while let last = view.applied.last, last.sequence > point { undo(channel) }
-            // What was known before the first event may be over, too.
+            // The base known before the first event may be rolled back too.
             if let base = view.base, base.sequence > point {
                 let epoch = world.messages.epoch(of: point, in: channel)
                 view.base = (point, epoch)
@@ -46,7 +46,7 @@ extension ChatClient {
         while let event = waiting.first {
             if case .log(let head, _, _)? = event.mark {
                 let last = view.head
-                // What the session began with was not final when the channel was asked: it is asked again.
+                // The session's starting head was not final when the channel was asked: it is asked again.
                 if !view.hasBeenTold(head), head.sequence > last.sequence + 1,
                     !areVoids(last.sequence + 1..<head.sequence, in: channel)
                 {

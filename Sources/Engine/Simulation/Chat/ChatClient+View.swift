@@ -3,7 +3,7 @@ import FluxCore
 import FluxRealtime
 
 extension ChatClient {
-    /// What the client has of one channel.
+    /// The client's view of one channel.
     final class View {
         /// The last entry that it has seen.
         @exclusivity(unchecked) var head: (sequence: SequenceNumber, epoch: Epoch) = (0, 0)
@@ -11,10 +11,10 @@ extension ChatClient {
         var base: (sequence: SequenceNumber, epoch: Epoch)?
         /// Where what it has applied begins: with this it was taken up.
         var start: (sequence: SequenceNumber, epoch: Epoch) = (0, 0)
-        /// What it shows.
+        /// The messages and reactions that the client shows.
         @exclusivity(unchecked) var messages = ShownMessages()
         @exclusivity(unchecked) var reactions = ShownReactions()
-        /// What it has applied, so that it can go back.
+        /// The applied changes, kept so that the client can roll back.
         @exclusivity(unchecked) var applied: [Applied] = []
         /// How far the channel itself has told what happened: the session's stream may be behind that.
         @exclusivity(unchecked) var asked: (sequence: SequenceNumber, epoch: Epoch) = (0, 0)
@@ -29,11 +29,11 @@ extension ChatClient {
     struct Applied {
         let sequence: SequenceNumber
         let epoch: Epoch
-        /// What was applied.
+        /// The decision that was applied.
         let decision: Int
         /// Where its message stands in the ledger.
         let place: Int
-        /// What the message was before, or the reaction.
+        /// The previous state of the message or reaction.
         let before: Int?
     }
 }

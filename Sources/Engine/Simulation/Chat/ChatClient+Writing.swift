@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 import FluxRealtime
 
-/// What a client asks for.
+/// A client's requests.
 extension ChatClient {
     /// A send that was not answered yet.
     struct Send {

@@ -34,7 +34,7 @@ final class ChatClient {
     @exclusivity(unchecked) var own: [(channel: ChannelID, message: MessageID)] = []
     @exclusivity(unchecked) var nextNonce = 0
     @exclusivity(unchecked) var sendOrder = SendOrder()
-    /// What others are to its user.
+    /// The relationships of the client's user.
     var relationships: [UserID: Relationship.Kind] = [:]
 
     init(number: Int, world: ChatWorld) {
@@ -52,7 +52,7 @@ final class ChatClient {
     /// Whether it has heard all it asked for and is in no state between two.
     var isSettled: Bool { isReady && open.isEmpty && views.values.allSatisfy { $0.waiting == nil } }
 
-    /// What it waits for.
+    /// A description of the work that the client is waiting for.
     var state: String {
         "ready \(isReady), open \(open.count), catching up \(views.values.count { $0.waiting != nil })"
     }
@@ -238,7 +238,7 @@ final class ChatClient {
         count(sequence)
         isOnSession()
         world.auditor.trace(world.now, "client \(number) resumes \(sessionName)")
-        // What was being asked when the connection broke is asked again.
+        // Requests that were open when the connection broke are sent again.
         for channel in channels {
             if let view = views[channel], view.waiting != nil { ask(channel, view) }
         }
@@ -287,8 +287,8 @@ final class ChatClient {
         let (head, world) = (view.head, world)
         world.auditor.note(UInt64(bitPattern: sequence) &* 31 &+ UInt64(number))
         if sequence <= head.sequence || epoch < head.epoch {
-            // What it stands at was never committed, and a new owner gives its number again: that had to be taken back. What a
-            // session began with it has not shown: there is nothing to take back.
+            // The client's head was never committed and a new owner reuses its number, so it had to be taken back. A session's starting
+            // head was never shown, so there is nothing to take back.
             let isFalse = epoch > head.epoch && world.messages.epoch(of: head.sequence, in: channel) != head.epoch
             if isFalse, view.applied.isEmpty {
                 view.base = (sequence - 1, world.messages.epoch(of: sequence - 1, in: channel))

@@ -2,13 +2,13 @@ import FluxRealtime
 
 /// Something that is to happen in the world, above what `ClusterWorld` does by itself.
 enum ChatEvent {
-    /// Whatever becomes of the nodes.
+    /// Work that runs regardless of the nodes' fate.
     case work(() -> Void)
     /// On a node's process: later if it is paused, never if it has ended.
     case onNode(ChatNode, () -> Void)
-    /// What another node has sent reaches a process.
+    /// A message from another node reaches a process.
     case arrival(ChatNode, (ChatNode) -> Void)
-    /// What its node says reaches a client, over one of its connections.
+    /// A message from its node reaches a client, over one of its connections.
     case told(ChatClient, connection: Int, (ChatClient) -> Void)
     /// An event of a session reaches a client. It is most of what happens, so it is no closure.
     case event(ChatClient, connection: Int, StreamEvent, sequence: UInt64)

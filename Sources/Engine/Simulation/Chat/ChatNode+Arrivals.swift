@@ -19,7 +19,7 @@ extension ChatNode {
     struct Arriving {
         var way: SessionArrival
         let client: ArrivingClient?
-        /// What it will be here; gathers what comes until the holder has sent it.
+        /// The local session to be. It buffers events until the holder has sent the session's state.
         var session: ChatSession?
         var state: FrozenSession?
     }
@@ -186,7 +186,7 @@ extension ChatNode {
         arrivals[way.ticket] = nil
         claims[way.ticket] = Claimed(session: session, client: arriving.client)
         session.restore(state, claim: SessionClaim(ticket: way.ticket, holder: holder, since: now))
-        // What has gathered may have ended it.
+        // The buffered events may have ended the session.
         guard session.phase == .ready else { return }
         let seen = state.places.map { StreamHead(key: $0.key, position: $0.position) }
         settle(way.ticket, whenHandedOver: seen, before: now + SessionClaim.settling)
@@ -250,7 +250,7 @@ extension ChatNode {
 
     func loseArrivals(from peer: NodeID) {
         for ticket in arrivals.keys.sorted() { advance(ticket) { $0.linkLost(to: peer) } }
-        // What has come stays until it is known whose it is.
+        // A session that has arrived stays until it is known which node owns it.
         for ticket in claims.keys.sorted() where claims[ticket]?.session.claim?.holder == peer {
             claims[ticket]?.client?.refuse(resumable: true)
             claims[ticket]?.client = nil

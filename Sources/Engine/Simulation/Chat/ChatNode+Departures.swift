@@ -47,7 +47,8 @@ extension ChatNode {
         freeze(key, Dictionary(heads.map { ($0.key, $0.position) }) { max($0, $1) }, ticket, for: peer)
     }
 
-    /// What was sent is the session from here on, if the taker says so in time. Here it goes on nevertheless.
+    /// Freezes the session's state and sends it. That copy becomes the session if the taker confirms in time. Meanwhile the session keeps
+    /// running here.
     private func freeze(
         _ key: SessionKey, _ reached: [StreamKey: StreamPosition], _ ticket: UInt64, for peer: NodeID
     ) {

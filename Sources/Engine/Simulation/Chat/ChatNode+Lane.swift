@@ -4,7 +4,7 @@ import FluxStore
 
 /// The lane's shell: what `LaneWriter` does with a thread and a connection, and what Postgres answers.
 extension ChatNode {
-    /// What the lane has asked for and was not told of.
+    /// A task that the lane requested and has no result for yet.
     enum LaneTask { case connecting, resolving, committing }
 
     /// Who wants to know what becomes of a mutation.

@@ -27,7 +27,7 @@ final class ChatNode {
     private var former: [GuildOwner] = []
     var activations: [GuildID: [(GuildOwner?) -> Void]] = [:]
     @exclusivity(unchecked) var people = OwnedPeople()
-    /// What former owners have left.
+    /// The state that former owners have left.
     let memories = SlotMemories()
     @exclusivity(unchecked) var minter: SnowflakeMinter
 
@@ -82,7 +82,7 @@ final class ChatNode {
     /// The engine's clock, in milliseconds.
     var now: UInt64 { world.now.inMilliseconds + 1 }
 
-    /// What it is about.
+    /// A description of the node's current work.
     var state: String {
         let task = laneTask.map { "\($0)" } ?? "idle"
         return "node \(id): paused \(isPaused), lane \(task) with \(lane.rowCount), held \(held.count), "

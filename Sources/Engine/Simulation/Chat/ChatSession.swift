@@ -19,7 +19,7 @@ final class ChatSession: StreamSubscriber {
     private(set) var isOnItsWay = false
     /// Guilds that the client was told are gone, in doubt: their present owner has not confirmed it yet.
     var doubtedLosses: Set<GuildID> = []
-    /// What the user has joined and left while READY is put together, or the session is on its way.
+    /// The user's joins and leaves that arrive while READY is being built or the session is moving.
     var lateNews: [(ChatSession) -> Void] = []
     /// Another node is taking the session.
     var departure: SessionDeparture?
@@ -263,7 +263,7 @@ extension ChatSession {
         }
     }
 
-    /// What another node needs to go on from here; nil if the ring does not reach back so far.
+    /// Returns the state that another node needs to continue from here; nil if the ring does not reach back so far.
     /// - Parameter reached: up to where streams have been seen at least, whatever their last event was.
     func state(after sequence: UInt64, reached: [StreamKey: StreamPosition]) -> FrozenSession? {
         guard let missed = ring.dispatches(after: sequence) else { return nil }
@@ -308,7 +308,7 @@ extension ChatSession {
     }
 }
 
-/// What a client is told when its session opens.
+/// The state that a client receives when its session opens.
 struct ReadySnapshot {
     let guilds: [GuildID: GuildSnapshot]
     let user: UserSnapshot

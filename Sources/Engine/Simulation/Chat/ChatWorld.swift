@@ -7,7 +7,7 @@ import FluxStore
 /// conversations, and guilds whose channels are written to, read, fanned out and followed through production's `Lane`,
 /// `ChannelState`, `NonceTable`, `SnowflakeMinter`, `StreamPublisher`, `StreamSuccession`, `RelayHub`, `RelayLeases`,
 /// `SubscriptionRegistry` and `ReplayRing`; who may see what comes from `GuildState`.
-/// What is written anew here is what stands around them in production: threads, sockets, SQL.
+/// Only their production surroundings are reimplemented here: threads, sockets, SQL.
 ///
 /// The seed decides everything: the same world makes the same history, event by event.
 ///
@@ -28,7 +28,7 @@ final class ChatWorld: @unchecked Sendable {
     @exclusivity(unchecked) var messages = MessageDatabase()
     @exclusivity(unchecked) var ledger = Ledger()
     @exclusivity(unchecked) var auditor: Auditor
-    /// What Postgres keeps of the nodes' reserved ids.
+    /// The high-water marks of the nodes' reserved ids, as Postgres keeps them.
     var highWater: [NodeID: Int64] = [:]
     /// How far each node's clock is off, in milliseconds.
     @exclusivity(unchecked) var clockOffsets: [NodeID: Int64] = [:]

@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 import FluxStore
 
-/// What is broken at the moment, beyond what `ClusterWorld` knows.
+/// The currently active faults, beyond those that `ClusterWorld` tracks.
 struct FaultState {
     /// The share of Postgres's answers that are lost.
     var answerLoss = 0.0

@@ -15,6 +15,6 @@ struct FrozenSession {
     /// Guilds that it has joined and not been shown yet.
     let joining: [ChatGuild]
     let lastSequence: UInt64
-    /// What its client does not have; the last one is number `lastSequence`.
+    /// The events that its client does not have; the last one is number `lastSequence`.
     let missed: [StreamEvent]
 }

@@ -156,7 +156,7 @@ final class GuildOwner: ChannelHome {
     }
 }
 
-/// What a session is told of a guild when it opens.
+/// The guild state that a session receives when it opens.
 struct GuildSnapshot {
     let position: StreamPosition
     /// The channels that the member may view.

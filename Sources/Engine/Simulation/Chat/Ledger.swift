@@ -1,7 +1,7 @@
 import FluxCore
 import FluxStore
 
-/// What owners have decided and clients were told, in one place, so that it can be compared.
+/// A single record of the owners' decisions and the answers to clients, so that the two can be compared.
 struct Ledger {
     /// One entry of a channel's log, as an owner decided it.
     struct Decision {

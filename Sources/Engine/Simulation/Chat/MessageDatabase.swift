@@ -30,7 +30,7 @@ struct MessageDatabase {
         }
     }
 
-    /// What is stored of one channel.
+    /// The stored log of one channel.
     final class Log {
         @exclusivity(unchecked) var entries: [Entry] = []
         @exclusivity(unchecked) var rows: [MessageID: Row] = [:]
@@ -44,7 +44,7 @@ struct MessageDatabase {
         @exclusivity(unchecked) var reactions: [MessageID: [ReactionFold.Key: Int]] = [:]
         /// The reactions that stand, by message.
         @exclusivity(unchecked) var given: [MessageID: Set<ReactionFold.Key>] = [:]
-        /// What its voids leave to be told.
+        /// The log's voids that still need a correction.
         @exclusivity(unchecked) var voids = UnansweredVoids()
 
         var head: (sequence: SequenceNumber, epoch: Epoch) {
@@ -64,7 +64,7 @@ struct MessageDatabase {
         return violations
     }
 
-    /// What is stored of the channel; an empty log where nothing is.
+    /// Returns the channel's stored log; an empty log if nothing is stored.
     func log(of channel: ChannelID) -> Log { logs[channel] ?? Log() }
 
     /// Whether the entry is in, with this message.
@@ -175,7 +175,7 @@ struct MessageDatabase {
 
     // MARK: Reading
 
-    /// What `Channels.activation` reads: the head and all nonces.
+    /// The data that `Channels.activation` reads: the head and all nonces.
     struct Activation {
         let lastSequence: SequenceNumber
         let epoch: Epoch
@@ -184,7 +184,7 @@ struct MessageDatabase {
         /// Those of them with reactions.
         let reacted: Set<MessageID>
         let nonces: [(key: NonceTable.Key, message: MessageID)]
-        /// What an earlier owner has shown in vain and not taken back.
+        /// Corrections for failed changes that an earlier owner showed and did not take back.
         let corrections: [PendingChanges.Correction]
     }
 
@@ -206,7 +206,7 @@ struct MessageDatabase {
             cleared: Dictionary(uniqueKeysWithValues: reacted.map { ($0, reactions(of: $0, in: channel)) }))
     }
 
-    /// What `ChannelEvents.after` reads.
+    /// Returns the page that `ChannelEvents.after` reads.
     func events(
         of channel: ChannelID, after sequence: SequenceNumber, epoch: Epoch?, limit: Int
     ) -> ChannelEventPage {

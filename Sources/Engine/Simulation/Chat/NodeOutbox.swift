@@ -3,7 +3,7 @@ import FluxCore
 import FluxRealtime
 import FluxStore
 
-/// What a node's relays hand out during a turn, in an order that does not depend on hashing.
+/// The output of a node's relays during a turn, in an order that does not depend on hashing.
 final class NodeOutbox {
     /// Its owner. Neither this nor what else refers back in the world is weak: a weak reference makes every other reference to
     /// the same object slower, for as long as that lives.

@@ -1,4 +1,4 @@
-/// What a client shows of one channel: of each message, by its place in the ledger, the decision that its text comes from.
+/// The messages that a client shows in one channel. Maps each message's place in the ledger to the decision that its text comes from.
 struct ShownMessages {
     private var decisions: [Int?] = []
 

@@ -11,7 +11,7 @@ public struct SimulationConfiguration: Sendable {
     public var channelsPerGuild = 2
     /// How many clients, each of which listens to every guild.
     public var clients = 8
-    /// What clients do in a second, all together.
+    /// The operations per second of all clients together.
     public var operationsPerSecond = 110.0
     /// The mean time between two faults, in seconds.
     public var faultInterval = 4.0

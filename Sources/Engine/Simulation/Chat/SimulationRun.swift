@@ -2,17 +2,17 @@ import FluxCore
 
 /// One seed's world from its beginning to its audit.
 public struct SimulationRun: Sendable {
-    /// What came of it.
+    /// The result of a run.
     public struct Report: Sendable {
         /// The seed that repeats it.
         public var seed: UInt64
-        /// What clients asked for.
+        /// The number of client requests.
         public var operations: Int
-        /// What was broken on purpose.
+        /// The number of injected faults.
         public var faults: Int
-        /// What should not have happened, with its moment.
+        /// The violations, each with its time.
         public var violations: [String]
-        /// What happened, if it was wanted.
+        /// The trace of the run, if one was wanted.
         public var trace: [String]
         /// The same for the same history, and most likely another one for another.
         public var digest: UInt64
@@ -34,7 +34,7 @@ public struct SimulationRun: Sendable {
             world.heal()
             repeat {
                 world.run(until: end + restLimit) { world.isAtRest }
-                // What is still on its way arrives, and may begin something; and each node says once more what it follows.
+                // Messages still in flight arrive and may start new work. Each node also reports once more which streams it follows.
                 world.run(until: world.now + .seconds(6))
             } while !world.isAtRest && world.now < end + restLimit && world.auditor.violations.isEmpty
             if world.auditor.violations.isEmpty { world.audit() }
@@ -79,7 +79,7 @@ extension ChatWorld {
         }
     }
 
-    /// What is stored of a message.
+    /// The stored state of a message.
     private struct Standing {
         let message: MessageID
         let sequence: SequenceNumber
@@ -87,7 +87,7 @@ extension ChatWorld {
         let isDeleted: Bool
     }
 
-    /// What is stored of the channel's messages, by their places in the ledger; nil for one that was never committed.
+    /// Returns the stored state of the channel's messages, by their places in the ledger; nil for one that was never committed.
     private func standings(in channel: ChannelID) -> [Standing?] {
         let log = messages.log(of: channel)
         return (ledger.messages[channel] ?? []).map { message in

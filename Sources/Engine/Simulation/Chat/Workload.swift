@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What clients do.
+/// The clients' workload.
 extension ChatWorld {
     /// Begins to let clients work, until `end`.
     func beginWork(until end: Duration) {

@@ -1,6 +1,6 @@
 /// How a node becomes a member, and ends to be one.
 extension ClusterStore {
-    /// What came of a wish to be let in.
+    /// The outcome of a request to join.
     public enum Admission: Sendable, Equatable {
         /// The node is a member under that number; the others are those that it finds.
         case admitted(UInt16, others: [NodeRow])
@@ -59,7 +59,7 @@ extension ClusterStore {
         }
     }
 
-    /// What came of a wish to remove a node.
+    /// The outcome of a request to remove a node.
     public enum Removal: Sendable, Equatable {
         /// It is no member any more; whether it was one before.
         case removed(wasMember: Bool)

@@ -1,6 +1,6 @@
 /// A new cluster in the place of one that is gone, over everything that was said in it.
 extension ClusterStore {
-    /// What came of a wish to begin a cluster anew.
+    /// The outcome of a request to start a cluster afresh.
     public enum Succession: Sendable, Equatable {
         /// The database is the new cluster's, and its first node has that number.
         case begun(UInt16)
@@ -12,7 +12,7 @@ extension ClusterStore {
         case notCertified
     }
 
-    /// What the new cluster is, and by which certificate its first node is known.
+    /// The new cluster, and the certificate that identifies its first node.
     public struct Successor: Sendable {
         public var cluster: ClusterRow
         public var node: NewNode

@@ -1,10 +1,9 @@
 import FluxCore
 
-/// The cluster as Postgres knows it: which one it is, the certificates of its nodes, and the tokens that let new ones in
-/// (design 5).
+/// The cluster as Postgres knows it: which one it is, the certificates of its nodes, and the tokens that let new ones in.
 ///
-/// Whatever changes who is a member is one transaction that holds the cluster's row, so that two of them come one after the
-/// other: no name and no number is given twice, and no token is used twice. Times are Postgres's own.
+/// Every membership change is one transaction that holds the cluster's row, so changes run one after the other: no name and no number is
+/// given twice, and no token is used twice. Times are Postgres's own.
 public struct ClusterStore: Sendable {
     let database: Database
     let patience: LeasePatience
@@ -46,7 +45,7 @@ public struct CertificateRow: Sendable, Hashable {
 
 /// A node that is to become a member, before it has a number.
 public struct NewNode: Sendable, Hashable {
-    /// What it is to be called.
+    /// The name requested for the node.
     public var name: String
     /// Where other nodes will reach it, `host:port`.
     public var address: String

@@ -13,8 +13,8 @@ import FluxCore
 /// prepared when first used. Once a call has thrown `.unavailable` or `.timedOut` the connection is finished; its owner
 /// makes a new one.
 final class Connection {
-    /// What a pipeline brought: the rows of the statements that ran, and the first failure, if there was one. After a
-    /// failure Postgres skips the rest of the pipeline.
+    /// The result of a pipeline: the rows of the statements that ran, and the first failure, if there was one. After a failure Postgres
+    /// skips the rest of the pipeline.
     struct PipelineResult {
         var rows: [Rows] = []
         var failure: Failure?
@@ -69,8 +69,8 @@ final class Connection {
 
     deinit { PQfinish(handle) }
 
-    /// What the server is to do when this end goes away without a word: end the transaction soon, whose locks others wait
-    /// for, and the rest when the network has noticed.
+    /// Returns the server settings for when this end silently disappears. The server ends the transaction soon, because others wait for its
+    /// locks. It ends the rest when the network has noticed.
     private static func settings(_ configuration: DatabaseConfiguration) -> [(name: String, value: String)] {
         [
             ("idle_in_transaction_session_timeout", "\(configuration.idleTransactionTimeout.wholeMilliseconds)ms"),
@@ -165,7 +165,7 @@ final class Connection {
 
     // MARK: Machinery
 
-    /// What libpq will answer, in the order sent.
+    /// An answer expected from libpq. Answers come in the order sent.
     private enum Step {
         case prepare(Int)
         case execute(Int)
@@ -250,8 +250,8 @@ final class Connection {
 }
 
 extension StoreError {
-    /// What the server said in an error answer. Nil when the answer was made up by libpq because the connection broke,
-    /// or says that the server is closing it.
+    /// Reads the server's error from an error answer. Nil when the answer was made up by libpq because the connection broke, or says that
+    /// the server is closing it.
     init?(refusal answer: OpaquePointer) {
         func field(_ code: Unicode.Scalar) -> String? {
             PQresultErrorField(answer, Int32(code.value)).map { String(cString: $0) }

@@ -36,7 +36,7 @@ public struct ConnectionString: Sendable, CustomStringConvertible {
     /// Whether it names several servers, of which one at a time takes writes.
     var namesSeveral: Bool { (values["host"] ?? values["hostaddr"] ?? "").contains(",") }
 
-    /// What stands in a URL as it is and has to be encoded, nearly always in the password; nil where nothing does.
+    /// Finds an unencoded character that a URL must encode, nearly always in the password; nil if there is none.
     private static func mistake(in text: String) -> String? {
         guard let scheme = ["postgres://", "postgresql://"].first(where: text.hasPrefix) else { return nil }
         let rest = text.dropFirst(scheme.count)

@@ -73,7 +73,7 @@ public struct DatabaseInspection: Sendable {
             hasSchema: try row.bool("has_schema"))
     }
 
-    /// What a server says of itself and of a database.
+    /// The facts that a server reports about itself and a database.
     struct Facts {
         /// `server_version_num`.
         var version: Int

@@ -1,4 +1,4 @@
-/// What a statement returned: a collection of rows, held once in libpq's memory however often it is copied.
+/// The result of a statement: a collection of rows, held once in libpq's memory however often it is copied.
 public struct Rows: Sendable, RandomAccessCollection {
     let storage: ResultStorage
 

@@ -5,7 +5,7 @@ import DequeModule
 /// A worker is one thread with one connection. Times are durations since an arbitrary fixed moment. Calls are served in
 /// the order in which they came; at most `waitingLimit` wait.
 struct PoolState<Job> {
-    /// What a worker is to do next.
+    /// A worker's next step.
     enum Step {
         /// Make a connection, then report `connected` or `disconnected`.
         case connect
@@ -19,7 +19,7 @@ struct PoolState<Job> {
         case end
     }
 
-    /// What becomes of a new call.
+    /// The outcome of submitting a call.
     enum Submission: Equatable {
         /// This idle worker is to be woken; it will find the job.
         case wake(Int)

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What one mutation changes. Changes of one slot take effect in the order in which they were given to its lane.
+/// The change that one mutation makes. Changes of one slot take effect in the order in which they were given to its lane.
 public enum Change: Sendable {
     /// A new message; the row is its own entry in the channel's log.
     case createMessage(MessageRow)

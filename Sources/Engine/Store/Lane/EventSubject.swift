@@ -1,9 +1,9 @@
 import FluxCore
 
-/// What an event of a channel tells anew. Where the event does not come to be, the void entry in its place keeps this: whoever was
-/// shown the event has to be told how it stands, and a later owner sees whether that has been done (I5).
+/// The subject whose state a channel event announces. If the event is never committed, the void entry in its place keeps the subject.
+/// Everybody who was shown the event must be told the subject's real state, and a later owner can see whether that was done (I5).
 public enum EventSubject: Sendable, Hashable {
-    /// What these messages are, or that they are gone. Reactions are no part of it.
+    /// The state of these messages, or their deletion. Reactions are no part of it.
     case messages([MessageID])
     /// Whether somebody's reaction is there; and whether the picture of its emoji moves.
     case reaction(ReactionFold.Key, animated: Bool)
@@ -80,7 +80,7 @@ extension EventSubject {
         return (nil, writer.bytes)
     }
 
-    /// What a void entry of a channel keeps; nil if that is nothing, or nothing of which this version knows.
+    /// Reads the subject from a channel's void entry; nil if it has none, or none that this version knows.
     package init?(voidIn channelID: ChannelID, messageID: MessageID?, payload: [UInt8]) {
         if let messageID {
             self = .messages([messageID])
@@ -105,7 +105,7 @@ extension EventSubject {
 }
 
 extension Change {
-    /// What the change's event tells anew; nil if it has none.
+    /// The subject of the change's event; nil if it has none.
     package var subject: EventSubject? {
         switch self {
         case .createMessage(let row): .messages([row.message.id])

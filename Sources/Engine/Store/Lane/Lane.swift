@@ -2,7 +2,7 @@ import DequeModule
 import FluxCore
 
 /// One write-behind pipeline, without I/O: what is to be committed next, and what became of everything that was.
-/// Guarantees I1, I3 and I4 for the slots of one lane (design 6).
+/// Guarantees I1, I3 and I4 for the slots of one lane.
 ///
 /// A shell asks `next` what to do, does it, and reports what came of it through the other functions; each may leave
 /// outcomes for the senders, which `takeOutcomes` hands over. Times are durations since an arbitrary fixed moment.
@@ -20,7 +20,7 @@ import FluxCore
 ///   numbers of a slot are committed in the order in which they were admitted, whatever becomes of them, so that a
 ///   channel's log never has a hole behind which it goes on.
 public struct Lane: ~Copyable {
-    /// What the shell is to do.
+    /// An action for the shell to perform.
     public enum Action: Sendable {
         /// Connect, then report `connected` or `disconnected`.
         case connect
@@ -288,7 +288,7 @@ public struct Lane: ~Copyable {
         putBack(Array(batch.entries[..<middle]), at: now)
     }
 
-    /// What was under way has failed for a reason that will pass, on a connection that lives; nothing of it is in.
+    /// Handles a transient failure of the work in flight, on a live connection. None of that work was committed.
     public mutating func failed(at now: Duration, jitter: Double) {
         switch state {
         case .committing(let batch):
@@ -339,7 +339,7 @@ public struct Lane: ~Copyable {
     }
 
     private mutating func commit(at now: Duration) -> Action {
-        // What could be committed before a mutation of an unknown epoch is in by now.
+        // Everything that could be committed before a mutation of an unknown epoch is committed by now.
         if needsResolution { return resolve(nil) }
         let entries = gather(at: now)
         if !entries.isEmpty {

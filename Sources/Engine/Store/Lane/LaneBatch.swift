@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What a lane commits in one transaction, in the order in which it was admitted.
+/// The entries that a lane commits in one transaction, in order of admission.
 public struct LaneBatch: Sendable {
     /// One more than the last batch that was committed.
     public var number: Int64

@@ -1,7 +1,7 @@
 import FluxCore
 
 /// The statements around a batch: the fence that lets it commit only while the lane is what we believe, and the
-/// resolution that makes every earlier batch impossible before it says what is in (design 6).
+/// resolution that makes every earlier batch impossible before it says what is in.
 struct LaneFence: Sendable {
     let identity: NodeIdentity
     let lane: Int

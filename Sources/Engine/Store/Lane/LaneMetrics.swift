@@ -2,7 +2,7 @@ import Metrics
 
 /// A lane's numbers for operators, through swift-metrics.
 final class LaneMetrics: Sendable {
-    /// What a lane holds.
+    /// A lane's current load.
     struct Load: Sendable {
         var rows: Int
         var bytes: Int

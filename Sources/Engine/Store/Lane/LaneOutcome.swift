@@ -1,4 +1,4 @@
-/// What became of a mutation. Each mutation that a lane accepted gets exactly one.
+/// The outcome of a mutation. Each mutation that a lane accepted gets exactly one.
 public struct LaneOutcome: Sendable, Equatable {
     /// The ways in which a mutation ends.
     public enum Result: Sendable, Hashable {
@@ -17,7 +17,7 @@ public struct LaneOutcome: Sendable, Equatable {
     public var id: MutationID
     /// The event loop that wants to know.
     public var origin: Int
-    /// What became of it.
+    /// The mutation's result.
     public var result: Result
 
     public init(id: MutationID, origin: Int, result: Result) {

@@ -13,7 +13,7 @@ struct LaneOwnership {
 
     /// By slot: the epoch of the lease; 0 where there is none.
     private var owned = [Epoch](repeating: 0, count: Slot.count)
-    /// What `owned` was made of.
+    /// The leases that `owned` was built from.
     private var leases: [Slot: Epoch] = [:]
     /// By slot: every epoch up to this one that is not `owned` is over.
     private var over = [Epoch](repeating: 0, count: Slot.count)

@@ -16,7 +16,7 @@ public struct Mutation: Sendable {
     public var epoch: Epoch
     /// The event loop that wants the outcome; the lane only carries it.
     public var origin: Int
-    /// What is to be changed.
+    /// The change to make.
     public var change: Change
     /// Memory that it holds, for the lane's bound.
     public var byteCount: Int

@@ -1,4 +1,4 @@
-/// How long Postgres waits for heartbeats before it lets a node's slots go (design 5).
+/// How long Postgres waits for heartbeats before it lets a node's slots go.
 public struct LeasePatience: Sendable {
     /// A heartbeat that is older says that its node is dead.
     public var expiry: Duration
@@ -7,7 +7,7 @@ public struct LeasePatience: Sendable {
     /// less than `expiry`.
     public var longestGap: Duration
 
-    /// The times of design 5.
+    /// Creates the lease timings, with the cluster's standard times as defaults.
     public init(expiry: Duration = .seconds(3), longestGap: Duration = .milliseconds(1500)) {
         self.expiry = expiry
         self.longestGap = longestGap

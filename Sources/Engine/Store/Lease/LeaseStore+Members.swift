@@ -1,4 +1,4 @@
-/// The members of the cluster, and what they hold of each other (design 5).
+/// The members of the cluster, and what they hold of each other.
 extension LeaseStore {
     /// Every node that was not removed, by number.
     public func nodes() async throws(StoreError) -> [NodeRow] {

@@ -13,7 +13,7 @@ extension LeaseStore {
         WHERE nodes.incarnation < excluded.incarnation
         """, [.int2, .text, .int8, .int2, .int8])
 
-    /// What earlier incarnations of the node held of others, and others of them.
+    /// Deletes the verdicts by and about earlier incarnations of the node.
     static let forgetVerdicts = PreparedQuery(
         "leases.forgetVerdicts", "DELETE FROM verdicts WHERE subject = $1 OR voter = $1", [.int2])
 

@@ -1,9 +1,9 @@
 import FluxCore
 
-/// How slots change hands between nodes (design 5 and 6).
+/// How slots change hands between nodes.
 ///
-/// Whatever is asked for, Postgres alone decides, by its own clock and in one transaction, whether a slot may be taken. A
-/// mistake about who is dead costs the slot's owner its lease and never a commit: the fence is renewed with the lease.
+/// Postgres alone decides whether a slot may be taken, regardless of the request, by its own clock and in one transaction. A mistake about
+/// who is dead costs the slot's owner its lease and never a commit: the fence is renewed with the lease.
 extension LeaseStore {
     /// Why a slot could be taken from its owner.
     public enum TakeOverReason: String, Sendable {
@@ -64,7 +64,7 @@ extension LeaseStore {
                 Statement(LeaseStore.lockUnlockedLeases, [numbers]),
             ])[1]
             let lockedNumbers = SQLValue.intArray(try locked.map { row throws(StoreError) in try row.int("slot") })
-            // What may be taken is read after the locks were got, so that it sees what another taker did meanwhile.
+            // The takeable slots are read after the locks are acquired, so that the read sees another taker's changes in the meantime.
             let takeable = try transaction.run(Statement(LeaseStore.takeable, question + [lockedNumbers]))
             var reasons: [Slot: TakeOverReason] = [:]
             for row in takeable {
@@ -96,8 +96,8 @@ extension LeaseStore {
     /// Gives slots that `identity` holds at these epochs to `successor`, and returns the successor's epochs. Those that it
     /// does not hold so any more are not in the result; nothing is when the successor does not run or does not live.
     ///
-    /// What was decided under the old epochs must be committed before: afterwards it cannot be. Throws `.fenced` when a
-    /// newer incarnation of this node runs.
+    /// Changes decided under the old epochs must be committed first: afterwards they cannot be. Throws `.fenced` when a newer incarnation
+    /// of this node runs.
     public func release(
         _ slots: [Slot: Epoch], of identity: NodeIdentity, to successor: NodeIdentity
     ) async throws(StoreError) -> [Slot: Epoch] {

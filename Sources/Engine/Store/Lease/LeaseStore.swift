@@ -1,13 +1,13 @@
 import FluxCore
 
-/// The table of nodes and the table of leases: who runs, and who owns which slot (design 5 and 6).
+/// The table of nodes and the table of leases: who runs, and who owns which slot.
 ///
 /// An acquisition is one transaction: the lease's epoch grows by one and the generation of the loser's lane grows with
 /// it, so that after its commit no batch of an earlier epoch can commit (I1). Rows are locked in one order: leases that
 /// are made, leases that change hands, lanes, each by its key. Two takers of one slot come one after the other, and the
 /// later one fences the earlier.
 public struct LeaseStore: Sendable {
-    /// Milliseconds that a node's ids may run ahead of what it has reserved (design 5).
+    /// Milliseconds that a node's ids may run ahead of what it has reserved.
     public static let reservation: Int64 = 5 * 60 * 1000
 
     package let database: Database

@@ -12,6 +12,6 @@ public struct NodeIdentity: Sendable, Hashable, CustomStringConvertible {
 
     public var description: String { "\(node)/\(incarnation)" }
 
-    /// What the connections of this incarnation are called in `pg_stat_activity`, followed by their role.
+    /// Returns the name of this incarnation's connections in `pg_stat_activity`, followed by their role.
     public func applicationName(_ role: String) -> String { "flux/\(node)/\(incarnation)/\(role)" }
 }

@@ -1,4 +1,4 @@
-/// What was said about a node's place in the cluster: the column `nodes.state`.
+/// A node's declared status in the cluster: the column `nodes.state`.
 public enum NodeState: String, Sendable, CaseIterable {
     /// Takes part in everything.
     case active

@@ -3,7 +3,7 @@
 public struct Migration: Sendable {
     /// Counts from 1, without gaps.
     public let number: Int
-    /// What it is about; the rest of the file's name.
+    /// The migration's topic; the rest of the file's name.
     public let name: String
     /// The SQL text in UTF-8.
     let sql: [UInt8]

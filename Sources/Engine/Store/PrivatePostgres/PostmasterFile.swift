@@ -6,7 +6,7 @@ import Foundation
     import Darwin
 #endif
 
-/// What a running server writes into `postmaster.pid` in its data directory.
+/// The data that a running server writes into `postmaster.pid` in its data directory.
 struct PostmasterFile: Sendable, Equatable {
     var process: pid_t
     var port: Int

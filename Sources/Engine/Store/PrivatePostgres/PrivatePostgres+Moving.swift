@@ -42,7 +42,7 @@ extension PrivatePostgres {
         }
     }
 
-    /// What became of an upgrade.
+    /// The outcome of an upgrade.
     public enum Upgrade: Sendable, Equatable {
         /// There is nothing newer than the version that the data is of.
         case isNewest(Int)

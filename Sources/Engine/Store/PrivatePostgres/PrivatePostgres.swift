@@ -7,7 +7,7 @@ import Logging
     import Darwin
 #endif
 
-/// A Postgres server of the node's own, for development, tests and small installations (design 10).
+/// A Postgres server of the node's own, for development, tests and small installations.
 ///
 /// It is the installed server's `initdb` and `postgres`, on a Unix socket in the data directory that only this user can
 /// reach, and, if asked for, on a port of the loopback with a password. It never runs as root. It is watched and started

@@ -37,7 +37,7 @@ public final class AccessTokens: Sendable {
                 keyID: successor.keyID, privateKey: successor.privateKey.rawRepresentation,
                 createdAt: successor.createdAt, signsFrom: successor.signsFrom, checksUntil: successor.checksUntil))
         try await keys.removeExpired(at: moment)
-        // What the store holds counts, also where another node was quicker.
+        // The stored keys are the ones that count, even if another node was quicker.
         try await readKeys()
     }
 

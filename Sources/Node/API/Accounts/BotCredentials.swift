@@ -5,8 +5,8 @@ import NIOConcurrencyHelpers
 
 /// Checks the tokens of bots against the hashes in the store.
 ///
-/// What the store said is believed for ``lifetimeSeconds``, so that a busy bot costs one query in that time, and a token
-/// that was replaced on another node is refused within it. A bot that does not exist is remembered likewise.
+/// The store's answer is cached for ``lifetimeSeconds``. A busy bot costs one query in that time, and a token that was replaced on another
+/// node is refused within it. A bot that does not exist is remembered likewise.
 public final class BotCredentials: Sendable {
     /// How long an answer of the store is used.
     public static let lifetimeSeconds: Int64 = 2

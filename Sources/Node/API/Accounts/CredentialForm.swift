@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What `PATCH /users/@me` changes only for those who know the present password: the password and the address.
+/// The fields that `PATCH /users/@me` changes only for those who know the present password: the password and the address.
 struct CredentialForm: Sendable {
     /// The present one. What it confirms may be in the rest of the body, too.
     let password: String?

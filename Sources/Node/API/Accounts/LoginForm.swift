@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What `POST /auth/login` asks for.
+/// The body of `POST /auth/login`.
 struct LoginForm: Sendable {
     /// A longer password is wrong without being hashed in full.
     static let passwordByteLimit = 1024

@@ -4,7 +4,7 @@ import FluxStore
 
 /// Logins of people: begin, refresh, end (protocol 10.1).
 public struct LoginService: Sendable {
-    /// What a client that calls itself nothing is called, and how much of what it says is kept.
+    /// The length to which a client's description of itself is cut.
     private static let clientInfoLimit = 256
 
     private let users: Users
@@ -117,7 +117,7 @@ public struct LoginService: Sendable {
 }
 
 extension PasswordHasher.Failure {
-    /// What a client is told: come again, or that something is wrong with us.
+    /// The error for the client: either try again, or the server has a fault.
     var refusal: APIError {
         switch self {
         case .overloaded(let seconds):

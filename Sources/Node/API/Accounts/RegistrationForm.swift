@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What `POST /auth/register` asks for, checked; what is wrong with it comes as one refusal with every complaint.
+/// The validated body of `POST /auth/register`. All its errors are reported in one refusal.
 struct RegistrationForm: Sendable {
     /// Lower case.
     let username: String

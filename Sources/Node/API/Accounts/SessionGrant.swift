@@ -1,7 +1,7 @@
 import FluxCore
 import FluxSecurity
 
-/// What a successful registration, login or refresh gives: who one is, and the pair of tokens.
+/// The result of a successful registration, login or refresh: the user and the pair of tokens.
 public struct SessionGrant: Sendable {
     public let user: User
     public let loginID: LoginID

@@ -91,7 +91,7 @@ public struct ApplicationRoutes: Sendable {
 
     // MARK: Letting a bot in
 
-    /// What a person is shown before they let a bot in.
+    /// Returns the details that a person is shown before they let a bot in.
     private func describeAuthorization(_ call: Call) async throws -> Answer {
         let caller = try call.caller.userID
         let entry = try await applications.find(toAuthorize: client(call), by: caller)
@@ -158,7 +158,7 @@ public struct ApplicationRoutes: Sendable {
     }
 }
 
-/// What an owner may change of a bot's profile.
+/// The fields of a bot's profile that its owner may change.
 enum BotForm {
     /// `body` without everything else, so that a bot cannot be given what only people have.
     static func kept(of body: JSON) -> JSON {

@@ -115,8 +115,8 @@ public struct AttachmentStore: Sendable {
         }
     }
 
-    /// What the message calls the file, else what its part does. hikari percent-encodes that one, and always says the
-    /// name in the message as well; discord.py sends it raw. So a name of the part alone is decoded if it can be.
+    /// Returns the file's name from the message, or else from its part. hikari percent-encodes the part's name, and always gives the name
+    /// in the message as well; discord.py sends it raw. So a name found only in the part is decoded if it can be.
     private static func name(of file: MultipartForm.File, _ described: JSON?) -> String {
         if let name = described?["filename"]?.stringValue, !name.isEmpty { return name }
         guard let name = file.filename else { return "file" }

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What a file is, as far as browsers may be told.
+/// A file's media type, as far as browsers may be told.
 ///
 /// A file is served with the type of its name's extension, and only if that is in this table: what an uploader claims is
 /// never sent back as a header.

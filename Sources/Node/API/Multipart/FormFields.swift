@@ -3,7 +3,7 @@ import FluxCore
 /// The fields of a form in place of a JSON body, as scripts send them. Text stays text; what is more than that in a body is JSON in
 /// its field.
 struct FormFields: Sendable {
-    /// What else a message has, besides `content` and `nonce`.
+    /// A message's other fields, besides `content` and `nonce`.
     private static let flags: Set = ["tts", "enforce_nonce"]
     private static let nested: Set = [
         "embeds", "allowed_mentions", "message_reference", "components", "sticker_ids", "attachments", "poll",

@@ -4,7 +4,7 @@ import FluxCore
 ///
 /// Total: whatever is not understood is left out.
 struct HeaderParameters {
-    /// What stands before the first `;`, in lower case and trimmed.
+    /// The text before the first `;`, in lower case and trimmed.
     let value: String
     private var parameters: [(name: String, value: String)] = []
 

@@ -17,7 +17,7 @@ public struct MultipartForm: Sendable {
         public let content: UploadedContent
     }
 
-    /// What `payload_json` held, and behind it the plain fields; nil if there were neither.
+    /// The contents of `payload_json`, followed by the plain fields; nil if there were neither.
     public let payload: JSON?
     /// The files by growing index.
     public let files: [File]

@@ -6,7 +6,7 @@ import NIOCore
 /// Total: every sequence of bytes, cut into pieces anywhere, gives the same events and ends in `finished` or an error, in
 /// time linear in the bytes. It keeps at most one header block or one delimiter's length beyond the piece it was given.
 public struct MultipartParser: Sendable {
-    /// What the body holds next.
+    /// The next item in the body.
     public enum Event: Sendable, Equatable {
         /// A part begins.
         case begin(MultipartPart)

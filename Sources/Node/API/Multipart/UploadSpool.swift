@@ -10,7 +10,7 @@ import NIOPosix
 ///
 /// Bounded: at most `uploads` are open at once; one more is refused with 503 and `Retry-After`.
 public final class UploadSpool: Sendable {
-    /// What an upload keeps in memory before it moves to a file.
+    /// The number of bytes that an upload keeps in memory before it moves to a file.
     public let memoryBytes: Int
     private let directory: String
     private let uploads: Int

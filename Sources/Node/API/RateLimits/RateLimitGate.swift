@@ -15,7 +15,7 @@ public struct RateLimitGate: Sendable {
         self.limiter = limiter
     }
 
-    /// What an admitted call must put on its answer.
+    /// The rate limit data that an admitted call must put on its answer.
     struct Admission: Sendable {
         let bucket: RateLimitBucket?
         let decision: RateLimitDecision?

@@ -24,7 +24,7 @@ public struct RateLimitKey: Hashable, Sendable {
     }
 }
 
-/// What became of one call at its limit, in the words of the answer's headers.
+/// The rate limit decision for one call, in the terms of the answer's headers.
 public struct RateLimitDecision: Hashable, Sendable {
     /// Whether the call goes on.
     public var isAllowed: Bool

@@ -2,8 +2,8 @@ import FluxCore
 import FluxRealtime
 import HTTPTypes
 
-/// What this server has none of, and libraries ask for unbidden: webhooks, stickers, scheduled events, sounds, threads. The
-/// truth is an empty list, to those who may see it; a 404 makes a library give up.
+/// Routes for features that this server lacks but libraries request unprompted: webhooks, stickers, scheduled events, sounds, threads. They
+/// answer an empty list to those who may see it; a 404 makes a library give up.
 struct AbsentRoutes {
     let services: Services
 

@@ -2,8 +2,8 @@ import FluxCore
 import FluxRealtime
 import FluxStore
 
-/// What the routes ask of the engine: to hand a command to the actor of a guild, a channel or a user, wherever that lives,
-/// and to return its answer after the commit. Refusals come as `APIError`.
+/// The routes' interface to the engine. It hands a command to the actor of a guild, a channel or a user, wherever that lives, and returns
+/// its answer after the commit. Refusals come as `APIError`.
 public protocol Engine: Sendable {
     /// Performs a command on a guild.
     func perform(_ command: GuildCommand, on guild: GuildID) async throws -> CommandReply
@@ -17,7 +17,7 @@ public protocol Engine: Sendable {
     func mintID() throws -> Snowflake
 }
 
-/// What the routes read past the actors: lookups that belong to no one key, or that need no order.
+/// The routes' reads that bypass the actors: lookups that belong to no one key, or that need no order.
 public protocol Directory: Sendable {
     /// A user's public self.
     func user(_ id: UserID) async throws -> User?
@@ -30,11 +30,11 @@ public protocol Directory: Sendable {
     /// The newest messages below `before` that mention a person, a role of theirs or everyone, in one guild or in all of theirs; also those
     /// that they may not see.
     func mentions(of user: UserID, before: MessageID?, in guild: GuildID?, limit: Int) async throws -> [Mentions.Place]
-    /// What `viewer` may know of `user` beyond the public self (protocol 9.4).
+    /// Returns the details of `user` that `viewer` may see beyond the public ones (protocol 9.4).
     func profile(of user: UserID, for viewer: UserID) async throws -> Profile
 }
 
-/// What two people have in common, and what one may therefore know of the other.
+/// The ties between two people, and the details that one may therefore see of the other.
 public struct Profile: Sendable {
     /// Guilds that both are members of, with the name that the user bears there.
     public var mutualGuilds: [(id: GuildID, nick: String?)]

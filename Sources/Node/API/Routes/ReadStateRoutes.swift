@@ -1,7 +1,7 @@
 import FluxCore
 import FluxRealtime
 
-/// What a person has read (protocol 5.3, 9.2), and what others have read of a conversation (10.3).
+/// Routes for a person's read states (protocol 5.3, 9.2) and for others' read receipts in a conversation (10.3).
 struct ReadStateRoutes {
     let services: Services
 

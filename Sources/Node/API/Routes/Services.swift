@@ -2,7 +2,7 @@ import FluxCore
 import FluxRealtime
 import FluxStore
 
-/// What the resource routes share.
+/// The services that the resource routes share.
 public struct Services: Sendable {
     /// Performs commands.
     public let engine: any Engine
@@ -123,7 +123,7 @@ extension Answer {
         return .json(writer.bytes)
     }
 
-    /// What an actor replied, as the answer to the request.
+    /// Converts an actor's reply into the answer to the request.
     init(_ reply: CommandReply) {
         self = reply.body.isEmpty ? Answer(status: reply.status) : .json(reply.body, status: reply.status)
     }

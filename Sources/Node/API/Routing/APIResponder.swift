@@ -14,13 +14,13 @@ import NIOHTTP1
 /// It reads path prefixes as one, says who the client is, answers OPTIONS, strips bodies from answers to HEAD, and puts on
 /// every answer what every answer has: `Via` (a 429 without it looks to libraries like a ban by a proxy) and `Date`.
 public struct APIResponder: Sendable {
-    /// What a responder needs to know about its place.
+    /// The settings that describe a responder's environment.
     public struct Configuration: Sendable {
         /// Whose word about client addresses is believed.
         public var trustedProxies: TrustedProxies
         /// The longest body of any route in bytes; more is not even asked for by `100 Continue`.
         public var bodyLimit: @Sendable () -> Int
-        /// What answers at the addresses that are no route's; nil leaves them 404.
+        /// The web client, which answers at the addresses that match no route; nil leaves them 404.
         public var webClient: WebClient?
         /// Where request failures are logged.
         public var logger: Logger

@@ -3,7 +3,7 @@ import HTTPTypes
 import Hummingbird
 import NIOCore
 
-/// What a route answers, before the conventions of protocol 3.3 are put on it.
+/// A route's answer, before the conventions of protocol 3.3 are applied.
 public struct Answer: Sendable {
     /// The HTTP status.
     public var status: Int

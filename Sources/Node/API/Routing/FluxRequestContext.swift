@@ -3,9 +3,9 @@ import Hummingbird
 import Logging
 import NIOCore
 
-/// What is known about a request beside the request itself: who is at the other end and when it came.
+/// The context of a request: who is at the other end and when it came.
 public struct FluxRequestContext: RequestContext {
-    /// What a context is made from.
+    /// The inputs that a context is made from.
     public struct Source: RequestContextSource {
         /// Where the request's log lines go.
         public let logger: Logger

@@ -40,7 +40,7 @@ public struct QueryParameters: Sendable {
         return truth
     }
 
-    /// What a text says that stands for a truth value; nil for any other.
+    /// Parses a text as a Boolean; nil if it is not one.
     static func truth(_ text: String) -> Bool? {
         switch text {
         case "true", "True", "1": true

@@ -74,8 +74,8 @@ public struct WebClient: Sendable {
                 string: "This Flux server works, but has no web client: build one with web/build, or set "
                     + "web.directory, and start the server again.\n")))
 
-    /// What keeps foreign content from acting in the client's name: only its own files run, nothing is run that is text, no
-    /// other page may frame it or hold on to its window.
+    /// Returns the headers that keep foreign content from acting in the client's name: only its own files run, nothing is run that is text,
+    /// no other page may frame it or hold on to its window.
     ///
     /// `'self'` is the origin by which the page was loaded. Files and the gateway carry the public one, which is another where
     /// somebody opened `localhost` instead of `127.0.0.1`; and not every browser takes `'self'` for WebSockets, too.

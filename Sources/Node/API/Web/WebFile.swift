@@ -20,7 +20,7 @@ struct WebFile: Sendable {
         }
     }
 
-    /// What a build puts behind the name of a packed file, the smallest form first.
+    /// The suffixes that a build gives compressed files, the smallest form first.
     static let packings: [(suffix: String, coding: String)] = [(".br", "br"), (".gz", "gzip")]
 
     let type: String

@@ -1,4 +1,4 @@
-/// What waits for a client, and when that is too much (I8). A value without I/O and without a clock.
+/// Tracks the output that waits for a client, and decides when it is too much (I8). A value without I/O and without a clock.
 ///
 /// Dispatches are held by the session. So a connection takes as many as fill its room and lets the others pass, which costs
 /// no memory however many come in one turn; it asks the session for them when the client has read on.

@@ -3,7 +3,7 @@ import NIOCore
 /// When what has gathered for a client in batch mode leaves (protocol 10.4). The first after a pause leaves at once; those that follow
 /// hard upon it are collected, so that batching costs latency only where it saves something.
 struct BatchWindow {
-    /// What becomes of what has gathered by the end of a turn.
+    /// The decision on the output gathered by the end of a turn.
     enum Decision: Equatable {
         case send
         /// It waits: ``close()`` is to be called after this time.
@@ -30,6 +30,6 @@ struct BatchWindow {
         return .collect(for: opens - now)
     }
 
-    /// What was collected is due.
+    /// Closes the window: the collected events are due.
     mutating func close() { isOpen = false }
 }

@@ -1,6 +1,6 @@
 import FluxSecurity
 
-/// What the upgrade request said about its sender; needed until the session is there.
+/// The sender's details from the upgrade request; needed until the session is there.
 struct GatewayClientOrigin: Sendable {
     /// The header `Origin`: which page opened the socket. Absent outside browsers.
     var webOrigin: String?

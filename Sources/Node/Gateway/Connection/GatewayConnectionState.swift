@@ -12,7 +12,7 @@ import NIOCore
 struct GatewayConnectionState: Sendable {
     /// Times and bounds. The defaults are the contract's.
     struct Limits: Sendable {
-        /// What HELLO says. Above 55 s libraries take the link for dead between two beats.
+        /// The heartbeat interval that HELLO announces. Above 55 s libraries take the link for dead between two beats.
         var heartbeatInterval = TimeAmount.milliseconds(41_250)
         /// From HELLO or INVALID_SESSION to IDENTIFY or RESUME.
         var identifyTimeout = TimeAmount.seconds(30)
@@ -24,7 +24,7 @@ struct GatewayConnectionState: Sendable {
         init() {}
     }
 
-    /// What to do with a payload.
+    /// The decision on a payload.
     enum Admission: Equatable {
         case perform(GatewayOpcode)
         /// Hold it until the session is there, then perform it in its place.

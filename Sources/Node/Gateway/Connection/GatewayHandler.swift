@@ -8,9 +8,9 @@ import NIOCore
 /// ``SessionHandle`` does the work, ``OutboundFrames`` writes frames, ``OutboundSocket`` sends them; this handler carries
 /// bytes and decisions between them. Everything happens on the channel's event loop.
 ///
-/// What a turn of the loop gathers for the connection leaves in one write at the turn's end. What a client has no room for waits
-/// in its session, and is fetched from there when it has read on (``Backlog``). One that does not read is closed; its session
-/// waits to be resumed.
+/// Output gathered for the connection during a turn of the loop leaves in one write at the turn's end. Events that a client has no room for
+/// wait in its session, and are fetched when it has read on (``Backlog``). A client that does not read is closed; its session waits to be
+/// resumed.
 final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, WheelEntry {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
@@ -62,11 +62,11 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     private var backlog: Backlog
     /// The last dispatch that was taken.
     private var lastSequence: UInt64 = 0
-    /// What the session does when the client has taken everything.
+    /// The session's callback for when the client has taken everything.
     private var whenTaken: (() -> Void)?
     private var isReconnectSent = false
     private var ending = Ending.none
-    /// What the client's close frame said, for the session.
+    /// The code of the client's close frame, for the session.
     private var clientCloseCode: UInt16?
 
     init(gateway: Gateway, loop: GatewayLoop, upgrade: GatewayUpgrade) {
@@ -88,8 +88,8 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
 
     // MARK: The channel's life
 
-    /// What the kernel may hold for one client. Left to itself it holds megabytes for one that does not read: more than its
-    /// session can send again when it comes back.
+    /// The number of bytes that the kernel may hold for one client. Left to itself it holds megabytes for one that does not read: more than
+    /// its session can send again when it comes back.
     private static let sendBufferSize: SocketOptionValue = 256 << 10
 
     func handlerAdded(context: ChannelHandlerContext) {
@@ -519,7 +519,7 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
         send(context)
     }
 
-    /// What a batch has collected is due. Called by the loop.
+    /// Handles the end of a batch window: the collected events are due. Called by the loop.
     func batchWindowClosed() {
         batchWindow.close()
         flushSoon()

@@ -1,7 +1,7 @@
 import FluxCluster
 import NIOCore
 
-/// What the gateway's connections of one event loop share: the flush at the end of a turn, spare buffers, one timer.
+/// The resources that the gateway's connections of one event loop share: the flush at the end of a turn, spare buffers, one timer.
 ///
 /// `@unchecked Sendable`: it is handed out by ``Gateway`` to handlers of its own loop, and touched only there.
 final class GatewayLoop: @unchecked Sendable {

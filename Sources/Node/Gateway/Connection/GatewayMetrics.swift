@@ -1,7 +1,6 @@
 import Metrics
 
-/// What the connections of one loop have done since it was last published. Plain numbers: they are counted on the path
-/// of every delivery.
+/// The counters of one loop's connections since they were last published. Plain numbers: they are counted on the path of every delivery.
 struct GatewayCounters {
     var opened = 0
     var closed = 0

@@ -1,6 +1,6 @@
 import FluxRealtime
 
-/// What a client asks for in the URL of its upgrade (protocol 7.1 and 10.4): `?v=10&encoding=json&compress=…&batch=1`.
+/// The options that a client asks for in the URL of its upgrade (protocol 7.1 and 10.4): `?v=10&encoding=json&compress=…&batch=1`.
 ///
 /// A wrong value does not refuse the upgrade: the connection is opened and closed with a code that libraries
 /// understand, because all they would see of an HTTP error is "connection failed", which they retry for ever.

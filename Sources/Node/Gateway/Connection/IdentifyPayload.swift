@@ -38,7 +38,7 @@ struct IdentifyPayload {
         return (index, count)
     }
 
-    /// What the session layer is asked for.
+    /// Builds the request to the session layer.
     /// - Throws: the code to close a bot with that gave no intents.
     func request(as identity: GatewayIdentity) throws(SessionRefusal) -> IdentifyRequest {
         guard let intents = intents ?? (identity.isBot ? nil : .all) else { throw .close(.invalidIntents) }

@@ -94,7 +94,7 @@ struct JSONSkimmer {
         byte == 0x20 || byte == 0x0A || byte == 0x0D || byte == 0x09
     }
 
-    /// What numbers and literals are made of.
+    /// Tells whether a byte can be part of a number or a literal.
     private static func isScalar(_ byte: UInt8) -> Bool {
         switch byte {
         case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "a")...UInt8(ascii: "z"),

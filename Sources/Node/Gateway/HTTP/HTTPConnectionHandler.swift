@@ -41,7 +41,7 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
     private var handshake: (head: HTTPRequestHead, key: String)?
     private var waiting: Deque<HTTPServerRequestPart> = []
     private var waitingRequests = 0
-    /// What a malformed request behind the current one is answered with, when its turn comes.
+    /// The status for a malformed request queued behind the current one, sent when its turn comes.
     private var waitingRefusal: HTTPResponseStatus?
     private var isReadHeldBack = false
     private var isInputClosed = false

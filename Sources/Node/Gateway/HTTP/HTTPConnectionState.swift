@@ -25,7 +25,7 @@ public struct HTTPConnectionState: Sendable {
         public init() {}
     }
 
-    /// What follows the end of a response.
+    /// The step that follows the end of a response.
     enum Continuation: Equatable {
         case nextRequest
         /// The request is still coming, and what is left of it must be read (or the connection closed) first.
@@ -33,7 +33,7 @@ public struct HTTPConnectionState: Sendable {
         case close
     }
 
-    /// What an overdue peer gets.
+    /// The action to take on an overdue peer.
     enum Expiry: Equatable {
         case none
         case close
@@ -155,7 +155,7 @@ public struct HTTPConnectionState: Sendable {
         return own.map { min($0, stalled) } ?? stalled
     }
 
-    /// What is due now.
+    /// Returns the action that is due now.
     func expire(at now: NIODeadline) -> Expiry {
         guard let deadline, now >= deadline else { return .none }
         if case .receiving(_, _, false) = phase, !isResponseStarted, stalledSince == nil { return .requestTimeout }

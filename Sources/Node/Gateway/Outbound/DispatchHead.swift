@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What stands before the body of a dispatch: `{"op":0,"s":17,"t":"MESSAGE_CREATE","d":`.
+/// The prefix before the body of a dispatch: `{"op":0,"s":17,"t":"MESSAGE_CREATE","d":`.
 ///
 /// Written for every subscriber of every event, so it is put together from ready-made pieces without an allocation.
 enum DispatchHead {

@@ -2,7 +2,7 @@ import FluxCore
 import FluxRealtime
 import NIOCore
 
-/// What a connection has to send next: frames, one behind the other in one buffer.
+/// A connection's pending output: frames, one behind the other in one buffer.
 ///
 /// A payload becomes a text frame of its own; with `zlib-stream` a binary frame with its part of the stream; in batch
 /// mode an element of the array of the frame that is open (protocol 7.2, 10.4). A frame's bytes are complete and in

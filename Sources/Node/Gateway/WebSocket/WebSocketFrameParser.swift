@@ -10,7 +10,7 @@ import NIOCore
 ///
 /// Departure from the RFC: whether text is UTF-8 is checked when its message is complete, not at the first bad byte.
 struct WebSocketFrameParser: Sendable {
-    /// What the peer said. Payloads are unmasked.
+    /// An event received from the peer. Payloads are unmasked.
     enum Event: Equatable {
         /// A whole message. Clients may send their JSON as either kind (protocol 7.2); text is valid UTF-8.
         case message(ByteBuffer)

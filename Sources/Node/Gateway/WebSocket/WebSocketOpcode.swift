@@ -1,4 +1,4 @@
-/// What a WebSocket frame carries (RFC 6455, section 5.2). The other eleven values are reserved and refused.
+/// The type of a WebSocket frame (RFC 6455, section 5.2). The other eleven values are reserved and refused.
 enum WebSocketOpcode: UInt8, Sendable {
     case continuation = 0x0
     case text = 0x1

@@ -155,7 +155,7 @@ struct AdminClient: Sendable {
         throw watch.hasFired ? Unanswered.silent : .closed
     }
 
-    /// What the node says in its refusal, or that it refused.
+    /// Builds a failure with the message of the node's refusal, or a generic one.
     private static func failure(_ status: HTTPResponseStatus, _ body: String) -> CommandFailure {
         if let refusal = try? JSON.parse(Array(body.utf8)), let message = refusal["error"]?.stringValue,
             let code = refusal["code"]?.stringValue, let exit = ExitStatus.allCases.first(where: { $0.code == code })

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What `flux admin provision` asks for: people, guilds, channels, and who is a member where.
+/// The request that `flux admin provision` sends: people, guilds, channels, and who is a member where.
 ///
 /// Guild g has the people `g·M … g·M + M − 1`, counted round; the first of them owns it. With N = G·M everybody is in
 /// exactly one guild.
@@ -21,7 +21,7 @@ public struct ProvisionRequest: Sendable, Equatable {
     public var members: Int
     /// How many text channels each guild has.
     public var channels: Int
-    /// What usernames begin with. The same prefix again finds the accounts and guilds that it made before.
+    /// The prefix of the usernames. The same prefix again finds the accounts and guilds that it made before.
     public var prefix: String
     /// A request of parts.
     public init(users: Int, guilds: Int, members: Int, channels: Int, prefix: String) {

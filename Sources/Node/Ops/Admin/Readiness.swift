@@ -68,7 +68,7 @@ public final class Readiness: Sendable {
         }
     }
 
-    /// What stands against traffic, in a fixed order.
+    /// The current reasons not to take traffic, in a fixed order.
     var current: [Reason] { reasons.withLockedValue { $0.sorted() } }
 
     /// `{"ready": …, "reasons": [{"code": …, "message": …}]}`

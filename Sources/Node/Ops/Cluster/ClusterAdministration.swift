@@ -4,8 +4,8 @@ import FluxRealtime
 import FluxSecurity
 import FluxStore
 
-/// What an operator can see and do about the cluster through any of its nodes. Answers are what the admin API sends; every
-/// change may be repeated.
+/// The cluster queries and actions that an operator has on any node. The admin API sends the answers as they are; every change may be
+/// repeated.
 struct ClusterAdministration: Sendable {
     /// How long a token may live: a second to 30 days.
     static let tokenLifetimes: ClosedRange<Int> = 1...(30 * 86_400)
@@ -14,7 +14,7 @@ struct ClusterAdministration: Sendable {
     let identity: MemberIdentity
     /// Where it is reached by nodes.
     let advertised: PeerAddress
-    /// What it speaks with other nodes.
+    /// The wire versions that the node supports.
     let versions: WireVersionRange
     /// Whether other nodes can reach the database.
     let sharesDatabase: Bool
@@ -114,7 +114,7 @@ struct ClusterAdministration: Sendable {
     static let drainTime = Duration.seconds(60)
     /// How long a leaving node waits for others to copy its files.
     private static let copyTime = Duration.seconds(30)
-    /// What an operator has to know after a drain that failed: it was not taken back.
+    /// The notice to an operator that a failed drain is still in effect.
     static let stillDrains = "The node is still draining: `flux node undrain` ends that."
     /// The same where it is not known how far the drain came.
     static let mayDrain = "The node may drain all the same (`flux node ls`): `flux node undrain` ends that."

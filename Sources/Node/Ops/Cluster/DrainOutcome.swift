@@ -1,13 +1,13 @@
 import FluxStore
 
-/// What a drain has come to. That the node's part in the cluster has ended it is not enough: it also ends where nobody is
-/// left who could take the slots, and who stops the machine then takes the slots with it.
+/// The outcome of a drain. It is not enough that the node's cluster layer has ended the drain: a drain also ends when no node is left to
+/// take the slots. Stopping the machine then takes the slots down with it.
 struct DrainOutcome {
     /// Another member.
     struct Other {
         /// Whether the node holds it to live.
         var isReached: Bool
-        /// What it last said of itself in Postgres.
+        /// The state that the node last recorded in Postgres.
         var state: NodeState
     }
 

@@ -14,7 +14,7 @@ struct IdentityFile: Sendable {
         self.logger = logger
     }
 
-    /// What the node is; nil for a node that is new.
+    /// Reads the node's identity; nil for a node that is new.
     func read() throws(CommandFailure) -> MemberIdentity? {
         guard let bytes = try identity.read(onExposed: { warn(identity) }) else { return nil }
         do throws(MemberIdentityError) {

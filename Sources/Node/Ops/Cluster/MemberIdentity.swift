@@ -20,7 +20,7 @@ struct MemberIdentity: Sendable, Equatable {
     let cluster: ClusterID
     /// Its number.
     let node: NodeID
-    /// What it is called, for ever.
+    /// The node's permanent name.
     let name: String
     /// The cluster's authority: certificate and key.
     let authority: TLSIdentity

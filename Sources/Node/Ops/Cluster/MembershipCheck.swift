@@ -17,7 +17,7 @@ struct MembershipCheck: Sendable {
     let store: ClusterStore
     let logger: Logger
 
-    /// What the node is from now on. `known` is what its data directory says; nil for a new node.
+    /// Establishes the node's identity from now on. `known` is the identity in its data directory; nil for a new node.
     func establish(_ known: MemberIdentity?) async throws(CommandFailure) -> MemberIdentity {
         try await explained {
             guard let known else { return try await beginCluster() }

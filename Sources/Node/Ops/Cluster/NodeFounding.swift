@@ -7,7 +7,7 @@ struct NodeFounding: Sendable {
     /// Whether a cluster that is there, of the database or of the data directory, is over.
     var isAnew = false
 
-    /// What the node of the data directory is, made now or before.
+    /// Returns the identity of the data directory's node, created now or earlier.
     func run() async throws -> MemberIdentity {
         let directory = try DataDirectory(configuration.dataDirectory)
         defer { withExtendedLifetime(directory) {} }

@@ -3,7 +3,7 @@ import FluxSecurity
 import Logging
 import NIOCore
 
-/// What `flux node join` was told: whom to ask, and the token that lets the node in.
+/// The arguments of `flux node join`: whom to ask, and the token that lets the node in.
 public struct NodeJoining: Sendable {
     let address: Endpoint
     let token: JoinToken
@@ -65,7 +65,7 @@ extension Endpoint {
 }
 
 extension CommandFailure {
-    /// What a failed join means for the process.
+    /// Converts a failed join into a failure of the process.
     init(_ error: JoinError, at address: Endpoint, name: String) {
         switch error {
         case .refused(.nameTaken):

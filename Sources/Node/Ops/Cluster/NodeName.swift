@@ -1,8 +1,7 @@
 import Foundation
 
 extension NodeConfiguration {
-    /// What a node is called that has no name yet: what is configured, or the machine's name as a node's may be: lower case,
-    /// the first label alone.
+    /// The name for a node that has none yet: the configured one, or else the first label of the machine's name, in lower case.
     var newNodeName: String {
         if let name { return name }
         let label = ProcessInfo.processInfo.hostName.lowercased().prefix { $0 != "." }

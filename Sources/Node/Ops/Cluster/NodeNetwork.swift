@@ -58,7 +58,7 @@ struct NodeNetwork: Sendable {
         }
     }
 
-    /// What the transport between nodes is made with.
+    /// The configuration of the transport between nodes.
     var configuration: LinkConfiguration {
         var result = LinkConfiguration(
             cluster: identity.cluster, security: .certificates(credentials), listen: listen)

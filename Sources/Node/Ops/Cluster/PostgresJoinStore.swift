@@ -8,10 +8,10 @@ import NIOConcurrencyHelpers
 struct PostgresJoinStore: JoinStore {
     /// The tables.
     let store: ClusterStore
-    /// What nodes that join are told; nil where the database is one that no other node can reach.
+    /// The database URL given to joining nodes; nil where the database is one that no other node can reach.
     let databaseURL: Secret?
 
-    /// What to do about a Postgres that only its own node reaches.
+    /// Advice for a Postgres that only its own node can reach.
     static let privateDatabase =
         "this node runs a private Postgres, which no other node can reach; a cluster needs one that all nodes reach: "
         + "start one (`flux postgres run` on this machine is enough for a try) and name it as database.url"

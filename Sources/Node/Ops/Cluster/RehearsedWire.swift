@@ -6,7 +6,7 @@ enum RehearsedWire {
     /// The variable.
     static let variable = "FLUX_WIRE"
 
-    /// What the environment asks for; this build's own dialect without the variable.
+    /// Returns the dialect that the environment asks for; this build's own dialect without the variable.
     static func dialect(
         _ environment: [String: String], isRehearsalAllowed: Bool = isDebugBuild
     ) throws(CommandFailure) -> WireDialect {

@@ -43,7 +43,7 @@ struct ConfigurationCommand: ParsableCommand {
             if !problems.isEmpty { throw ExitCode(ExitStatus.configuration.rawValue) }
         }
 
-        /// What the values name and a node could not use.
+        /// Finds the configured files that a node could not use.
         private static func unusableFiles(_ loaded: LoadedConfiguration) -> [ConfigurationProblem] {
             do throws(CommandFailure) {
                 _ = try NodeEdge.tls(loaded.configuration.tls)

@@ -34,7 +34,7 @@ struct ConfigurationOptions: ParsableArguments {
 
     mutating func validate() throws {
         for assignment in assignments where !assignment.contains("=") {
-            // What was typed may be a secret.
+            // The typed text may be a secret.
             throw ValidationError("--set: expected key=value, with the = between them")
         }
     }

@@ -1,8 +1,7 @@
 import FluxStore
 
-/// What the process tells its caller at its end. The numbers from 64 follow `sysexits.h`, so that scripts and service
-/// managers can tell a mistake in a file (do not restart) from a database that is away (do); those from 10 are about
-/// clusters and Flux's own.
+/// The exit status of the process. The numbers from 64 follow `sysexits.h`, so that scripts and service managers can tell a mistake in a
+/// file (do not restart) from a database that is away (do); those from 10 are about clusters and Flux's own.
 public enum ExitStatus: Int32, Sendable, CaseIterable {
     /// Done; for `node run`: stopped after a full drain.
     case success = 0
@@ -61,7 +60,7 @@ extension ExitStatus {
         }
     }
 
-    /// What it means, in the words of `flux --help`.
+    /// The meaning of the status, as `flux --help` prints it.
     public var meaning: String {
         switch self {
         case .success: "done"
@@ -88,7 +87,7 @@ extension ExitStatus {
 public struct CommandFailure: Error, Sendable, CustomStringConvertible {
     /// The process's exit status.
     public let status: ExitStatus
-    /// What went wrong and, where there is one, what to do. Passwords in addresses are masked.
+    /// The problem and, if there is one, its remedy. Passwords in addresses are masked.
     public let message: String
 
     /// A failure.
@@ -107,7 +106,7 @@ struct LoggedFailure: Error {
 }
 
 extension CommandFailure {
-    /// What a failure of Postgres means for the process.
+    /// Converts a Postgres error into a failure of the process.
     init(_ error: StoreError) {
         let status: ExitStatus =
             switch error {

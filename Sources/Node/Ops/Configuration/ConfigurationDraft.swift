@@ -130,7 +130,7 @@ struct ConfigurationDraft {
         }
     }
 
-    /// What no key can know alone.
+    /// Checks the rules that involve several keys.
     private mutating func checkWhole() {
         let tls = configuration.tls
         if (tls.certificate == nil) != (tls.key == nil) {

@@ -2,16 +2,16 @@
 public struct ConfigurationKey: Sendable {
     /// Dotted path, `limits.message_length`.
     public let path: String
-    /// What may stand there, as a phrase.
+    /// The allowed values, as a phrase.
     public let allowed: String
-    /// What the key does, in one or two sentences.
+    /// The key's purpose, in one or two sentences.
     public let summary: String
     /// Whether the value must never be shown.
     public let isSecret: Bool
 
     let write: @Sendable (ConfigurationText, inout NodeConfiguration) -> Bool
     let read: @Sendable (NodeConfiguration) -> ConfigurationText?
-    /// What is wrong with a text that is refused, where that can be said more closely than by `allowed`.
+    /// Explains why a text is refused, where a more precise reason than `allowed` exists.
     let objection: @Sendable (String) -> String?
 
     init<Value: Sendable>(

@@ -85,6 +85,6 @@ public struct LoadedConfiguration: Sendable {
     public let configuration: NodeConfiguration
     /// Where each key that is not a default was set, by path.
     public let places: [String: ConfigurationProblem.Place]
-    /// What deserves a look but stops nothing.
+    /// Problems that deserve a look but stop nothing.
     public let warnings: [String]
 }

@@ -24,7 +24,7 @@ public struct ConfigurationProblem: Error, Sendable, Equatable, CustomStringConv
 
     /// Where it stands.
     public let place: Place
-    /// What is wrong and what is allowed. Passwords in addresses are masked.
+    /// The problem and the allowed values. Passwords in addresses are masked.
     public let message: String
 
     init(place: Place, message: String) {

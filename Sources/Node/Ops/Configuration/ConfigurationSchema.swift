@@ -8,7 +8,7 @@ public enum ConfigurationSchema {
     struct Section: Sendable {
         /// The name with which its keys' paths begin; empty for the top level.
         let name: String
-        /// What the group is about.
+        /// A summary of the group.
         let summary: String
         let keys: [ConfigurationKey]
     }

@@ -2,13 +2,13 @@
 ///
 /// `parse` and `render` are inverse: what `render` writes, `parse` reads back as the same value.
 struct ConfigurationValueType<Value: Sendable>: Sendable {
-    /// What may stand there, as a phrase: "a whole number from 1 to 64".
+    /// The allowed values, as a phrase: "a whole number from 1 to 64".
     let allowed: String
     /// The value, or nil where the text is refused.
     let parse: @Sendable (ConfigurationText) -> Value?
     /// The text of a value; nil where the key is left empty.
     let render: @Sendable (Value) -> ConfigurationText?
-    /// What is wrong with a text that is refused, where that can be said more closely than by `allowed`.
+    /// Explains why a text is refused, where a more precise reason than `allowed` exists.
     private(set) var objection: @Sendable (String) -> String? = { _ in nil }
 
     init(

@@ -37,7 +37,7 @@ public struct Endpoint: Sendable, Hashable, CustomStringConvertible, LosslessStr
     /// Whether it stands for every address of the machine: good for listening, not for connecting.
     var isEveryAddress: Bool { ["0.0.0.0", "::"].contains(host) }
 
-    /// What keeps a text from being an endpoint, where it is one of the usual mistakes.
+    /// Explains why a text is not an endpoint, if it has one of the usual mistakes.
     static func objection(to text: String) -> String? {
         if text.contains("://") { return "an address has no http:// and no path here, only host:port" }
         let parts = text.split(separator: ":", omittingEmptySubsequences: false)

@@ -1,6 +1,6 @@
 import Foundation
 
-/// What people mean by a text that they typed, pasted, or had a program write.
+/// Recovers the intended value from text that people typed, pasted, or had a program write.
 extension String {
     /// Of a value in a shell, a file of variables or a file of its own: without white space around it, and without quotation
     /// marks around the whole, which programs that know no shell syntax leave there.

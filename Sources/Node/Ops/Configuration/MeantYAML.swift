@@ -39,7 +39,7 @@ enum MeantYAML {
         }
     }
 
-    /// What stands in quotes already stays as it is, to the end of the line when they are not closed there.
+    /// Text already in quotes stays as it is, up to the end of the line if the quotes are not closed there.
     private static func plainlyQuoted(_ rest: inout Substring) -> String {
         let mark = rest.removeFirst()
         var text = String(mark)

@@ -170,7 +170,7 @@ extension NodeConfiguration {
         public init() {}
     }
 
-    /// What is logged, and how.
+    /// The settings for the log's content and format.
     public struct LogSettings: Sendable, Equatable {
         /// Levels, from chatty to silent.
         public enum Level: String, Sendable, CaseIterable {
@@ -209,7 +209,7 @@ extension NodeConfiguration {
         /// The defaults of the protocol.
         public init() {}
 
-        /// What a bucket of the API allows.
+        /// The allowance of an API bucket.
         public subscript(bucket: RateLimitBucket) -> Allowance {
             get { buckets[bucket] ?? global }
             set { buckets[bucket] = newValue }

@@ -10,7 +10,7 @@ struct DemoWriter {
     let directMessages: DirectMessages
     let passwordHash: String
 
-    /// What is left to be done, in one transaction.
+    /// The statements still to run, in one transaction.
     private(set) var statements: [Statement] = []
 
     private let now = Timestamp.now()

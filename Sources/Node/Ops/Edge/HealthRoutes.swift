@@ -16,7 +16,7 @@ struct HealthRoutes: Sendable {
         }
     }
 
-    /// What was true a moment ago is of no use to anybody.
+    /// Builds an answer that must not be cached: a stale health status is useless.
     private static func answer(_ bytes: [UInt8], status: Int = 200) -> Answer {
         var answer = Answer.json(bytes, status: status)
         answer.headers[.cacheControl] = "no-store"

@@ -10,11 +10,11 @@ import Logging
 import NIOCore
 import ServiceLifecycle
 
-/// What clients meet: the API's routes, the gateway, and the port that both share.
+/// The client-facing side of a node: the API's routes, the gateway, and the port that both share.
 struct NodeEdge: Sendable {
     /// Accounts and credentials; its `maintain` has to run as long as the port is open.
     let accounts: AccountSystem
-    /// What the root of the port answers with; its `maintain` has to run as long as the port is open.
+    /// The web client served at the root of the port; its `maintain` has to run as long as the port is open.
     private(set) var webClient: WebClient
     /// Where files are.
     let storage: ClusterStorage

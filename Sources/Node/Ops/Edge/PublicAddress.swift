@@ -3,7 +3,7 @@ struct PublicAddress: Sendable, Equatable {
     /// `http://host:port` or `https://…`, without a slash at its end.
     let origin: String
 
-    /// What is configured, or what follows from the address and from TLS.
+    /// Uses the configured URL, or derives one from the address and the TLS settings.
     init(_ configuration: NodeConfiguration, listen: Endpoint) {
         if let given = configuration.publicURL {
             origin = given

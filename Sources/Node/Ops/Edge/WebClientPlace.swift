@@ -4,7 +4,7 @@ import Logging
 
 /// Where a node finds the web client that it serves.
 struct WebClientPlace {
-    /// What the configuration says; nil where it says nothing.
+    /// The configured location; nil if none is set.
     let configured: String?
     /// Where the program lies; links are followed.
     var program = URL(fileURLWithPath: Bundle.main.executablePath ?? "flux").resolvingSymlinksInPath().path

@@ -1,8 +1,7 @@
 import FluxRealtime
 import NIOConcurrencyHelpers
 
-/// What the engine counts, as metrics. Its census is taken on the event loops, so it is asked for before a scrape and
-/// written in it.
+/// The engine's counts, as metrics. Its census is taken on the event loops, so it is asked for before a scrape and written in it.
 final class EngineMetrics: Sendable {
     private struct State {
         var realtime: Realtime?

@@ -1,4 +1,4 @@
-/// What is known of a metric by its name: what it counts, and into which buckets.
+/// The definition of a named metric: the quantity that it counts, and its buckets.
 public struct MetricDefinition: Sendable, Equatable {
     /// Prometheus's types.
     public enum Kind: String, Sendable {

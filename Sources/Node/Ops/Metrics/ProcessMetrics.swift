@@ -6,7 +6,7 @@ import Foundation
     import Darwin
 #endif
 
-/// What the operating system knows of this process, read at each scrape from `/proc` (nothing where there is none).
+/// The operating system's figures for this process, read from `/proc` at each scrape (none without `/proc`).
 struct ProcessMetrics: Sendable {
     private let startSeconds = Date().timeIntervalSince1970
 

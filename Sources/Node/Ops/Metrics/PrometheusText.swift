@@ -3,7 +3,7 @@ public struct PrometheusText: Sendable {
     /// The media type of the format.
     public static let contentType = "text/plain; version=0.0.4; charset=utf-8"
 
-    /// What has been written.
+    /// The text written so far.
     public private(set) var text = ""
 
     /// Nothing written yet.

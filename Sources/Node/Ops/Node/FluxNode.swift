@@ -68,7 +68,7 @@ public final class FluxNode: Sendable {
     /// - Parameter joining: joins a cluster first, where the node is no member yet.
     /// - Throws: ``CommandFailure`` when it could not start or had to end.
     public func run(joining: NodeJoining? = nil) async throws {
-        // What is wrong with the configuration is said before anything is made or started.
+        // Configuration errors are reported before anything is created or started.
         _ = try NodeEdge.tls(configuration.tls)
         let directory = try DataDirectory(configuration.dataDirectory)
         let group = MultiThreadedEventLoopGroup(numberOfThreads: configuration.loops ?? System.coreCount)
@@ -91,7 +91,7 @@ public final class FluxNode: Sendable {
 
     // MARK: Layers, each of which runs the next one inside
 
-    /// What every layer needs.
+    /// The resources that every layer needs.
     private struct Place: Sendable {
         let directory: DataDirectory
         let group: MultiThreadedEventLoopGroup
@@ -258,7 +258,7 @@ public final class FluxNode: Sendable {
 
     // MARK: Parts
 
-    /// What the node's part in the cluster finds out, as readiness; and that this process has to end.
+    /// Callbacks that turn the cluster layer's findings into readiness, and that report when this process has to end.
     private var clusterEvents: ClusterEvents {
         var events = ClusterEvents()
         events.unready = { [readiness] reason, applies in

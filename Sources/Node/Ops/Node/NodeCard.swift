@@ -1,8 +1,8 @@
 import FluxCore
 import Foundation
 
-/// What a running node tells local tools about itself, in `node.json` of its data directory: which process it is and the
-/// addresses it has bound, which port 0 leaves to the system.
+/// A running node's description for local tools, in `node.json` of its data directory: which process it is and the addresses it has bound,
+/// which port 0 leaves to the system.
 ///
 /// The file is there from the moment the node serves until it begins to stop.
 struct NodeCard: Sendable {

@@ -13,7 +13,7 @@ struct NodeDatabase: Sendable {
     let url: String
     /// For heartbeats, which must not wait behind anything else.
     let control: Database
-    /// What the node is.
+    /// The node's identity.
     let identity: MemberIdentity
 
     /// Opens it, in the order in which it can go wrong. On a failure nothing is left open.
@@ -61,7 +61,7 @@ struct NodeDatabase: Sendable {
         var settings = DatabaseConfiguration(url: url, applicationName: "flux/control", connections: 1)
         settings.callTimeout = patience
         do throws(StoreError) {
-            // What is wrong with the database is said before anything is made in it.
+            // Problems with the database are reported before anything is created in it.
             try await DatabaseInspection(url: url, logger: logger).run()
             let control = try Database(configuration: settings, logger: logger)
             do throws(StoreError) {

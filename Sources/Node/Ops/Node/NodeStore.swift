@@ -21,7 +21,7 @@ struct NodeStore: Sendable {
 
     /// For heartbeats, which must not wait behind anything else.
     var control: Database { opened.control }
-    /// What the node is.
+    /// The node's identity.
     var identity: MemberIdentity { opened.identity }
     /// How other nodes reach the database; nil for a server of the node's own, which they do not.
     var sharedURL: String? { opened.server == nil ? opened.url : nil }

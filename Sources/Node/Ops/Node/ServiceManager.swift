@@ -9,7 +9,7 @@ import Foundation
 /// Tells the service manager that started the process how far it is: `sd_notify(3)`, one datagram to the socket that
 /// `NOTIFY_SOCKET` names. Without one, or when nobody reads it, nothing happens: a node does not depend on being watched.
 struct ServiceManager: Sendable {
-    /// What there is to tell.
+    /// A state to report to the service manager.
     enum State: String {
         /// The node serves.
         case ready = "READY=1"

@@ -1,10 +1,10 @@
-/// What the signals mean that ask a process to stop, by the times at which they come.
+/// Interprets the signals that ask a process to stop, by their arrival times.
 struct StopSignals {
     /// Signals that come so soon after the first one are of the same wish: a terminal sends a Ctrl-C to everybody, and
     /// whoever started the process passes it on.
     static let echo = Duration.seconds(1)
 
-    /// What to do about a signal.
+    /// The action that a signal calls for.
     enum Meaning {
         /// Stop in good order.
         case stop

@@ -2,7 +2,7 @@ import { ApiError } from "../api/api";
 import type { Access } from "../api/http";
 import type { Id, OwnUser } from "../model/types";
 
-/** What registration, log-in and refresh answer. */
+/** The response to registration, log-in and refresh. */
 export interface Grant {
   user: OwnUser;
   expires_in: number;
@@ -14,12 +14,12 @@ export interface Login {
   readonly until: number;
 }
 
-/** What the access cookie's keeper needs of the world; tests have their own. */
+/** The dependencies of the access cookie's keeper; tests have their own. */
 export interface AccessWorld {
   now(): number;
   /** Asks the server for a new pair of cookies. */
   refresh(): Promise<Grant>;
-  /** What all tabs know of the login. */
+  /** Reads the login that all tabs share. */
   read(): Login | undefined;
   write(login: Login | undefined): void;
   /** Runs one such task at a time in all tabs, where the browser can do that. */

@@ -4,7 +4,7 @@ export class ApiError extends Error {
   readonly status: number;
   /** The contract's code (docs/protocol.md, "Errors"); 0 when there is none. */
   readonly code: number;
-  /** What is wrong with each field of a form, by its path: `username`, `embeds.0.title`. */
+  /** The error of each form field, by its path: `username`, `embeds.0.title`. */
   readonly fields: Readonly<Record<string, { code: string; message: string }>>;
   /** Seconds to wait before another try, when the server said so. */
   readonly retryAfter: number | undefined;

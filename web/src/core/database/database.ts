@@ -1,8 +1,8 @@
 import { Notes } from "./notes";
 
 /**
- * What lies in a person's database in this browser. A change here is a new `version`, with a step in `upgrade`: what people have not yet sent
- * is in it.
+ * The layout of a person's database in this browser. A change here needs a new `version`, with a step in `upgrade`, because the database
+ * holds people's unsent work.
  */
 const version = 1;
 export type Shelf = "jobs" | "files" | "drafts" | "channels" | "state";

@@ -1,8 +1,8 @@
 import type { Change } from "./database";
 
 /**
- * What people have written and the database is still taking in. A page that closes at that moment takes it along, but what stands in
- * `localStorage` is there at once: the next page makes up for it. Each record has one note, its latest.
+ * Notes of people's writes that the database is still storing. A page that closes at that moment loses the write, but `localStorage` stores
+ * at once, so the next page repeats it. Each record has one note, its latest.
  */
 export class Notes {
   readonly #prefix: string;
@@ -21,7 +21,7 @@ export class Notes {
     };
   }
 
-  /** What pages that closed did not bring to an end. */
+  /** Returns the changes that closed pages left unfinished. */
   left(): readonly Change[] {
     const names = reach((storage) => Object.keys(storage)) ?? [];
     return names.flatMap((name) => {

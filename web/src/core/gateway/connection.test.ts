@@ -30,7 +30,7 @@ class Line {
     return this.take({ is: "due" });
   }
 
-  /** What was sent, by opcode. */
+  /** The opcodes of the sent payloads. */
   get sent(): number[] {
     return this.deeds.flatMap((deed) => (deed.do === "send" ? [deed.payload.op] : []));
   }

@@ -1,6 +1,6 @@
 import { Op, type Payload } from "./payloads";
 
-/** What happens to the connection. `socket` names the one it happened to: what an old one says late means nothing. */
+/** An event on the connection. `socket` names the socket it happened to: late events from an old one are ignored. */
 export type Signal =
   | { is: "wanted" }
   | { is: "unwanted" }
@@ -15,7 +15,7 @@ export type Signal =
   /** Whether somebody sits at the page, or has been away for long. */
   | { is: "attended"; present: boolean };
 
-/** What the shell has to do about it. */
+/** An action that the shell has to perform in response. */
 export type Deed =
   /** `renew`: the server did not take the access cookie. */
   | { do: "dial"; socket: number; renew: boolean }

@@ -26,7 +26,7 @@ interface Waiting {
   failed(error: Error): void;
 }
 
-/** What comes within a frame of the screen is shown together. */
+/** Events that arrive within one screen frame are shown together. */
 const frame = 16;
 /** The server answers within 30 s, be it with a refusal. */
 const answerTime = 35_000;

@@ -1,4 +1,4 @@
-/** What the gateway speaks (docs/protocol.md, "Gateway"). */
+/** The gateway's payloads (docs/protocol.md, "Gateway"). */
 export interface Payload {
   op: number;
   d?: unknown;

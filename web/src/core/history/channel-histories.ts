@@ -168,7 +168,7 @@ export class ChannelHistories implements Histories {
         this.#forget(channel);
         continue;
       }
-      // What an earlier visit knew of reading may be long out of date.
+      // The read position from an earlier visit may be long out of date.
       if (history.isKept) history.readUpTo = this.#world.store.readUpTo(channel);
       if (!this.#left.has(channel)) this.#world.opened(channel);
       if (!this.#isUpToDate(channel, history)) changed.push(channel);

@@ -8,7 +8,7 @@ import { follows, type LogAnswer, type Place } from "./log";
 /** `isLog`: the log told it afterwards, which leaves out numbers that were never committed. */
 type Step = { event: Logged; isLog: boolean } | { place: Place };
 
-/** What has to be asked for now that no request is under way any more. */
+/** The data to fetch now that no request is in flight any more. */
 export interface Doubts {
   /** Messages of which it is not known whether a reaction is counted. */
   readonly unsure: readonly Id[];

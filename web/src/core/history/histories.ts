@@ -10,7 +10,7 @@ export interface Timeline {
   readonly hasOlder: boolean;
   readonly hasNewer: boolean;
   readonly loading: "older" | "newer" | "around" | null;
-  /** What went wrong with the last page; `retry` asks again. */
+  /** The error from loading the last page; `retry` asks again. */
   readonly error: Error | null;
   /** The message that was read last when the channel was opened: the line "New" stands behind it, and stays there during the visit. */
   readonly readUpTo: Id | null;

@@ -4,7 +4,7 @@ import { Cell } from "../reactive";
 export const languages = ["en", "de"] as const;
 export type Language = (typeof languages)[number];
 
-/** What the interface speaks; app/look.ts changes it when the words are there. */
+/** The language of the interface; app/look.ts changes it when the words are there. */
 export const language = new Cell<Language>("en");
 
 /** The first of the browser's languages that the interface has. */

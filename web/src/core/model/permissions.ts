@@ -2,7 +2,7 @@ import type { Bits, Guild, Id, Member, Overwrite, Role } from "./types";
 
 const bit = (place: number) => 1n << BigInt(place);
 
-/** What members may do (docs/protocol.md, "Permissions"). */
+/** The members' permissions (docs/protocol.md, "Permissions"). */
 export const Permission = {
   createInvites: bit(0),
   kickMembers: bit(1),
@@ -39,15 +39,15 @@ export const Permission = {
 
 const named = [...Array(39).keys(), 40, 46, 49, 50, 51, 52];
 export const allPermissions = named.reduce((all, place) => all | bit(place), 0n);
-/** What `@everyone` may do in a new guild. */
+/** The permissions of `@everyone` in a new guild. */
 export const usualPermissions = [0, 6, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 38].reduce((a, b) => a | bit(b), 0n);
-/** What the people in a direct message may do there. */
+/** The permissions of the people in a direct message. */
 export const directPermissions = [6, 10, 11, 14, 15, 16, 18, 20, 21, 25, 31].reduce((a, b) => a | bit(b), 0n);
 
 const whileTimedOut = Permission.viewChannel | Permission.readHistory;
 const needSending = Permission.sendSpoken | Permission.attachFiles | Permission.embedLinks | Permission.mentionEveryone;
 
-/** What a member may do in the guild as a whole. `roleOf` finds the guild's roles; `@everyone` has the guild's id. */
+/** Returns a member's guild-wide permissions. `roleOf` finds the guild's roles; `@everyone` has the guild's id. */
 export function guildPermissions(
   guild: Pick<Guild, "id" | "owner_id">,
   member: Pick<Member, "roles"> & { user: { id: Id } },
@@ -58,7 +58,7 @@ export function guildPermissions(
   return base & Permission.administrator ? allPermissions : base;
 }
 
-/** What is left of them in a channel with these overwrites. */
+/** Returns the permissions that remain in a channel with these overwrites. */
 export function channelPermissions(
   base: bigint,
   guild: Id,

@@ -149,7 +149,7 @@ export interface Message {
   webhook_id?: Id;
   message_reference?: { type?: number; channel_id: Id; message_id?: Id; guild_id?: Id };
   referenced_message?: Message | null;
-  /** What a forwarded message said. */
+  /** The content of a forwarded message. */
   message_snapshots?: { message: Pick<Message, "content" | "attachments" | "embeds" | "timestamp"> }[];
   /** The command that a bot answers. */
   interaction?: { name: string; user: User };
@@ -209,7 +209,7 @@ export interface Invite {
   created_at?: string;
 }
 
-/** What one wants to hear of a guild, as `PATCH /users/@me/guilds/{guild}/settings` takes it. */
+/** A person's notification settings for a guild, as `PATCH /users/@me/guilds/{guild}/settings` takes them. */
 export interface GuildSettings {
   guild_id: Id;
   muted?: boolean;

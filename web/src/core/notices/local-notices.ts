@@ -3,7 +3,9 @@ import type { NoticeChoice, Notices } from "./notices";
 
 const choiceKey = "flux.notices";
 
-/** What the person has chosen, and the number in the title. Notifications themselves come from `Speaker`, which loads after the page. */
+/**
+ * The person's notification choices, and the number in the title. Notifications themselves come from `Speaker`, which loads after the page.
+ */
 export class LocalNotices implements Notices {
   readonly choice = new Cell<NoticeChoice>({ desktop: true, sound: true });
   readonly permission = new Cell(permitted());

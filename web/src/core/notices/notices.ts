@@ -1,6 +1,6 @@
 import type { Value } from "../reactive";
 
-/** What this browser does when a message calls the person. */
+/** The ways in which this browser notifies the person of a message. */
 export interface NoticeChoice {
   readonly desktop: boolean;
   readonly sound: boolean;
@@ -10,11 +10,11 @@ export interface NoticeChoice {
 export interface Notices {
   readonly choice: Value<NoticeChoice>;
   choose(change: Partial<NoticeChoice>): void;
-  /** What the browser allows: "missing" where it knows no notifications, as on plain HTTP. */
+  /** The browser's notification permission: "missing" where it knows no notifications, as on plain HTTP. */
   readonly permission: Value<"granted" | "denied" | "default" | "missing">;
   /** Asks for the permission; only from within a click. */
   ask(): Promise<void>;
-  /** What the page is called; the number of unread mentions goes in front of it. */
+  /** Sets the page's title; the number of unread mentions goes in front of it. */
   setTitle(title: string): void;
   /** How a click on a notification goes to a place such as `/channels/1/2/3`. */
   openWith(go: (address: string) => void): void;

@@ -4,7 +4,7 @@ import { RelationshipType } from "../model/types";
 import type { Memory } from "../store/memory";
 import { calls } from "../store/mentions";
 
-/** What is older has slept with the page: whoever comes back sees it without a noise. */
+/** Older messages arrived while the page slept: a returning person sees them without a sound. */
 const freshness = 60_000;
 /** The flag of a message whose author wants to disturb nobody. */
 const silent = 4096;

@@ -5,7 +5,7 @@ import { type LogAnswer, logPage } from "../history/log";
 import type { Emoji, Message, OwnUser } from "../model/types";
 import type { Job } from "./queue";
 
-/** What is known once a job is done, told as the event that will come of it, or has come. */
+/** The result of a finished job, in the form of the event that it will cause or has caused. */
 export interface Outcome {
   readonly t: string;
   readonly d: unknown;

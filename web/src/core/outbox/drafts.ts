@@ -1,7 +1,7 @@
 import type { Id } from "../model/types";
 import type { Draft } from "./outbox";
 
-/** What stands unsent in the fields of channels: text, reply and files. It survives another channel, a reload and a closed tab. */
+/** The unsent drafts of channels: text, reply and files. They survive a channel switch, a reload and a closed tab. */
 export interface Drafts {
   /** Empty where nothing was written. All are known as soon as the phase is "in". */
   get(channel: Id): Draft;

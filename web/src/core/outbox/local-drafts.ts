@@ -29,7 +29,7 @@ export class LocalDrafts implements Drafts {
     else this.#drafts.put(channel, draft);
     this.#unwritten.add(channel);
     this.#changed.add(channel);
-    // What has been sent must not stand in the field again after a reload.
+    // A sent message must not reappear in the field after a reload.
     if (isEmpty) this.flush();
     else this.#timer ??= setTimeout(() => this.flush(), pause);
   }

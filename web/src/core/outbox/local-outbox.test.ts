@@ -12,7 +12,7 @@ import type { Job } from "./queue";
 class Road {
   readonly stored: string[] = [];
   readonly tried: string[] = [];
-  /** What happens to the next jobs: an error before they arrive, or "silent": they arrive, and the answer is lost. */
+  /** The faults for the next jobs: an error before they arrive, or "silent": they arrive, and the answer is lost. */
   trouble: (Error | "silent" | "slow")[] = [];
   go = () => {};
   known = new Map<string, string>();

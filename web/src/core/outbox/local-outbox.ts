@@ -24,7 +24,7 @@ export interface OutboxWorld {
   tell(news: News): void;
 }
 
-/** What tabs say to each other. `done`: this one is no job any more, because of that. */
+/** A message between tabs. `done`: the job with this key has finished with this outcome. */
 export interface News {
   readonly done?: { readonly key: string; readonly outcome: Outcome };
 }
@@ -44,7 +44,7 @@ export class LocalOutbox implements Outbox {
   readonly #working = new Cell<ReadonlyMap<string, Work>>(new Map());
   /** Messages that the gateway has shown already, though nobody has said yet that they are stored. */
   readonly #echoed = new Cell<ReadonlySet<string>>(new Set());
-  /** What the database will hold in a moment; null for what will be gone. */
+  /** The jobs that the database will hold in a moment; null for those that will be gone. */
   readonly #unwritten = new Map<string, Job | null>();
   readonly #blobs = new Map<string, Blob>();
   /** Channels in which something went wrong that passes, with how often, and until when they rest. */
@@ -273,7 +273,7 @@ export class LocalOutbox implements Outbox {
     try {
       for (const job of await this.#keep.all()) kept.set(job.key, job);
     } catch {
-      return; // What is known here goes on.
+      return; // The jobs known here carry on.
     }
     for (const [key, job] of this.#unwritten) {
       if (job) kept.set(key, job);

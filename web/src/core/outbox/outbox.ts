@@ -32,7 +32,7 @@ export interface Pending {
 
 export interface DraftFile {
   readonly file: File;
-  /** What it shows, for those who do not see it. */
+  /** A description of the file, for those who cannot see it. */
   readonly description?: string;
 }
 
@@ -49,7 +49,7 @@ export interface Complaint {
   readonly text?: string;
 }
 
-/** What was done here and is not yet stored there. All of it survives a reload and a closed tab, and happens once each, in order. */
+/** The actions taken here that the server has not stored yet. They survive a reload and a closed tab, and happen once each, in order. */
 export interface Outbox {
   pending(channel: Id): readonly Pending[];
   send(channel: Id, draft: Draft): void;
@@ -63,7 +63,7 @@ export interface Outbox {
   remove(message: Message): void;
   /** Adds or takes back one's own reaction. `emoji`: the character, or `name:id`. */
   react(message: Message, emoji: string, add: boolean): void;
-  /** What the message says of a failed deed, until that is done again or forgotten. */
+  /** Returns the error that a message shows for a failed action, until the action is repeated or forgotten. */
   complaint(message: Id): Complaint | null;
   again(message: Id): void;
   forget(message: Id): void;

@@ -11,7 +11,7 @@ export interface KeptFile {
   readonly description?: string;
 }
 
-/** What somebody has done and the server does not yet have. It is plain data: it lies in the database, and other tabs read it. */
+/** A person's action that the server does not have yet. It is plain data: it lies in the database, and other tabs read it. */
 export type Job = {
   /** The nonce of a message; never changes. */
   readonly key: string;
@@ -82,7 +82,7 @@ export function isDoubtful(job: Job, now: number): boolean {
   return job.deed === "send" && now - job.writtenAt > nonceLife;
 }
 
-/** What becomes of a job that failed: nothing but patience (undefined), gone because there is nothing left to do, or changed. */
+/** Decides the fate of a failed job: it waits (undefined), is dropped because nothing is left to do, or is changed. */
 export function afterFailure(job: Job, error: unknown, now: number): Job | "done" | undefined {
   if (!(error instanceof ApiError)) {
     const message = error instanceof Error ? error.message : String(error);

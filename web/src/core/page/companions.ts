@@ -14,7 +14,7 @@ interface Page {
   attended(present: boolean): void;
 }
 
-/** What works beside the page and is not needed to read the first channel: it loads afterwards. */
+/** The helpers that work beside the page. They load later, as reading the first channel does not need them. */
 export class Companions {
   readonly #worker: Worker;
   readonly #speaker: Speaker;

@@ -12,7 +12,7 @@ interface Query {
   askedAt: number;
 }
 
-/** What the cache needs of the world around it; tests have their own. */
+/** The cache's dependencies; tests have their own. */
 export interface QueryWorld {
   now(): number;
   /** Ends after so many milliseconds. */
@@ -56,7 +56,7 @@ export class QueryCache implements Queries {
     for (const [key, query] of this.#queries) {
       if (!key.startsWith(prefix)) continue;
       query.freshUntil = 0;
-      // What is under way was asked before the change.
+      // The request in flight was made before the change.
       query.running?.abort();
       query.running = undefined;
       if (query.answer.isWatched) this.#start(query, staleAfterUsually);

@@ -1,4 +1,4 @@
-/** What is known of a question: the last answer stays while a newer one is fetched. */
+/** The state of a query: the last answer stays while a newer one is fetched. */
 export interface Answer<T> {
   readonly data: T | undefined;
   readonly error: Error | undefined;

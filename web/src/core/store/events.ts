@@ -25,7 +25,7 @@ import type { GuildCreate, Ready, WirePresence } from "./wire";
 
 type OfGuild<T> = T & { guild_id: Id };
 
-/** What each event changes. One that is not here changes nothing that the store holds. */
+/** The store update for each event. An event that is not listed changes nothing in the store. */
 const changes: Record<string, (store: Memory, d: never) => void> = {
   READY(store, d: Ready) {
     store.clear();
@@ -247,7 +247,7 @@ function putGuild(store: Memory, d: GuildCreate | { id: Id; unavailable: true })
   for (const state of d.voice_states) putVoice(store, { ...state, guild_id: d.id });
 }
 
-/** What stands for a guild that nothing is known of but its id. */
+/** The placeholder for a guild of which only the id is known. */
 const unknownGuild: Omit<Guild, "id"> = {
   name: "",
   icon: null,

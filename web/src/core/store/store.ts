@@ -18,7 +18,8 @@ import type { Value } from "../reactive";
 import type { Table } from "./table";
 
 /**
- * What the gateway has told, normalised: each object stands once, under its id. Features read it inside `useValue`; only core writes it.
+ * The state received from the gateway, normalised: each object stands once, under its id. Features read it inside `useValue`; only core
+ * writes it.
  */
 export interface Store {
   readonly me: Value<OwnUser | undefined>;
@@ -51,7 +52,7 @@ export interface Store {
   channelsOf(guild: Id): readonly Channel[];
   /** Direct messages, the last one written in first. */
   directChannels(): readonly Channel[];
-  /** What one may do in a channel, or in a guild outside of its channels. */
+  /** Returns the person's permissions in a channel, or in a guild outside of its channels. */
   permissions(place: { channel: Id } | { guild: Id }): bigint;
   /** The name and colour that a person has in a guild, or everywhere. */
   nameOf(user: Id, guild?: Id): string;

@@ -18,7 +18,7 @@ export class Table<V> {
     return cell.get();
   }
 
-  /** What is there, without a promise to tell of changes: for decisions, not for views. */
+  /** Reads a row without subscribing to changes: for decisions, not for views. */
   peek(key: string): V | undefined {
     return this.#rows.get(key);
   }

@@ -14,7 +14,7 @@ import type {
   VoiceState,
 } from "../model/types";
 
-/** What only events carry (docs/protocol.md, "READY and GUILD_CREATE"). */
+/** The types that only events carry (docs/protocol.md, "READY and GUILD_CREATE"). */
 export interface WirePresence {
   user: { id: Id };
   guild_id?: Id;

@@ -13,7 +13,7 @@ export class FakeChannel {
   epoch = 1;
   messages: Message[] = [];
   log: Logged[] = [];
-  /** What was asked, in order. */
+  /** The requests made, in order. */
   asked: string[] = [];
   fail = 0;
   #gate = Promise.resolve();

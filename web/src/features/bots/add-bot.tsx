@@ -19,7 +19,7 @@ import { botWords } from "./words";
 
 interface AddBotProps {
   application: Id;
-  /** What it asks for. */
+  /** The permissions that the bot asks for. */
   permissions: string;
   guild: Id | undefined;
 }

@@ -2,7 +2,7 @@ import type { Id, User } from "../../core/model/types";
 import { client } from "../../core/start";
 import { useQuery } from "../../ui/query";
 
-/** What makes a bot: it belongs to a person, and has a user that writes. */
+/** The application behind a bot: it belongs to a person, and has a user that writes. */
 export interface Application {
   id: Id;
   name: string;

@@ -12,7 +12,7 @@ const talk =
   Permission.addReactions |
   Permission.useOtherEmoji;
 
-/** What a bot may do, in three steps that need no list of permissions. */
+/** A bot's rights, in three levels that need no list of permissions. */
 export const bitsOf: Readonly<Record<Level, bigint>> = {
   talk,
   order:

@@ -23,7 +23,7 @@ interface ChannelMenuProps {
   onClose(): void;
 }
 
-/** What one can do with a channel or a category. */
+/** The menu of a channel or a category. */
 export function ChannelMenu({ id, at, onClose }: ChannelMenuProps) {
   const words = useWords(channelWords);
   const channel = useValue(() => client.store.channels.get(id), [id]);

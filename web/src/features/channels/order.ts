@@ -11,8 +11,8 @@ export interface Move {
 const isCategory = ({ type }: Channel) => type === ChannelType.category;
 
 /**
- * What changes when a channel or a category is put before, after or into another. `list` is the channels as they show: those without a category
- * first, then category by category.
+ * Returns the moves that put a channel or a category before, after or into another. `list` is the channels as they show: those without a
+ * category first, then category by category.
  */
 export function moved(list: readonly Channel[], id: Id, spot: Spot, otherId: Id): Move[] {
   const channel = list.find((one) => one.id === id);
@@ -34,7 +34,7 @@ export function moved(list: readonly Channel[], id: Id, spot: Spot, otherId: Id)
   return numbered(reordered(all, channel, spot, other), parent);
 }
 
-/** What changes when a channel goes up or down by one place, into the next category as well. */
+/** Returns the moves that take a channel up or down by one place, even into the next category. */
 export function stepped(list: readonly Channel[], id: Id, by: -1 | 1): Move[] {
   const channel = list.find((one) => one.id === id);
   if (!channel) return [];

@@ -25,7 +25,7 @@ const Chosen = lazily(() => import("../files/chosen").then((view) => view.Chosen
 
 interface ComposerProps {
   channel: Id;
-  /** What the channel is called, as people read it. */
+  /** The channel's display name. */
   name: string;
   /** Something was sent. */
   onSent(): void;

@@ -1,4 +1,4 @@
-/** What of a key press decides. */
+/** The relevant fields of a key press. */
 export interface Press {
   readonly key: string;
   readonly keyCode: number;
@@ -38,7 +38,7 @@ export function marked(
   return { start, end, text: mark + text.slice(start, end) + mark };
 }
 
-/** What a clipboard holds. */
+/** The contents of a clipboard. */
 export interface Clip {
   readonly text: string;
   readonly files: readonly File[];

@@ -9,7 +9,7 @@ import type { Nameable } from "./known";
 import { type Asked, type Choice, fitting } from "./suggest";
 import { composerWords } from "./words";
 
-/** What can be taken from the list above the field. `sent` is how it will be sent. */
+/** An option in the list above the field. `sent` is how it will be sent. */
 export interface Option extends Choice {
   readonly sent: string;
   readonly title: string;
@@ -21,7 +21,7 @@ export interface Option extends Choice {
 
 const most = 8;
 
-/** What fits what is being named, the best first. To be read in a view, and anew at the moment of choosing. */
+/** Returns the options that match the name being typed, the best first. To be read in a view, and anew at the moment of choosing. */
 export function optionsFor(
   { sign, query }: Asked,
   { people, roles, channels }: Nameable,

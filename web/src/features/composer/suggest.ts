@@ -1,6 +1,6 @@
 import { folded } from "../emoji/book";
 
-/** What is being named at the caret. */
+/** The name being typed at the caret. */
 export interface Asked {
   readonly sign: "@" | "#" | ":";
   readonly query: string;
@@ -8,7 +8,7 @@ export interface Asked {
   readonly from: number;
 }
 
-/** What somebody is about to name, judged by the text before the caret; undefined when it is nothing. */
+/** Finds the name being typed, from the text before the caret; undefined if there is none. */
 export function askedAt(text: string, caret: number): Asked | undefined {
   const line = text.slice(text.lastIndexOf("\n", caret - 1) + 1, caret);
   const found = /(?:^|[^\p{L}\p{N}_<:])([@#:])([\p{L}\p{N}\p{M}_.+-]{0,32})$/u.exec(line);
@@ -55,8 +55,8 @@ function rankOf({ names }: Choice, asked: string): number {
 }
 
 /**
- * What Enter or Tab takes. `shown` is the list on the screen, with the query that it answers and the choice that is marked in it. When more was
- * typed since, or the list has changed, what fits the text now counts, not the place in a list of a moment ago.
+ * Returns the choice that Enter or Tab takes. `shown` is the list on the screen, with the query that it answers and its marked choice. If
+ * more was typed since, or the list has changed, the match for the current text counts, not the position in the old list.
  */
 export function taken<C extends Choice>(
   now: { query: string; choices: readonly C[] },

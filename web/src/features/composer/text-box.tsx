@@ -117,7 +117,7 @@ export function TextBox({
       }
     }
     if ((event.key === "Enter" || event.key === "Tab") && !event.shiftKey && !event.ctrlKey && !event.metaKey) {
-      // What stands in the field at this moment counts; the list on the screen may be older.
+      // The field's current text counts; the list on the screen may be older.
       const now = askedAt(text, selectionStart);
       if (now && now.from !== closedAt) {
         const choices = optionsFor(now, nameable.get(), channel);

@@ -1,6 +1,6 @@
 import type { Id } from "../../core/model/types";
 
-/** What can be named in a channel. Names are small letters. */
+/** The names that can be mentioned in a channel, in lower case. */
 export interface Known {
   readonly people: ReadonlyMap<string, Id>;
   readonly roles: ReadonlyMap<string, Id>;
@@ -87,7 +87,7 @@ export function fromWire(sent: string, known: Known): string {
     piece.replace(mentions, (whole, sign: keyof typeof names | undefined, id, emoji, _, at) => {
       const name = sign && names[sign].get(id);
       const typed = sign ? name && `${sign[0]}${name}` : `:${emoji}:`;
-      // What stands around it may make another name of it: `#saturday` before ` tour`.
+      // The surrounding text may turn it into another name: `#saturday` before ` tour`.
       const before = piece.slice(Math.max(0, at - 1), at);
       const after = piece.slice(at + whole.length, at + whole.length + longestName);
       const isSame = typed && named(before + typed + after, known).startsWith(before + whole.replace("!", ""));

@@ -11,7 +11,7 @@ import { useWords } from "../../ui/words";
 import { nameOf } from "./people";
 import { directWords } from "./words";
 
-/** What one can do with a conversation. */
+/** The menu of a conversation. */
 export function ConversationMenu({ id, at, onClose }: { id: Id; at: Anchor; onClose(): void }) {
   const words = useWords(directWords);
   const channel = useValue(() => client.store.channels.get(id), [id]);

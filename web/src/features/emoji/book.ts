@@ -5,7 +5,7 @@ export interface Entry {
   readonly de: string;
   readonly short: readonly string[];
   readonly hasTones: boolean;
-  /** What a search looks at: all names, without accents. */
+  /** The words that a search looks at: all names, without accents. */
   readonly words: readonly string[];
 }
 
@@ -36,7 +36,7 @@ export class Book {
     return this.#short.get(name.toLowerCase());
   }
 
-  /** What is known of a character, whatever its skin tone. */
+  /** Returns the entry for a character, whatever its skin tone. */
   of(char: string): Entry | undefined {
     return this.#chars.get(bare(char));
   }

@@ -36,7 +36,7 @@ export function customEmoji(
   });
 }
 
-/** What fits a search: what communities have made first, as it is less and closer. */
+/** Returns the emoji that match a search. The communities' own come first, as they are fewer and more relevant. */
 export function search(question: string, book: Book, custom: readonly Shown[], tone: string): readonly Shown[] {
   const asked = folded(question).join("");
   const own = custom.filter(({ name }) => asked && folded(name).join("").includes(asked));

@@ -1,6 +1,6 @@
 import { remembered } from "../../core/remembered";
 
-/** What somebody has who has used none yet. */
+/** The default emoji for somebody who has used none yet. */
 const usual = ["👍", "❤️", "😂", "🎉", "🙏", "👀", "😍", "🔥"];
 const most = 24;
 /** Above this sum all counts are halved: what was liked long ago makes room. */

@@ -1,7 +1,7 @@
 import { Permission } from "../../core/model/permissions";
 import type { Id, Overwrite } from "../../core/model/types";
 
-/** What a channel says about one permission of a role or a member. */
+/** A channel's setting for one permission of a role or a member. */
 export type Answer = "allow" | "deny" | "follow";
 
 export function answerOf(overwrite: Overwrite, permission: bigint): Answer {

@@ -13,7 +13,7 @@ import { useWords } from "../../ui/words";
 import { save } from "./saving";
 import { guildSettingsWords } from "./words";
 
-/** What only the owner can do: give the community to somebody else, or end it. */
+/** The page of owner-only actions: give the community to somebody else, or end it. */
 export function EndPage({ guild }: { guild: Guild }) {
   const words = useWords(guildSettingsWords);
   const [chosen, setChosen] = useState<Id>();

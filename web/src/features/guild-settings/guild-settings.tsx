@@ -23,11 +23,11 @@ interface GuildSettingsProps {
   page: string | undefined;
   item: string | undefined;
   home: string;
-  /** What can be done with a member. */
+  /** Renders the actions available for a member. */
   tools(user: Id): ReactNode;
 }
 
-/** What those decide who run a community. Each sees the pages that their permissions open. */
+/** The settings for the people who run a community. Each sees the pages that their permissions open. */
 export function GuildSettings({ guild: id, page, item, home, tools }: GuildSettingsProps) {
   const words = useWords(guildSettingsWords);
   const guild = useValue(() => client.store.guilds.get(id), [id]);

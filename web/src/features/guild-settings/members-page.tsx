@@ -16,7 +16,7 @@ import { guildSettingsWords } from "./words";
 
 interface MembersPageProps {
   guild: Guild;
-  /** What can be done with a member. */
+  /** Renders the actions available for a member. */
   tools(user: Id): ReactNode;
 }
 

@@ -32,7 +32,7 @@ interface GuildMenuProps {
   onClose(): void;
 }
 
-/** What one can do with a community as a whole. */
+/** The menu of a community as a whole. */
 export function GuildMenu({ id, at, side = "beside", onClose }: GuildMenuProps) {
   const words = useWords(guildWords);
   const guild = useValue(() => client.store.guilds.get(id), [id]);

@@ -16,8 +16,8 @@ import { useWords } from "../../ui/words";
 import { inviteWords } from "./words";
 
 /**
- * What an invitation leads to, before one joins. Somebody without an account sees it above the form that makes one. `joins`: does so without a
- * further question.
+ * A preview of an invitation's destination, before joining. Somebody without an account sees it above the registration form. `joins`: joins
+ * without a further question.
  */
 export function Invitation({ code, joins }: { code: string; joins?: boolean }) {
   const words = useWords(inviteWords);

@@ -29,7 +29,7 @@ export function Forward({ message, onClose }: { message: Message; onClose(): voi
   const [chosen, setChosen] = useState<readonly Target[]>([]);
   const found = useValue(() => targets(typed.replace(/^[#@]/, ""), now, takesMessages), [typed, now]);
   const isChosen = ({ key }: Target) => chosen.some((other) => other.key === key);
-  // What was chosen stays in sight, whatever is looked for next.
+  // The chosen targets stay in sight, whatever is searched for next.
   const list = [...chosen.filter(({ key }) => !found.some((target) => target.key === key)), ...found];
   const isFull = chosen.length >= most;
 

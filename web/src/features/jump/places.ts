@@ -17,7 +17,8 @@ type Found = { target: Target; rank: number };
 type Fit = Match & { readonly name?: string };
 
 /**
- * What fits to what was typed: the better it fits and the more it is used, the higher. Without a word: what calls, then what is used most.
+ * Returns the targets that match the typed text, ranked by fit and by use. Without text, those that call for attention come first, then the
+ * most used.
  * @param isWanted - Leaves others out, and then also shows what was never used.
  */
 export function targets(typed: string, now: number, isWanted?: (target: Target) => boolean): Target[] {

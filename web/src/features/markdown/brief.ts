@@ -9,7 +9,7 @@ export interface Names {
   time(seconds: number, style: string): string;
 }
 
-/** What a text says, on one line and without marks: for answers, notices and screen readers. Spoilers stay hidden. */
+/** Returns a text on one line and without markup: for answers, notices and screen readers. Spoilers stay hidden. */
 export function brief(text: string, names: Names, longest = 200): string {
   const said = blocks(text.slice(0, longest * 4))
     .map((block) => sayBlock(block, names))

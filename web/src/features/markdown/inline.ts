@@ -28,12 +28,12 @@ const escaped = /[!-/:-@[-`{-~]/;
 const wordly = /[\p{L}\p{N}_]/u;
 const spacy = /\s/;
 const shrug = "¯\\_(ツ)_/¯";
-/** What stands in angle brackets: people, roles, channels, emoji, times. All of it is short. */
+/** The tokens in angle brackets: people, roles, channels, emoji, times. All of them are short. */
 const angled =
   /<(?:@!?(\d{1,20})|@&(\d{1,20})|#(\d{1,20})|(a?):(\w{1,64}):(\d{1,20})|t:(-?\d{1,13})(?::([tTdDfFsSR]))?)>/y;
 const wrapped = /<(https?:\/\/[^\s<>]{1,2048})>/iy;
 const beginning = /https?:\/\/[^\s<>/?#]/iy;
-/** What no address goes beyond: space, angles, backticks, and the punctuation of scripts that set no space after it. */
+/** The characters that end an address: space, angles, backticks, and the punctuation of scripts that set no space after it. */
 const beyond = /[\s<>`\u3000-\u303f\uff00-\uff20]/;
 const destination = /\(<?https?:\/\//iy;
 const title = /(?:\s+"[^"\n]{0,300}")?\)/y;
@@ -148,7 +148,7 @@ class Reader {
     this.#tokens.push({ type: "text", text: kind.repeat(count) });
   }
 
-  /** What waits for this: as many marks if there are such, else the nearest. Those that came after it find no counterpart any more. */
+  /** Finds the opener for this closer: one with as many marks if there is one, else the nearest. Openers after it stay unmatched. */
   #match(kind: Open["kind"], count: number): Open | undefined {
     let place = this.#open.findLastIndex((open) => open.kind === kind && open.count === count);
     if (place < 0) place = this.#open.findLastIndex((open) => open.kind === kind);
@@ -226,7 +226,7 @@ class Reader {
     }
     const url = this.#text.slice(start, end);
     if (isAddress(url)) this.#put(link(url), start, end);
-    // What only looked like an address is no place for marks either.
+    // Text that only looked like an address is no place for marks either.
     else this.#at = whole;
     return true;
   }

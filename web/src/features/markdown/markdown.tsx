@@ -21,11 +21,11 @@ interface MarkdownProps {
   guild?: Id | undefined;
   /** Whether `@everyone` really called everyone. */
   everyone?: boolean;
-  /** What stands behind the last word. */
+  /** The content after the last word. */
   end?: ReactNode;
 }
 
-/** What somebody wrote, as elements. Its key is the text: a browser that translates the page may have changed what lies within. */
+/** Renders a person's text as elements. Its key is the text: a browser that translates the page may have changed what lies within. */
 export function Markdown({ text, guild, everyone = false, end }: MarkdownProps) {
   const read = useMemo(() => blocks(text), [text]);
   const place = { guild, everyone };

@@ -5,7 +5,7 @@ import { client } from "../../core/start";
 import type { Names } from "./brief";
 import { markdownWords } from "./words";
 
-/** What mentions are called where they stand: read within a `useValue`. */
+/** Returns the display names for mentions in their context: read within a `useValue`. */
 export function namesIn(guild: Id | undefined): Names {
   const { store } = client;
   return {

@@ -13,7 +13,7 @@ export type Inline =
   /** `seconds` since 1970; `style` is one of Discord's letters. */
   | { readonly type: "time"; readonly seconds: number; readonly style: string };
 
-/** What stands on lines of its own. */
+/** A token that stands on lines of its own. */
 export type Block =
   | { readonly type: "paragraph"; readonly inside: readonly Inline[] }
   | { readonly type: "heading"; readonly level: 1 | 2 | 3; readonly inside: readonly Inline[] }

@@ -4,7 +4,7 @@ import { outranks } from "../../core/model/rank";
 import type { Id, Member } from "../../core/model/types";
 import { client } from "../../core/start";
 
-/** What the person may do with another member; reads the store, so that views follow it. */
+/** Returns the actions that the person may take on another member; reads the store, so that views follow it. */
 export function powers(guild: Id, user: Id) {
   const { store } = client;
   const found = store.guilds.get(guild);

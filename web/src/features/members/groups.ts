@@ -6,7 +6,7 @@ export type Line = { head: Id | "here" | "offline"; count: number } | { member: 
 
 const keys = new WeakMap<Member, string>();
 
-/** What names are sorted by: without capitals and marks, so that Ärzte stand at A. Kept, because there are many. */
+/** Returns the sort key of a name: without capitals and marks, so that Ärzte stand at A. Kept, because there are many. */
 function sortKey(member: Member): string {
   let key = keys.get(member);
   if (key === undefined) {

@@ -25,7 +25,7 @@ interface ActionsProps {
   onClose(): void;
 }
 
-/** What shows over a message under the pointer, and its menu. */
+/** The actions shown over a message under the pointer, and its menu. */
 export function Actions({ message, isOwn, at, onClose }: ActionsProps) {
   const room = useRoom();
   const say = useWords(messageWords);

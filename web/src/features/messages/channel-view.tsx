@@ -32,7 +32,7 @@ interface ChannelViewProps {
   channel: Id;
   /** A message to show. */
   message?: Id | undefined;
-  /** What stands where a channel has no messages yet. */
+  /** The placeholder for a channel without messages. */
   beginning?: ReactNode;
 }
 
@@ -90,7 +90,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
     };
   }, [visit]);
   useEffect(() => {
-    // What one does to messages comes once they show: when it is wanted, there may be no line to bring it.
+    // The code for message actions loads once messages show: when it is needed, the network may be gone.
     if (opened) import("./later").catch(() => {});
   }, [opened]);
   useTypingAnywhere(composer);

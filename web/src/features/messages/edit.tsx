@@ -9,7 +9,7 @@ import { fromWire, toWire } from "../composer/wire";
 import { useRoom } from "./room";
 import { messageWords } from "./words";
 
-/** What stands in the fields of messages that are being edited: a message that scrolls out of the page keeps its text. */
+/** The text in the fields of messages that are being edited: a message that scrolls out of the page keeps its text. */
 const unsaved = new Map<Id, string>();
 
 /** The field in the place of a message's text. It is there at once: whoever presses the arrow goes on typing. */

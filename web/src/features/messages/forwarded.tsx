@@ -5,7 +5,7 @@ import { Markdown } from "../markdown/markdown";
 import { Embeds } from "./embeds";
 import { messageWords } from "./words";
 
-/** What a message that was passed on said; of one that is a forward itself, what that shows. */
+/** The content of a forwarded message. If that is itself a forward, this shows the content it carries. */
 export function Forwarded({ message }: { message: Message }) {
   const words = useWords(messageWords);
   const { content, attachments, embeds } = message.message_snapshots?.[0]?.message ?? message;

@@ -1,4 +1,4 @@
-/** What a channel can be read without: loaded in one piece once its messages show. */
+/** Code that a channel can be read without: loaded in one piece once its messages show. */
 export { Outgoing } from "../files/outgoing";
 export { Actions, askToRemove } from "./actions";
 export { Reactors } from "./reactors";

@@ -32,7 +32,7 @@ interface MessageViewProps {
   /** A jump has led to it. */
   isTarget: boolean;
   isEdited: boolean;
-  /** What its edit begins with, if not with its own text. */
+  /** The text that an edit starts with, if not the message's own. */
   editText?: string | undefined;
 }
 

@@ -114,7 +114,7 @@ function State({ pending }: { pending: Pending }) {
 export function takeBack({ key, channel }: Pending): boolean {
   const taken = client.outbox.takeBack(key);
   if (!taken) return false;
-  // What was passed on is where it was.
+  // A forwarded message is still in its original place.
   if (taken.forward) return true;
   const { content, files, reply } = client.drafts.get(channel);
   const answered = reply ?? answeredIn(channel, taken);

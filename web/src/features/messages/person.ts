@@ -1,7 +1,10 @@
 import type { Id, Message, User } from "../../core/model/types";
 import { client } from "../../core/start";
 
-/** What the author of a message is called where it stands. A webhook has the name that it gave itself. To be read in a view. */
+/**
+ * Returns the name of a message's author in the place where the message appears. A webhook has the name that it gave itself. To be read in
+ * a view.
+ */
 export function authorName(
   { author, webhook_id: webhook }: Pick<Message, "author" | "webhook_id">,
   guild: Id | undefined,

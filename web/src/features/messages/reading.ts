@@ -1,7 +1,7 @@
 import { isAfter } from "../../core/model/ids";
 import type { Id } from "../../core/model/types";
 
-/** What is in the page of a channel: ids, oldest first. */
+/** The messages of a channel that are in the page: ids, oldest first. */
 export interface Shown {
   readonly ids: readonly Id[];
   readonly hasOlder: boolean;

@@ -8,7 +8,7 @@ export function isSpoken({ type }: Message): boolean {
   return type === MessageType.plain || type === MessageType.reply || type >= 20;
 }
 
-/** What one may do in a channel. */
+/** The person's rights in a channel. */
 export interface Rights {
   readonly write: boolean;
   readonly react: boolean;

@@ -70,7 +70,7 @@ function writing(row: Row, me: string): { author: string; time: number; isPlain:
 /** Lines of one person that follow each other within some minutes stand under one name. */
 const together = 7 * 60_000;
 
-/** What stands between a row and the one before it. */
+/** The boundary between a row and the one before it. */
 export interface Joint {
   /** Whether the row goes on under the name above. */
   readonly goesOn: boolean;
@@ -82,7 +82,7 @@ export function joint(before: Row | undefined, row: Row, me: string): Joint {
   const former = before && writing(before, me);
   const now = writing(row, me);
   if (!now) return { goesOn: false, day: undefined };
-  // What stands before the first row is not known as long as there are older messages.
+  // The first row's predecessor is unknown as long as there are older messages.
   const isNewDay = before !== undefined && (!former || daysBetween(former.time, now.time) !== 0);
   const goesOn =
     !isNewDay &&

@@ -7,7 +7,7 @@ import { authorName } from "./person";
 import { useRoom } from "./room";
 import { messageWords } from "./words";
 
-/** What has happened in a channel without somebody saying it: who came, what was pinned. */
+/** A line for a channel event that nobody wrote, such as a join or a pin. */
 export function SystemLine({ message, id }: { message: Message; id: string }) {
   const room = useRoom();
   const words = useWords(messageWords);

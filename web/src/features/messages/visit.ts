@@ -114,7 +114,7 @@ export class Visit {
     this.above.set(undefined);
   }
 
-  /** What was marked as unread stays so until the next visit. */
+  /** Keeps messages that were marked as unread that way until the next visit. */
   pause(): void {
     this.#isPaused = true;
   }

@@ -20,7 +20,7 @@ interface PersonCardProps {
   user: Id;
   guild?: Id;
   at: Anchor;
-  /** What else can be done with them here. */
+  /** Further actions available for this person here. */
   tools?: ReactNode;
   onClose(): void;
 }

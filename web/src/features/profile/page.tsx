@@ -119,7 +119,7 @@ function GuildLink({ guild: id }: { guild: Id }) {
   );
 }
 
-/** What the person wants to remember about somebody. */
+/** The person's own note about somebody. */
 function Note({ user }: { user: Id }) {
   const words = useWords(profileWords);
   const key = `notes/${user}`;

@@ -13,7 +13,7 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { profileWords } from "./words";
 
-/** What there is between the person and somebody else, and what can become of it. `onGone`: the page changes. */
+/** The person's relationship with somebody else, and the actions that change it. `onGone`: the page changes. */
 export function Relation({ user, name, onGone }: { user: User; name: string; onGone?: () => void }) {
   const words = useWords(profileWords);
   const type = useValue(() => client.store.relationships.get(user.id)?.type, [user.id]);

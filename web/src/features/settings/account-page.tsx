@@ -14,7 +14,7 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { settingsWords } from "./words";
 
-/** What one logs in with: user name, e-mail address, password. */
+/** The page for the login credentials: user name, e-mail address, password. */
 export function AccountPage() {
   const words = useWords(settingsWords);
   const me = useValue(() => client.store.me.get(), []);
@@ -79,7 +79,7 @@ interface Complaints {
   other?: string;
 }
 
-/** What went wrong with a form whose password the server checks. */
+/** Returns the errors of a form whose password the server checks. */
 function complaints(
   error: unknown,
   words: { passwordWrong: string; userNameTaken: string; notSaved: string },
@@ -93,12 +93,12 @@ function complaints(
 
 interface WithPasswordProps {
   title: string;
-  /** What the button says. */
+  /** The button's label. */
   answer: string;
   hard?: boolean;
-  /** What will happen. */
+  /** The explanation of the action's effect. */
   text?: string;
-  /** What the field for the password is called. */
+  /** The label of the password field. */
   label?: string;
   /** Checks what else there is to fill in; answers what is wrong with it. */
   check?: () => Complaints | undefined;

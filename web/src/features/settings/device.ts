@@ -1,4 +1,4 @@
-/** What browser and system a login was made with, as far as its `User-Agent` tells. */
+/** Returns the browser and system of a login, as far as its `User-Agent` tells. */
 export function deviceOf(userAgent: string): { browser: string | undefined; system: string | undefined } {
   const first = (names: readonly (readonly [RegExp, string])[]) => names.find(([sign]) => sign.test(userAgent))?.[1];
   return {

@@ -5,7 +5,7 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { startWords } from "./words";
 
-/** What wakes up a community that somebody has just made. `link`: the invitation, to be copied. */
+/** The first steps that bring a newly created community to life. `link`: the invitation, to be copied. */
 export function FirstSteps({ guild, link }: { guild: Id; link: ReactNode }) {
   const words = useWords(startWords);
   const name = useValue(() => client.store.guilds.get(guild)?.name ?? "", [guild]);

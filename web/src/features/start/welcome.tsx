@@ -8,7 +8,7 @@ import { Way } from "../../ui/way";
 import { useWords } from "../../ui/words";
 import { welcomeWords } from "./welcome-words";
 
-/** What somebody sees who is in no community yet: three ways to begin. */
+/** The screen for somebody who is in no community yet: three ways to begin. */
 export function Welcome() {
   const words = useWords(welcomeWords);
   const name = useValue(() => client.store.me.get()?.global_name || client.store.me.get()?.username || "", []);

@@ -170,7 +170,7 @@ export class ListDriver<Row> {
     const { position } = this;
     const scroller = this.#scroller;
     if (!scroller || !this.#content) return;
-    // What is owed can lie out of reach above the first pixel: it is paid at once there, where that stops nothing.
+    // The owed offset can lie out of reach above the first pixel. Near the top it is applied at once, if that stops no momentum.
     if (position.owed !== 0 && position.scrollTop < scroller.clientHeight && !writesStopMomentum) position.rest();
     const shift = position.owed === 0 ? "" : `${-position.owed}px`;
     if (this.#content.style.marginTop !== shift) this.#content.style.marginTop = shift;

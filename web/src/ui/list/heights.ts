@@ -1,4 +1,4 @@
-/** What a row that was never measured is taken to be, until others have been. */
+/** The assumed height of an unmeasured row, until others have been measured. */
 const firstGuess = 48;
 
 /**

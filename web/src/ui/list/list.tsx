@@ -18,7 +18,7 @@ export interface ListHandle {
 }
 
 interface ListProps<Row> {
-  /** What the list is called by screen readers. */
+  /** The list's name for screen readers. */
   label: string;
   rows: readonly Row[];
   /** A name for each row that never changes, and that no other row has. */

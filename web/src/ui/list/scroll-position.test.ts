@@ -25,7 +25,7 @@ class Page {
     this.draw();
   }
 
-  /** What the driver does before each paint: measures what came into the page, until nothing new comes. */
+  /** Mimics the driver before each paint: measures the rows that came into the page, until no new ones come. */
   draw(): void {
     for (let round = 0; round < 20; round += 1) {
       const inPage = this.inPage();

@@ -13,7 +13,7 @@ export interface Piece {
   readonly last: number;
 }
 
-/** What is on the screen. */
+/** The part of the list that is on the screen. */
 export interface Sight {
   /** The first row of which something shows. */
   readonly first: number;
@@ -53,7 +53,7 @@ export class ScrollPosition<Row> {
     this.#jump = start;
   }
 
-  /** What the scroller's `scrollTop` has to be. */
+  /** The required value of the scroller's `scrollTop`. */
   get scrollTop(): number {
     return this.#top - this.#owed;
   }

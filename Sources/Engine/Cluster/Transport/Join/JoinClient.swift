@@ -14,14 +14,14 @@ public enum JoinError: Error, Sendable, CustomStringConvertible {
     case refused(JoinRefusal)
     /// No version is spoken by both: what the cluster's node speaks, and what this build does.
     case noCommonVersion(cluster: WireVersionRange, own: WireVersionRange)
-    /// What answers at the address is not the cluster that the token is for.
+    /// The server at the address does not belong to the token's cluster.
     case notTheCluster
     /// Nothing answers at the address, or the connection broke, with the system's words for it.
     case unreachable(String)
     /// The answer does not fit together.
     case malformedAnswer(String)
 
-    /// What to tell the operator.
+    /// The message for the operator.
     public var description: String {
         switch self {
         case .refused(let refusal): refusal.description
@@ -34,7 +34,7 @@ public enum JoinError: Error, Sendable, CustomStringConvertible {
     }
 }
 
-/// What a node has after it joined: checked, and to be stored before anything else is done.
+/// The result of a successful join: checked, and to be stored before anything else is done.
 public struct JoinedNode: Sendable {
     /// The cluster's answer.
     public let grant: JoinGrant
@@ -52,15 +52,15 @@ public struct JoinClient: Sendable {
     /// The largest answer that is taken, bytes.
     static let answerLimit = 1024 * 1024
 
-    /// What the operator gave.
+    /// The join token that the operator supplied.
     public var token: JoinToken
-    /// What the node is to be called.
+    /// The name requested for the node.
     public var name: String
     /// Where other nodes will reach it.
     public var address: PeerAddress
     /// The node's key (PEM), made once with `CertificateSigningRequest.generate` and kept, so that a repetition is known for one.
     public var privateKeyPEM: [UInt8]
-    /// What is spoken; another dialect than this build's own is for tests.
+    /// The wire dialect to use. Only tests use one other than this build's own.
     public var dialect = WireDialect.own
     /// How long to wait for the connection and for the answer, each.
     public var patience = TimeAmount.seconds(15)
@@ -124,7 +124,7 @@ public struct JoinClient: Sendable {
         }
     }
 
-    /// What was granted must be what was asked for, by the authority that the token names.
+    /// Checks that the grant matches the request and comes from the authority that the token names.
     private func check(_ grant: JoinGrant) throws(JoinError) -> JoinedNode {
         let identity = TLSIdentity(certificateChainPEM: grant.certificateChainPEM, privateKeyPEM: privateKeyPEM)
         do {

@@ -6,7 +6,7 @@ import NIOConcurrencyHelpers
 public struct JoinApplicant: Hashable, Sendable {
     /// SHA-256 of the token's secret.
     public let tokenHash: [UInt8]
-    /// What the node is to be called.
+    /// The name requested for the node.
     public let name: String
     /// Where other nodes will reach it.
     public let address: PeerAddress
@@ -22,7 +22,7 @@ public struct JoinApplicant: Hashable, Sendable {
     }
 }
 
-/// What the store says of a node that it let in.
+/// The store's record of a node that it admitted.
 public struct JoinAdmission: Equatable, Sendable {
     /// The node's number.
     public let node: NodeID

@@ -30,7 +30,7 @@ public enum JoinRefusal: Error, Hashable, Sendable, WireCodable, CustomStringCon
     /// A newer node's reason, by its number.
     case other(UInt8)
 
-    /// What to tell the operator.
+    /// The message for the operator.
     public var description: String {
         switch self {
         case .malformed: "the join request cannot be read"

@@ -11,7 +11,7 @@ struct JoinRequest: WireCodable, Equatable {
     var cluster: ClusterID
     /// The token's secret.
     var secret: [UInt8]
-    /// What the node is to be called.
+    /// The name requested for the node.
     var name: String
     /// Where other nodes will reach it.
     var address: PeerAddress

@@ -1,7 +1,7 @@
 import FluxCore
 import FluxSecurity
 
-/// What a node shows to other nodes, and whom it believes: its certificate and key, and the cluster's authority.
+/// The credentials with which a node identifies itself and verifies other nodes: its certificate and key, and the cluster's authority.
 ///
 /// Both ends of a link show a certificate of the authority, over TLS 1.3. The certificate may be replaced while links stand; they
 /// keep what they began with.

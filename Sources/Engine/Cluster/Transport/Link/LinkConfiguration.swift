@@ -9,9 +9,9 @@ public struct LinkConfiguration: Sendable {
     public var security: LinkSecurity
     /// Where the cluster port listens; port 0 lets the system choose.
     public var listen: PeerAddress
-    /// What is spoken; another dialect than this build's own is for tests.
+    /// The wire dialect to use. Only tests use one other than this build's own.
     public var dialect = WireDialect.own
-    /// What the node says that it can do; another set than this build's own is for tests.
+    /// The features that the node advertises. Only tests use a set other than this build's own.
     public var features = LinkFeatures.own
     /// The bounds.
     public var limits = LinkLimits()

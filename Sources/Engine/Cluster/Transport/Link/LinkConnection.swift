@@ -25,7 +25,7 @@ final class LinkConnection: ChannelInboundHandler, @unchecked Sendable {
     private let limits: LinkLimits
     private let deadline: NIODeadline
     private var context: ChannelHandlerContext?
-    /// What is known of the peer's security; nil before TLS is done.
+    /// The peer's proof of identity; nil before TLS is done.
     private var proof: LinkHandshake.PeerProof?
     private var handshake: LinkHandshake?
     private var decoder: RawFrameDecoder
@@ -39,7 +39,7 @@ final class LinkConnection: ChannelInboundHandler, @unchecked Sendable {
     private var deadlineTask: Scheduled<Void>?
     private var farewellTask: Scheduled<Void>?
     private var link: PendingLink?
-    /// What came since it was last counted: once a turn, not once a frame.
+    /// Frames and bytes received since the last count. They are counted once a turn, not once a frame.
     private var received = (frameCount: 0, byteCount: 0)
     private var isGrantDue = false
     private var isEnded = false
@@ -218,7 +218,7 @@ final class LinkConnection: ChannelInboundHandler, @unchecked Sendable {
         case .send(let frame): send(frame)
         case .decide(let hello, let version):
             take(lane: hello.lane)
-            // What the machine told the peer is the window of the lane that it asked for.
+            // The state machine told the peer the window of the lane that the peer asked for.
             handshake?.ownWindow = UInt64(limits.window(of: hello.lane))
             if let outbox, let handshake { core.greeted(self, hello, version, handshake.features, outbox) }
         case .welcomed(let welcome):
@@ -402,7 +402,7 @@ final class LinkConnection: ChannelInboundHandler, @unchecked Sendable {
         pending.removeAll()
         pulseTask?.cancel()
         deadlineTask?.cancel()
-        // What the delivered frames made this loop's turn hand to other loops leaves before this is heard.
+        // Work that the delivered frames queued for other loops in this turn leaves before the end is reported.
         eventLoop.execute { self.core.ended(self.id, because: reason) }
     }
 }

@@ -16,9 +16,9 @@ import NIOPosix
 /// seldom, so that this costs nothing, and makes the order of reports plain: the loss of a link is heard after all that came over
 /// it, and before anything that comes over the next.
 final class LinkCore: Sendable {
-    /// What belongs to the home loop.
+    /// The state confined to the home loop.
     private struct Home {
-        /// What a connection on its way into a link has agreed on, and its queue.
+        /// The negotiated terms and the queue of a connection that is about to join a link.
         struct Candidate {
             let identity: NodeIdentity
             let version: WireVersion
@@ -90,7 +90,7 @@ final class LinkCore: Sendable {
         }
     }
 
-    /// What TLS says of a peer.
+    /// Derives the peer's proof of identity from the TLS handshake.
     func proof(of handshake: TLSHandshake) -> LinkHandshake.PeerProof {
         guard let fingerprint = handshake.peerFingerprint.flatMap(CertificateFingerprint.init(bytes:)) else {
             return .missing
@@ -319,7 +319,7 @@ extension LinkCore {
             receiver.linkLost(to: node)
             tell(.lost(link.identity))
         }
-        // What the report made this loop's turn hand to other loops leaves before anything new begins.
+        // Work that the report queued for other loops in this turn leaves before anything new begins.
         homeLoop.execute { self.perform { $0.lossReported(node) } }
     }
 

@@ -1,4 +1,4 @@
-/// What the links of a node tell to whoever watches them: membership, logs, tests.
+/// An event that a node's links report to their observers: membership, logs, tests.
 public enum LinkEvent: Sendable {
     /// Frames flow to and from the node.
     case up(NodeIdentity, WireVersion)
@@ -15,7 +15,7 @@ public enum LinkEvent: Sendable {
 }
 
 extension LinkEvent {
-    /// What an operator has to do about a version that does not fit: which versions each side needs.
+    /// Tells the operator how to resolve a version mismatch: which versions each side needs.
     public static func describe(_ refusal: LinkRefusal, own: WireVersionRange, peer: NodeID) -> String {
         guard case .version(let theirs) = refusal else { return refusal.description }
         return noCommonVersion(own: own, peer: peer, theirs)

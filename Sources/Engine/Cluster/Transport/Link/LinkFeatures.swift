@@ -1,4 +1,4 @@
-/// What a build can do beyond what its wire version asks of it: two nodes use of it what both have.
+/// A build's capabilities beyond those that its wire version requires. Two nodes use the ones that both have.
 ///
 /// A feature may come without a new version when the link works with or without it, such as a way to make frames
 /// smaller. Each node says in its handshake which ones it has; what a link uses is the intersection
@@ -22,7 +22,7 @@ public struct LinkFeatures: OptionSet, Hashable, Sendable {
         self.rawValue = rawValue
     }
 
-    /// What this build has: nothing yet.
+    /// This build's features: none yet.
     public static let own: LinkFeatures = []
 }
 

@@ -1,6 +1,6 @@
 import NIOCore
 
-/// What travels on one connection between two nodes: 4 bytes of length (lowest first), one byte of kind, and the kind's body.
+/// A frame on one connection between two nodes: 4 bytes of length (lowest first), one byte of kind, and the kind's body.
 ///
 /// The length counts kind and body. The first four kinds make the handshake; their layout never changes, because it is what
 /// nodes of any two versions must understand of each other.

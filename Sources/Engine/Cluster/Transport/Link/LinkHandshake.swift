@@ -6,7 +6,7 @@ import FluxSecurity
 /// says on each that it is ready. Nothing else may come before: each frame out of turn is refused. Who the peer says to be is
 /// held against its certificate before anything is decided.
 struct LinkHandshake {
-    /// What this end knows and insists on.
+    /// The facts that this end knows and the terms that it requires.
     struct Expectation {
         /// Who we are.
         var identity: NodeIdentity
@@ -18,7 +18,7 @@ struct LinkHandshake {
         var features = LinkFeatures.own
     }
 
-    /// What a connection's security says of the peer.
+    /// The peer's identity, as far as the connection's security proves it.
     enum PeerProof: Equatable {
         /// Nothing is known: both ends are on this machine and the configuration allows it.
         case plaintext
@@ -36,7 +36,7 @@ struct LinkHandshake {
         case acceptor
     }
 
-    /// What to do after an event.
+    /// The action to take after an event.
     enum Action: Equatable {
         case none
         /// Send this.
@@ -196,7 +196,7 @@ struct LinkHandshake {
         return .welcomed(welcome)
     }
 
-    /// What stands against the peer being that node.
+    /// Returns the reason, if any, not to accept the peer as that node.
     private func refusal(of node: NodeID) -> LinkRefusal? {
         switch proof {
         case .plaintext: nil

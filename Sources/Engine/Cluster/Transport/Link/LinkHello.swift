@@ -10,7 +10,7 @@ struct LinkHello: WireCodable, Equatable {
     var identity: NodeIdentity
     /// The node it wants to reach.
     var target: NodeID
-    /// What the connection is to be.
+    /// The lane that the connection is to carry.
     var lane: TransportLane
     /// For the bulk connection: the link that the control connection began, as the acceptor named it.
     var link: UInt64?

@@ -1,7 +1,7 @@
 import Metrics
 import NIOCore
 
-/// What the links report, with units in the names.
+/// The links' metrics, with units in the names.
 struct LinkMetrics: Sendable {
     /// The counts of one lane.
     struct Lane: Sendable {

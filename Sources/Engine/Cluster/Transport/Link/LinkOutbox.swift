@@ -1,7 +1,7 @@
 import Metrics
 import NIOConcurrencyHelpers
 
-/// What waits to be sent over one connection, from any thread.
+/// The send queue of one connection, usable from any thread.
 ///
 /// Bound (I8): bytes that were accepted and have not been handed to the operating system, wherever on the way they are. At the
 /// bound `append` refuses; a frame larger than the connection's limit is refused always. All that gathers until the

@@ -1,6 +1,6 @@
 /// Why a node does not take a connection, or ends one. It is sent to the peer before the connection is closed.
 public enum LinkRefusal: Error, Hashable, Sendable, CustomStringConvertible {
-    /// What came is not the protocol of Flux.
+    /// The received bytes are not the Flux protocol.
     case notFlux
     /// A frame breaks the protocol; the text names how.
     case malformed(String)

@@ -5,7 +5,7 @@ public enum LinkSetupError: Error, CustomStringConvertible {
     /// No actor system was attached.
     case notAttached
 
-    /// What to do about it.
+    /// A message that says how to fix the error.
     public var description: String {
         switch self {
         case .notLoopback: "links without TLS are for loopback addresses only"

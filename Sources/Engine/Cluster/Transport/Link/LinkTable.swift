@@ -17,7 +17,7 @@ struct ConnectionID: Hashable, Sendable {
 ///   only after both connections have stopped delivering (`ended`).
 /// - Memory: one entry per wanted peer and per authenticated one, of 1,024 at most.
 struct LinkTable {
-    /// What to do, in the order of the array.
+    /// An action to perform. Actions run in array order.
     enum Action: Equatable {
         /// Connect, and begin a link.
         case dialControl(ConnectionID, NodeID, PeerAddress)

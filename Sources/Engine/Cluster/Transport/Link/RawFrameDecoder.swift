@@ -73,7 +73,7 @@ struct RawFrameDecoder {
     }
 }
 
-/// What a dialler wants; it says so with its first bytes, `FLUX` and one more.
+/// The kind of connection that a dialler wants; it says so with its first bytes, `FLUX` and one more.
 enum ConnectionMode: UInt8 {
     /// To be one connection of a link between two members: `L`.
     case link = 0x4C

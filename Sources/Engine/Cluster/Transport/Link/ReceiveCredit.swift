@@ -26,7 +26,7 @@ struct ReceiveCredit {
         used += count
     }
 
-    /// What to give back now: nil as long as it is not worth a frame.
+    /// Returns the credit to give back now: nil as long as it is not worth a frame.
     mutating func grant() -> UInt64? {
         guard used > 0, used >= window / 8 else { return nil }
         defer { used = 0 }

@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 import NIOCore
 
-/// Brings sessions from other nodes to one loop, for clients that have come here to take them up again (design 8): what stands around
+/// Brings sessions from other nodes to one loop, for clients that have come here to take them up again: what stands around
 /// `SessionArrival` and `SessionClaim`. Confined to its loop.
 ///
 /// 1. The node that holds the session is found: by its id, by what nodes know that it has left, or from its User actor.
@@ -11,7 +11,7 @@ import NIOCore
 /// 4. Here it goes on from there, unseen. When no stream here is behind what the session has seen there, or after a time, the holder is
 ///    asked to let go. Only when it has, the client gets anything.
 ///
-/// Whatever fails before that leaves the session where it was, and the client is told to try again.
+/// Any failure before that leaves the session where it was, and the client is told to try again.
 final class LoopArrivals {
     /// How many sessions may be on their way to one loop; beyond, clients are told to try again.
     static let maximum = 4_096
@@ -23,7 +23,7 @@ final class LoopArrivals {
         var way: SessionArrival
         /// Who waits for it; nil for a session whose node ends and whose client has not come back yet.
         let client: ArrivingClient?
-        /// What it will be here; gathers what comes until the holder has sent it.
+        /// The local session to be. It buffers events until the holder has sent the session's state.
         var session: Session?
         var state: SessionState?
         var dispatches: [StreamEvent] = []
@@ -224,7 +224,7 @@ final class LoopArrivals {
         claims[way.ticket] = Claimed(session: session, client: arriving.client)
         loop.sessions.takeIn(session)
         goOn(session, from: state)
-        // What has gathered may have ended it.
+        // The buffered events may have ended the session.
         guard session.phase == .ready else { return }
         let seen = state.places.compactMap { place in place.position.map { StreamHead(key: place.key, position: $0) } }
         let ticket = way.ticket
@@ -316,7 +316,7 @@ final class LoopArrivals {
 
     func linkLost(to peer: NodeID) {
         for ticket in Array(arrivals.keys) { advance(ticket) { $0.linkLost(to: peer) } }
-        // What has come stays until it is known whose it is.
+        // A session that has arrived stays until it is known which node owns it.
         for ticket in Array(claims.keys) where claims[ticket]?.session.claim?.holder == peer {
             claims[ticket]?.client?.refuse(resumable: true)
             claims[ticket]?.client = nil

@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 
 /// Lets sessions of one loop go to other nodes. Until the taker has it all and follows its streams, a session goes on here as one
-/// that waits for its client, and whoever comes for it gets it (design 4). Confined to its loop.
+/// that waits for its client, and whoever comes for it gets it. Confined to its loop.
 final class LoopDepartures {
     /// How long a taker's positions are waited for, in milliseconds.
     private static let waiting: UInt64 = 3_000
@@ -39,7 +39,8 @@ final class LoopDepartures {
         }
     }
 
-    /// What was sent is the session from here on, if the taker says so in time. Here it goes on nevertheless.
+    /// Freezes the session's state and sends it. That copy becomes the session if the taker confirms in time. Meanwhile the session keeps
+    /// running here.
     private func freeze(_ key: SessionKey, _ reached: [StreamKey: StreamPosition], _ ticket: UInt64, for peer: NodeID) {
         guard let session = departing(key, ticket, to: peer), var departure = session.departure else {
             return refuse(ticket, .notNow, to: peer)

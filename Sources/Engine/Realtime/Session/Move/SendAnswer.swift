@@ -1,7 +1,7 @@
 import FluxCluster
 import FluxCore
 
-/// What a send of a session that has moved was answered.
+/// The answer to a send from a session that has moved.
 struct SendAnswer: WireCodable, Equatable {
     /// The send's place among those of its channel.
     var send: UInt64

@@ -1,8 +1,7 @@
 import FluxCluster
 import FluxCore
 
-/// The way of one session from another node to this one, as the node decides it that the client has come to (design 4, 8): a state
-/// machine without I/O.
+/// The move of one session from another node to this one, as decided by the node that the client connected to. A state machine without I/O.
 ///
 /// The session is found, its streams are followed here, and its former holder freezes it when it has seen all that came before that.
 /// Each method takes what was heard and returns what is to be done next, nil for nothing. After `install` or `fail` it is over.
@@ -19,7 +18,7 @@ package struct SessionArrival {
     package static let maximumDispatches: UInt64 = 65_536
     package static let maximumCost = 64 << 20
 
-    /// What is to be done next.
+    /// The next action to perform.
     package enum Action: Equatable {
         /// This node is asked for the session.
         case ask(NodeID)
@@ -86,7 +85,7 @@ package struct SessionArrival {
         return ask(holder)
     }
 
-    /// What was to be done cannot be: the node that has the session is not reached.
+    /// Handles an action that cannot be performed: the node that has the session is not reached.
     /// - Parameter hasDied: whether that node has died. One that has left has handed the session on, and the user will hear to whom.
     package mutating func unreachable(hasDied: Bool) -> Action {
         guard rounds == 0 else { return .fail(isResumable: true) }
@@ -113,7 +112,7 @@ package struct SessionArrival {
     ///   - isHere: whether the session is on this node by now.
     package mutating func found(at holder: NodeID?, isHere: Bool) -> Action {
         guard let holder else { return .fail(isResumable: false) }
-        // What one remembers of it may be older than this process.
+        // The record of the session's holder may be older than this process.
         if holder == node { return isHere ? .takeUpHere : denied(by: node) }
         guard questions < Self.maximumQuestions else { return .fail(isResumable: true) }
         return ask(holder)

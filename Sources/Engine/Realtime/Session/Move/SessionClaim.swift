@@ -6,7 +6,7 @@ import FluxCluster
 /// The holder is asked to let go when this node's relays have come to where the session was, or after `settling`. One that is ahead of
 /// them could not go on here if its stream changed owners now; its holder still can.
 package struct SessionClaim: Equatable, Sendable {
-    /// What is to be done with it, once a second.
+    /// The action to take on the claim, decided once a second.
     package enum Step: Equatable {
         /// The holder is not asked yet.
         case wait

@@ -2,9 +2,9 @@ import FluxCluster
 import FluxCore
 
 /// Another node is taking a session. Until that has all of it and follows its streams, the session goes on here as one that waits for
-/// its client, and whoever comes for it gets it (design 4). A state machine without I/O.
+/// its client, and whoever comes for it gets it. A state machine without I/O.
 package struct SessionDeparture: Equatable, Sendable {
-    /// What its holder knows of a session that is asked for.
+    /// The state of a requested session, as its holder knows it.
     package struct Standing {
         let isReady: Bool
         /// It has come here itself and is not settled.
@@ -21,7 +21,7 @@ package struct SessionDeparture: Equatable, Sendable {
         }
     }
 
-    /// What comes of the taker's following the session's streams.
+    /// The outcome once the taker follows the session's streams.
     package enum Freezing: Equatable {
         /// The session has got more streams meanwhile: it is described again.
         case describe

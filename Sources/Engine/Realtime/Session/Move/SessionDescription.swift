@@ -1,7 +1,7 @@
 import FluxCluster
 import FluxCore
 
-/// What a session is, and what it listens to: enough to prepare a place for it.
+/// A session's identity and subscriptions: enough to prepare a place for it.
 struct SessionDescription: WireCodable {
     var identity: GatewayIdentity
     var request: IdentifyRequest

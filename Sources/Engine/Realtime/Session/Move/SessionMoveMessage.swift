@@ -1,8 +1,8 @@
 import FluxCluster
 import FluxCore
 
-/// What two nodes say to each other while a session moves from one to the other. Everything goes over the bulk lane, in order;
-/// the taker draws the ticket, which names the move.
+/// A message between two nodes while a session moves from one to the other. Everything goes over the bulk lane, in order; the taker draws
+/// the ticket, which names the move.
 ///
 /// Taker: `ask`, holder: `described`; taker: `take`, holder: `state` and `dispatches`; taker: `settle`, holder: `settled`. The
 /// holder keeps the session until `settle`, and the taker sends its client nothing before `settled`. A holder that ends says `offer`

@@ -6,7 +6,7 @@ import NIOConcurrencyHelpers
 /// Carries what nodes say of sessions that move to the loops that it is for. Safe from every thread; what it comes to is decided in
 /// `LoopArrivals` and `LoopDepartures`.
 final class SessionMoves: Sendable {
-    /// What the frames carry. A number never changes its meaning.
+    /// The event numbers of the frames. A number never changes its meaning.
     enum Frame {
         static let move: ClusterEvent = 20
     }
@@ -18,7 +18,7 @@ final class SessionMoves: Sendable {
     private let mesh: LoopMesh
     private let sessions: SessionDirectory
     private let logger: Logger
-    /// What waits until others have read all that was said to them.
+    /// Callbacks that wait until other nodes have read everything sent to them.
     private let hearings = NIOLockedValueBox(PendingConfirmations<Void>())
 
     init(system: ClusterActorSystem, mesh: LoopMesh, sessions: SessionDirectory, logger: Logger) {
@@ -32,7 +32,7 @@ final class SessionMoves: Sendable {
     func register() {
         system.register(event: Frame.move) { [self] peer, reader in receive(from: peer, &reader) }
         system.registerLinkObserver { [self] peer in
-            // What was said to it and not read is lost.
+            // Messages that the peer has not read are lost.
             stopWaiting(for: peer)
             for loop in 0..<mesh.count { mesh.run(on: loop) { $0.arrivals.linkLost(to: peer) } }
         }
@@ -119,7 +119,7 @@ final class SessionMoves: Sendable {
             atTaker(ticket) { loop in
                 loop.sends.answered(answer.body, ticket: answer.send, channel: answer.channelID, session: key)
             }
-        // What came before has been passed to its loops.
+        // Earlier messages have been passed to their loops.
         case .confirm(let ticket): send(.heard(ticket: ticket), to: peer)
         case .heard(let ticket): hearings.withLockedValue { $0.confirmed(ticket, by: peer) }?()
         }

@@ -65,7 +65,7 @@ struct SessionState: WireCodable {
     var countsAsOffline: Bool
     /// Guilds that READY called unavailable and that the client has not been shown since.
     var unavailableGuilds: [GuildID]
-    /// What the client shows of its user.
+    /// The presence that the client shows for its user.
     var presence: SessionPresence
     var places: [Place]
     /// Answers to sends that are under way, or that wait for those before them.

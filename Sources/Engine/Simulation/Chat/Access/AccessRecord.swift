@@ -1,7 +1,7 @@
 import FluxCore
 import FluxRealtime
 
-/// What members were told that they have lost, so that it can be seen that nothing of it reaches them (I7).
+/// A record of the access that members were told they lost, used to check that no event from there reaches them (I7).
 struct AccessRecord {
     /// Something that was taken, which somebody was told.
     struct Taken {
@@ -42,7 +42,7 @@ struct AccessRecord {
     /// Whether anything was taken from the member and not given back.
     func hasLost(_ userID: UserID) -> Bool { !taken[ChatClient.number(of: userID)].isEmpty }
 
-    /// What was taken from the member and not given back.
+    /// Returns the access that was taken from the member and not given back.
     func taken(_ channel: ChannelID, from userID: UserID) -> Taken? {
         let own = taken[ChatClient.number(of: userID)]
         guard !own.isEmpty else { return nil }

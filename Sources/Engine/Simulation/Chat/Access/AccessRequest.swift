@@ -1,7 +1,7 @@
 import FluxCore
 import FluxRealtime
 
-/// What is asked of a guild: to take something from a member, or to give it back.
+/// A request to a guild: to take something from a member, or to give it back.
 struct AccessRequest {
     enum Kind {
         /// The member may not view the channel any more.

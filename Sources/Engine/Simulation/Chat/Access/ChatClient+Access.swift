@@ -1,7 +1,7 @@
 import FluxCore
 import FluxRealtime
 
-/// What a client does when channels come into its view or go out of it.
+/// A client's handling of channels that enter or leave its view.
 extension ChatClient {
     /// An event that is of no guild channel's log.
     func heardOfGuild(_ event: StreamEvent) {

@@ -135,7 +135,7 @@ extension ChatSession {
         }
     }
 
-    /// What is read here of a GUILD_CREATE.
+    /// Builds the part of a GUILD_CREATE that the simulation reads.
     private static func body(of guild: ChatGuild, _ visibility: ChannelVisibility) -> [UInt8] {
         var writer = JSONWriter()
         writer.beginObject()

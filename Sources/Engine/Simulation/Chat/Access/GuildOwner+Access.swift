@@ -7,7 +7,7 @@ import FluxStore
 ///
 /// Notices to the people concerned are not modelled: they belong to the users' streams.
 extension GuildOwner {
-    /// What comes of a request to change access.
+    /// The outcome of a request to change access.
     enum Answer {
         /// Durable, and in force at every session.
         case done(AccessRecord.Decision)
@@ -15,7 +15,7 @@ extension GuildOwner {
         case refused(Int)
     }
 
-    /// What a session is answered that asks for the guild.
+    /// The answer to a session that asks for the guild.
     enum Opening {
         case opened(GuildSnapshot)
         /// The user is no member.
@@ -78,7 +78,7 @@ extension GuildOwner {
         let plan = try state.plan(request.command, planning)
         var decision = world.access.decided(
             request, isChange: !plan.changes.isEmpty, at: world.now, publisher.position)
-        // What is so already must be so at the owner that the fence lets through.
+        // A request that changes nothing must still be confirmed by the owner that the fence lets through.
         let statements =
             plan.changes.isEmpty
             ? [] : state.statements(for: plan.changes) + [.setGuildVersion(version + 1, of: guild.id)]

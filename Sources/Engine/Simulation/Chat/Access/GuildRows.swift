@@ -19,7 +19,7 @@ struct GuildRows {
         self.invite = invite
     }
 
-    /// What `GuildLoading` reads.
+    /// Returns the data that `GuildLoading` reads.
     /// - Parameters:
     ///   - users: the accounts of all who may be members.
     ///   - head: where a channel's log stands.

@@ -8,7 +8,7 @@ struct StoredGuild {
 }
 
 extension MessageDatabase {
-    /// What `GuildActor.activate` reads; nil where there is no such guild.
+    /// Returns the data that `GuildActor.activate` reads; nil where there is no such guild.
     func loadGuild(_ id: GuildID) -> StoredGuild? {
         guilds[id].map { rows in
             StoredGuild(

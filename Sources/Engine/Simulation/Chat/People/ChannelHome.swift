@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 import FluxRealtime
 
-/// What a channel needs of the place it belongs to, as production's `Conversation`.
+/// A channel's interface to the place it belongs to, like production's `Conversation`.
 protocol ChannelHome: AnyObject {
     var node: ChatNode { get }
     /// Nil: it is a conversation.

@@ -1,7 +1,7 @@
 import FluxCore
 import FluxRealtime
 
-/// What a client has to do with others: friends, requests and blocks.
+/// A client's dealings with other people: friends, requests and blocks.
 extension ChatClient {
     /// An event of its user's own stream.
     func receivedOwn(_ event: StreamEvent) {

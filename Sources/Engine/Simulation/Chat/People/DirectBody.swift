@@ -1,8 +1,8 @@
 import FluxCore
 import FluxRealtime
 
-/// What the body of a conversation's event says: a client reads there what the stream's mark says of a guild's event, since a
-/// user's stream marks its events with the version of all that is shown.
+/// The body of a conversation's event. It gives a client the data that the stream's mark gives for a guild's event. That is needed because
+/// a user's stream marks its events with the version of all shown state.
 enum DirectBody {
     private static let wordLength = 8
 

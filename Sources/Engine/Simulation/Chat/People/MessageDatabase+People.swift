@@ -2,7 +2,7 @@ import FluxCore
 import FluxStore
 
 extension MessageDatabase {
-    /// What `UserLoading.load` reads of a person; nil if there is none.
+    /// Loads a person as `UserLoading.load` does; nil if there is none.
     func person(_ id: UserID, in society: Society) -> LoadedUser? {
         society.accounts[id].map { user in
             LoadedUser(

@@ -122,7 +122,7 @@ extension ChatNode {
 
     // MARK: The outbox
 
-    /// What `OutboxSweep` does, once a second, in the slots in which there are users.
+    /// Sweeps the outbox as `OutboxSweep` does: once a second, in the slots that have users.
     func sweepOutbox() {
         guard !people.isSweeping, world.bug != .outboxUnswept else { return }
         var slots: [Slot: Epoch] = [:]

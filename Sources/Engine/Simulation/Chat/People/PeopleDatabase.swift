@@ -6,7 +6,7 @@ import FluxStore
 /// get past it: that what a change means for somebody else is written with it, and applied with its being taken (I11).
 struct PeopleDatabase {
     private var sides: [UserID: [UserID: RelationshipSide]] = [:]
-    /// What waits, in the order of the ids.
+    /// The pending outbox entries, in id order.
     private(set) var outbox: [OutboxEntry] = []
 
     // MARK: Reading
@@ -16,10 +16,10 @@ struct PeopleDatabase {
         (sides[userID] ?? [:]).values.sorted { $0.peerID < $1.peerID }
     }
 
-    /// What somebody is to a person, from that person's side.
+    /// Returns a person's side of their relationship with a peer.
     func side(of userID: UserID, with peerID: UserID) -> RelationshipSide? { sides[userID]?[peerID] }
 
-    /// What waits for one person.
+    /// Returns the pending outbox entries for one person.
     func pending(for userID: UserID) -> [OutboxEntry] { outbox.filter { $0.targetKey == userID } }
 
     // MARK: Writing

@@ -1,7 +1,7 @@
 import FluxCore
 import FluxStore
 
-/// What a statement writes into the tables of people, read from its parameters.
+/// A statement's write to the tables of people, read from its parameters.
 enum PeopleWrite {
     case side(RelationshipSide)
     case sent([OutboxEntry])

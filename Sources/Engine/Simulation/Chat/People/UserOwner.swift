@@ -48,7 +48,7 @@ final class UserOwner {
         perform(steps)
     }
 
-    /// What the user's next owner needs of what is not stored.
+    /// The unstored state that the user's next owner needs.
     var memory: UserMemory {
         UserMemory(
             userID: userID, position: publisher.position, version: version, sessions: [],
@@ -268,7 +268,7 @@ final class UserOwner {
     }
 }
 
-/// What a session is told of its user when it opens.
+/// The user state that a session receives when it opens.
 struct UserSnapshot {
     let position: StreamPosition
     var relationships: [UserID: Relationship.Kind] = [:]

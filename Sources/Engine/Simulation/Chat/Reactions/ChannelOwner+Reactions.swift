@@ -4,7 +4,7 @@ import FluxStore
 
 /// Reactions at a channel's owner: what `ChannelActor` does around `ReactionTable` and `ActiveMessage`.
 ///
-/// What is promised is that one which is acknowledged stands, and that everybody is shown what stands.
+/// The guarantee is that an acknowledged reaction survives, and that everybody is shown the surviving state.
 extension ChannelOwner {
     /// Gives a reaction or takes it back. Of a message that is not at hand nothing is known here.
     func react(_ change: ReactionChange, _ respond: @escaping Respond) {

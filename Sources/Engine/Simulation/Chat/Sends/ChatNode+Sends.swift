@@ -108,7 +108,7 @@ extension ChatNode {
         wakeSends { [slots] in slots.owner(of: $0.slot) == peer }
     }
 
-    /// What was under way over a link leaves again.
+    /// Repeats the sends that were in flight over a lost link.
     func loseSends(to peer: NodeID) {
         linked.remove(peer)
         for call in sends.values.filter({ $0.sentTo == peer }).sorted(by: { $0.order < $1.order })

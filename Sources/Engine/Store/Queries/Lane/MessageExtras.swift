@@ -1,7 +1,7 @@
 import FluxCore
 
-/// What only the reader of a message needs, in one column: embeds, components, attachments, stickers, reference, webhook
-/// and application. Most messages have none of it and store NULL.
+/// The fields that only the reader of a message needs, in one column: embeds, components, attachments, stickers, reference, webhook and
+/// application. Most messages have none of it and store NULL.
 enum MessageExtras {
     /// The column's value of a new message: a JSON object in UTF-8 without the parts that are empty; nil where all are.
     static func encode(_ message: Message) -> [UInt8]? {

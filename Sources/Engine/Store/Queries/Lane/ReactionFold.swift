@@ -18,7 +18,7 @@ public struct ReactionFold: Sendable {
             self.emoji = emoji
         }
 
-        /// What the change gives or takes back.
+        /// Creates the key of the reaction that the change adds or removes.
         public init(_ change: ReactionChange) {
             self.init(
                 channelID: change.channelID, messageID: change.messageID, userID: change.userID,

@@ -2,7 +2,7 @@ import FluxCore
 
 /// One entry of a channel's log, as it is told to a client that missed it (protocol 10.5).
 public struct ChannelEvent: Sendable, Equatable {
-    /// What happened.
+    /// The content of the event.
     public enum Body: Sendable, Equatable {
         /// A message came. It is shown as it is now; its later edits have entries of their own. One that has been deleted
         /// since is still an entry, so that the numbers stay dense, but what it said is gone; its deletion has an entry

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What a client is told that asks for a channel's events.
+/// The answer to a client that asks for a channel's events.
 public struct ChannelEventPage: Sendable, Equatable {
     /// Oldest first.
     public var events: [ChannelEvent]

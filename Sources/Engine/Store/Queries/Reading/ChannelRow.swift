@@ -9,8 +9,8 @@ enum ChannelRow {
         logged.epoch, f.last_message_id, f.seq, f.epoch
         """
 
-    /// What the columns need besides `channels c`: the newest message, whose id and seq are the greatest (I2), the newest
-    /// entry of the log, and what the purge took. One probe of an index each.
+    /// The joins that the columns need besides `channels c`: the newest message, whose id and seq are the greatest (I2), the newest entry
+    /// of the log, and the floor that the purge left. One probe of an index each.
     static let heads = """
         LEFT JOIN LATERAL (SELECT id, seq, epoch FROM messages WHERE channel_id = c.id ORDER BY id DESC LIMIT 1) newest
             ON true

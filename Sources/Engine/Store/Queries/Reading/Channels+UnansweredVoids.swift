@@ -5,8 +5,8 @@ extension Channels {
     /// straight behind the void, so what is left to do when it dies lies at the end of the log: in its last batches.
     static let voidHorizon = 8_192
 
-    /// What of the newest entries of a channel's log was shown in vain and not taken back. A clear in vain is there until the void is
-    /// far back, as the log does not say which reactions it took.
+    /// Returns the failed changes among a channel's newest log entries that were shown and not taken back. A failed clear stays in the
+    /// result until its void is far back, as the log does not say which reactions it removed.
     public func unansweredVoids(of channelID: ChannelID) async throws(StoreError) -> UnansweredVoids {
         let rows = try await database.run(
             Statement(VoidQueries.sinceFirst, [.id(channelID), .int(Self.voidHorizon)]))

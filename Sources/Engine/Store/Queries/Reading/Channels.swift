@@ -7,19 +7,19 @@ public struct ChannelPlace: Sendable, Equatable {
     public var guildID: GuildID?
     public var kind: ChannelKind
 
-    /// The slot whose owner runs the channel (design 2).
+    /// The slot whose owner runs the channel.
     public var slot: Slot { Slot(of: guildID ?? id) }
 }
 
-/// What its new owner has to know of a channel before it accepts the first write.
+/// The channel state that a new owner needs before it accepts the first write.
 public struct ChannelActivation: Sendable, Equatable {
     /// Without overwrites, which the guild holds.
     public var channel: Channel
-    /// What the next event goes on from.
+    /// The head of the log, which the next event follows.
     public var head: LogHead
     /// The newest messages and tombstones, newest first, at most `Channels.tailLimit`.
     public var tail: [StoredMessage]
-    /// What was sent under a nonce or an idempotency key of late (I4): the first page, of more than one in a busy channel.
+    /// The recent sends that had a nonce or an idempotency key (I4): the first page, of more than one in a busy channel.
     public var nonces: NoncePage
 }
 
@@ -32,7 +32,7 @@ public struct NoncePage: Sendable, Equatable {
 
 /// A write that must not be done a second time, and what came of the first.
 public struct NonceRecord: Sendable, Equatable {
-    /// What the writer called it.
+    /// The key that the writer gave the message.
     public enum Key: Sendable, Hashable {
         /// The text of the nonce, whether it came as a string or as a number.
         case nonce(String)
@@ -91,7 +91,7 @@ public struct Channels: Sendable {
         return channels
     }
 
-    /// What a new owner needs, in one round trip; nil if there is no such channel. To be asked after the acquisition has
+    /// Loads the state that a new owner needs, in one round trip; nil if there is no such channel. To be asked after the acquisition has
     /// committed: from then on nobody else adds to the channel.
     ///
     /// - Parameter noncesSince: `Snowflake.lowest` of ten minutes ago.

@@ -49,7 +49,7 @@ public struct GuildLoading: Sendable {
             version: try row.integer(.position(GuildRow.count + 2)), newestMentions: mentions)
     }
 
-    /// What an invite shows of a guild, and whether there is one: the guild's row and the number of its members.
+    /// Returns the preview that an invite shows, if the guild exists: the guild's row and the number of its members.
     public func preview(_ id: GuildID) async throws(StoreError) -> (guild: Guild, memberCount: Int)? {
         guard let row = try await database.run(Statement(Queries.preview, [.id(id)])).first else { return nil }
         return (try GuildRow.read(row), try row.integer(.position(GuildRow.count)))

@@ -14,7 +14,7 @@ public struct LoadedUser: Sendable {
     public var notes: [UserID: String]
     /// The person's guilds, ascending, at most `Memberships.pageLimit`.
     public var guildIDs: [GuildID]
-    /// What waits in the outbox, in the order of the ids, at most `Outbox.pageLimit`.
+    /// The pending outbox entries, in id order, at most `Outbox.pageLimit`.
     public var outbox: [OutboxEntry]
 
     public init(

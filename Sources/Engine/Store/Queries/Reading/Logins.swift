@@ -6,13 +6,13 @@ public struct Login: Sendable, Equatable {
     public var userID: UserID
     public var createdAt: Timestamp
     public var lastUsedAt: Timestamp
-    /// What the client said of itself.
+    /// The client's description of itself.
     public var clientInfo: String
 }
 
 /// Logins and their families of refresh tokens (protocol 10.1). Tokens come and lie here as hashes only.
 public struct Logins: Sendable {
-    /// What became of a refresh token that somebody showed.
+    /// The outcome of presenting a refresh token.
     public enum Rotation: Sendable, Equatable {
         /// It is good; a successor is stored.
         case rotated(loginID: LoginID, userID: UserID)

@@ -94,7 +94,7 @@ public struct Maintenance: Sendable {
                 AND position('"attachments":'::bytea IN extras) > 0
             """, [.int8])
 
-        // What is taken is noted in channel_floors in the same statement, so that no number is ever given again.
+        // The statement that purges rows also notes them in channel_floors, so that no number is ever reused.
         static let raiseFloors = """
             INSERT INTO channel_floors AS f (channel_id, seq, epoch, last_message_id)
                 SELECT channel_id, max(seq), max(epoch), max(id) FROM gone GROUP BY channel_id ORDER BY channel_id

@@ -10,8 +10,8 @@ public struct Outbox: Sendable {
 
     public init(_ database: Database) { self.database = database }
 
-    /// What waits for keys of these slots, with ids above `after`, in the order of their ids: what a slot's owner asks
-    /// after an acquisition, and now and then, because a sender's hint may have been lost.
+    /// Returns the pending entries for keys of these slots, with ids above `after`, in id order. A slot's owner asks after an acquisition,
+    /// and now and then, because a sender's hint may have been lost.
     public func pending(
         in slots: [Slot], after: Snowflake = Snowflake(0), limit: Int = pageLimit
     ) async throws(StoreError) -> [OutboxEntry] {
@@ -20,7 +20,7 @@ public struct Outbox: Sendable {
             await database.run(Statement(Queries.pending, [slots, .id(after), .int(Self.clamp(limit))])))
     }
 
-    /// What waits for one key, in the order of the ids: what an actor asks when it is activated.
+    /// Returns the pending entries for one key, in id order. An actor asks when it is activated.
     public func pending(
         for key: Snowflake, kind: UInt8, slot: Slot? = nil, limit: Int = pageLimit
     ) async throws(StoreError) -> [OutboxEntry] {
@@ -35,7 +35,7 @@ public struct Outbox: Sendable {
 
     private static func clamp(_ limit: Int) -> Int { max(0, min(limit, pageLimit)) }
 
-    /// What waits for each of the keys, whose slots are their own.
+    /// Builds the query for the pending entries of each key, in that key's own slot.
     static func statement(of keys: [Snowflake], kind: UInt8) -> Statement {
         Statement(
             Queries.pendingForKeys,

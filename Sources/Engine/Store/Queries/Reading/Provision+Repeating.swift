@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What makes provisioning repeatable: finding what an earlier call has made, and logins for all.
+/// Makes provisioning repeatable: finds the objects that an earlier call created, and provides logins for all.
 extension Provision {
     /// The accounts of those names that exist.
     public func people(named usernames: [String]) async throws(StoreError) -> [String: UserID] {

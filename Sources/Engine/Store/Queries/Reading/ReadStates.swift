@@ -5,7 +5,7 @@ public struct StoredReadState: Sendable, Equatable {
     public var state: ReadState
     /// The guild of the channel; nil of a DM.
     public var guildID: GuildID?
-    /// What the person's client has counted when it marked the channel unread by hand.
+    /// The count that the person's client supplied when it marked the channel unread by hand.
     public var markedCount: Int
     public var version: Int64
     /// Where the channel itself stands.

@@ -1,11 +1,11 @@
 import FluxCore
 
-/// What a session that opens needs of a person and their actor does not know.
+/// The data about a person that an opening session needs and their actor does not hold.
 public struct ReadyParts: Sendable {
     /// The open ones.
     public var directMessages: [DirectMessage]
     public var readStates: [StoredReadState]
-    /// What waits in the outbox, in the order of the ids, at most `Outbox.pageLimit`.
+    /// The pending outbox entries, in id order, at most `Outbox.pageLimit`.
     public var outbox: [OutboxEntry]
 
     public init(

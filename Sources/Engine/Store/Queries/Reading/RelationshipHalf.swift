@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What one of two people has said about the other: the half of a relationship that is theirs alone to change.
+/// One person's declared stance towards another: the half of a relationship that is theirs alone to change.
 public struct RelationshipHalf: Sendable, Hashable {
     /// Grows with each change of this half; 0 where nothing was ever said.
     public var version: Snowflake

@@ -4,7 +4,7 @@ import FluxCore
 public struct RelationshipSide: Sendable, Hashable {
     public var userID: UserID
     public var peerID: UserID
-    /// What follows from the halves; nil where the two are nothing to each other.
+    /// The relationship that results from the halves; nil if the two have none.
     public var kind: Relationship.Kind?
     public var nickname: String?
     /// When `kind` came about.

@@ -15,7 +15,7 @@ public struct Relationships: Sendable {
         try Self.readAll(try await database.run(Self.statement(of: [userID])))
     }
 
-    /// What somebody is to a person, from that person's side.
+    /// Returns a person's side of their relationship with a peer.
     public func find(of userID: UserID, with peerID: UserID) async throws(StoreError) -> RelationshipSide? {
         try Self.readAll(try await database.run(Statement(Queries.find, [.id(userID), .id(peerID)]))).first
     }

@@ -1,9 +1,9 @@
 import Collections
 import FluxCore
 
-/// What the void entries of a channel's log leave to be told: things that were shown in a state which never came to be, of which no
-/// later entry says how they stand, because the owner that showed them died before it could (I5). Entries are put in in the
-/// order of the log. A value without I/O.
+/// The corrections that the void entries of a channel's log still call for (I5). Their subjects were shown in a state that was never
+/// committed. No later entry gives the real state, because the owner that showed them died first. Entries are added in log order. A value
+/// without I/O.
 public struct UnansweredVoids: Sendable, Equatable {
     /// Messages of which it has to be told what they are, or that they are gone; in the order of the voids.
     public private(set) var messages: OrderedSet<MessageID> = []

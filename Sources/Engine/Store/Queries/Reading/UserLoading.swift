@@ -1,7 +1,7 @@
 import FluxCore
 
 /// Loads what belongs to accounts, of many at once: one round trip, however many they are, so that sessions that come back by
-/// the thousand cost queries by the dozen (design 8).
+/// the thousand cost queries by the dozen.
 public struct UserLoading: Sendable {
     private let database: Database
 
@@ -54,7 +54,7 @@ public struct UserLoading: Sendable {
         return lists
     }
 
-    /// What sessions that open need and actors do not know; of everybody who was asked for.
+    /// Loads the data that opening sessions need and actors do not hold, for every requested user.
     /// - Parameter outboxKind: what stands for a user in the outbox's entries.
     public func readyParts(_ ids: [UserID], outboxKind: UInt8) async throws(StoreError) -> [UserID: ReadyParts] {
         let answers = try await database.transaction([

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What a change of one key means for another (I11), as it waits for the other key's owner.
+/// The effect of one key's change on another key (I11), waiting for the other key's owner.
 public struct OutboxEntry: Sendable, Equatable {
     /// Minted by the sender, growing: the order in which its entries are to be applied.
     public var id: Snowflake
@@ -11,7 +11,7 @@ public struct OutboxEntry: Sendable, Equatable {
     /// The slot whose owner has to apply it.
     public var targetSlot: Slot
     public var createdAt: Timestamp
-    /// What it says, in the form that sender and target agree on.
+    /// The entry's content, in the form that sender and target agree on.
     public var payload: [UInt8]
 
     public init(

@@ -22,7 +22,7 @@ public final class PictureReader: Sendable {
 
     deinit { threads.shutdownGracefully { _ in } }
 
-    /// What a picture says about itself; nil for a file that is none of the four formats, too large, or broken.
+    /// Reads a picture's properties; nil for a file that is none of the four formats, too large, or broken.
     func read(_ content: UploadedContent) async throws -> UploadedPicture? {
         guard content.size <= Self.byteLimit else { return nil }
         let isUnhurried = waiting.withLockedValue { waiting in

@@ -138,7 +138,7 @@ public final class S3Storage: ObjectStorage {
         } catch {
             let limit = connection.closeAfterTimeout()
             defer { limit.cancel() }
-            // What the service has said explains more than that it hung up.
+            // The service's answer explains more than the closed connection does.
             if let answer = try? await answer { return answer }
             throw error
         }

@@ -169,19 +169,19 @@ struct Shape {
         }
     }
 
-    /// What of it lies above a line.
+    /// Returns the part of the shape above a line.
     func above(_ line: Double) -> Shape {
         Shape(across: across, down: min(line, down.lowerBound)...line) { [distance] in max(distance($0, $1), $1 - line)
         }
     }
 
-    /// What of it lies below a line.
+    /// Returns the part of the shape below a line.
     func below(_ line: Double) -> Shape {
         Shape(across: across, down: line...max(line, down.upperBound)) { [distance] in max(distance($0, $1), line - $1)
         }
     }
 
-    /// What of it lies outside of another one.
+    /// Returns the part of the shape outside another one.
     func without(_ other: Shape) -> Shape {
         Shape(across: across, down: down) { [distance] in max(distance($0, $1), -other.distance($0, $1)) }
     }

@@ -1,4 +1,4 @@
-/// What was said in the hut club's first channels and about its trips.
+/// The conversations in the hut club's first channels and about its trips.
 extension DemoCommunity {
     static let welcome = """
         == 9w mon 18:10

@@ -1,4 +1,4 @@
-/// What was said about the hut itself and its kitchen, in the other guilds, and between friends.
+/// The conversations about the hut itself and its kitchen, in the other guilds, and between friends.
 extension DemoCommunity {
     static let weatherStation = """
         == 7w wed 20:12

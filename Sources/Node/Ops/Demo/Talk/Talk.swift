@@ -1,6 +1,6 @@
 import FluxCore
 
-/// What people say in one channel, as it is written down for the demo:
+/// The conversation in one channel, as it is written down for the demo:
 ///
 ///     == 3w thu 17:04             a talk begins: three weeks before this one, on a Thursday; also `2d 18:30` and `25m`
 ///     jonas: Who has the drill?   somebody says something
