@@ -16,9 +16,9 @@ import Testing
         let ada = try await node.register("ada")
         #expect(try await delete(node, ada, [:]).complaint("password") == "BASE_TYPE_REQUIRED")
         #expect(try await delete(node, ada, ["password": "wrong"]).complaint("password") == "PASSWORD_DOES_NOT_MATCH")
-        #expect(node.engine.user.isEmpty)
+        #expect(node.owners.user.isEmpty)
         #expect(try await delete(node, ada, ["password": "correct horse"]).status == 204)
-        #expect(node.engine.user.map(\.operation) == [.delete])
+        #expect(node.owners.user.map(\.operation) == [.delete])
         // The access token is in date still.
         #expect(try await node.get("/users/@me/settings", AccountNode.bearing(ada)).status == 401)
     }

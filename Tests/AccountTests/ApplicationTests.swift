@@ -172,7 +172,7 @@ import Testing
             .patch, "/applications/\(owned.id)/bot", owned.owner, ["username": "renamed", "bio": "no"])
         #expect(answer.status == 200)
         #expect(answer.json["id"]?.stringValue == owned.id)
-        let command = try #require(owned.node.engine.user.first)
+        let command = try #require(owned.node.owners.user.first)
         #expect(command.caller == Caller(userID: owned.applicationID, isBot: true))
         #expect(command.operation == .updateProfile)
         #expect(command.body == ["username": "renamed"])
@@ -183,7 +183,7 @@ import Testing
         let token = try await owned.token()
         owned.node.memberships.withLockedValue { $0[owned.applicationID] = [GuildID(5), GuildID(6)] }
         #expect(try await owned.node.send(.delete, "/applications/\(owned.id)", owned.owner).status == 204)
-        let left = owned.node.engine.guild.filter { $0.command.operation == .leave }
+        let left = owned.node.owners.guild.filter { $0.command.operation == .leave }
         #expect(left.map(\.guild).sorted() == [GuildID(5), GuildID(6)])
         #expect(left.allSatisfy { $0.command.caller == Caller(userID: owned.applicationID, isBot: true) })
         #expect(try await owned.node.get("/applications/\(owned.id)", owned.owner).code == 10002)
@@ -200,8 +200,8 @@ import Testing
             #expect(answer.status == 200)
             #expect(answer.json["location"]?.stringValue?.contains("guild_id=42") == true)
         }
-        #expect(owned.node.engine.guild.count == 2)
-        for (command, guild) in owned.node.engine.guild {
+        #expect(owned.node.owners.guild.count == 2)
+        for (command, guild) in owned.node.owners.guild {
             #expect(guild == GuildID(42))
             #expect(command.caller == Caller(userID: owned.ownerID, isBot: false))
             #expect(command.operation == .addBot(owned.applicationID, permissions: Permissions(rawValue: 8)))
@@ -210,7 +210,7 @@ import Testing
 
     @Test func authorizingPassesOnWhatTheGuildRefuses() async throws {
         let owned = try await Owned()
-        owned.node.engine.refuse(with: .missingPermissions)
+        owned.node.owners.refuse(with: .missingPermissions)
         let answer = try await owned.node.post(
             "/oauth2/authorize?client_id=\(owned.id)&scope=bot", ["guild_id": "42", "authorize": true], owned.owner)
         #expect(answer.status == 403)
@@ -230,7 +230,7 @@ import Testing
                 != nil)
         let denied = try await node.post(query, ["guild_id": "42", "authorize": false], owned.owner)
         #expect(denied.status == 200)
-        #expect(node.engine.guild.isEmpty)
+        #expect(node.owners.guild.isEmpty)
         // An application that is not public is let in by its owner alone.
         _ = try await node.send(.patch, "/applications/\(owned.id)", owned.owner, ["bot_public": false])
         let eve = AccountNode.bearing(try await node.register("eve"))

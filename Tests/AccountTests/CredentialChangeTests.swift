@@ -31,7 +31,7 @@ import Testing
                 == 401)
         #expect(node.revoker.revocations.count == 1)
         // The rest of the body went its way, and no password with it.
-        #expect(node.engine.user.first?.body == ["global_name": "Ada"])
+        #expect(node.owners.user.first?.body == ["global_name": "Ada"])
     }
 
     @Test func aWrongOrMissingPasswordIsSaidAndChangesNothing() async throws {
@@ -50,7 +50,7 @@ import Testing
             #expect(answer.status == 400 && answer.code == 50035, "\(body)")
             #expect(answer.complaint(field) == code, "\(body)")
         }
-        #expect(node.engine.user.isEmpty)
+        #expect(node.owners.user.isEmpty)
         #expect(try await logIn(node, "correct horse").status == 200)
         #expect(node.revoker.revocations.isEmpty)
     }
@@ -63,7 +63,7 @@ import Testing
         #expect(try await change(node, ada, ["email": "ada@example.org", "bio": "b"]).status == 204)
         #expect(try await change(node, ada, ["email": "new@example.org", "password": "correct horse"]).status == 204)
         #expect(try await change(node, ada, ["email": nil, "password": "correct horse"]).status == 204)
-        #expect(node.engine.user.map(\.body) == [["bio": "b"], ["email": "new@example.org"], ["email": nil]])
+        #expect(node.owners.user.map(\.body) == [["bio": "b"], ["email": "new@example.org"], ["email": nil]])
     }
 
     /// Whoever has found an open browser does not find the password by trying.

@@ -125,7 +125,7 @@ import Testing
         let answer = try await node.post(
             "/auth/register", ["username": "ada", "password": "correct horse", "invite": "welcome"])
         #expect(answer.status == 201)
-        let (command, guild) = try #require(node.engine.guild.first)
+        let (command, guild) = try #require(node.owners.guild.first)
         #expect(guild == GuildID(77))
         #expect(command.operation == .acceptInvite(code: "welcome"))
         #expect(command.caller.userID == answer.json["user"]?["id"]?.snowflakeValue)

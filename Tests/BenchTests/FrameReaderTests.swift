@@ -66,7 +66,7 @@ import Testing
             if case .frame(let frame) = read(bytes), frame.end > bytes.count { Issue.record("\(bytes)") }
             bytes.withUnsafeBytes { bytes in
                 _ = Upgrade.read(bytes)
-                if let head = DispatchHead.read(bytes, from: 0), head.body >= bytes.count {
+                if let head = DispatchPrefix.read(bytes, from: 0), head.body >= bytes.count {
                     Issue.record("\(Array(bytes))")
                 }
                 if let end = JSONExtent.end(of: bytes, from: 0), end > bytes.count { Issue.record("\(Array(bytes))") }

@@ -4,8 +4,8 @@ import Testing
 @testable import flux_bench
 
 @Suite struct PayloadTests {
-    private func head(_ text: String, from offset: Int = 0) -> DispatchHead? {
-        Array(text.utf8).withUnsafeBytes { DispatchHead.read($0, from: offset) }
+    private func head(_ text: String, from offset: Int = 0) -> DispatchPrefix? {
+        Array(text.utf8).withUnsafeBytes { DispatchPrefix.read($0, from: offset) }
     }
 
     @Test func theUsualHeadIsFound() throws {
@@ -53,12 +53,12 @@ import Testing
         }
         let first = payload("MESSAGE_CREATE", "a")
         first.withUnsafeBytes { bytes in
-            guard let head = DispatchHead.read(bytes, from: 0) else { return }
+            guard let head = DispatchPrefix.read(bytes, from: 0) else { return }
             bodies.remember(bytes, head, end: bytes.count - 1, event)
         }
         func finds(_ payload: [UInt8]) -> Bool {
             payload.withUnsafeBytes { bytes in
-                guard let head = DispatchHead.read(bytes, from: 0),
+                guard let head = DispatchPrefix.read(bytes, from: 0),
                     case .known(let end, let found) = bodies.find(bytes, head)
                 else { return false }
                 return end == bytes.count - 1 && found === event

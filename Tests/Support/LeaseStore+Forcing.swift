@@ -8,7 +8,7 @@ extension LeaseStore {
     /// `losersAreDead`: their lanes' connections are ended, so that one which stalls inside a transaction cannot hold the
     /// acquisition up. Throws `.fenced` when a newer incarnation of this node runs.
     public func acquire(
-        _ slots: some Collection<Slot> & Sendable, for identity: NodeIdentity, losersAreDead: Bool = true
+        _ slots: some Collection<Slot> & Sendable, for identity: NodeRun, losersAreDead: Bool = true
     ) async throws(StoreError) -> [Slot: Epoch] {
         let numbers = SQLValue.intArray(slots.map { Int64($0.rawValue) }.sorted())
         let node: [SQLValue] = [.int(identity.node), .int(identity.incarnation)]
@@ -39,7 +39,7 @@ extension LeaseStore {
     }
 
     /// The slots that `identity` owns.
-    public func owned(by identity: NodeIdentity) async throws(StoreError) -> [Slot: Epoch] {
+    public func owned(by identity: NodeRun) async throws(StoreError) -> [Slot: Epoch] {
         let rows = try await database.run(
             Statement(LeaseStore.ownedLeases, [.int(identity.node), .int(identity.incarnation)]))
         return try LeaseStore.epochs(rows)

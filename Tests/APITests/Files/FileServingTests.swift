@@ -7,8 +7,8 @@ import Testing
 /// Files from upload to download, seen from a socket (protocol 5.5, 5.12).
 @Suite struct FileServingTests {
     /// A node whose channel answers a send with what was attached.
-    private static func engine() -> FakeEngine {
-        FakeEngine { command in
+    private static func owners() -> FakeOwners {
+        FakeOwners { command in
             guard case .channel(let command, let channel) = command, case .send(let attachments) = command.operation
             else {
                 return .nothing
@@ -31,7 +31,7 @@ import Testing
     private static let fields = [("content-type", "multipart/form-data; boundary=B"), ("transfer-encoding", "chunked")]
 
     @Test func whatIsUploadedIsServed() async throws {
-        try await TestNode.run(engine: Self.engine()) { node in
+        try await TestNode.run(owners: Self.owners()) { node in
             let picture = try await node.client.send("GET", "/embed/avatars/3.png", as: nil).body
             let text = Array("hello, file".utf8)
             // As hikari does: the JSON last and with a file name, names percent-encoded in the part and plain in the JSON.
@@ -100,13 +100,13 @@ import Testing
     }
 
     @Test func filesOfRefusedMessagesAreForgotten() async throws {
-        let engine = FakeEngine { command in
+        let owners = FakeOwners { command in
             if case .channel(let command, _) = command, case .send = command.operation {
                 throw APIError.missingPermissions
             }
             return .nothing
         }
-        try await TestNode.run(engine: engine) { node in
+        try await TestNode.run(owners: owners) { node in
             let body = Self.form([("name=\"files[0]\"; filename=\"a.txt\"", [1, 2, 3])])
             let answer = try await node.client.send(
                 "POST", "/api/v10/channels/5/messages", as: "bot 7", Self.fields, body: chunked(body, pieces: 3))
@@ -117,18 +117,18 @@ import Testing
     }
 
     @Test func whoCannotSeeAChannelUploadsNothing() async throws {
-        try await TestNode.run(engine: FakeEngine { _ in throw APIError.missingAccess }) { node in
+        try await TestNode.run(owners: FakeOwners { _ in throw APIError.missingAccess }) { node in
             let body = Self.form([("name=\"files[0]\"; filename=\"a.txt\"", [1])])
             let answer = try await node.client.send(
                 "POST", "/api/v10/channels/5/messages", as: "bot 7", Self.fields, body: chunked(body, pieces: 3))
             #expect(answer.status == 403)
-            #expect(node.engine.commands.count == 1)
+            #expect(node.owners.commands.count == 1)
         }
     }
 
     @Test func formsAreBounded() async throws {
         let limits = MultipartLimits(files: 2, fileBytes: 1_000)
-        try await TestNode.run(engine: Self.engine(), multipart: limits) { node in
+        try await TestNode.run(owners: Self.owners(), multipart: limits) { node in
             func send(_ parts: [(String, [UInt8])]) async throws -> TestResponse {
                 try await node.client.send(
                     "POST", "/api/v10/channels/5/messages", as: "bot 7", Self.fields,
@@ -151,7 +151,7 @@ import Testing
             let uri = "data:image/jpeg;base64," + base64(picture)
             #expect(
                 try await node.client.send("PATCH", "/api/v10/users/@me", json: #"{"avatar":"\#(uri)"}"#).status == 204)
-            guard case .user(let command) = try #require(node.engine.commands.first) else { return }
+            guard case .user(let command) = try #require(node.owners.commands.first) else { return }
             let hash = try #require(command.body["avatar"]?.stringValue)
             for path in [
                 "avatars/7/\(hash).png", "avatars/7/\(hash).webp?size=64", "icons/9/\(hash).jpg",

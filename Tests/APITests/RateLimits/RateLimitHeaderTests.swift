@@ -7,13 +7,13 @@ import Testing
 /// The rate limit headers that libraries read (protocol 3.6), seen from a socket.
 @Suite struct RateLimitHeaderTests {
     @Test func everyAnswerOfALimitedRouteCarriesItsBucket() async throws {
-        let engine = FakeEngine { command in
+        let owners = FakeOwners { command in
             if case .channel(let command, _) = command, command.operation == .delete(9) {
                 throw APIError.unknownMessage
             }
             return .nothing
         }
-        try await TestNode.run(engine: engine, limits: RateLimitConfiguration()) { node in
+        try await TestNode.run(owners: owners, limits: RateLimitConfiguration()) { node in
             let path = "/api/v10/channels/5/messages/8"
             let first = try await node.client.send("DELETE", path)
             #expect(first.status == 204)
@@ -51,7 +51,7 @@ import Testing
             let body = try JSON.parse(answer.body)
             #expect(body["global"]?.boolValue == false)
             #expect(try #require(body["retry_after"]?.doubleValue) <= 60)
-            #expect(node.engine.commands.count == 2)
+            #expect(node.owners.commands.count == 2)
         }
     }
 
@@ -93,8 +93,8 @@ import Testing
     }
 
     @Test func refusalsOfActorsByRateAreShared() async throws {
-        let engine = FakeEngine { _ in throw APIError.rateLimited(retryAfter: 4.2) }
-        try await TestNode.run(engine: engine, limits: RateLimitConfiguration()) { node in
+        let owners = FakeOwners { _ in throw APIError.rateLimited(retryAfter: 4.2) }
+        try await TestNode.run(owners: owners, limits: RateLimitConfiguration()) { node in
             let answer = try await node.client.send("POST", "/api/v10/channels/5/messages", json: "{}")
             #expect(answer.status == 429)
             #expect(answer["retry-after"] == "5")

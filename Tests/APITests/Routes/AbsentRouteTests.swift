@@ -6,8 +6,8 @@ import Testing
 /// Libraries ask unbidden for what this server has none of. They get lists, like from a server where nobody has made any.
 @Suite struct AbsentRouteTests {
     /// An engine in which the caller holds these permissions in guild 3, to which channel 5 belongs.
-    private static func engine(_ permissions: Permissions) -> FakeEngine {
-        FakeEngine(guilds: [5: 3]) { command in
+    private static func owners(_ permissions: Permissions) -> FakeOwners {
+        FakeOwners(guilds: [5: 3]) { command in
             guard case .guild(let command, _) = command, command.operation == .summary(withCounts: false) else {
                 return CommandReply(status: 200, body: Array("{}".utf8))
             }
@@ -29,7 +29,7 @@ import Testing
     ]
 
     @Test func whatThereIsNoneOfIsAnEmptyList() async throws {
-        try await TestNode.run(engine: Self.engine([.manageGuild, .manageWebhooks])) { node in
+        try await TestNode.run(owners: Self.owners([.manageGuild, .manageWebhooks])) { node in
             for path in Self.open + Self.forModerators {
                 let answer = try await node.client.send("GET", "/api/v10" + path, as: "bot 7")
                 #expect(answer.status == 200 && answer.text == "[]", "\(path)")
@@ -40,14 +40,14 @@ import Testing
     }
 
     @Test func itIsToldToThoseWhoMayAsk() async throws {
-        try await TestNode.run(engine: Self.engine([])) { node in
+        try await TestNode.run(owners: Self.owners([])) { node in
             for path in Self.open { #expect(try await node.client.send("GET", "/api/v10" + path).status == 200) }
             for path in Self.forModerators {
                 let answer = try await node.client.send("GET", "/api/v10" + path)
                 #expect(answer.status == 403 && answer.text.contains("50013"), "\(path)")
             }
         }
-        try await TestNode.run(engine: FakeEngine { _ in throw APIError.unknownGuild }) { node in
+        try await TestNode.run(owners: FakeOwners { _ in throw APIError.unknownGuild }) { node in
             let unknown = try await node.client.send("GET", "/api/v10/guilds/3/stickers")
             let nobody = try await node.client.send("GET", "/api/v10/guilds/3/stickers", as: nil)
             #expect(unknown.status == 404 && nobody.status == 401)

@@ -8,18 +8,18 @@ import Testing
     private static let caller = Caller(userID: 7, isBot: false)
 
     private static func guild(_ operation: GuildOperation, on guild: GuildID = 3, body: JSON = .null)
-        -> FakeEngine.Command
+        -> FakeOwners.Command
     {
         .guild(GuildCommand(caller: caller, operation: operation, body: body), guild)
     }
 
     private static func channel(_ operation: ChannelOperation, on channel: ChannelID = 5, body: JSON = .null)
-        -> FakeEngine.Command
+        -> FakeOwners.Command
     {
         .channel(ChannelCommand(caller: caller, operation: operation, body: body), channel)
     }
 
-    private static func user(_ operation: UserOperation, body: JSON = .null) -> FakeEngine.Command {
+    private static func user(_ operation: UserOperation, body: JSON = .null) -> FakeOwners.Command {
         .user(UserCommand(caller: caller, operation: operation, body: body))
     }
 
@@ -28,7 +28,7 @@ import Testing
     private static let custom = Emoji(id: 12, name: "wave")
 
     /// Every route that is one command. Bodies are `{"a":1}` where the route takes one.
-    private static let table: [(String, String, FakeEngine.Command)] = [
+    private static let table: [(String, String, FakeOwners.Command)] = [
         ("GET", "/users/@me", user(.get)),
         ("PATCH", "/users/@me", user(.updateProfile, body: ["a": 1])),
         ("DELETE", "/users/@me/guilds/3", guild(.leave)),
@@ -112,8 +112,8 @@ import Testing
     ]
 
     @Test func pathsAreCommands() async throws {
-        let engine = FakeEngine(guilds: [5: 3]) { _ in CommandReply(status: 201, body: Array(#"{"ok":true}"#.utf8)) }
-        try await TestNode.run(engine: engine, directory: FakeDirectory(invites: ["abc": 3])) { node in
+        let owners = FakeOwners(guilds: [5: 3]) { _ in CommandReply(status: 201, body: Array(#"{"ok":true}"#.utf8)) }
+        try await TestNode.run(owners: owners, directory: FakeDirectory(invites: ["abc": 3])) { node in
             for (method, path, command) in Self.table {
                 let takesBody = method != "GET" && bodyOf(command) != .null
                 let answer =
@@ -122,13 +122,13 @@ import Testing
                     : try await node.client.send(method, "/api/v10" + path)
                 #expect(answer.status == 201, "\(method) \(path)")
                 #expect(answer.text == #"{"ok":true}"#)
-                #expect(node.engine.commands.last == command, "\(method) \(path)")
+                #expect(node.owners.commands.last == command, "\(method) \(path)")
             }
-            #expect(node.engine.commands.count == Self.table.count)
+            #expect(node.owners.commands.count == Self.table.count)
         }
     }
 
-    private func bodyOf(_ command: FakeEngine.Command) -> JSON {
+    private func bodyOf(_ command: FakeOwners.Command) -> JSON {
         switch command {
         case .guild(let command, _): command.body
         case .channel(let command, _): command.body
@@ -145,7 +145,7 @@ import Testing
                 #expect(answer.status == 403)
                 #expect(answer.text.contains("50003"))
             }
-            #expect(node.engine.commands.isEmpty)
+            #expect(node.owners.commands.isEmpty)
         }
     }
 
@@ -166,23 +166,23 @@ import Testing
                     == 404)
             #expect(try await node.client.send("GET", "/api/v10/channels/5/events").status == 400)
             #expect(try await node.client.send("GET", "/api/v10/channels/5/messages/pins?before=now").status == 400)
-            #expect(node.engine.commands.isEmpty)
+            #expect(node.owners.commands.isEmpty)
         }
     }
 
     @Test func invitesNeedNoCredentialToBeLookedAt() async throws {
-        let engine = FakeEngine(guilds: [5: 3]) { _ in CommandReply(status: 200, body: Array("{}".utf8)) }
-        try await TestNode.run(engine: engine, directory: FakeDirectory(invites: ["abc": 3])) { node in
+        let owners = FakeOwners(guilds: [5: 3]) { _ in CommandReply(status: 200, body: Array("{}".utf8)) }
+        try await TestNode.run(owners: owners, directory: FakeDirectory(invites: ["abc": 3])) { node in
             #expect(try await node.client.send("GET", "/api/v10/invites/abc?with_counts=1", as: nil).status == 200)
             let operation = GuildOperation.invite(code: "abc", withCounts: true)
-            #expect(node.engine.commands == [.guild(GuildCommand(caller: .nobody, operation: operation), 3)])
+            #expect(node.owners.commands == [.guild(GuildCommand(caller: .nobody, operation: operation), 3)])
             let unknown = try await node.client.send("GET", "/api/v10/invites/nope", as: nil)
             #expect(unknown.status == 404)
             #expect(unknown.text.contains("10006"))
             #expect(try await node.client.send("POST", "/api/v10/invites/abc", as: "bot 7").status == 403)
 
             for _ in 0..<2 { #expect(try await node.client.send("POST", "/api/v10/channels/5/invites").status == 200) }
-            let codes = node.engine.commands.compactMap { command in
+            let codes = node.owners.commands.compactMap { command in
                 if case .guild(let command, 3) = command, case .createInvite(5, let code) = command.operation {
                     code
                 } else {
@@ -203,7 +203,7 @@ import Testing
                 try await node.client.send(
                     "POST", "/api/v10/users/@me/relationships", json: #"{"username":"Alice","discriminator":null}"#
                 ).status == 204)
-            guard case .user(let command) = try #require(node.engine.commands.last) else { return }
+            guard case .user(let command) = try #require(node.owners.commands.last) else { return }
             #expect(command.operation == .requestFriend(9))
             let unknown = try await node.client.send(
                 "POST", "/api/v10/users/@me/relationships", json: #"{"username":"bob"}"#)
@@ -217,14 +217,14 @@ import Testing
     }
 
     @Test func ownGuildsArePutTogetherInOrder() async throws {
-        let engine = FakeEngine { command in
+        let owners = FakeOwners { command in
             guard case .guild(_, let id) = command else { return .nothing }
             // Deleted since the list was read.
             if id == 4 { throw APIError.unknownGuild }
             return CommandReply(status: 200, body: Array(#"{"id":"\#(id)"}"#.utf8))
         }
         let directory = FakeDirectory(memberships: [7: (1...40).map { Snowflake($0) }])
-        try await TestNode.run(engine: engine, directory: directory) { (node: TestNode) async throws in
+        try await TestNode.run(owners: owners, directory: directory) { (node: TestNode) async throws in
             func ids(_ query: String) async throws -> [Int] {
                 let answer = try await node.client.send("GET", "/api/v10/users/@me/guilds?" + query)
                 return try #require(try JSON.parse(answer.body).arrayValue).compactMap {
@@ -238,7 +238,7 @@ import Testing
     }
 
     @Test func logsOfManyChannelsComeInOneAnswer() async throws {
-        let engine = FakeEngine { command in
+        let owners = FakeOwners { command in
             guard case .channel(let command, let id) = command,
                 case .events(let after, 500, let epoch) = command.operation
             else {
@@ -248,7 +248,7 @@ import Testing
             return CommandReply(
                 status: 200, body: Array(#"{"events":[],"last_seq":\#(after),"epoch":\#(epoch ?? 0)}"#.utf8))
         }
-        try await TestNode.run(engine: engine) { node in
+        try await TestNode.run(owners: owners) { node in
             let answer = try await node.client.send(
                 "POST", "/api/v10/channels/events",
                 json:

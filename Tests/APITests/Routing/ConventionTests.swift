@@ -55,7 +55,7 @@ import Testing
             #expect(forBots.status == 403)
             #expect(forBots.text.contains("20002"))
             #expect(try await node.client.send("GET", "/api/v10/gateway/bot", as: "bot 7").status == 200)
-            #expect(node.engine.commands.isEmpty)
+            #expect(node.owners.commands.isEmpty)
         }
     }
 
@@ -107,7 +107,7 @@ import Testing
             #expect(empty.status == 204)
             let caller = Caller(userID: 7, isBot: false)
             #expect(
-                node.engine.commands == [
+                node.owners.commands == [
                     .channel(
                         ChannelCommand(
                             caller: caller, operation: .send(attachments: []), body: ["content": "hello"]), 5),
@@ -142,7 +142,7 @@ import Testing
             let answer = try await node.client.send("POST", "/api/v10/channels/5/messages", json: body)
             #expect(answer.status == 400)
             #expect(answer.text.contains(#""code":50109"#))
-            #expect(node.engine.commands.isEmpty)
+            #expect(node.owners.commands.isEmpty)
         }
     }
 
@@ -158,7 +158,7 @@ import Testing
             (StoreError.corrupt("column"), 500, #"{"message":"500: Internal Server Error","code":0}"#, nil),
         ]
         for (error, status, text, retryAfter) in cases {
-            try await TestNode.run(engine: FakeEngine { _ in throw error }) { node in
+            try await TestNode.run(owners: FakeOwners { _ in throw error }) { node in
                 let answer = try await node.client.send("GET", "/api/v10/channels/5")
                 #expect(answer.status == status)
                 #expect(answer.text.contains(text))
@@ -177,7 +177,7 @@ import Testing
             _ = try await node.client.send(
                 "DELETE", "/api/v10/guilds/3/members/4", as: "person 7",
                 [("x-audit-log-reason", String(repeating: "y", count: 600))])
-            let reasons = node.engine.commands.map { command -> String? in
+            let reasons = node.owners.commands.map { command -> String? in
                 if case .guild(let command, 3) = command { command.reason } else { nil }
             }
             #expect(reasons == ["so long 👋", String(repeating: "y", count: 512)])

@@ -27,7 +27,7 @@ import Testing
                 "POST", "/api/v10/channels/5/messages", as: "person 7",
                 body: Array(#"{"content":""#.utf8) + [0xC3, 0x28] + Array("\"}".utf8))
             #expect(invalid.status == 400 && invalid.text.contains("50109"))
-            #expect(node.engine.commands.isEmpty)
+            #expect(node.owners.commands.isEmpty)
         }
     }
 
@@ -41,7 +41,7 @@ import Testing
                 let answer = try await node.client.send("POST", "/api/v10/channels/5/messages/bulk-delete", json: body)
                 #expect(answer.status == 204, "\(body)")
             }
-            let bodies = node.engine.commands.map { command -> JSON? in
+            let bodies = node.owners.commands.map { command -> JSON? in
                 if case .channel(let command, _) = command { command.body } else { nil }
             }
             let ids = bodies[0]?["messages"]?.arrayValue?.map(\.snowflakeValue)
@@ -73,7 +73,7 @@ import Testing
                 #expect(json["message"]?.stringValue != nil && json["code"]?.intValue != nil)
                 if answer.status == 400 { #expect(json["code"]?.intValue == 50035 && json["errors"] != nil, "\(path)") }
             }
-            #expect(node.engine.commands.isEmpty)
+            #expect(node.owners.commands.isEmpty)
         }
     }
 
@@ -104,7 +104,7 @@ import Testing
                 #expect(answer["content-type"] == "application/json")
             }
             // The channel was asked whether it is there, and nothing was sent to it.
-            let sent = node.engine.commands.filter { command in
+            let sent = node.owners.commands.filter { command in
                 if case .channel(let command, _) = command, case .send = command.operation { true } else { false }
             }
             #expect(sent.isEmpty)
@@ -115,8 +115,8 @@ import Testing
         try await TestNode.run { node in
             _ = try await node.client.send(
                 "DELETE", "/api/v10/guilds/3/members/4", as: "person 7", [("x-audit-log-reason", "a%00b")])
-            guard case .guild(let command, 3)? = node.engine.commands.last else {
-                Issue.record("\(node.engine.commands)")
+            guard case .guild(let command, 3)? = node.owners.commands.last else {
+                Issue.record("\(node.owners.commands)")
                 return
             }
             #expect(command.reason == "ab")

@@ -17,7 +17,7 @@ struct FakeAuthenticator: Authenticator {
 }
 
 /// Writes down what it is asked and answers as it is told.
-final class FakeEngine: Engine {
+final class FakeOwners: Owners {
     enum Command: Sendable, Equatable {
         case guild(GuildCommand, GuildID)
         case channel(ChannelCommand, ChannelID)

@@ -6,13 +6,13 @@ import Logging
 /// The API as a node runs it, on a real port, over an engine that is a stand-in.
 struct TestNode {
     let client: TestClient
-    let engine: FakeEngine
+    let owners: FakeOwners
     let files: TestDirectory
     let uploads: TestDirectory
 
     /// Runs a node for the time of `body`.
     static func run(
-        engine: FakeEngine = FakeEngine(), directory: FakeDirectory = FakeDirectory(),
+        owners: FakeOwners = FakeOwners(), directory: FakeDirectory = FakeDirectory(),
         limits: RateLimitConfiguration = RateLimitConfiguration(isOn: false), trustedProxies: TrustedProxies = .none,
         multipart: MultipartLimits = MultipartLimits(), webClient: WebClient? = nil,
         routes more: (RouteTable) -> Void = { _ in },
@@ -25,7 +25,7 @@ struct TestNode {
             authenticator: FakeAuthenticator(),
             limits: RateLimitGate(configuration: limits, limiter: LocalRateLimiter()))
         let services = Services(
-            engine: engine, directory: directory, storage: storage, spool: try UploadSpool(directory: uploads.path),
+            owners: owners, directory: directory, storage: storage, spool: try UploadSpool(directory: uploads.path),
             multipart: multipart, publicOrigin: "http://127.0.0.1:8080")
         services.register(in: table, storage: storage)
         more(table)
@@ -38,7 +38,7 @@ struct TestNode {
             responder: { try await responder.respond(to: $0, writer: $1, channel: $2) },
             { server in
                 try await body(
-                    TestNode(client: TestClient(port: server.port), engine: engine, files: files, uploads: uploads))
+                    TestNode(client: TestClient(port: server.port), owners: owners, files: files, uploads: uploads))
             })
     }
 }

@@ -46,7 +46,7 @@ struct AccountNode: Sendable {
     let database: Database
     let clock: TestClock
     let revoker = RecordingRevoker()
-    let engine: RecordingEngine
+    let owners: RecordingOwners
     let memberships = NIOLockedValueBox<[UserID: [GuildID]]>([:])
     let system: AccountSystem
     private let responder: APIResponder
@@ -73,7 +73,7 @@ struct AccountNode: Sendable {
         try await AccountNode(
             database: database, clock: clock, publicURL: Self.publicURL,
             limits: RateLimitConfiguration(isOn: false),
-            firstID: Snowflake(try engine.mintID().rawValue + 1 << 12))
+            firstID: Snowflake(try owners.mintID().rawValue + 1 << 12))
     }
 
     private init(
@@ -81,15 +81,15 @@ struct AccountNode: Sendable {
     ) async throws {
         self.database = database
         self.clock = clock
-        let engine = RecordingEngine(firstID: firstID)
-        self.engine = engine
+        let owners = RecordingOwners(firstID: firstID)
+        self.owners = owners
         system = AccountSystem(
             database: database, hasher: PasswordHasher(parameters: Self.parameters, threads: 1), publicURL: publicURL,
-            revoker: revoker, logger: TestDatabase.silence, mintID: { try engine.mintID() }, now: { clock.now })
+            revoker: revoker, logger: TestDatabase.silence, mintID: { try owners.mintID() }, now: { clock.now })
         files = Files()
         let storage = try DirectoryStorage(root: files.path + "/files")
         let services = Services(
-            engine: engine,
+            owners: owners,
             directory: TestDirectory(
                 users: Users(database), memberships: memberships, invites: ["welcome": GuildID(77)]),
             accounts: system, storage: storage, spool: try UploadSpool(directory: files.path + "/uploads"),

@@ -25,7 +25,7 @@ final class RecordingRevoker: SessionRevoker {
 }
 
 /// Notes the commands that would go to actors, and mints ids.
-final class RecordingEngine: Engine {
+final class RecordingOwners: Owners {
     private let guildCommands = NIOLockedValueBox<[(command: GuildCommand, guild: GuildID)]>([])
     private let userCommands = NIOLockedValueBox<[UserCommand]>([])
     private let lastID: NIOLockedValueBox<UInt64>

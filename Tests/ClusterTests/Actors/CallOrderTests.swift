@@ -42,7 +42,7 @@ import Testing
         }
     }
 
-    private static let store = Call<Counter, Int, Int>(number: 13, isIdempotent: true, keepsOrder: true)
+    private static let store = ActorCall<Counter, Int, Int>(number: 13, isIdempotent: true, keepsOrder: true)
     private let address = ActorAddress.counter(1)
     private let stored = Store()
     private let answers = NIOLockedValueBox<[Int]>([])

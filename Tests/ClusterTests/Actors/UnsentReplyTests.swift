@@ -63,7 +63,8 @@ import Testing
 
     /// A call of the peer to a counter here.
     private func receive<Arguments, Reply>(
-        _ call: Call<Counter, Arguments, Reply>, _ arguments: Arguments, token: UInt64, by system: ClusterActorSystem
+        _ call: ActorCall<Counter, Arguments, Reply>, _ arguments: Arguments, token: UInt64,
+        by system: ClusterActorSystem
     ) throws {
         var writer = WireWriter(version: .current)
         ClusterFrame.call(

@@ -17,7 +17,7 @@ import Testing
     }
 
     private func add(
-        _ values: Range<Int>, _ call: Call<Counter, Int, Int>, on node: TestNode, _ answers: Answers,
+        _ values: Range<Int>, _ call: ActorCall<Counter, Int, Int>, on node: TestNode, _ answers: Answers,
         address: ActorAddress = .counter(1)
     ) {
         node.mesh.post(to: 0) {

@@ -22,22 +22,22 @@ distributed actor Counter: KeyedActor {
     nonisolated var unownedExecutor: UnownedSerialExecutor { actorSystem.unownedExecutor(for: id) }
 
     static let kind = ActorKind(rawValue: 200)
-    static let add = Call<Counter, Int, Int>(number: 1)
-    static let addTwice = Call<Counter, Int, Int>(number: 2, isIdempotent: true)
-    static let refuse = Call<Counter, Nothing, Nothing>(number: 3)
-    static let drop = Call<Counter, Nothing, Nothing>(number: 4)
-    static let keep = Call<Counter, Nothing, Nothing>(number: 5, isIdempotent: true)
-    static let peek = Call<Counter, Int, Int>(number: 7, isIdempotent: true, wakes: false)
+    static let add = ActorCall<Counter, Int, Int>(number: 1)
+    static let addTwice = ActorCall<Counter, Int, Int>(number: 2, isIdempotent: true)
+    static let refuse = ActorCall<Counter, Nothing, Nothing>(number: 3)
+    static let drop = ActorCall<Counter, Nothing, Nothing>(number: 4)
+    static let keep = ActorCall<Counter, Nothing, Nothing>(number: 5, isIdempotent: true)
+    static let peek = ActorCall<Counter, Int, Int>(number: 7, isIdempotent: true, wakes: false)
     /// Two that the next version brings.
-    static let addLater = Call<Counter, Int, Int>(number: 8, since: WireDialect.next.versions.current)
-    static let tellLater = Call<Counter, Int, LaterValue>(number: 9)
+    static let addLater = ActorCall<Counter, Int, Int>(number: 8, since: WireDialect.next.versions.current)
+    static let tellLater = ActorCall<Counter, Int, LaterValue>(number: 9)
     /// The first owner says in the middle that it has lost the slot.
-    static let lose = Call<Counter, Int, Int>(number: 11)
+    static let lose = ActorCall<Counter, Int, Int>(number: 11)
     /// The same, of a call that may be made twice.
-    static let loseTwice = Call<Counter, Int, Int>(number: 12, isIdempotent: true)
+    static let loseTwice = ActorCall<Counter, Int, Int>(number: 12, isIdempotent: true)
     /// The first owner says so before it has done anything.
-    static let leave = Call<Counter, Int, Int>(number: 10)
-    static let unregistered = Call<Counter, Nothing, Nothing>(number: 6)
+    static let leave = ActorCall<Counter, Int, Int>(number: 10)
+    static let unregistered = ActorCall<Counter, Nothing, Nothing>(number: 6)
 
     let epoch: Epoch
     private(set) var values: [Int] = []

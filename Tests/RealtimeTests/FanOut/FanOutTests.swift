@@ -50,7 +50,7 @@ import Testing
     }
 
     /// Runs work on the loop where the guild and its channels live, in one turn.
-    private func onHome(of guild: GuildID, _ node: TestNode, _ work: @escaping @Sendable (EngineLoop) -> Void) {
+    private func onHome(of guild: GuildID, _ node: TestNode, _ work: @escaping @Sendable (RealtimeLoop) -> Void) {
         node.realtime.services.run(on: node.mesh.index(of: Slot(of: guild)), work)
     }
 

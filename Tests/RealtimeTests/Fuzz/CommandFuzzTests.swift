@@ -220,7 +220,7 @@ import Testing
             .offer(ticket: 1, key: key, userID: UserID(7), sequence: 9),
             .confirm(ticket: 1), .heard(ticket: 1),
             .settle(ticket: 1, key: key), .settled(ticket: 1, isYours: true),
-            .answer(ticket: 1, key: key, SendAnswer(send: 4, channelID: ChannelID(5), body: [1, 2])),
+            .answer(ticket: 1, key: key, ForwardedAnswer(send: 4, channelID: ChannelID(5), body: [1, 2])),
         ]
     }
 

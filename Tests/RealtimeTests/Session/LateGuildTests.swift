@@ -51,7 +51,7 @@ import Testing
 
     /// Runs something on the loop of a session.
     private func onSession<Value: Sendable>(
-        of client: TestClient, at node: TestNode, _ body: @escaping @Sendable (EngineLoop, Session) -> Value
+        of client: TestClient, at node: TestNode, _ body: @escaping @Sendable (RealtimeLoop, Session) -> Value
     ) async throws -> Value? {
         let key = try #require(SessionKey(client.sessionID))
         return await withCheckedContinuation { continuation in

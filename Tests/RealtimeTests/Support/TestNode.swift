@@ -51,7 +51,7 @@ final class TestNode: Sendable {
     static func start(
         number: UInt16 = 1, loops: Int, url: String, limits: SessionLimits, laneLimits: LaneLimits = LaneLimits(),
         calls: CallLimits = CallLimits(),
-        transport: (FluxCluster.NodeIdentity, any EventLoopGroup) throws -> any Transport
+        transport: (NodeIdentity, any EventLoopGroup) throws -> any Transport
     ) async throws -> TestNode {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: loops)
         let mesh = LoopMesh(group: group)
@@ -65,12 +65,12 @@ final class TestNode: Sendable {
             url: url, applicationName: registration.identity.applicationName("query"), connections: 4)
         let database = try Database(configuration: configuration, logger: logger)
         let id = NodeID(rawValue: registration.identity.node)!
-        let identity = FluxCluster.NodeIdentity(
+        let identity = NodeIdentity(
             name: "test-\(number)", id: id, incarnation: registration.identity.incarnation)
         let system = ClusterActorSystem(
             identity: identity, mesh: mesh, transport: try transport(identity, group),
             limits: calls)
-        var settings = EngineSettings(mediaBase: "http://flux.test", gatewayURL: "ws://flux.test/")
+        var settings = RealtimeSettings(mediaBase: "http://flux.test", gatewayURL: "ws://flux.test/")
         // A loaded machine must not look like a lender that is not there.
         settings.lenderPatience = 30_000
         let realtime = try Realtime(
@@ -105,7 +105,7 @@ final class TestNode: Sendable {
     /// Takes the leases of slots in Postgres, whoever had them. No actor system hears of it.
     func takeLeases(_ slots: [Slot]) async throws -> [Slot: Epoch] {
         try await LeaseStore(control).acquire(
-            slots, for: FluxStore.NodeIdentity(node: id.rawValue, incarnation: system.identity.incarnation))
+            slots, for: NodeRun(node: id.rawValue, incarnation: system.identity.incarnation))
     }
 
     /// Takes slots and serves them.

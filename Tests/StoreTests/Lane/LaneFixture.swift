@@ -45,7 +45,7 @@ final class OutcomeLog: Sendable {
 final class LaneFixture: Sendable {
     let database: Database
     let leases: LeaseStore
-    let identity: NodeIdentity
+    let identity: NodeRun
     let outcomes = OutcomeLog()
     let lanes: LanePool
 

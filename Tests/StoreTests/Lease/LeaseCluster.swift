@@ -7,13 +7,13 @@ struct LeaseCluster: Sendable {
     let database: Database
     /// With patience so long that no heartbeat stops by itself during a test.
     let leases: LeaseStore
-    let nodes: [NodeIdentity]
+    let nodes: [NodeRun]
 
     /// Registers nodes 1 to `count`, each with two lanes.
     init(_ database: Database, nodes count: UInt16) async throws {
         self.database = database
         leases = LeaseStore(database, patience: LeasePatience(expiry: .seconds(3600), longestGap: .seconds(600)))
-        var nodes: [NodeIdentity] = []
+        var nodes: [NodeRun] = []
         for number in 1...count {
             nodes.append(
                 try await leases.register(node: number, name: "node-\(number)", lanes: 2, at: .now()).identity)
@@ -27,12 +27,12 @@ struct LeaseCluster: Sendable {
     }
 
     /// The node's last heartbeat was two hours ago.
-    func silence(_ node: NodeIdentity) async throws {
+    func silence(_ node: NodeRun) async throws {
         try await database.run(Statement(Self.silence, [.int(node.node)]))
     }
 
     /// The node's heartbeats have come for two hours.
-    func makeSteady(_ node: NodeIdentity) async throws {
+    func makeSteady(_ node: NodeRun) async throws {
         try await database.run(Statement(Self.makeSteady, [.int(node.node)]))
     }
 
@@ -41,12 +41,12 @@ struct LeaseCluster: Sendable {
         try await database.run(Statement(Self.uptime))[0].double("seconds")
     }
 
-    func owner(of slot: Slot) async throws -> NodeIdentity? {
+    func owner(of slot: Slot) async throws -> NodeRun? {
         try await leases.leases().first { $0.slot == slot }?.owner
     }
 
     /// The fence of the lane through which the node writes to the slot.
-    func generation(of node: NodeIdentity, _ slot: Slot) async throws -> Int64 {
+    func generation(of node: NodeRun, _ slot: Slot) async throws -> Int64 {
         let rows = try await database.run(
             Statement(
                 Self.generation, [.int(node.node), .int(node.incarnation), .int(Int64(slot.rawValue) % 2)]))

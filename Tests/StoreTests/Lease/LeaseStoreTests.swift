@@ -9,7 +9,7 @@ import Testing
 @Suite(.timeLimit(.minutes(2))) struct LeaseStoreTests {
     private static func slots(_ numbers: UInt16...) -> [Slot] { numbers.map { Slot(rawValue: $0)! } }
 
-    private static func generations(_ database: Database, of node: NodeIdentity) async throws -> [Int64] {
+    private static func generations(_ database: Database, of node: NodeRun) async throws -> [Int64] {
         let query = PreparedQuery(
             "test.generations", "SELECT gen FROM lanes WHERE node = $1 AND incarnation = $2 ORDER BY lane",
             [.int2, .int8])
@@ -48,22 +48,22 @@ import Testing
         let test = try await TestPostgres.shared.database()
         let database = try test.open(connections: 6)
         let leases = LeaseStore(database)
-        var nodes: [NodeIdentity] = []
+        var nodes: [NodeRun] = []
         for node: UInt16 in 1...4 {
             nodes.append(try await leases.register(node: node, name: "n\(node)", lanes: 1, at: .now()).identity)
         }
         for round: UInt16 in 0..<25 {
             // Two that are new each time, and two that have an owner.
             let wanted = Self.slots(2 * round + 100, 2 * round + 101, 1, 2)
-            var before: [NodeIdentity: Int64] = [:]
+            var before: [NodeRun: Int64] = [:]
             for node in nodes { before[node] = try await Self.generations(database, of: node)[0] }
-            let taken = try await withThrowingTaskGroup(of: (NodeIdentity, [Slot: Epoch]).self) { group in
+            let taken = try await withThrowingTaskGroup(of: (NodeRun, [Slot: Epoch]).self) { group in
                 for node in nodes {
                     group.addTask {
                         (node, try await leases.acquire(wanted.shuffled(), for: node, losersAreDead: false))
                     }
                 }
-                var taken: [NodeIdentity: [Slot: Epoch]] = [:]
+                var taken: [NodeRun: [Slot: Epoch]] = [:]
                 for try await (node, epochs) in group { taken[node] = epochs }
                 return taken
             }

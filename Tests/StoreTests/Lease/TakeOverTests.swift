@@ -219,7 +219,7 @@ import Testing
     /// A node that was cut off in the middle of a transaction: its connection stands, and nothing is heard from it until
     /// `body` is over. - Returns: what the transaction came to.
     private func withStalledTransaction(
-        of node: NodeIdentity, lockingLeases locked: [Slot], in test: TestDatabase,
+        of node: NodeRun, lockingLeases locked: [Slot], in test: TestDatabase,
         _ body: () async throws -> Void
     ) async throws -> StoreError? {
         let database = try Database(
@@ -257,7 +257,7 @@ import Testing
     /// stands still.
     private func whileTransactionStalls(
         of number: Int, lockingLeases locked: [Slot],
-        _ body: (_ cluster: LeaseCluster, _ taker: NodeIdentity) async throws -> Void
+        _ body: (_ cluster: LeaseCluster, _ taker: NodeRun) async throws -> Void
     ) async throws -> StoreError? {
         let test = try await TestPostgres.shared.database()
         let database = try test.open(connections: 3)
@@ -316,7 +316,7 @@ import Testing
             let held = try await cluster.leases.takeOver(slots(0...3), for: owner).mapValues(\.epoch)
             try await cluster.silence(cluster.nodes[1])
             try await cluster.leases.setState(.draining, ofNode: 3)
-            let over = NodeIdentity(node: 4, incarnation: 7)
+            let over = NodeRun(node: 4, incarnation: 7)
             for successor in [cluster.nodes[1], cluster.nodes[2], over] {
                 #expect(try await cluster.leases.release(held, of: owner, to: successor).isEmpty)
             }
@@ -375,7 +375,7 @@ import Testing
             #expect(try await cluster.leases.setState(.active, ofNode: 9) == false)
             await #expect(throws: StoreError.fenced) {
                 try await cluster.leases.describe(
-                    NodeIdentity(node: 2, incarnation: 9), address: "", weight: 1)
+                    NodeRun(node: 2, incarnation: 9), address: "", weight: 1)
             }
         }
     }

@@ -199,7 +199,7 @@ final class HostileClient {
 
     /// Reads one payload of the server.
     private func read(_ bytes: UnsafeRawBufferPointer) {
-        if let head = DispatchHead.read(bytes, from: 0) {
+        if let head = DispatchPrefix.read(bytes, from: 0) {
             session?.sequence = head.sequence
             switch String(decoding: bytes[head.kind], as: UTF8.self) {
             case "READY":

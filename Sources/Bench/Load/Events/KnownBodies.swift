@@ -22,7 +22,7 @@ struct KnownBodies {
     private var entries = [Entry?](repeating: nil, count: slots)
 
     /// Looks whether a known dispatch has this head. - Parameter head: the name of the kind belongs to what has to be the same.
-    func find(_ bytes: UnsafeRawBufferPointer, _ head: DispatchHead) -> Finding {
+    func find(_ bytes: UnsafeRawBufferPointer, _ head: DispatchPrefix) -> Finding {
         let start = head.kind.lowerBound
         guard let slot = Self.slot(bytes, at: head.body), let entry = entries[slot],
             bytes.count - start >= entry.bytes.count
@@ -34,7 +34,7 @@ struct KnownBodies {
     }
 
     /// Remembers what a body says that ends at `end`.
-    mutating func remember(_ bytes: UnsafeRawBufferPointer, _ head: DispatchHead, end: Int, _ event: LoggedEvent) {
+    mutating func remember(_ bytes: UnsafeRawBufferPointer, _ head: DispatchPrefix, end: Int, _ event: LoggedEvent) {
         guard let slot = Self.slot(bytes, at: head.body) else { return }
         entries[slot] = Entry(bytes: Array(bytes[head.kind.lowerBound..<end]), event: event)
     }

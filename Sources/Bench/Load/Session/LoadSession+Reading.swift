@@ -33,7 +33,7 @@ extension LoadSession {
     private func readPayload(
         _ bytes: UnsafeRawBufferPointer, from start: Int, isAlone: Bool, at now: UInt64
     ) -> Int? {
-        if let head = DispatchHead.read(bytes, from: start) {
+        if let head = DispatchPrefix.read(bytes, from: start) {
             return readDispatch(head, bytes, isAlone: isAlone, at: now)
         }
         guard let end = isAlone ? bytes.count : JSONExtent.end(of: bytes, from: start),
@@ -52,7 +52,7 @@ extension LoadSession {
 
     /// A dispatch whose head has the usual form. Its body is parsed unless the very same bytes have been.
     private func readDispatch(
-        _ head: DispatchHead, _ bytes: UnsafeRawBufferPointer, isAlone: Bool, at now: UInt64
+        _ head: DispatchPrefix, _ bytes: UnsafeRawBufferPointer, isAlone: Bool, at now: UInt64
     ) -> Int? {
         let closing = UInt8(ascii: "}")
         if case .known(let end, let event) = loop.bodies.find(bytes, head), end < bytes.count, bytes[end] == closing {

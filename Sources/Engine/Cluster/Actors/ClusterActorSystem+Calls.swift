@@ -8,7 +8,7 @@ extension ClusterActorSystem {
     /// Calls of one loop to one actor run in the order they were made, as long as the actor's owner does not change; calls
     /// whose `replyOn` is another loop than the current one are ordered as calls of that loop.
     public func invoke<Target, Arguments, Reply>(
-        _ call: Call<Target, Arguments, Reply>, on address: ActorAddress, _ arguments: Arguments,
+        _ call: ActorCall<Target, Arguments, Reply>, on address: ActorAddress, _ arguments: Arguments,
         replyOn index: Int? = nil, deadline: TimeAmount = .seconds(5),
         completion: @escaping @Sendable (Result<Reply, CallError>) -> Void
     ) {
@@ -27,7 +27,7 @@ extension ClusterActorSystem {
     /// Makes a hot call and waits for its reply; for callers that are tasks. Throws the application's own error, or
     /// `CallError`.
     public func invoke<Target, Arguments, Reply>(
-        _ call: Call<Target, Arguments, Reply>, on address: ActorAddress, _ arguments: Arguments,
+        _ call: ActorCall<Target, Arguments, Reply>, on address: ActorAddress, _ arguments: Arguments,
         deadline: TimeAmount = .seconds(5)
     ) async throws -> Reply {
         try await withCheckedThrowingContinuation { continuation in

@@ -20,7 +20,7 @@ extension ClusterActorSystem {
     /// Says what happens when a hot call reaches its actor. The handler runs on the actor's loop, isolated to it, without a
     /// task; it answers at once or later. Before `start`.
     public func register<Target, Arguments, Reply>(
-        _ call: Call<Target, Arguments, Reply>,
+        _ call: ActorCall<Target, Arguments, Reply>,
         handler: @escaping @Sendable (isolated Target, Arguments, Responder<Reply>) -> Void
     ) {
         let handler = CallHandler(wakes: call.wakes, handler)
@@ -29,7 +29,7 @@ extension ClusterActorSystem {
         }
     }
 
-    /// Gives a distributed func the number by which nodes call it, one that no `Call` has. Before `start`.
+    /// Gives a distributed func the number by which nodes call it, one that no `ActorCall` has. Before `start`.
     /// - Parameters:
     ///   - name: the func's name without its labels; the actor has no second distributed func of that name.
     ///   - firstName: its name in wire version 1.

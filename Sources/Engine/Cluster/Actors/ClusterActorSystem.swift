@@ -16,7 +16,7 @@ import Synchronization
 ///   `CallLimits`.
 /// - Every call ends by its deadline. Errors are typed: the application's own, or `CallError`.
 /// - Hot calls of one loop to one actor run in the order they were made, also while it is being activated; those that wait
-///   for an owner leave in that order, too. Through a change of owner only those keep it that say so (`Call.keepsOrder`).
+///   for an owner leave in that order, too. Through a change of owner only those keep it that say so (`ActorCall.keepsOrder`).
 ///
 /// Distributed funcs are for control calls; `invoke` is for the message path.
 public final class ClusterActorSystem: DistributedActorSystem, Sendable {

@@ -6,12 +6,12 @@ import NIOCore
 final class HotCall<Target: KeyedActor, Arguments: WireCodable, Reply: WireCodable>: OutstandingCall, ReplySink,
     @unchecked Sendable
 {
-    private let call: Call<Target, Arguments, Reply>
+    private let call: ActorCall<Target, Arguments, Reply>
     private let arguments: Arguments
     private let completion: @Sendable (Result<Reply, CallError>) -> Void
 
     init(
-        _ call: Call<Target, Arguments, Reply>, address: ActorAddress, arguments: Arguments, deadline: NIODeadline,
+        _ call: ActorCall<Target, Arguments, Reply>, address: ActorAddress, arguments: Arguments, deadline: NIODeadline,
         home: ActorLoop, completion: @escaping @Sendable (Result<Reply, CallError>) -> Void
     ) {
         self.call = call

@@ -2,7 +2,7 @@ import DequeModule
 import FluxCore
 
 /// Calls that have to wait before they leave. Some reach nobody now: the owner of their slot is not known, is not linked, or has just
-/// given the slot away. Others wait because their order counts (``Call/keepsOrder``) and an earlier one has to be answered first.
+/// given the slot away. Others wait because their order counts (``ActorCall/keepsOrder``) and an earlier one has to be answered first.
 ///
 /// A pure state machine; one exists per loop and only that loop uses it. Guarantees:
 /// - Calls to one actor stand in a line and leave it in the order in which they were made, whatever the order in which they came to

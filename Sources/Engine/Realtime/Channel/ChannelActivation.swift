@@ -6,7 +6,7 @@ extension ChannelActor {
     /// Makes the actor of a channel from what is stored. The lease's acquisition has committed before, so nothing that an earlier
     /// owner decided can still arrive (I1).
     static func activate(
-        _ address: ActorAddress, epoch: Epoch, executor: LoopExecutor, services: EngineServices
+        _ address: ActorAddress, epoch: Epoch, executor: LoopExecutor, services: RealtimeServices
     ) async throws -> ChannelActor {
         let id = ChannelID(address.key)
         let now = services.clock.wallMilliseconds
@@ -20,7 +20,7 @@ extension ChannelActor {
         // here would be a gap for whoever listens (I6).
         guard stored.head.epoch <= epoch else { throw SlotLoss.notBegun }
         try await services.reserveIdentifiers(above: stored.head.lastMessageID)
-        let loop = try EngineLoop.requireCurrent()
+        let loop = try RealtimeLoop.requireCurrent()
         let conversation: any Conversation
         if let guildID = stored.channel.guildID {
             conversation = try await GuildHome.active(guildID, on: loop)
@@ -46,7 +46,7 @@ extension ChannelActor {
     /// Finds the corrections for failed changes that an earlier owner showed and could no longer take back: its void entries have no answer
     /// in the log.
     private static func inheritedCorrections(
-        of channel: Channel, _ services: EngineServices
+        of channel: Channel, _ services: RealtimeServices
     ) async throws(APIError) -> [PendingChanges.Correction] {
         do {
             let voids = try await services.channelReads.unansweredVoids(of: channel.id)
@@ -70,7 +70,7 @@ extension ChannelActor {
     }
 
     private static func state(
-        from stored: ChannelActivation, noncesSince: MessageID, epoch: Epoch, services: EngineServices
+        from stored: ChannelActivation, noncesSince: MessageID, epoch: Epoch, services: RealtimeServices
     ) async throws -> ChannelState {
         let id = stored.channel.id
         let standing = stored.tail.filter { !$0.isDeleted }.map(\.message).sorted { $0.id < $1.id }

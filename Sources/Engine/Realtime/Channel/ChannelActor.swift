@@ -14,7 +14,7 @@ distributed actor ChannelActor: KeyedActor {
 
     let channelID: ChannelID
     let conversation: any Conversation
-    let loop: EngineLoop
+    let loop: RealtimeLoop
     let body: ChannelEventBody
     let slot: Slot
     var state: ChannelState
@@ -42,7 +42,7 @@ distributed actor ChannelActor: KeyedActor {
     typealias SendAnswer = @Sendable (Result<Message, any Error>) -> Void
 
     init(
-        channelID: ChannelID, slot: Slot, conversation: any Conversation, state: ChannelState, loop: EngineLoop,
+        channelID: ChannelID, slot: Slot, conversation: any Conversation, state: ChannelState, loop: RealtimeLoop,
         system: ClusterActorSystem
     ) {
         actorSystem = system
@@ -71,7 +71,7 @@ distributed actor ChannelActor: KeyedActor {
         unsettledCreates = [:]
     }
 
-    var services: EngineServices { loop.services }
+    var services: RealtimeServices { loop.services }
     var isDirect: Bool { state.guildID == nil }
 
     /// Does nothing but bring the channel into memory, where it does what an earlier owner has left to do.

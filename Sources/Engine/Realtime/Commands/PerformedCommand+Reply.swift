@@ -13,7 +13,7 @@ extension PerformedCommand {
     var reply: CommandReply { CommandReply(status: status, body: body) }
 }
 
-extension EngineServices {
+extension RealtimeServices {
     /// Returns the original reply to a command if it was already carried out, by whichever owner.
     /// - Throws: `.notCommitted` if Postgres cannot say.
     func reply(

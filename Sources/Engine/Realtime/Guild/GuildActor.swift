@@ -10,7 +10,7 @@ distributed actor GuildActor: KeyedActor {
     nonisolated var unownedExecutor: UnownedSerialExecutor { actorSystem.unownedExecutor(for: id) }
 
     let home: GuildHome
-    let loop: EngineLoop
+    let loop: RealtimeLoop
     private let slot: Slot
     /// Changes are planned, committed and applied one after the other.
     let turns = TurnQueue()
@@ -19,7 +19,7 @@ distributed actor GuildActor: KeyedActor {
     /// A look into the outbox that waits for its turn; who wants one meanwhile waits for the same.
     var nextLook: Task<Void, Never>?
 
-    init(_ home: GuildHome, address: ActorAddress, loop: EngineLoop, system: ClusterActorSystem) {
+    init(_ home: GuildHome, address: ActorAddress, loop: RealtimeLoop, system: ClusterActorSystem) {
         actorSystem = system
         self.home = home
         self.loop = loop
@@ -28,7 +28,7 @@ distributed actor GuildActor: KeyedActor {
         loop.guilds[home.guildID] = home
     }
 
-    var services: EngineServices { loop.services }
+    var services: RealtimeServices { loop.services }
 
     /// A guild stays while somebody listens to it or one of its channels is active.
     var canPassivate: Bool {
@@ -42,7 +42,7 @@ distributed actor GuildActor: KeyedActor {
 
     /// Makes the actor of a guild from what is stored; of one that does not exist, too, so that it can be founded.
     static func activate(
-        _ address: ActorAddress, epoch: Epoch, services: EngineServices
+        _ address: ActorAddress, epoch: Epoch, services: RealtimeServices
     ) async throws -> GuildActor {
         let id = GuildID(address.key)
         var state: GuildState?
@@ -67,7 +67,7 @@ distributed actor GuildActor: KeyedActor {
             services.logger.warning("guild \(id) could not be read: \(error)")
             throw APIError.notCommitted
         }
-        let loop = try EngineLoop.requireCurrent()
+        let loop = try RealtimeLoop.requireCurrent()
         try services.requireOwned(address.slot, at: epoch)
         for channel in state?.channels.keys ?? [:].keys {
             services.channels.learn(channel, ChannelLocation(guildID: id))
@@ -96,7 +96,7 @@ distributed actor GuildActor: KeyedActor {
         return GuildActor(home, address: address, loop: loop, system: services.system)
     }
 
-    private static func allBans(of id: GuildID, _ services: EngineServices) async throws(StoreError) -> [Ban] {
+    private static func allBans(of id: GuildID, _ services: RealtimeServices) async throws(StoreError) -> [Ban] {
         var bans: [Ban] = []
         while true {
             let page = try await services.bans.list(guildID: id, after: bans.last?.userID, limit: Bans.pageLimit)

@@ -8,7 +8,7 @@ import FluxStore
 /// `@unchecked Sendable` is sound because only that loop touches it: it is handed to actors of the same slot alone.
 final class GuildHome: Conversation, @unchecked Sendable {
     let guildID: GuildID
-    unowned let loop: EngineLoop
+    unowned let loop: RealtimeLoop
     let epoch: Epoch
     /// Nil while there is no such guild (yet).
     var state: GuildState?
@@ -19,7 +19,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
     private(set) var version: UInt64
     private(set) var watchers: GuildWatchers
 
-    init(guildID: GuildID, epoch: Epoch, state: GuildState?, version: UInt64, loop: EngineLoop) {
+    init(guildID: GuildID, epoch: Epoch, state: GuildState?, version: UInt64, loop: RealtimeLoop) {
         self.guildID = guildID
         self.version = version
         watchers = GuildWatchers()
@@ -33,7 +33,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
     }
 
     /// The guild of a channel that is being activated; its own actor is activated first where it is not here.
-    static func active(_ id: GuildID, on loop: EngineLoop) async throws -> GuildHome {
+    static func active(_ id: GuildID, on loop: RealtimeLoop) async throws -> GuildHome {
         if let home = loop.guilds[id] { return home }
         try await loop.services.guild(id).wake()
         guard let home = loop.guilds[id] else { throw APIError.unknownChannel }

@@ -10,10 +10,10 @@ distributed actor BudgetActor: KeyedActor {
 
     nonisolated var unownedExecutor: UnownedSerialExecutor { actorSystem.unownedExecutor(for: id) }
 
-    private let clock: EngineClock
+    private let clock: RealtimeClock
     private var lender = BudgetLender()
 
-    init(clock: EngineClock, system: ClusterActorSystem) {
+    init(clock: RealtimeClock, system: ClusterActorSystem) {
         actorSystem = system
         self.clock = clock
     }

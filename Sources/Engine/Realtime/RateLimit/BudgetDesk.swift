@@ -20,14 +20,14 @@ final class BudgetDesk: Sendable {
     }
 
     private let system: ClusterActorSystem
-    private let clock: EngineClock
+    private let clock: RealtimeClock
     private let patience: TimeAmount
     private let shards = (0..<shardCount).map { _ in NIOLockedValueBox(Shard()) }
     private let asked = Atomic<Int>(0)
     private let unanswered = Atomic<Int>(0)
 
     /// - Parameter patience: how long a call waits for the lender before the node lends itself.
-    init(system: ClusterActorSystem, clock: EngineClock, patience: TimeAmount) {
+    init(system: ClusterActorSystem, clock: RealtimeClock, patience: TimeAmount) {
         self.system = system
         self.clock = clock
         self.patience = patience

@@ -21,8 +21,8 @@ final class LoopSessions {
 
     typealias Completion = (Result<any SessionHandle, SessionRefusal>) -> Void
 
-    private unowned let loop: EngineLoop
-    private let services: EngineServices
+    private unowned let loop: RealtimeLoop
+    private let services: RealtimeServices
     private var sessions: [SessionKey: Session] = [:]
     /// Sessions without a connection, by the time at which they lost it.
     private var detached: Deque<(key: SessionKey, since: UInt64)> = []
@@ -30,7 +30,7 @@ final class LoopSessions {
     /// Callbacks that wait for sessions on their way to this loop.
     private var arrivals: [SessionKey: [(Session?) -> Void]] = [:]
 
-    init(loop: EngineLoop) {
+    init(loop: RealtimeLoop) {
         self.loop = loop
         services = loop.services
         openings = OpeningQueue(

@@ -9,10 +9,10 @@ final class RollCall {
     /// Sessions of one frame.
     static let pageSize = 4_096
 
-    private unowned let loop: EngineLoop
+    private unowned let loop: RealtimeLoop
     private var doubted: Set<NodeID> = []
 
-    init(loop: EngineLoop) { self.loop = loop }
+    init(loop: RealtimeLoop) { self.loop = loop }
 
     /// Marks the records of a node's sessions as possibly wrong.
     func doubt(_ node: NodeID) { doubted.insert(node) }

@@ -4,9 +4,9 @@ import FluxCore
 /// Carries op 100 from the sessions of one loop to the channels, and the answers back in order (protocol 10.2).
 /// Confined to its loop.
 final class SendRouter {
-    private unowned let loop: EngineLoop
+    private unowned let loop: RealtimeLoop
 
-    init(loop: EngineLoop) { self.loop = loop }
+    init(loop: RealtimeLoop) { self.loop = loop }
 
     /// Sends a message; the answer leaves as op 101.
     func send(_ body: JSON, to channel: ChannelID, nonce: String, from session: Session) {
@@ -40,7 +40,7 @@ final class SendRouter {
                 case .failure(let error):
                     SendAcknowledgement.refused(APIError(error), nonce: nonce, channelID: channel)
                 }
-            guard let loop = EngineLoop.current else { return }
+            guard let loop = RealtimeLoop.current else { return }
             loop.sends.answered(answer, ticket: ticket, channel: channel, session: key)
         }
     }
@@ -56,7 +56,7 @@ final class SendRouter {
     func answered(_ answer: [UInt8], ticket: UInt64, channel: ChannelID, session key: SessionKey) {
         guard let session = loop.sessions[key] else {
             if loop.services.sessions.loop(of: key) == nil, let gone = loop.services.sessions.departure(of: key) {
-                let answer = SendAnswer(send: ticket, channelID: channel, body: answer)
+                let answer = ForwardedAnswer(send: ticket, channelID: channel, body: answer)
                 return loop.services.moves.forward(answer, of: key, ticket: gone.ticket, to: gone.node)
             }
             loop.services.reach(key, from: loop.index) { session in
@@ -69,7 +69,7 @@ final class SendRouter {
         }
         if let departure = session.departure, departure.isFrozen {
             // The node that takes the session was sent it without this answer.
-            let answer = SendAnswer(send: ticket, channelID: channel, body: answer)
+            let answer = ForwardedAnswer(send: ticket, channelID: channel, body: answer)
             loop.services.moves.forward(answer, of: key, ticket: departure.ticket, to: departure.node)
         }
     }

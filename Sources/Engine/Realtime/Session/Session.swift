@@ -14,7 +14,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     let identity: GatewayIdentity
     let request: IdentifyRequest
     /// Where the session lives; changes only when it moves between loops, while no connection holds it.
-    unowned(safe) var loop: EngineLoop
+    unowned(safe) var loop: RealtimeLoop
     /// Speaks for the session in the cluster.
     var actor: SessionActor?
 
@@ -60,8 +60,9 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         case ended
     }
 
-    init(key: SessionKey, identity: GatewayIdentity, request: IdentifyRequest, loop: EngineLoop, limits: SessionLimits)
-    {
+    init(
+        key: SessionKey, identity: GatewayIdentity, request: IdentifyRequest, loop: RealtimeLoop, limits: SessionLimits
+    ) {
         self.key = key
         self.identity = identity
         self.request = request

@@ -14,7 +14,7 @@ distributed actor SessionActor: KeyedActor {
     /// Touched on this actor's loop alone, and after a wait only when the session has not moved away meanwhile.
     private let session: Session
     private let key: SessionKey
-    private let loop: EngineLoop
+    private let loop: RealtimeLoop
 
     /// How many guilds are asked at a time while a session opens.
     private static let concurrentGuilds = 16
@@ -41,7 +41,7 @@ distributed actor SessionActor: KeyedActor {
         }
     }
 
-    init(_ session: Session, loop: EngineLoop, system: ClusterActorSystem) {
+    init(_ session: Session, loop: RealtimeLoop, system: ClusterActorSystem) {
         actorSystem = system
         self.session = session
         key = session.key
@@ -204,7 +204,7 @@ distributed actor SessionActor: KeyedActor {
         return ids.map { ($0, answers[$0] ?? .notNow) }
     }
 
-    private static func ask(_ id: GuildID, request: GuildOpeningRequest, on loop: EngineLoop) async -> Answer {
+    private static func ask(_ id: GuildID, request: GuildOpeningRequest, on loop: RealtimeLoop) async -> Answer {
         guard await loop.isFollowed(.guild(id)) else { return .notNow }
         do { return .opened(try await loop.services.guild(id).open(request)) } catch let error as APIError
             where error.code == APIError.unknownGuild.code

@@ -3,9 +3,9 @@ import FluxCore
 
 /// Tells the User actors what becomes of the sessions of one loop, in order. Confined to its loop.
 final class SessionAnnouncer {
-    private unowned let loop: EngineLoop
+    private unowned let loop: RealtimeLoop
 
-    init(loop: EngineLoop) { self.loop = loop }
+    init(loop: RealtimeLoop) { self.loop = loop }
 
     func presenceChanged(_ presence: SessionPresence, of session: Session) {
         let rule = loop.services.settings.rules().presenceChanges

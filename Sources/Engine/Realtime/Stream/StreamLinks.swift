@@ -25,11 +25,11 @@ final class StreamLinks: Sendable {
 
     private let system: ClusterActorSystem
     private let mesh: LoopMesh
-    private let clock: EngineClock
+    private let clock: RealtimeClock
     private let logger: Logger
     private let leases = NIOLockedValueBox(RelayLeases())
 
-    init(system: ClusterActorSystem, mesh: LoopMesh, clock: EngineClock, logger: Logger) {
+    init(system: ClusterActorSystem, mesh: LoopMesh, clock: RealtimeClock, logger: Logger) {
         self.system = system
         self.mesh = mesh
         self.clock = clock
@@ -124,7 +124,7 @@ final class StreamLinks: Sendable {
 
     /// A registration from this loop was answered by an owner which it reached after `asked`: as good as a grant. Before the answer
     /// is taken in, which is to be trusted.
-    func registered(with owner: NodeID, askedAt asked: UInt64, on loop: EngineLoop) {
+    func registered(with owner: NodeID, askedAt asked: UInt64, on loop: RealtimeLoop) {
         guard owner != system.identity.id else { return }
         let now = now
         guard leases.withLockedValue({ $0.revived(by: owner, askedAt: asked, at: now) }) else { return }
@@ -240,7 +240,7 @@ final class StreamLinks: Sendable {
         mesh.run(on: mesh.index(of: key.slot)) { loop in loop.confirmations.confirmed(ticket, by: peer)?() }
     }
 
-    private func onEachLoop(_ body: @escaping @Sendable (EngineLoop) -> Void) {
+    private func onEachLoop(_ body: @escaping @Sendable (RealtimeLoop) -> Void) {
         for loop in 0..<mesh.count { mesh.run(on: loop, body) }
     }
 }

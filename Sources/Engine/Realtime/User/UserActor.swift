@@ -17,7 +17,7 @@ distributed actor UserActor: KeyedActor {
     let userID: UserID
     let slot: Slot
     let epoch: Epoch
-    let loop: EngineLoop
+    let loop: RealtimeLoop
     var publisher: StreamPublisher
     var user: User { didSet { ownDigest = nil } }
     /// Relationships, read states, settings and notes.
@@ -71,7 +71,7 @@ distributed actor UserActor: KeyedActor {
     var isMadeUpFor = false
 
     init(
-        _ loaded: LoadedUser, address: ActorAddress, epoch: Epoch, loop: EngineLoop, system: ClusterActorSystem
+        _ loaded: LoadedUser, address: ActorAddress, epoch: Epoch, loop: RealtimeLoop, system: ClusterActorSystem
     ) {
         actorSystem = system
         userID = loaded.user.id
@@ -118,7 +118,7 @@ distributed actor UserActor: KeyedActor {
             conversations: conversations.memory)
     }
 
-    var services: EngineServices { loop.services }
+    var services: RealtimeServices { loop.services }
 
     var canPassivate: Bool {
         presence.sessionCount == 0 && turns.isIdle && openCounters == 0 && unsettledOpenings == 0
@@ -139,7 +139,7 @@ distributed actor UserActor: KeyedActor {
 
     /// Makes the actor of a user from what is stored.
     static func activate(
-        _ address: ActorAddress, epoch: Epoch, services: EngineServices
+        _ address: ActorAddress, epoch: Epoch, services: RealtimeServices
     ) async throws -> UserActor {
         let id = UserID(address.key)
         do {
@@ -147,7 +147,7 @@ distributed actor UserActor: KeyedActor {
             services.users.remember([loaded.user])
             try services.requireOwned(address.slot, at: epoch)
             let actor = UserActor(
-                loaded, address: address, epoch: epoch, loop: try EngineLoop.requireCurrent(),
+                loaded, address: address, epoch: epoch, loop: try RealtimeLoop.requireCurrent(),
                 system: services.system)
             begin(actor, with: services.slotMemories.take(user: id, at: epoch))
             return actor

@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 import FluxRealtime
 
-/// Carries a slot's state to its next owner in a planned hand-over, as `SlotTransfers` and `EngineLoop.memory` do.
+/// Carries a slot's state to its next owner in a planned hand-over, as `SlotTransfers` and `RealtimeLoop.memory` do.
 extension ChatNode {
     /// Sends what is known of a slot that is paused and not stored, once every relay has applied what its streams have emitted.
     func leave(_ slot: Slot, _ epoch: Epoch, to successor: NodeID) {

@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 import FluxRealtime
 
-/// The relays' shell: what `EngineLoop` and `StreamLinks` do around `RelayHub` and `RelayLeases`.
+/// The relays' shell: what `RealtimeLoop` and `StreamLinks` do around `RelayHub` and `RelayLeases`.
 extension ChatNode {
     /// How long a relay waits before it asks an owner again that could not answer.
     private static let pause = Duration.milliseconds(500)

@@ -5,7 +5,7 @@ import FluxStore
 
 /// One process of a node: what it owns, what it relays, whom it serves. The shell around production's values.
 final class ChatNode {
-    let identity: FluxCluster.NodeIdentity
+    let identity: NodeIdentity
     /// Outlives all that stands in it.
     unowned(unsafe) let world: ChatWorld
     @exclusivity(unchecked) var isRunning = true
@@ -66,7 +66,7 @@ final class ChatNode {
     /// To whom there is a link.
     var linked: Set<NodeID> = []
 
-    init(_ identity: FluxCluster.NodeIdentity, world: ChatWorld, minter: SnowflakeMinter) {
+    init(_ identity: NodeIdentity, world: ChatWorld, minter: SnowflakeMinter) {
         self.identity = identity
         self.world = world
         self.minter = minter

@@ -3,7 +3,7 @@ import FluxCore
 /// The statements around a batch: the fence that lets it commit only while the lane is what we believe, and the
 /// resolution that makes every earlier batch impossible before it says what is in.
 struct LaneFence: Sendable {
-    let identity: NodeIdentity
+    let identity: NodeRun
     let lane: Int
 
     /// Moves the lane on to `batch`, or fails with `refusalState` when the generation is another or `batch` is not the

@@ -19,7 +19,7 @@ public final class LanePool: Sendable {
 
     /// `lanes` pipelines for the node `identity`. They connect by themselves, now and whenever a connection is lost.
     public init(
-        configuration: DatabaseConfiguration, identity: NodeIdentity, lanes: Int, limits: LaneLimits = LaneLimits(),
+        configuration: DatabaseConfiguration, identity: NodeRun, lanes: Int, limits: LaneLimits = LaneLimits(),
         logger: Logger, onOutcomes: @escaping OutcomeHandler
     ) throws(StoreError) {
         var writers: [LaneWriter] = []

@@ -18,7 +18,7 @@ final class LaneWriter: Sendable {
     private static let patience: Duration = .seconds(20)
 
     init(
-        configuration: DatabaseConfiguration, identity: NodeIdentity, number: Int, limits: LaneLimits,
+        configuration: DatabaseConfiguration, identity: NodeRun, number: Int, limits: LaneLimits,
         origin: ContinuousClock.Instant, logger: Logger, onOutcomes: @escaping LanePool.OutcomeHandler
     ) throws(StoreError) {
         var configuration = configuration

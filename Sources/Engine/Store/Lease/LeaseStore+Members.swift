@@ -12,7 +12,7 @@ extension LeaseStore {
             guard let state = NodeState(rawValue: try row.text("state")) else { throw .corrupt("unknown node state") }
             nodes.append(
                 NodeRow(
-                    identity: NodeIdentity(node: try row.integer("id"), incarnation: try row.int("incarnation")),
+                    identity: NodeRun(node: try row.integer("id"), incarnation: try row.int("incarnation")),
                     name: try row.text("name"), address: try row.text("address"), weight: try row.double("weight"),
                     state: state, isLive: try row.bool("is_live")))
         }
@@ -21,7 +21,7 @@ extension LeaseStore {
 
     /// Writes where a running node is reached and, unless it stays, what its share is. Throws `.fenced` when it runs no more.
     public func describe(
-        _ identity: NodeIdentity, address: String, weight: Double? = nil
+        _ identity: NodeRun, address: String, weight: Double? = nil
     ) async throws(StoreError) {
         let rows = try await database.run(
             Statement(
@@ -43,7 +43,7 @@ extension LeaseStore {
 
     /// As above, by the node itself: nothing if a newer incarnation of it runs.
     @discardableResult
-    public func setState(_ state: NodeState, of identity: NodeIdentity) async throws(StoreError) -> Bool {
+    public func setState(_ state: NodeState, of identity: NodeRun) async throws(StoreError) -> Bool {
         let rows = try await database.run(
             Statement(
                 LeaseStore.changeOwnState,
@@ -59,7 +59,7 @@ extension LeaseStore {
     }
 
     /// `voter` holds `subject` dead. Counts towards a take-over while the voter itself lives (`takeOver`).
-    public func condemn(_ subject: NodeIdentity, by voter: NodeIdentity) async throws(StoreError) {
+    public func condemn(_ subject: NodeRun, by voter: NodeRun) async throws(StoreError) {
         let rows = try await database.run(
             Statement(
                 LeaseStore.writeVerdict,
@@ -68,7 +68,7 @@ extension LeaseStore {
     }
 
     /// `voter` holds the node dead no longer.
-    public func acquit(node: UInt16, by voter: NodeIdentity) async throws(StoreError) {
+    public func acquit(node: UInt16, by voter: NodeRun) async throws(StoreError) {
         try await database.run(Statement(LeaseStore.withdrawVerdict, [.int(node), .int(voter.node)]))
     }
 

@@ -45,7 +45,7 @@ extension LeaseStore {
     ///
     /// Throws `.fenced` when a newer incarnation of this node runs.
     public func takeOver(
-        _ slots: some Collection<Slot> & Sendable, for identity: NodeIdentity, consented: [Slot: Epoch] = [:]
+        _ slots: some Collection<Slot> & Sendable, for identity: NodeRun, consented: [Slot: Epoch] = [:]
     ) async throws(StoreError) -> [Slot: Taken] {
         // A break in the taker's own heartbeats is noted by its next one, so that comes first.
         _ = try await heartbeat(identity, highWaterMilliseconds: 0)
@@ -99,7 +99,7 @@ extension LeaseStore {
     /// Changes decided under the old epochs must be committed first: afterwards they cannot be. Throws `.fenced` when a newer incarnation
     /// of this node runs.
     public func release(
-        _ slots: [Slot: Epoch], of identity: NodeIdentity, to successor: NodeIdentity
+        _ slots: [Slot: Epoch], of identity: NodeRun, to successor: NodeRun
     ) async throws(StoreError) -> [Slot: Epoch] {
         let held = slots.sorted { $0.key < $1.key }
         let numbers = SQLValue.intArray(held.map { Int64($0.key.rawValue) })

@@ -21,7 +21,7 @@ public struct LeaseStore: Sendable {
 
     /// A started node.
     public struct Registration: Sendable, Equatable {
-        public var identity: NodeIdentity
+        public var identity: NodeRun
         /// The node's ids carry no earlier time than this, in milliseconds since 1970: earlier incarnations may have used
         /// everything below it.
         public var idFloorMilliseconds: Int64
@@ -52,7 +52,7 @@ public struct LeaseStore: Sendable {
                 Statement(LeaseStore.forgetVerdicts, [.int(node)]),
             ])
             return Registration(
-                identity: NodeIdentity(node: node, incarnation: incarnation), idFloorMilliseconds: floor,
+                identity: NodeRun(node: node, incarnation: incarnation), idFloorMilliseconds: floor,
                 idHighWaterMilliseconds: highWater)
         }
     }
@@ -60,7 +60,7 @@ public struct LeaseStore: Sendable {
     /// Says that the node lives, and reserves ids below `highWaterMilliseconds` (since 1970). Returns what is reserved.
     ///
     /// Throws `.fenced` when a newer incarnation of the node runs, or when it was removed.
-    public func heartbeat(_ identity: NodeIdentity, highWaterMilliseconds: Int64) async throws(StoreError) -> Int64 {
+    public func heartbeat(_ identity: NodeRun, highWaterMilliseconds: Int64) async throws(StoreError) -> Int64 {
         let rows = try await database.run(
             Statement(
                 LeaseStore.beat,
@@ -75,7 +75,7 @@ public struct LeaseStore: Sendable {
     /// Reserves ids below `milliseconds` (since 1970) at once, without saying that the node lives. Returns what is reserved.
     ///
     /// Throws `.fenced` when a newer incarnation of the node runs, or when it was removed.
-    public func reserve(_ identity: NodeIdentity, upTo milliseconds: Int64) async throws(StoreError) -> Int64 {
+    public func reserve(_ identity: NodeRun, upTo milliseconds: Int64) async throws(StoreError) -> Int64 {
         let rows = try await database.run(
             Statement(
                 LeaseStore.reserveIDs, [.int(identity.node), .int(identity.incarnation), .int(milliseconds)]))
@@ -86,7 +86,7 @@ public struct LeaseStore: Sendable {
     /// One row of the table of leases.
     public struct Lease: Sendable, Equatable {
         public var slot: Slot
-        public var owner: NodeIdentity
+        public var owner: NodeRun
         public var epoch: Epoch
     }
 
@@ -94,7 +94,7 @@ public struct LeaseStore: Sendable {
     public func leases() async throws(StoreError) -> [Lease] {
         var leases: [Lease] = []
         for row in try await database.run(Statement(LeaseStore.allLeases)) {
-            let owner = NodeIdentity(node: try row.integer("node"), incarnation: try row.int("incarnation"))
+            let owner = NodeRun(node: try row.integer("node"), incarnation: try row.int("incarnation"))
             leases.append(Lease(slot: try LeaseStore.slot(row), owner: owner, epoch: try row.int("epoch")))
         }
         return leases

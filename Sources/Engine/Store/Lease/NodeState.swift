@@ -13,7 +13,7 @@ public enum NodeState: String, Sendable, CaseIterable {
 /// One row of the table of nodes.
 public struct NodeRow: Sendable, Equatable {
     /// Number and latest incarnation.
-    public var identity: NodeIdentity
+    public var identity: NodeRun
     /// Its name.
     public var name: String
     /// Where the others reach it.
@@ -27,7 +27,7 @@ public struct NodeRow: Sendable, Equatable {
 
     /// A row from its columns.
     public init(
-        identity: NodeIdentity, name: String, address: String, weight: Double, state: NodeState, isLive: Bool
+        identity: NodeRun, name: String, address: String, weight: Double, state: NodeState, isLive: Bool
     ) {
         self.identity = identity
         self.name = name

@@ -18,7 +18,7 @@ struct AccountDeletion: Sendable {
         self.services = services
         memberships = Memberships(system.database)
         applications = ApplicationService(
-            database: system.database, system: system, engine: services.engine, directory: services.directory)
+            database: system.database, system: system, owners: services.owners, directory: services.directory)
     }
 
     func register(in routes: RouteTable) {

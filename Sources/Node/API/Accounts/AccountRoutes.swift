@@ -8,7 +8,7 @@ import HTTPTypes
 /// theirs. A refresh token in the body is for clients without a cookie jar: it is answered in the body and sets no cookie.
 public struct AccountRoutes: Sendable {
     private let system: AccountSystem
-    private let engine: any Engine
+    private let owners: any Owners
     private let directory: any Directory
     private let cookies: SessionCookies
     private let isRegistrationOpen: @Sendable () -> Bool
@@ -21,7 +21,7 @@ public struct AccountRoutes: Sendable {
     ) {
         self.system = system
         self.isRegistrationOpen = isRegistrationOpen
-        engine = services.engine
+        owners = services.owners
         directory = services.directory
         cookies = SessionCookies(isSecure: system.origin.isSecure)
         deletion = AccountDeletion(system: system, services: services)
@@ -116,7 +116,7 @@ public struct AccountRoutes: Sendable {
             let command = GuildCommand(
                 caller: Caller(userID: grant.user.id, isBot: false), idempotencyKey: .random(in: 1 ... .max),
                 operation: .acceptInvite(code: code))
-            _ = try await engine.perform(command, on: guild)
+            _ = try await owners.perform(command, on: guild)
         } catch {
             call.context.logger.info("the invite of a new account was refused", metadata: ["error": "\(error)"])
         }

@@ -10,7 +10,7 @@ public struct ApplicationRoutes: Sendable {
 
     public init(database: Database, system: AccountSystem, services: Services) {
         applications = ApplicationService(
-            database: database, system: system, engine: services.engine, directory: services.directory)
+            database: database, system: system, owners: services.owners, directory: services.directory)
         self.services = services
     }
 

@@ -23,14 +23,14 @@ public struct ApplicationService: Sendable {
     private let applications: Applications
     private let users: Users
     private let system: AccountSystem
-    private let engine: any Engine
+    private let owners: any Owners
     private let directory: any Directory
 
-    init(database: Database, system: AccountSystem, engine: any Engine, directory: any Directory) {
+    init(database: Database, system: AccountSystem, owners: any Owners, directory: any Directory) {
         applications = Applications(database)
         users = Users(database)
         self.system = system
-        self.engine = engine
+        self.owners = owners
         self.directory = directory
     }
 
@@ -44,7 +44,7 @@ public struct ApplicationService: Sendable {
                 ["name"], code: "APPLICATION_LIMIT", message: "You have \(Applications.pageLimit) applications already."
             )
         }
-        let id = try engine.mintID()
+        let id = try owners.mintID()
         let moment = system.now()
         // Interactions by HTTP are signed with a key of the application's own.
         let verifyKey = try Ed25519PrivateKey.generate().publicKey.rawRepresentation
@@ -106,13 +106,13 @@ public struct ApplicationService: Sendable {
     /// Takes the bot out of its guilds and removes the application. The bot's user stays, because messages name it.
     func delete(_ id: ApplicationID, for ownerID: UserID) async throws {
         _ = try await owned(id, by: ownerID)
-        let engine = engine
+        let owners = owners
         let bot = Caller(userID: id, isBot: true)
         _ = try await boundedMap(try await directory.guilds(of: id), width: 8) { guild in
             do {
                 let command = GuildCommand(
                     caller: bot, idempotencyKey: .random(in: 1 ... .max), operation: .leave)
-                _ = try await engine.perform(command, on: guild)
+                _ = try await owners.perform(command, on: guild)
             } catch let error as APIError where error.status == 403 || error.status == 404 {
                 // Gone since the list was read.
             }
@@ -137,7 +137,7 @@ public struct ApplicationService: Sendable {
         let command = UserCommand(
             caller: Caller(userID: id, isBot: true), idempotencyKey: .random(in: 1 ... .max),
             operation: .updateProfile, body: body)
-        _ = try await engine.perform(command)
+        _ = try await owners.perform(command)
         return try await owner(id)
     }
 
@@ -148,7 +148,7 @@ public struct ApplicationService: Sendable {
         let command = GuildCommand(
             caller: Caller(userID: userID, isBot: false), reason: reason, idempotencyKey: .random(in: 1 ... .max),
             operation: .addBot(entry.application.id, permissions: permissions))
-        _ = try await engine.perform(command, on: guild)
+        _ = try await owners.perform(command, on: guild)
     }
 
     private func owned(_ id: ApplicationID, by ownerID: UserID) async throws -> Application {

@@ -43,7 +43,7 @@ struct AbsentRoutes {
             routes.add(.get, "/channels/{channel}/\(path)", access: .user) { call in
                 let channel = try call.id("channel")
                 _ = try await services.channelReply(.get, on: channel, call)
-                if let guild = try await services.engine.guild(of: channel) {
+                if let guild = try await services.owners.guild(of: channel) {
                     try await require(needed, in: guild, call)
                 }
                 return .json(answer)

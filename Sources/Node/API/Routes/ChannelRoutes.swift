@@ -17,7 +17,7 @@ struct ChannelRoutes {
         }
         routes.add(.delete, path, access: .user, limit: .guildChange) { call in
             let channel = try call.id("channel")
-            if let guild = try await services.engine.guild(of: channel) {
+            if let guild = try await services.owners.guild(of: channel) {
                 return try await services.perform(.deleteChannel(channel), on: guild, call)
             }
             return try await services.perform(.closeDirectMessage(channel), call)

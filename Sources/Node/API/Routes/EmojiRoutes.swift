@@ -32,7 +32,7 @@ struct EmojiRoutes {
         // Who is no member leaves no file here.
         _ = try await services.guildReply(.listEmojis, on: guild, call)
         var body = try await call.json(limit: ImageStore.bodyLimit).objectValue ?? JSONObject()
-        let id = try services.engine.mintID()
+        let id = try services.owners.mintID()
         let isAnimated = try await services.images.keepEmoji(body["image"], as: id)
         body["image"] = nil
         do {

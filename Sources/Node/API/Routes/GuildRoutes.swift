@@ -10,7 +10,7 @@ struct GuildRoutes {
         routes.add(.post, "/guilds", access: .user, limit: .guildCreate) { call in
             let body = try await services.images.replaceImages(
                 in: call.json(limit: ImageStore.bodyLimit), keys: ["icon"])
-            return try await services.perform(.create, on: services.engine.mintID(), call, body: body)
+            return try await services.perform(.create, on: services.owners.mintID(), call, body: body)
         }
         routes.add(.get, "/guilds/{guild}", access: .user) { call in
             let withCounts = try call.query.flag("with_counts") ?? false

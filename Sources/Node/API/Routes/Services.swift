@@ -5,7 +5,7 @@ import FluxStore
 /// The services that the resource routes share.
 public struct Services: Sendable {
     /// Performs commands.
-    public let engine: any Engine
+    public let owners: any Owners
     /// Looks things up.
     public let directory: any Directory
     /// Keeps avatars, icons and banners.
@@ -26,13 +26,13 @@ public struct Services: Sendable {
     /// Makes the set. The public origin is `http://…` or `https://…` without a path. Without accounts nobody has a password to change, and
     /// without a list of files those stay that nothing takes up.
     public init(
-        engine: any Engine, directory: any Directory, accounts: AccountSystem? = nil, storage: any ObjectStorage,
+        owners: any Owners, directory: any Directory, accounts: AccountSystem? = nil, storage: any ObjectStorage,
         files: StoredFiles? = nil, spool: UploadSpool,
         multipart: @autoclosure @escaping @Sendable () -> MultipartLimits = MultipartLimits(),
         publicOrigin: String
     ) {
         self.accounts = accounts?.accounts
-        self.engine = engine
+        self.owners = owners
         self.directory = directory
         images = ImageStore(storage: storage, files: files)
         attachments = AttachmentStore(storage: storage, files: files)
@@ -75,7 +75,7 @@ public struct Services: Sendable {
     func guildReply(
         _ operation: GuildOperation, on guild: GuildID, _ call: Call, body: JSON = .null
     ) async throws -> CommandReply {
-        try await engine.perform(call.command(operation, body: body), on: guild)
+        try await owners.perform(call.command(operation, body: body), on: guild)
     }
 
     /// Performs a channel operation for a call.
@@ -89,19 +89,19 @@ public struct Services: Sendable {
     func channelReply(
         _ operation: ChannelOperation, on channel: ChannelID, _ call: Call, body: JSON = .null
     ) async throws -> CommandReply {
-        try await engine.perform(call.command(operation, body: body), on: channel)
+        try await owners.perform(call.command(operation, body: body), on: channel)
     }
 
     /// Performs an operation on the caller's account.
     func perform(_ operation: UserOperation, _ call: Call, body: JSON = .null) async throws -> Answer {
-        Answer(try await engine.perform(call.command(operation, body: body)))
+        Answer(try await owners.perform(call.command(operation, body: body)))
     }
 
     /// Performs an operation on a channel that only channels of guilds know; 403/50003 in a direct conversation.
     func performInGuild(
         of channel: ChannelID, _ call: Call, body: JSON = .null, _ operation: GuildOperation
     ) async throws -> Answer {
-        guard let guild = try await engine.guild(of: channel) else { throw APIError.notInDirectMessage }
+        guard let guild = try await owners.guild(of: channel) else { throw APIError.notInDirectMessage }
         return try await perform(operation, on: guild, call, body: body)
     }
 }

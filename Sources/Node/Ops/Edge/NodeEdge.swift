@@ -45,7 +45,7 @@ struct NodeEdge: Sendable {
         tls = try Self.tls(configuration.tls)
         accounts = AccountSystem(
             database: store.database, hasher: PasswordHasher(), publicURL: address.origin,
-            revoker: EngineRevoker(realtime: realtime), logger: logger, mintID: { try identifiers.next() })
+            revoker: RealtimeRevoker(realtime: realtime), logger: logger, mintID: { try identifiers.next() })
 
         storage = ClusterStorage(
             try Self.storage(configuration.storage, in: directory, group: group), database: store.database,
@@ -60,7 +60,7 @@ struct NodeEdge: Sendable {
         copier = FileCopier(
             storage: storage, spool: spool, place: Self.place(configuration.storage, in: directory), logger: logger)
         var services = Services(
-            engine: realtime, directory: StoreDirectory(store.database), accounts: accounts, storage: storage,
+            owners: realtime, directory: StoreDirectory(store.database), accounts: accounts, storage: storage,
             files: StoredFiles(store.database), spool: spool, multipart: shared.current(\.uploads),
             publicOrigin: address.origin)
         services.messageLength = { shared.current(\.chat.messageLength) }
@@ -68,7 +68,7 @@ struct NodeEdge: Sendable {
         let routes = RouteTable(
             authenticator: accounts.authenticator,
             limits: RateLimitGate(
-                configuration: shared.current(\.rateLimits), limiter: EngineRateLimiter(realtime: realtime)))
+                configuration: shared.current(\.rateLimits), limiter: RealtimeRateLimiter(realtime: realtime)))
         services.register(in: routes, storage: storage)
         AccountRoutes(
             system: accounts, services: services,

@@ -31,7 +31,7 @@ public final class FluxNode: Sendable {
     /// For servers that announce every step; the node says itself what matters.
     private let quietLogger: Logger
     private let readiness = Readiness()
-    private let engineMetrics: EngineMetrics
+    private let engineMetrics: RealtimeMetrics
     private let stopping = StopRequest()
     private let serviceManager = ServiceManager()
     private let hasLostItsPlace = NIOLockedValueBox(false)
@@ -51,7 +51,7 @@ public final class FluxNode: Sendable {
         var quiet = logger
         quiet.logLevel = max(logger.logLevel, .warning)
         quietLogger = quiet
-        engineMetrics = EngineMetrics(readiness: readiness)
+        engineMetrics = RealtimeMetrics(readiness: readiness)
     }
 
     /// Asks the node to stop in good order; ``run()`` returns when it has.

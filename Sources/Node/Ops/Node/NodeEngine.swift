@@ -29,7 +29,7 @@ struct NodeEngine: Sendable {
             SnowflakeMinter(
                 node: registration.identity.node, floorMilliseconds: registration.idFloorMilliseconds,
                 highWaterMilliseconds: registration.idHighWaterMilliseconds))
-        let identity = FluxCluster.NodeIdentity(
+        let identity = NodeIdentity(
             name: network.identity.name, id: network.identity.node, incarnation: registration.identity.incarnation)
         let watch = LinkWatch()
         var links = network.configuration
@@ -42,7 +42,7 @@ struct NodeEngine: Sendable {
             on: Realtime.Foundations(
                 system: system, mesh: mesh, database: store.database, identifiers: identifiers, logger: logger),
             limits: sessionLimits(configuration.limits),
-            settings: EngineSettings(
+            settings: RealtimeSettings(
                 mediaBase: address.origin, gatewayURL: address.gatewayURL,
                 rules: { [shared = store.settings] in shared.current(\.chat) }),
             makeLanes: { onOutcomes in

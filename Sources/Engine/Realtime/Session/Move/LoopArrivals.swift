@@ -36,13 +36,13 @@ final class LoopArrivals {
         var client: ArrivingClient?
     }
 
-    private unowned let loop: EngineLoop
-    private var services: EngineServices { loop.services }
+    private unowned let loop: RealtimeLoop
+    private var services: RealtimeServices { loop.services }
     private var node: NodeID { services.system.identity.id }
     private var arrivals: [UInt64: Arriving] = [:]
     private var claims: [UInt64: Claimed] = [:]
 
-    init(loop: EngineLoop) { self.loop = loop }
+    init(loop: RealtimeLoop) { self.loop = loop }
 
     var count: Int { arrivals.count + claims.count }
 

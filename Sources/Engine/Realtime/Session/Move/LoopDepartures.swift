@@ -7,10 +7,10 @@ final class LoopDepartures {
     /// How long a taker's positions are waited for, in milliseconds.
     private static let waiting: UInt64 = 3_000
 
-    private unowned let loop: EngineLoop
-    private var services: EngineServices { loop.services }
+    private unowned let loop: RealtimeLoop
+    private var services: RealtimeServices { loop.services }
 
-    init(loop: EngineLoop) { self.loop = loop }
+    init(loop: RealtimeLoop) { self.loop = loop }
 
     /// A client of the session has come to another node.
     func asked(for key: SessionKey, by userID: UserID, after sequence: UInt64, _ ticket: UInt64, from peer: NodeID) {

@@ -25,7 +25,7 @@ enum SessionMoveMessage: WireCodable {
     /// Whether the holder has let go.
     case settled(ticket: UInt64, isYours: Bool)
     /// The answer to an op 100 that was under way.
-    case answer(ticket: UInt64, key: SessionKey, SendAnswer)
+    case answer(ticket: UInt64, key: SessionKey, ForwardedAnswer)
     /// The holder does not serve any more, and the session waits for its client: it may be had with all dispatches after `sequence`.
     case offer(ticket: UInt64, key: SessionKey, userID: UserID, sequence: UInt64)
     /// The holder leaves and wants to know when all that it has said is read.

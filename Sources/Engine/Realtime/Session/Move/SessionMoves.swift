@@ -81,7 +81,7 @@ final class SessionMoves: Sendable {
     }
 
     /// Brings an answer to the node where its session has gone.
-    func forward(_ answer: SendAnswer, of key: SessionKey, ticket: UInt64, to peer: NodeID) {
+    func forward(_ answer: ForwardedAnswer, of key: SessionKey, ticket: UInt64, to peer: NodeID) {
         send(.answer(ticket: ticket, key: key, answer), to: peer)
     }
 
@@ -126,7 +126,7 @@ final class SessionMoves: Sendable {
     }
 
     /// On the loop of a session; on any if it is not here.
-    private func atHolder(of key: SessionKey, _ body: @escaping @Sendable (EngineLoop) -> Void) {
+    private func atHolder(of key: SessionKey, _ body: @escaping @Sendable (RealtimeLoop) -> Void) {
         let home = sessions.loop(of: key) ?? 0
         mesh.run(on: home) { [sessions] loop in
             guard loop.sessions[key] == nil, sessions.loop(of: key) == home else { return body(loop) }
@@ -135,7 +135,7 @@ final class SessionMoves: Sendable {
         }
     }
 
-    private func atTaker(_ ticket: UInt64, _ body: @escaping @Sendable (EngineLoop) -> Void) {
+    private func atTaker(_ ticket: UInt64, _ body: @escaping @Sendable (RealtimeLoop) -> Void) {
         let index = Int(ticket & 0xFF)
         guard index < mesh.count else { return }
         mesh.run(on: index, body)

@@ -1,7 +1,7 @@
 import FluxCluster
 import FluxRealtime
 
-/// How a change comes to be in force everywhere (I7): what `EngineLoop` and `StreamLinks` do around `RelayHub`,
+/// How a change comes to be in force everywhere (I7): what `RealtimeLoop` and `StreamLinks` do around `RelayHub`,
 /// `PendingConfirmations` and `RelayLeases`.
 extension ChatNode {
     /// Calls back when no session anywhere shows the stream as it was before what has been published up to now: every relay has

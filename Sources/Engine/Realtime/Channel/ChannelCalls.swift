@@ -1,0 +1,62 @@
+import FluxCluster
+import FluxCore
+
+/// The calls of the message path by number. A number never changes its meaning.
+enum ChannelCalls {
+    /// Sends a message; answered when it is durable. Who sends several without waiting sees them in that order.
+    static let send = ActorCall<ChannelActor, SendRequest, Sent>(number: 1, keepsOrder: true)
+    /// Takes one use of a limit that a request over REST falls under.
+    static let budget = ActorCall<ChannelActor, BudgetRequest, BudgetReply>(number: 3)
+    /// Two recipients of a DM have blocked or unblocked one another, or are friends, or are so no more.
+    static let relationshipsChanged = ActorCall<ChannelActor, Nothing, Nothing>(number: 2, isIdempotent: true)
+    /// Who may write in a DM may be others than before.
+    static let admissionsChanged = ActorCall<ChannelActor, Nothing, Nothing>(
+        number: 5, isIdempotent: true, wakes: false)
+    /// Asks for the entries of a conversation's log after the last one that a recipient was shown.
+    static let missed = ActorCall<ChannelActor, DirectQuestion, DirectCorrection>(number: 4, isIdempotent: true)
+
+    /// Tells the actor system what each call does.
+    static func register(in system: ClusterActorSystem) {
+        system.register(send) { channel, request, respond in
+            channel.accept(
+                PendingSend(
+                    caller: request.caller, body: request.body, attachments: [], enforcesNonce: true,
+                    countsAgainstLimit: true,
+                    answer: { result in
+                        switch result {
+                        case .success(let message):
+                            respond(Sent(id: message.id, sequence: message.seq, epoch: message.epoch))
+                        case .failure(let error): respond.fail(error)
+                        }
+                    }))
+        }
+        system.register(budget) { channel, request, respond in
+            respond(BudgetReply(channel.takeBudget(request)))
+        }
+        system.register(relationshipsChanged) { channel, _, respond in
+            channel.relationshipsChanged()
+            respond(Nothing())
+        }
+        system.register(admissionsChanged) { channel, _, respond in
+            channel.admissionsChanged()
+            respond(Nothing())
+        }
+        system.register(missed) { channel, question, respond in channel.missed(question, respond) }
+        system.register(
+            "perform", number: 45, firstName: "$s12FluxRealtime12ChannelActorC7performyAA12CommandReplyVAA0cF0VYaKFTE"
+        ) { (channel: ChannelActor, arguments) in
+            try await channel.perform(arguments.next())
+        }
+        system.register(
+            void: "purge", number: 46,
+            firstName:
+                "$s12FluxRealtime12ChannelActorC5purge6author5since5untily0A4Core9SnowflakeV_AH9TimestampVALtYaKFTE"
+        ) { (channel: ChannelActor, arguments) in
+            try await channel.purge(author: arguments.next(), since: arguments.next(), until: arguments.next())
+        }
+        system.register(void: "wake", number: 47, firstName: "$s12FluxRealtime12ChannelActorC4wakeyyYaKFTE") {
+            (channel: ChannelActor, _) in
+            try await channel.wake()
+        }
+    }
+}

@@ -1,0 +1,66 @@
+import FluxCluster
+import FluxCore
+
+/// The calls to guilds by number; see `ChannelCalls`.
+enum GuildCalls {
+    /// A session of a member listens no longer.
+    static let unwatch = ActorCall<GuildActor, GuildWatch, Nothing>(number: 10)
+    /// A session of a member, which has moved to another node, listens there. To count it twice does no harm.
+    static let watch = ActorCall<GuildActor, GuildWatch, Nothing>(number: 14, isIdempotent: true)
+    /// A node's relay wants the guild's stream.
+    static let register = ActorCall<GuildActor, RelayRegistration, RelayWelcome>(number: 13, isIdempotent: true)
+    /// A session wants a chunk of the guild's members.
+    static let members = ActorCall<GuildActor, MemberChunkQuestion, MemberChunk>(
+        number: 15, isIdempotent: true, since: WireVersion(rawValue: 2))
+    /// A member's presence changed.
+    static let presence = ActorCall<GuildActor, MemberPresence, Nothing>(number: 11, isIdempotent: true)
+    /// Something waits in the outbox; answered when it has been looked at.
+    static let outbox = ActorCall<GuildActor, Nothing, Nothing>(number: 12, isIdempotent: true)
+
+    /// Tells the actor system what each call does.
+    static func register(in system: ClusterActorSystem) {
+        system.register(unwatch) { guild, ended, respond in
+            guild.unwatch(ended.userID, on: ended.node)
+            respond(Nothing())
+        }
+        system.register(watch) { guild, began, respond in
+            guild.watch(began.userID, on: began.node)
+            respond(Nothing())
+        }
+        system.register(register) { guild, request, respond in guild.register(request, respond) }
+        system.register(members) { guild, question, respond in
+            do throws(APIError) { respond(try guild.chunk(question)) } catch { respond.refuse(error) }
+        }
+        system.register(presence) { guild, presence, respond in
+            guild.receive(presence.presence)
+            respond(Nothing())
+        }
+        system.register(outbox) { guild, _, respond in
+            Task {
+                await guild.takeFromOutbox()
+                respond(Nothing())
+            }
+        }
+        system.register(
+            "perform", number: 40, firstName: "$s12FluxRealtime10GuildActorC7performyAA12CommandReplyVAA0cF0VYaKFTE"
+        ) { (guild: GuildActor, arguments) in
+            try await guild.perform(arguments.next())
+        }
+        system.register(
+            "open", number: 41, firstName: "$s12FluxRealtime10GuildActorC4openyAA0C7OpeningVAA0cF7RequestVYaKFTE"
+        ) { (guild: GuildActor, arguments) in
+            try await guild.open(arguments.next())
+        }
+        system.register(
+            "members", number: 42,
+            firstName:
+                "$s12FluxRealtime10GuildActorC7members_3forAA12MemberChunksVAA0G7RequestV_0A4Core9SnowflakeVtYaKFTE"
+        ) { (guild: GuildActor, arguments) in
+            try await guild.members(arguments.next(), for: arguments.next())
+        }
+        system.register(void: "wake", number: 43, firstName: "$s12FluxRealtime10GuildActorC4wakeyyYaKFTE") {
+            (guild: GuildActor, _) in
+            try await guild.wake()
+        }
+    }
+}

@@ -1,0 +1,18 @@
+/// The part of the node's configuration that the engine needs.
+public struct RealtimeSettings: Sendable {
+    /// The origin before `/attachments/…`, without a slash at its end; `public_url` of the configuration.
+    public var mediaBase: String
+    /// Where clients connect and resume: `ws://` or `wss://`, without query (protocol 2).
+    public var gatewayURL: String
+    /// The rules in force; asked for at each use.
+    public var rules: @Sendable () -> ChatRules
+
+    /// Milliseconds that a request waits for the node that lends its caller's limits, before its own node lends itself a share.
+    public var lenderPatience: Int64 = 500
+
+    public init(mediaBase: String, gatewayURL: String, rules: @escaping @Sendable () -> ChatRules = { ChatRules() }) {
+        self.mediaBase = mediaBase
+        self.gatewayURL = gatewayURL
+        self.rules = rules
+    }
+}

@@ -1,0 +1,72 @@
+import FluxCluster
+import FluxCore
+import NIOCore
+
+/// Members of guilds on demand (op 8).
+extension RealtimeLoop {
+    /// How long after a failure the guild is asked again.
+    private static let pause = TimeAmount.seconds(1)
+
+    /// The client asks for members. - Returns: false if too many of its requests wait.
+    func requestMembers(_ request: MemberRequest, for session: Session) -> Bool {
+        guard session.members.add(request) else { return false }
+        answerMembers(of: session)
+        return true
+    }
+
+    /// Asks for the next chunk when the client has taken everything so far. Without a client it waits for one.
+    func answerMembers(of session: Session) {
+        guard session.members.isDue, session.phase == .ready, let transport = session.transport else { return }
+        transport.whenTaken { [weak session, weak transport] in
+            guard let session, let transport, session.transport === transport else { return }
+            session.loop.askForMembers(session)
+        }
+    }
+
+    private func askForMembers(_ session: Session) {
+        guard let question = session.members.ask(UInt64.random(in: 0...UInt64.max)) else { return }
+        let (key, services, home) = (session.key, services, index)
+        let call = MemberChunkQuestion(asker: session.userID, request: question.request, part: question.part)
+        services.system.invoke(GuildCalls.members, on: .guild(question.request.guildID), call) { result in
+            services.reach(key, from: home) { $0.loop.heard(result, to: question, for: $0) }
+        }
+    }
+
+    private func heard(
+        _ result: Result<MemberChunk, CallError>, to question: MemberAnswers.Question, for session: Session
+    ) {
+        switch result {
+        case .success(let chunk):
+            guard session.members.answered(question.number, chunk) else { return }
+            session.dispatch(StreamEvent(kind: .guildMembersChunk, body: chunk.body))
+        case .failure(.refused):
+            _ = session.members.ended(question.number)
+        case .failure(.unknownTarget):
+            return askForAllMembers(question, for: session)
+        case .failure:
+            session.members.failed(question.number)
+            let (key, services, home) = (session.key, services, index)
+            executor.eventLoop.scheduleTask(in: Self.pause) {
+                services.reach(key, from: home) { $0.loop.answerMembers(of: $0) }
+            }
+            return
+        }
+        answerMembers(of: session)
+    }
+
+    /// The guild's owner speaks version 1, in which the whole answer is one reply.
+    private func askForAllMembers(_ question: MemberAnswers.Question, for session: Session) {
+        let (key, userID, services, home) = (session.key, session.userID, services, index)
+        Task {
+            let request = question.request
+            let chunks = try? await services.guild(request.guildID).members(request, for: userID)
+            services.reach(key, from: home) { session in
+                guard session.members.ended(question.number) else { return }
+                for body in chunks?.bodies ?? [] {
+                    session.dispatch(StreamEvent(kind: .guildMembersChunk, body: body))
+                }
+                session.loop.answerMembers(of: session)
+            }
+        }
+    }
+}

@@ -1,5 +1,0 @@
-import FluxAPI
-import FluxRealtime
-
-/// The API's commands go to the engine as they are.
-extension Realtime: Engine {}
