@@ -62,9 +62,10 @@ public struct MessageDraft: Sendable, Equatable {
     }
 
     /// Reads a body; 400/50035 lists everything that is wrong with it.
-    public init(json: JSON) throws(APIError) {
+    /// - Parameter contentLimit: the most Unicode scalar values of its text.
+    public init(json: JSON, contentLimit: Int = MessageLimits.content) throws(APIError) {
         var reader = BodyReader(json)
-        content = reader.string("content", length: 0...MessageLimits.content).value ?? ""
+        content = reader.string("content", length: 0...contentLimit).value ?? ""
         nonce = MessageFields.nonce(from: &reader, json["nonce"])
         enforceNonce = reader.bool("enforce_nonce").value ?? false
         tts = reader.bool("tts").value ?? false

@@ -25,10 +25,12 @@ public struct MessageEdit: Sendable, Equatable {
     }
 
     /// Reads a body; 400/50035 lists everything that is wrong with it.
-    /// - Parameter messageFlags: those that the message has.
-    public init(json: JSON, messageFlags: Int = 0) throws(APIError) {
+    /// - Parameters:
+    ///   - messageFlags: those that the message has.
+    ///   - contentLimit: the most Unicode scalar values of its text.
+    public init(json: JSON, messageFlags: Int = 0, contentLimit: Int = MessageLimits.content) throws(APIError) {
         var reader = BodyReader(json)
-        switch reader.string("content", length: 0...MessageLimits.content) {
+        switch reader.string("content", length: 0...contentLimit) {
         case .absent: content = nil
         case .null: content = ""
         case .value(let text): content = text

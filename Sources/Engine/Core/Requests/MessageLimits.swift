@@ -1,6 +1,6 @@
 /// Bounds of what a message may hold (protocol 5.5).
 public enum MessageLimits {
-    /// Unicode scalar values of `content`.
+    /// Unicode scalar values of `content`, unless the operator says otherwise.
     public static let content = 2000
     /// Characters of `nonce`.
     public static let nonce = 25

@@ -49,7 +49,9 @@ extension ChannelActor {
         let permissions = try permissions(of: command.caller)
         try requireMessages()
         let edited = try await withMessage(id) { channel, entry, message in
-            let edit = try MessageEdit(json: command.body, messageFlags: message.flags)
+            let edit = try MessageEdit(
+                json: command.body, messageFlags: message.flags,
+                contentLimit: channel.services.settings.maximumContentLength)
             let isAuthor = message.authorID == command.caller.userID
             if !isAuthor {
                 guard edit.changesFlagsOnly else { throw APIError.notAuthor }

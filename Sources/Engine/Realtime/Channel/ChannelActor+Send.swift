@@ -84,7 +84,7 @@ extension ChannelActor {
         try requireMessages()
         guard permissions.contains(.sendMessages) else { throw APIError.missingPermissions }
         try conversation.checkMaySend(caller.userID)
-        let draft = try MessageDraft(json: send.body)
+        let draft = try MessageDraft(json: send.body, contentLimit: services.settings.maximumContentLength)
         let nonce = draft.nonceText.map { NonceTable.Key(authorID: caller.userID, nonce: $0) }
         if let nonce, send.enforcesNonce || draft.enforceNonce, let earlier = state.nonces.message(of: nonce, at: now) {
             return answerRepeat(earlier, send)
