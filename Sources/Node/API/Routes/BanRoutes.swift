@@ -18,10 +18,20 @@ struct BanRoutes {
             try await services.perform(.getBan(call.id("user")), on: call.id("guild"), call)
         }
         routes.add(.put, path + "/{user}", access: .user, limit: .guildChange) { call in
-            try await services.perform(.ban(call.id("user")), on: call.id("guild"), call, body: call.json())
+            try await services.perform(.ban(call.id("user")), on: call.id("guild"), call, body: body(ofBan: call))
         }
         routes.add(.delete, path + "/{user}", access: .user, limit: .guildChange) { call in
             try await services.perform(.unban(call.id("user")), on: call.id("guild"), call)
         }
+    }
+
+    /// The body, completed from the query: discord.py and nextcord say there how far back messages are deleted.
+    private func body(ofBan call: Call) async throws -> JSON {
+        let body = try await call.json()
+        guard var fields = body.objectValue else { return body }
+        for key in ["delete_message_seconds", "delete_message_days"] {
+            if fields[key] == nil, let text = call.query[key] { fields[key] = .string(text) }
+        }
+        return .object(fields)
     }
 }
