@@ -114,6 +114,14 @@ import Testing
         #expect(complaint(["components": [container], "flags": 32768]) == "components")
     }
 
+    @Test func limitsHoldAcrossFields() {
+        func text(_ count: Int) -> JSON { ["type": 10, "content": .string(String(repeating: "é", count: count))] }
+        #expect(complaint(["components": [text(3000), text(1000)], "flags": 32768]) == nil)
+        #expect(complaint(["components": [text(3000), text(1001)], "flags": 32768]) == "components")
+        let menu: JSON = ["type": 5, "custom_id": "m", "min_values": 3, "max_values": 2]
+        #expect(complaint(["components": [row([menu])]]) == "components.0.components.0.min_values")
+    }
+
     @Test func aMessageOfComponentsHasNothingBesideThem() throws {
         var message = Message(
             id: Snowflake(1), channelID: Snowflake(2), authorID: Snowflake(3),

@@ -47,6 +47,8 @@ import Testing
             ("author.name", ["author": ["name": nil]]), ("author.url", ["author": ["name": "a", "url": "x"]]),
             ("image.url", ["image": [:]]), ("image.url", ["image": ["url": ""]]), ("thumbnail", ["thumbnail": [1]]),
             ("url", ["url": "javascript:alert(1)"]), ("url", ["url": "http:x"]), ("url", ["url": "attachment://a"]),
+            ("timestamp", ["timestamp": "0000-01-01T00:00:00Z"]),
+            ("timestamp", ["timestamp": "0001-01-01T00:00:00+01:00"]),
             ("fields", ["fields": ["a": "b"]]), ("fields.0", ["fields": [3]]),
             ("fields.0.value", ["fields": [["name": "a"]]]),
             ("fields.1.inline", ["fields": [["name": "a", "value": "b"], ["name": "a", "value": "b", "inline": 1]]]),

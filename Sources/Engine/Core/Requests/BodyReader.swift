@@ -197,10 +197,14 @@ public struct BodyReader: Sendable {
         }
     }
 
-    /// A moment in ISO 8601.
+    /// The beginning of the year 1. Python knows no earlier moment, and its libraries end the bot that is sent one.
+    private static let earliestMoment = Timestamp(microseconds: -62_135_596_800_000_000)
+
+    /// A moment in ISO 8601, from the year 1 on.
     public mutating func timestamp(_ key: String) -> BodyField<Timestamp> {
         read(key) { value, reader in
-            guard let moment = value.stringValue.flatMap({ Timestamp(iso8601: $0) }) else {
+            guard let moment = value.stringValue.flatMap({ Timestamp(iso8601: $0) }), moment >= Self.earliestMoment
+            else {
                 reader.refuse(key, code: "DATE_TIME_TYPE_PARSE", message: "Could not parse. Should be ISO8601.")
                 return nil
             }

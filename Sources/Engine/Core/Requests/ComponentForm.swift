@@ -23,6 +23,8 @@ struct ComponentForm {
     }
 
     private var count = 0
+    /// Unicode scalar values of all texts.
+    private var characters = 0
     private var ids: Set<Int> = []
     private var customIDs: Set<String> = []
 
@@ -38,6 +40,11 @@ struct ComponentForm {
             reader.refuse(
                 "components", code: "BASE_TYPE_MAX_LENGTH",
                 message: "Must be \(MessageLimits.components) or fewer in length, with those inside of others.")
+        }
+        if form.characters > MessageLimits.componentText {
+            reader.refuse(
+                "components", code: "COMPONENT_DISPLAYABLE_TEXT_SIZE_EXCEEDED",
+                message: "Components displayable text size exceeds maximum size of \(MessageLimits.componentText)")
         }
         return form.numbered(.array(field.value ?? []))
     }
@@ -80,6 +87,7 @@ struct ComponentForm {
             ]
         case .text:
             let content = reader.string("content", length: 1...MessageLimits.componentText)
+            characters += content.value?.unicodeScalars.count ?? 0
             return ["content": reader.require("content", content).map(JSON.string)]
         case .thumbnail: return picture(&reader)
         case .gallery:
@@ -149,12 +157,15 @@ struct ComponentForm {
         let options = kind == .stringMenu ? reader.require("options", options(&reader)) : nil
         let chosen = kind == .stringMenu ? nil : defaults(&reader).value
         let channels = kind == .channelMenu ? channelKinds(&reader) : nil
+        let fewest = reader.integer("min_values", in: 0...25).value ?? 1
+        let most = reader.integer("max_values", in: 1...25).value ?? 1
+        if fewest > most {
+            reader.refuse("min_values", code: "NUMBER_TYPE_MAX", message: "Must not be greater than max_values.")
+        }
         return [
             "custom_id": customID, "options": options.map(JSON.array), "channel_types": channels,
             "default_values": chosen.map(JSON.array), "placeholder": reader.text("placeholder", length: 0...150).json,
-            "min_values": JSON(reader.integer("min_values", in: 0...25).value ?? 1),
-            "max_values": JSON(reader.integer("max_values", in: 1...25).value ?? 1),
-            "disabled": flag("disabled", &reader),
+            "min_values": JSON(fewest), "max_values": JSON(most), "disabled": flag("disabled", &reader),
         ]
     }
 

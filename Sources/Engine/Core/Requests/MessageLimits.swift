@@ -13,7 +13,7 @@ public enum MessageLimits {
     public static let components = 40
     /// Rows of components where the message has no `componentsFlag`.
     public static let rows = 5
-    /// Unicode scalar values of a text among the components.
+    /// Unicode scalar values of all texts among the components together.
     public static let componentText = 4000
     public static let stickers = 3
     public static let attachments = 10
