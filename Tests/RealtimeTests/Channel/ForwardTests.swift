@@ -30,6 +30,7 @@ import Testing
                 #expect(snapshot["embeds"] == news["embeds"])
                 #expect(snapshot["author"] == nil)
                 #expect(answer["message_reference"]?["type"] == 1)
+                #expect(answer["flags"] == 16384)
                 #expect(answer["referenced_message"] == nil)
                 #expect(answer["type"] == 0 && answer["content"] == "")
             }

@@ -25,6 +25,8 @@ public enum MessageLimits {
     public static let componentBytes = 256 * 1024
     /// The message shows no embeds.
     public static let suppressEmbedsFlag = 4
+    /// The message is a forward (`HAS_SNAPSHOT`). The server alone sets it.
+    public static let snapshotFlag = 1 << 14
     /// The message consists of components alone (`IS_COMPONENTS_V2`). Once set it stays.
     public static let componentsFlag = 1 << 15
     /// The flags that a sender may set; besides these 4096, silent.

@@ -154,6 +154,7 @@ extension ChannelActor {
                 repliedTo = user
             case .forwarded(let snapshot, let origin):
                 composed.message.snapshots = [snapshot]
+                composed.message.flags |= MessageLimits.snapshotFlag
                 composed.message.reference = origin
             case .missing where wanted.failIfNotExists: throw ReferenceRefusal.unknownMessage
             case .missing: break
