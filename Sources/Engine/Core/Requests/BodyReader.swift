@@ -245,7 +245,7 @@ public struct BodyReader: Sendable {
     }
 
     /// A list of so many objects, each read by a reader of its own.
-    mutating func parts<Value>(
+    public mutating func parts<Value>(
         _ key: String, count: ClosedRange<Int>, _ read: (inout BodyReader) -> Value
     ) -> BodyField<[Value]> {
         let field = list(key, count: count)

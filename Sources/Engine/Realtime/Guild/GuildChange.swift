@@ -40,6 +40,8 @@ package enum GuildChange: Sendable, Equatable {
 package struct GuildFounding: Sendable, Equatable {
     var guild: Guild
     var everyone: Role
+    /// The roles above that of everyone, the lowest first.
+    var roles: [Role] = []
     var channels: [Channel]
     var owner: Member
     var user: User

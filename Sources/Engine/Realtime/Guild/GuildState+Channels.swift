@@ -30,7 +30,7 @@ extension GuildState {
         let kind = reader.choice("type", of: ChannelKind.ofGuild).value.flatMap(ChannelKind.init(rawValue:)) ?? .text
         var channel = Channel(
             id: ChannelID(0), kind: kind, guildID: guild.id, name: name ?? "", position: nextPosition)
-        readFields(of: &channel, &reader)
+        Self.readFields(of: &channel, &reader)
         channel.parentID = readParent(of: channel, &reader).value
         let overwrites = readOverwrites(&reader) ?? []
         try reader.finish()
@@ -59,7 +59,7 @@ extension GuildState {
                 reader.refuse("type", code: "CHANNEL_TYPE_INVALID", message: "This channel cannot change its kind.")
             }
         }
-        readFields(of: &channel, &reader)
+        Self.readFields(of: &channel, &reader)
         switch readParent(of: channel, &reader) {
         case .absent: break
         case .null: channel.parentID = nil
@@ -138,7 +138,7 @@ extension GuildState {
     }
 
     /// Fields that a new and a changed channel share.
-    private func readFields(of channel: inout Channel, _ reader: inout BodyReader) {
+    static func readFields(of channel: inout Channel, _ reader: inout BodyReader) {
         reader.integer("position", in: 0...GuildLimits.channels * 2).apply(to: &channel.position, default: 0)
         reader.string("topic", length: GuildLimits.topic).apply(to: &channel.topic)
         if channel.topic?.isEmpty == true { channel.topic = nil }
@@ -157,11 +157,18 @@ extension GuildState {
         }
         let siblings = channels.values.count { $0.parentID == parentID && $0.id != channel.id }
         guard siblings < GuildLimits.children else {
-            reader.refuse(
-                "parent_id", code: "CHANNEL_PARENT_MAX_CHANNELS",
-                message: "Maximum number of channels in category reached (\(GuildLimits.children))")
+            reader.refuseFullCategory()
             return .absent
         }
         return field
+    }
+}
+
+extension BodyReader {
+    /// Complains that `parent_id` names a category without room.
+    mutating func refuseFullCategory() {
+        refuse(
+            "parent_id", code: "CHANNEL_PARENT_MAX_CHANNELS",
+            message: "Maximum number of channels in category reached (\(GuildLimits.children))")
     }
 }

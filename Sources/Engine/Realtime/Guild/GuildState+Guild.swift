@@ -1,47 +1,7 @@
 import FluxCore
 
-/// Making, showing, changing and leaving the guild itself.
+/// Showing, changing and leaving the guild itself.
 extension GuildState {
-    /// Founds a guild: the state that `.create` makes where there is none.
-    ///
-    /// - Parameter id: minted by the edge, the key of the actor.
-    static func found(_ id: GuildID, _ command: GuildCommand, _ planning: GuildPlanning) throws(APIError) -> GuildPlan {
-        let request = GuildRequest(command, planning)
-        guard let user = planning.users[request.callerID] else { throw .unauthorized }
-        var reader = request.reader
-        let name = reader.require("name", reader.name("name", GuildLimits.guildName))
-        let icon = reader.imageHash("icon").value
-        let wanted = reader.list("channels", count: 0...GuildLimits.channels).value ?? []
-        var channels: [Channel] = []
-        for (index, element) in wanted.enumerated() {
-            var inner = BodyReader(element, path: ["channels", String(index)])
-            let name = inner.require("name", inner.name("name", GuildLimits.channelName))
-            let kind = inner.choice("type", of: ChannelKind.ofGuild).value.flatMap(ChannelKind.init(rawValue:)) ?? .text
-            let topic = inner.string("topic", length: GuildLimits.topic).value
-            reader.merge(inner)
-            if let name {
-                channels.append(
-                    Channel(
-                        id: try request.mint(), kind: kind, guildID: id, name: name, position: index, topic: topic))
-            }
-        }
-        try reader.finish()
-        guard let name else { throw .internalFailure }
-        if channels.isEmpty {
-            channels = [Channel(id: try request.mint(), kind: .text, guildID: id, name: "general")]
-        }
-        let founding = GuildFounding(
-            guild: Guild(
-                id: id, name: name, ownerID: user.id, icon: icon,
-                systemChannelID: channels.first { $0.kind == .text }?.id),
-            everyone: Role(id: id, guildID: id, name: "@everyone", permissions: .everyoneDefault),
-            channels: channels,
-            owner: Member(userID: user.id, guildID: id, joinedAt: request.now), user: user)
-        let state = GuildState(founding)
-        return GuildPlan(
-            changes: [.guildCreated(founding)], reply: .created { state.writeGuild(to: &$0, withCounts: false) })
-    }
-
     func showGuild(withCounts: Bool) -> GuildPlan {
         GuildPlan(reply: .ok { writeGuild(to: &$0, withCounts: withCounts) })
     }
@@ -69,21 +29,13 @@ extension GuildState {
         var reader = request.reader
         var changed = guild
         if let name = reader.name("name", GuildLimits.guildName).value { changed.name = name }
-        reader.string("description", length: GuildLimits.description).apply(to: &changed.description)
-        reader.imageHash("icon").apply(to: &changed.icon)
         reader.imageHash("splash").apply(to: &changed.splash)
         reader.imageHash("banner").apply(to: &changed.banner)
         channelID("system_channel_id", of: [.text, .news], &reader).apply(to: &changed.systemChannelID)
         channelID("afk_channel_id", of: [.voice], &reader).apply(to: &changed.afkChannelID)
         channelID("rules_channel_id", of: [.text, .news], &reader).apply(to: &changed.rulesChannelID)
         channelID("public_updates_channel_id", of: [.text, .news], &reader).apply(to: &changed.publicUpdatesChannelID)
-        reader.choice("afk_timeout", of: [60, 300, 900, 1800, 3600]).apply(to: &changed.afkTimeout, default: 300)
-        reader.integer("system_channel_flags", in: 0...0xFFFF).apply(to: &changed.systemChannelFlags, default: 0)
-        reader.choice("verification_level", of: [0, 1, 2, 3, 4]).apply(to: &changed.verificationLevel, default: 0)
-        reader.choice("default_message_notifications", of: [0, 1])
-            .apply(to: &changed.defaultMessageNotifications, default: 0)
-        reader.choice("explicit_content_filter", of: [0, 1, 2]).apply(to: &changed.explicitContentFilter, default: 0)
-        reader.string("preferred_locale", length: 2...16).apply(to: &changed.preferredLocale, default: "en-US")
+        Self.readFields(of: &changed, &reader)
         if let features = readFeatures(&reader) { changed.features = features }
         if let ownerID = reader.snowflake("owner_id").value {
             if let heir = members[ownerID], !heir.user.isBot {
@@ -95,6 +47,19 @@ extension GuildState {
         try reader.finish()
         let reply = CommandReply.ok { writeGuild(changed, to: &$0, withCounts: false) }
         return GuildPlan(changes: changed == guild ? [] : [.guildUpdated(changed)], reply: reply)
+    }
+
+    /// Fields that a new and a changed guild share.
+    static func readFields(of guild: inout Guild, _ reader: inout BodyReader) {
+        reader.string("description", length: GuildLimits.description).apply(to: &guild.description)
+        reader.imageHash("icon").apply(to: &guild.icon)
+        reader.choice("afk_timeout", of: [60, 300, 900, 1800, 3600]).apply(to: &guild.afkTimeout, default: 300)
+        reader.integer("system_channel_flags", in: 0...0xFFFF).apply(to: &guild.systemChannelFlags, default: 0)
+        reader.choice("verification_level", of: [0, 1, 2, 3, 4]).apply(to: &guild.verificationLevel, default: 0)
+        reader.choice("default_message_notifications", of: [0, 1])
+            .apply(to: &guild.defaultMessageNotifications, default: 0)
+        reader.choice("explicit_content_filter", of: [0, 1, 2]).apply(to: &guild.explicitContentFilter, default: 0)
+        reader.string("preferred_locale", length: 2...16).apply(to: &guild.preferredLocale, default: "en-US")
     }
 
     func deleteGuild(_ actor: GuildActing) throws(APIError) -> GuildPlan {

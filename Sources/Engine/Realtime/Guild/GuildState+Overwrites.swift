@@ -88,7 +88,7 @@ extension GuildState {
 
 extension BodyReader {
     /// `type` of an overwrite: 0 or `"role"`, 1 or `"member"`.
-    fileprivate var overwriteKind: Overwrite.Kind? {
+    var overwriteKind: Overwrite.Kind? {
         mutating get { choice("type", of: [0, 1]).value.flatMap(Overwrite.Kind.init(rawValue:)) }
     }
 

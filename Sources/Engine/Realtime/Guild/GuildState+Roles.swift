@@ -12,7 +12,7 @@ extension GuildState {
         var role = Role(
             id: RoleID(0), guildID: guild.id, name: "new role", permissions: roles[guild.id]?.permissions ?? [],
             position: 1)
-        readFields(of: &role, &reader)
+        Self.readFields(of: &role, &reader)
         try reader.finish()
         if reader.has("permissions") {
             guard hierarchy.mayGrant(role.permissions, holding: actor.permissions, from: actor.place) else {
@@ -30,7 +30,7 @@ extension GuildState {
         guard hierarchy.mayManage(old, from: actor.place) else { throw .missingPermissions }
         var reader = request.reader
         var role = old
-        readFields(of: &role, &reader)
+        Self.readFields(of: &role, &reader)
         try reader.finish()
         let granted = role.permissions.subtracting(old.permissions)
         guard hierarchy.mayGrant(granted, holding: actor.permissions, from: actor.place) else {
@@ -126,7 +126,8 @@ extension GuildState {
         Role(id: stored.id, guildID: stored.guildID, name: "@everyone", permissions: stored.permissions)
     }
 
-    private func readFields(of role: inout Role, _ reader: inout BodyReader) {
+    /// Fields that a new and a changed role share.
+    static func readFields(of role: inout Role, _ reader: inout BodyReader) {
         reader.knownPermissions("permissions").apply(to: &role.permissions, default: [])
         // Libraries send the other fields along; they are passed over.
         guard !role.isEveryone else { return }

@@ -59,7 +59,9 @@ extension GuildState {
 extension GuildFounding {
     /// The writes that make the guild durable.
     var statements: [Statement] {
-        [.insertGuild(guild), .insertRole(everyone)]
-            + channels.flatMap { GuildState.insertion(of: $0, guild.id) } + [.insertMember(owner)]
+        var statements: [Statement] = [.insertGuild(guild), .insertRole(everyone)]
+        statements += roles.map { Statement.insertRole($0) }
+        statements += channels.flatMap { GuildState.insertion(of: $0, guild.id) }
+        return statements + [.insertMember(owner)]
     }
 }

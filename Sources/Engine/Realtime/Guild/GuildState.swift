@@ -61,6 +61,7 @@ package struct GuildState {
     init(_ founding: GuildFounding) {
         guild = founding.guild
         roles[founding.everyone.id] = founding.everyone
+        for role in founding.roles { roles[role.id] = role }
         for channel in founding.channels { insert(channel) }
         insert(founding.owner, founding.user)
     }
