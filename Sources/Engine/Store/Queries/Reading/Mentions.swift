@@ -54,6 +54,7 @@ public struct Mentions: Sendable {
                 WHERE recent.author_id <> member.user_id AND recent.deleted_seq IS NULL
                     AND (recent.mention_everyone OR member.user_id = ANY (recent.mentions)
                         OR recent.mention_roles && member.roles)
+                    AND \(ReadStates.Queries.isWelcome("recent", "member.user_id"))
                 ORDER BY recent.id DESC LIMIT $5) found
             WHERE member.user_id = $1 AND ($2::bigint IS NULL OR member.guild_id = $2)
             ORDER BY found.id DESC LIMIT $5

@@ -89,7 +89,7 @@ public struct ReadStates: Sendable {
         static let mentionsAnybody = "m.mention_everyone OR m.mentions IS NOT NULL OR m.mention_roles IS NOT NULL"
 
         /// Whether the person has not blocked the author.
-        private static func isWelcome(_ message: String, _ user: String) -> String {
+        static func isWelcome(_ message: String, _ user: String) -> String {
             """
             NOT EXISTS (SELECT FROM relationships r
                 WHERE r.user_id = \(user) AND r.other_id = \(message).author_id AND r.own_blocks)
