@@ -54,6 +54,14 @@ import Testing
         world.checkInvariants()
     }
 
+    @Test func aBanReachesMessagesWhoseIDsAreAheadOfTheClock() throws {
+        var world = GuildWorld()
+        let ahead = Snowflake.lowest(atMilliseconds: world.now.milliseconds + 240_000)
+        world.state.advance(GuildWorld.general, lastMessageID: ahead, lastSequence: 1, epoch: 1)
+        let banned = try world.run(.ban(GuildWorld.plain), ["delete_message_seconds": 60])
+        #expect(banned.plan.purge?.until == ahead.timestamp)
+    }
+
     @Test func unknownThingsAreToldApart() {
         var world = GuildWorld()
         #expect(world.refusal(.member(GuildWorld.stranger)) == 10007)

@@ -49,12 +49,15 @@ extension GuildState {
         }
         let ban = Ban(guildID: guild.id, userID: userID, reason: request.reason, createdAt: request.now)
         let purge = seconds ?? days.map { $0 * 86_400 } ?? 0
+        // Ids run ahead of the clock for minutes after a node's restart, and messages are found by theirs.
+        let newest = channels.values.compactMap(\.lastMessageID).max()
+        let end = max(request.now, newest?.timestamp ?? request.now)
         return GuildPlan(
             changes: [.banAdded(ban, user: user, by: actor.userID)] + (target == nil ? [] : departure(of: userID)),
             reply: .nothing,
             purge: purge > 0
                 ? MessagePurge(
-                    authorID: userID, since: request.now.adding(seconds: -Int64(purge)), until: request.now) : nil)
+                    authorID: userID, since: request.now.adding(seconds: -Int64(purge)), until: end) : nil)
     }
 
     func unban(_ userID: UserID, _ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
