@@ -48,6 +48,7 @@ extension ChannelActor {
     func edit(_ id: MessageID, _ command: ChannelCommand, attachments new: [Attachment]) async throws -> CommandReply {
         let permissions = try permissions(of: command.caller)
         try requireMessages()
+        if !isDirect { try conversation.checkMaySend(command.caller.userID) }
         let edited = try await withMessage(id) { channel, entry, message in
             let edit = try MessageEdit(
                 json: command.body, messageFlags: message.flags,

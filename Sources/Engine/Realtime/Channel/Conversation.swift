@@ -21,7 +21,7 @@ protocol Conversation: AnyObject {
     /// A custom emoji of the conversation's own; nil if there is none.
     func emoji(_ id: EmojiID) -> GuildEmoji?
 
-    /// Whether the author may reach the others now (blocks in a DM, protocol 9.1).
+    /// Whether the author may reach the others now (time-outs in a guild; blocks in a DM, protocol 9.1).
     func checkMaySend(_ userID: UserID) throws(APIError)
 
     /// Sends an event to those who may view the channel. - Parameter entry: which entry of the log it is; nil for none.

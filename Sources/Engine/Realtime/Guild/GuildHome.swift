@@ -108,7 +108,10 @@ final class GuildHome: Conversation, @unchecked Sendable {
     func emoji(_ id: EmojiID) -> GuildEmoji? { state?.emojis[id] }
 
     func checkMaySend(_ userID: UserID) throws(APIError) {
-        guard state?.isNewcomer(userID, at: .now()) != true else { throw .verificationTooHigh }
+        let now = Timestamp.now()
+        // An edit and joining a reaction need no permission that a time-out takes away.
+        guard state?.isTimedOut(userID, at: now) != true else { throw .missingPermissions }
+        guard state?.isNewcomer(userID, at: now) != true else { throw .verificationTooHigh }
     }
 
     func publish(_ kind: EventKind, body: [UInt8], in channelID: ChannelID, _ entry: LogMark?) {

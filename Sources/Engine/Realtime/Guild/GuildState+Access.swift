@@ -29,6 +29,12 @@ extension GuildState {
         return permissions
     }
 
+    /// Whether a time-out is in force for a member. None is for an administrator.
+    mutating func isTimedOut(_ userID: UserID, at now: Timestamp) -> Bool {
+        guard let entry = members[userID], entry.member.isTimedOut(at: now) else { return false }
+        return !accessClass(entry.access).base.contains(.administrator)
+    }
+
     /// Whether the guild's verification level keeps a member from writing yet: from 2 on an account has to be five minutes old, from
     /// 3 on a membership ten. Who has a role is trusted, and so are bots. Level 1 asks for an account, which everybody has.
     func isNewcomer(_ userID: UserID, at now: Timestamp) -> Bool {
