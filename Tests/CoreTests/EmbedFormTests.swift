@@ -57,6 +57,12 @@ import Testing
         #expect(complaint(embed) == place)
     }
 
+    @Test func emptyAddressesAreNone() throws {
+        let stored = try embeds([["url": "", "author": ["name": "a", "url": " ", "icon_url": ""]]])
+        #expect(stored == [["author": ["name": "a"], "type": "rich"]])
+        #expect(complaint(["url": "https://not a host/"]) == "url")
+    }
+
     @Test func limitsAreDiscords() {
         func text(_ count: Int) -> JSON { .string(String(repeating: "é", count: count)) }
         let limits: [(String, Int, (Int) -> JSON)] = [

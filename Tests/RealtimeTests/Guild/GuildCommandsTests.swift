@@ -40,6 +40,7 @@ import Testing
             (.createChannel, ["name": "x", "topic": 5]), (.update, ["name": nil, "system_channel_id": "5"]),
             (.update, ["icon": "data:image/png;base64,xx"]), (.update, ["verification_level": 9]),
             (.createRole, ["color": 0x100_0000]), (.createRole, ["name": 5]), (.createRole, ["permissions": "x"]),
+            (.createRole, ["unicode_emoji": "fox"]),
             (.reorderRoles, [:]), (.reorderRoles, [["id": "77", "position": 1]]), (.reorderChannels, [["id": "77"]]),
             (.updateMember(GuildWorld.plain), ["roles": ["77"]]),
             (.updateMember(GuildWorld.plain), ["roles": [JSON(GuildWorld.guildID)]]),

@@ -17,11 +17,23 @@ extension BodyReader {
         }
         let rest = parts[1]
         let host = rest.dropFirst(2).prefix { !"/?#".contains($0) }
-        guard rest.hasPrefix("//"), !host.isEmpty, !address.unicodeScalars.contains(where: { $0.value < 0x20 }) else {
+        // The name of a file stands in the place of the host, and may have spaces.
+        let isPlainHost = scheme == "attachment" || !host.contains(where: \.isWhitespace)
+        guard rest.hasPrefix("//"), !host.isEmpty, isPlainHost, !address.unicodeScalars.contains(where: { $0.value < 0x20 }) else {
             refuse(key, code: "URL_TYPE_INVALID_URL", message: "Not a well formed URL.")
             return .absent
         }
         return .value(address)
+    }
+
+    /// The address of a page that need not be there. An empty one is none: templates leave it so.
+    mutating func optionalLink(_ key: String) -> BodyField<String> {
+        isBlank(key) ? .null : link(key)
+    }
+
+    /// The same for a picture.
+    mutating func optionalMedia(_ key: String) -> BodyField<String> {
+        isBlank(key) ? .null : media(key)
     }
 
     /// The address of a picture: of one on the web, or `attachment://` and the name of a file of the message.

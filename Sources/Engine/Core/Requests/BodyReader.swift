@@ -56,6 +56,11 @@ public struct BodyReader: Sendable {
         object[key] != nil
     }
 
+    /// Whether this member is a text of nothing but white space.
+    func isBlank(_ key: String) -> Bool {
+        object[key]?.stringValue?.withoutSpaceAround.isEmpty == true
+    }
+
     /// A text of so many Unicode scalar values. One with a NUL, which no column can hold, is refused.
     public mutating func string(_ key: String, length: ClosedRange<Int>) -> BodyField<String> {
         read(key) { value, reader in reader.string(value, key).flatMap { reader.checked($0, key, length) } }
@@ -95,8 +100,7 @@ public struct BodyReader: Sendable {
 
     /// A name that need not be there: one of nothing but white space takes it away, as null does.
     public mutating func optionalName(_ key: String, _ length: ClosedRange<Int>) -> BodyField<String> {
-        if let text = object[key]?.stringValue, text.withoutSpaceAround.isEmpty { return .null }
-        return name(key, length)
+        isBlank(key) ? .null : name(key, length)
     }
 
     /// A text that is shown: white space around it is cut off before it is counted. A whole number is taken as its digits: bots

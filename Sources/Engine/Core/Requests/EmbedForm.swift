@@ -17,10 +17,10 @@ struct EmbedForm {
         var embed = JSONObject()
         embed["title"] = text("title", 256, &reader)
         embed["description"] = text("description", 4096, &reader)
-        embed["url"] = reader.link("url").json
+        embed["url"] = reader.optionalLink("url").json
         embed["timestamp"] = reader.timestamp("timestamp").value.map { .string($0.iso8601) }
         embed["footer"] = part("footer", &reader) { form, footer in
-            ["text": form.requiredText("text", 2048, &footer), "icon_url": footer.media("icon_url").json]
+            ["text": form.requiredText("text", 2048, &footer), "icon_url": footer.optionalMedia("icon_url").json]
         }
         for key in ["image", "thumbnail"] {
             embed[key] = part(key, &reader) { _, picture in
@@ -29,8 +29,8 @@ struct EmbedForm {
         }
         embed["author"] = part("author", &reader) { form, author in
             [
-                "name": form.requiredText("name", 256, &author), "url": author.link("url").json,
-                "icon_url": author.media("icon_url").json,
+                "name": form.requiredText("name", 256, &author), "url": author.optionalLink("url").json,
+                "icon_url": author.optionalMedia("icon_url").json,
             ]
         }
         let fields = reader.parts("fields", count: 0...25) { field in

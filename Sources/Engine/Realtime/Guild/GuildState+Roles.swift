@@ -143,7 +143,11 @@ extension GuildState {
         reader.bool("hoist").apply(to: &role.hoist, default: false)
         reader.bool("mentionable").apply(to: &role.mentionable, default: false)
         reader.imageHash("icon").apply(to: &role.icon)
-        reader.string("unicode_emoji", length: 1...64).apply(to: &role.unicodeEmoji)
+        let emoji = reader.string("unicode_emoji", length: 1...64)
+        if let text = emoji.value, !Emoji(id: nil, name: text).isStandard {
+            reader.refuse("unicode_emoji", code: "INVALID_EMOJI", message: "Invalid emoji")
+        }
+        emoji.apply(to: &role.unicodeEmoji)
     }
 
     private static func write(_ roles: [Role], to writer: inout JSONWriter) {

@@ -27,6 +27,7 @@ extension UserState {
 
     func updateGuildSettings(of guildID: GuildID, _ body: JSON) throws(APIError) -> UserPlan {
         let patch = try object(body)
+        try Self.checkGuildSettings(body)
         var merged = guildSettings[guildID] ?? JSONObject()
         for member in patch.members { merged[member.key] = member.value }
         merged["guild_id"] = JSON(guildID)
@@ -37,6 +38,19 @@ extension UserState {
         let result = merged
         return UserPlan(
             changes: [.guildSettings(guildID, result)], reply: .ok { $0.json(.object(result)) })
+    }
+
+    /// Refuses values of the known keys that the person's other clients could not read.
+    private static func checkGuildSettings(_ body: JSON) throws(APIError) {
+        var reader = BodyReader(body)
+        for key in ["muted", "suppress_everyone", "suppress_roles"] { _ = reader.bool(key) }
+        _ = reader.choice("message_notifications", of: [0, 1, 2, 3])
+        _ = reader.parts("channel_overrides", count: 0...GuildLimits.channels) { (entry: inout BodyReader) -> Void in
+            _ = entry.require("channel_id", entry.snowflake("channel_id"))
+            _ = entry.bool("muted")
+            _ = entry.choice("message_notifications", of: [0, 1, 2, 3])
+        }
+        try reader.finish()
     }
 
     func showNote(about peerID: UserID) throws(APIError) -> UserPlan {
