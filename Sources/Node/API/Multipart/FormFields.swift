@@ -28,12 +28,26 @@ struct FormFields: Sendable {
         }
     }
 
+    /// The JSON of `payload_json` with the fields that it lacks; nil where there are neither.
+    func completing(_ payload: JSON?) -> JSON? {
+        guard !body.isEmpty else { return payload }
+        guard let payload else { return .object(body) }
+        guard case .object(var object) = payload else { return payload }
+        for member in body.members where object[member.key] == nil { object[member.key] = member.value }
+        return .object(object)
+    }
+
     /// A body of `application/x-www-form-urlencoded`.
     static func body(ofQuery bytes: some Sequence<UInt8>) -> JSON {
         var fields = FormFields()
+        var payload: JSON?
         for (name, value) in QueryParameters(String(decoding: Array(bytes), as: UTF8.self)).pairs {
-            fields.add(name, value)
+            if name == "payload_json", let json = try? JSON.parse(Array(value.utf8)) {
+                payload = json
+            } else {
+                fields.add(name, value)
+            }
         }
-        return .object(fields.body)
+        return fields.completing(payload) ?? JSON.object(JSONObject())
     }
 }

@@ -40,7 +40,14 @@ public struct MultipartForm: Sendable {
             }
             try parser.finish()
         } catch let error as MultipartError {
-            throw error == .tooLarge ? APIError.requestTooLarge : malformed
+            switch error {
+            case .tooLarge: throw APIError.requestTooLarge
+            case .tooManyParts:
+                throw APIError.form(
+                    ["attachments"], code: "BASE_TYPE_MAX_LENGTH",
+                    message: "Must be \(limits.files) or fewer in length, in a form of at most \(limits.parts) parts.")
+            case .malformed, .truncated: throw malformed
+            }
         }
         return assembly.form
     }
@@ -80,16 +87,7 @@ private struct MultipartAssembly: ~Copyable {
             while files[next] != nil { next += 1 }
             files[next] = MultipartForm.File(part, index: next, content)
         }
-        return MultipartForm(payload: body, files: files.values.sorted { $0.index < $1.index })
-    }
-
-    /// `payload_json` counts before a field of the same name.
-    private var body: JSON? {
-        guard !fields.body.isEmpty else { return payload }
-        guard let payload else { return .object(fields.body) }
-        guard case .object(var object) = payload else { return payload }
-        for member in fields.body.members where object[member.key] == nil { object[member.key] = member.value }
-        return .object(object)
+        return MultipartForm(payload: fields.completing(payload), files: files.values.sorted { $0.index < $1.index })
     }
 
     mutating func take(_ event: MultipartParser.Event) async throws {
