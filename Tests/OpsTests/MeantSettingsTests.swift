@@ -26,6 +26,7 @@ struct MeantSettingsTests {
             try read("trusted_proxies: [::1, fd00::/8, 10.0.0.0/8]").trustedProxies == [
                 "::1", "fd00::/8", "10.0.0.0/8",
             ])
+        #expect(try read("trusted_proxies: ::1, fd00::/8").trustedProxies == ["::1", "fd00::/8"])
         #expect(try read("trusted_proxies: [\n  ::1,\n  fe80::\n]").trustedProxies == ["::1", "fe80::"])
         #expect(try read("trusted_proxies:\n  - ::1\n  - “10.0.0.0/8”").trustedProxies == ["::1", "10.0.0.0/8"])
     }
@@ -49,7 +50,7 @@ struct MeantSettingsTests {
     func words() throws {
         let read = try self.read(
             """
-            limits: {attachment_size: 30MB, replay_bytes: 2 m, session_resume: 2min, http_idle: 1h30m, replay_memory: 1G}
+            limits: {attachment_size: 30MB, replay_bytes: 2 m, session_resume: 2min, http_idle: 1h30m, replay_memory: 1Gi}
             logging: {level: INFO, format: Json}
             rate_limits: {enabled: 0, search: 3 / 1m}
             """)
@@ -127,6 +128,9 @@ struct MeantSettingsTests {
             ("public_url: chat.example.org", 1, "begin with https://"),
             ("name: a\nstorage:\n  s3: {endpoint: s3.example.org}", 3, "begin with https://"),
             ("storage:\n  s3:\n    endpoint: https://s3.example.org\n    bucket: b\n", 3, "storage.kind: s3"),
+            ("limits: {attachment_size: 1.5GB}", 1, "whole number"),
+            ("logging.level: debug\nlogging: {level: error}", 2, "written twice"),
+            ("storage: {kind: s3, s3: {endpoint: 'https://s3.example/bucket'}}", 1, "no path"),
             ("data_dir: $HOME/flux", 1, "variables are not replaced"),
             ("database:\n  url: ${DATABASE_URL}", 2, "set FLUX_DATABASE_URL"),
             ("cluster_advertise: '*:7400'", 1, "cannot connect to every address"),
@@ -154,6 +158,8 @@ struct MeantSettingsTests {
             "database: postgres://flux:geheim@db/flux", "database:\n  postgres://flux:geheim@db/flux: x",
             "public_url: https://admin:geheim@chat.example", "listen: http://admin:geheim@127.0.0.1:1",
             "storage:\n  kind: s3\n  s3: {endpoint: 'https://gehe:im@s3.example'}",
+            "storage:\n  s3: {endpoint: 'https://a:gehe/im@s3.example'}",
+            "storage:\n  s3: {endpoint: 'a:geheim@s3.example', secret_key:geheim}",
             "storage:\n  s3:\n    secret_key_file: geheim",
             "storage:\n  s3:\n    secret_key: [geheim]", "database:\n  url: \"postgres://flux:geheim@db/flux",
         ])

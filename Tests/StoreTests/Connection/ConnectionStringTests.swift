@@ -9,6 +9,7 @@ struct ConnectionStringTests {
         arguments: [
             ("postgres://flux:gehe%im@db/flux", "%25"), ("postgres://flux:geheim%@db/flux", "%25"),
             ("postgres://flux:gehe%00im@db/flux", "%25"), ("postgresql://flux:gehe@im@db/flux", "%40"),
+            ("postgres://flux:a@gehe/im@db/flux", "%40"),
             ("postgres://flux:gehe/im@db/flux", "%2F"), ("postgres://flux:geheim:5@db:geheim/flux", "%3A"),
             ("postgres://flux:geheim@db/flux?geheim=1", "sslmode"), ("host=db password=gehe im", "postgres://"),
         ])

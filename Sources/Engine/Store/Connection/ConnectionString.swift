@@ -48,7 +48,10 @@ public struct ConnectionString: Sendable, CustomStringConvertible {
         let authority = rest.prefix { $0 != "/" }
         let signs = authority.count { $0 == "@" }
         if signs > 1 { return "an @ in a password is written %40" }
-        if signs == 0, rest.prefix(while: { $0 != "?" }).contains("@") { return "a / in a password is written %2F" }
+        // libpq would take pieces of the password for the host and the database, and those are logged.
+        if rest.dropFirst(authority.count).prefix(while: { $0 != "?" }).contains("@") {
+            return "a / in a password is written %2F, and an @ in it or in the database's name %40"
+        }
         return nil
     }
 

@@ -32,6 +32,8 @@ struct ConfigurationDraft {
                             + "write the path out if a home directory was meant")
                 }
             case (.scalar("")?, nil, true), (nil, nil, true): break
+            case (_?, let key?, _) where places[key.path] != nil:
+                report(.init(place: place, message: "written twice: \(key.path)"))
             case (let text?, let key?, _): set(key, to: text, from: place)
             case (nil, let key?, _):
                 problems.append(
@@ -61,7 +63,8 @@ struct ConfigurationDraft {
             return report(.init(place: place, message: "\(key.path): \(message)"))
         }
         guard key.write(text, &configuration) else {
-            let shown = key.isSecret ? "the value" : "\"\(text.line)\""
+            // A password may stand before an @, whatever else is wrong with the address.
+            let shown = key.isSecret || text.line.contains("@") ? "the value" : "\"\(text.line)\""
             let reason = key.objection(text.line).map { ": " + $0 } ?? "; allowed: \(key.allowed)"
             return report(.init(place: place, message: "\(key.path): \(shown) is refused\(reason)"))
         }
@@ -83,6 +86,10 @@ struct ConfigurationDraft {
     }
 
     private mutating func reportUnknown(_ path: String, at place: ConfigurationProblem.Place) {
+        // Without a space behind its colon a value, which may be a secret, becomes a part of the key.
+        if let colon = path.firstIndex(of: ":") {
+            return report(.init(place: place, message: "\(path[..<colon]): a space has to follow the colon"))
+        }
         let section = path.split(separator: ".").dropLast().joined(separator: ".")
         let candidates = Set(Self.keysByPath.keys).union(Self.sections)
         let hint: String

@@ -91,16 +91,16 @@ extension ConfigurationValueType<String> {
         text: { $0 }
     ).objecting(withoutScheme)
 
-    /// The address of a service, which may have a path. Whoever speaks to it has a user's name and password elsewhere.
+    /// The address of a service, with host and port as they were written. Whoever speaks to it has a user's name and password elsewhere.
     static let serviceURL = Self(
         allowed: "an http:// or https:// URL",
         scalar: { text in
             guard let scheme = ["http://", "https://"].first(where: text.lowercased().hasPrefix) else { return nil }
             let rest = text.dropFirst(scheme.count)
-            return rest.isEmpty || rest.contains(where: { $0.isWhitespace || $0 == "@" }) ? nil : scheme + rest
+            return Self.origin.parse(.scalar(text)) == nil ? nil : scheme + rest
         },
         text: { $0 }
-    ).objecting(withoutScheme)
+    ).objecting { withoutScheme($0) ?? "only a host and a port stand in it, no path and no bucket" }
 
     private static func withoutScheme(_ text: String) -> String? {
         if text.contains("@") { return "no name and no password stand in it" }
@@ -128,7 +128,8 @@ extension ConfigurationValueType<Int> {
         Self(
             allowed: "a size from \(ByteSize.text(range.lowerBound)) to \(ByteSize.text(range.upperBound))"
                 + " (B, KiB, MiB or GiB)",
-            scalar: { text in ByteSize.parse(text).flatMap { range.contains($0) ? $0 : nil } }, text: ByteSize.text)
+            scalar: { text in ByteSize.parse(text).flatMap { range.contains($0) ? $0 : nil } }, text: ByteSize.text
+        ).objecting(Quantity.objection)
     }
 }
 
@@ -157,6 +158,7 @@ extension ConfigurationValueType<Duration> {
         Self(
             allowed: "a time from \(TimeText.text(range.lowerBound)) to \(TimeText.text(range.upperBound))"
                 + " (ms, s, m, h or d)",
-            scalar: { text in TimeText.parse(text).flatMap { range.contains($0) ? $0 : nil } }, text: TimeText.text)
+            scalar: { text in TimeText.parse(text).flatMap { range.contains($0) ? $0 : nil } }, text: TimeText.text
+        ).objecting(Quantity.objection)
     }
 }

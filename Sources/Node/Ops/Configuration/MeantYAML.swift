@@ -12,10 +12,11 @@ enum MeantYAML {
         var rest = line
         // Where a value or an item of a list may begin.
         var isAtStart = true
+        let isOneText = isListWithoutBrackets(line)
         while let character = rest.first {
             if isAtStart {
                 if character == "#" { return result + rest }
-                if let token = quoted(&rest) {
+                if let token = quoted(&rest, orAddress: !isOneText) {
                     result += token
                     isAtStart = false
                     continue
@@ -29,13 +30,19 @@ enum MeantYAML {
         return result
     }
 
+    /// Whether a line is `key: a, b`. YAML reads that as one text, which quotes around a part of it would break.
+    private static func isListWithoutBrackets(_ line: Substring) -> Bool {
+        let code = line.prefix { $0 != "#" }.trimmed
+        return code.contains(": ") && code.dropLast().contains(",") && !code.contains { "[]{}".contains($0) }
+    }
+
     /// Takes a quoted text or an address from the beginning, in the form that YAML reads as one value; nil for anything else.
-    private static func quoted(_ rest: inout Substring) -> String? {
+    private static func quoted(_ rest: inout Substring, orAddress: Bool) -> String? {
         switch rest.first {
         case "\""?, "'"?: return plainlyQuoted(&rest)
         case let mark? where QuotationMarks.double.contains(mark): return curlyQuoted(&rest, QuotationMarks.double)
         case let mark? where QuotationMarks.single.contains(mark): return curlyQuoted(&rest, QuotationMarks.single)
-        default: return address(&rest)
+        default: return orAddress ? address(&rest) : nil
         }
     }
 
