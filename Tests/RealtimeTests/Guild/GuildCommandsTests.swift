@@ -59,7 +59,7 @@ import Testing
         var world = GuildWorld()
         let ahead = Snowflake.lowest(atMilliseconds: world.now.milliseconds + 240_000)
         world.state.advance(GuildWorld.general, lastMessageID: ahead, lastSequence: 1, epoch: 1)
-        let banned = try world.run(.ban(GuildWorld.plain), ["delete_message_seconds": 60])
+        let banned = try world.perform(.ban(GuildWorld.plain), ["delete_message_seconds": 60])
         #expect(banned.plan.purge?.until == ahead.timestamp)
     }
 

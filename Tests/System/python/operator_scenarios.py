@@ -6,6 +6,7 @@ Starts a Postgres (`flux postgres run`) and a node on it, on free ports, below a
 standard library alone. Exit status 0 when every scenario passed, else 1.
 """
 import argparse
+import http.server
 import json
 import os
 import re
@@ -14,6 +15,7 @@ import socket
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 import urllib.error
 import urllib.request
@@ -46,7 +48,7 @@ class Site:
         self.postgres = self.node = None
         self.log = os.path.join(directory, "log")
 
-    def start(self):
+    def start(self, *settings, ready=True):
         with open(os.path.join(self.directory, "postgres.log"), "w") as log:
             self.postgres = subprocess.Popen(
                 [self.flux, "postgres", "run", "--data-dir", self.path("postgres"), "--port", str(free_port())],
@@ -54,20 +56,32 @@ class Site:
         self.database = self.postgres.stdout.readline().strip()
         assert self.database.startswith("postgres://"), f"no URL on standard output: {self.database!r}"
         self.password = re.search(r":([^:@/]+)@", self.database).group(1)
-        self.start_node()
+        self.start_node(*settings, ready=ready)
 
-    def start_node(self):
+    def start_node(self, *settings, ready=True):
         with open(self.log, "a") as log:
             self.node = subprocess.Popen(
                 [self.flux, "node", "run", "--listen", "127.0.0.1:0", "--cluster-listen", "127.0.0.1:0",
                  "--admin-listen", "127.0.0.1:0", "--data-dir", self.path("node"), "--database-url", self.database,
-                 "--set", "logging.level=trace", "--set", "logging.format=json"],
+                 "--set", "logging.level=trace", "--set", "logging.format=json", "--set", "limits.message_length=2500",
+                 *(word for setting in settings for word in ("--set", setting))],
                 stderr=log)
         card = self.path("node", "node.json")
         until("node.json", lambda: os.path.exists(card) or self.node.poll() is not None)
         with open(card) as file:
             self.card = json.load(file)
-        until("ready", lambda: self.get("/readyz")[0] == 200)
+        if ready: until("ready", lambda: self.get("/readyz")[0] == 200)
+
+    def call(self, method, path, body, token=""):
+        """Status and JSON of an answer of the API."""
+        request = urllib.request.Request(
+            f"{self.card['url']}/api/v10{path}", json.dumps(body).encode(),
+            {"Content-Type": "application/json", "Authorization": token}, method=method)
+        try:
+            with urllib.request.urlopen(request, timeout=PATIENCE) as answer:
+                return answer.status, json.load(answer)
+        except urllib.error.HTTPError as refusal:
+            return refusal.code, json.load(refusal)
 
     def path(self, *parts):
         return os.path.join(self.directory, *parts)
@@ -167,6 +181,7 @@ def logs(site):
     for line in lines:
         event = json.loads(line)
         assert {"time", "level", "logger", "message"} <= event.keys(), line
+        assert "EventLoop" not in event["message"] and "no longer not" not in event["message"], line
     for place in (site.log, site.path("postgres.log")):
         with open(place) as file:
             assert site.password not in file.read(), f"the password of the database is in {place}"
@@ -189,9 +204,9 @@ def readiness(site):
 def provisioning(site):
     """`flux admin provision` makes people who can use their tokens; a repeat finds them again."""
     found = []
-    for _ in range(2):
+    for scheme in ("http://", ""):
         status, text, error = site.run(
-            "admin", "provision", "--admin", f"http://{site.card['admin']}", "--users", "30", "--guilds", "3",
+            "admin", "provision", "--admin", scheme + site.card["admin"], "--users", "30", "--guilds", "3",
             "--members", "10", "--channels", "2", "--prefix", "many")
         assert status == 0, error
         people = [json.loads(line) for line in text.splitlines()]
@@ -216,6 +231,8 @@ def refusals(site):
         (69, ["node", "run", "--data-dir", private, "--admin-listen", taken], "admin_listen"),
         (69, ["node", "run", "--data-dir", private, "--admin-listen", "127.0.0.1:0", "--listen", "127.0.0.1:0",
               "--database-url", "postgres://flux:hush@127.0.0.1:1/flux"], "Postgres cannot be reached"),
+        (78, ["node", "run", "--data-dir", private, "--admin-listen", "127.0.0.1:0", "--listen", "127.0.0.1:0",
+              "--database-url", site.database.replace(site.password, "hush")], "password authentication failed"),
         (73, ["node", "run", "--data-dir", "/proc/none"], "data_dir"),
         (78, ["node", "run", "--rate-limits", "maybe"], "on or off"),
         (78, ["node", "run", "--set", "nonsense=1"], "unknown key nonsense"),
@@ -232,14 +249,71 @@ def refusals(site):
 
 
 def drain(site):
-    """SIGTERM ends the node with status 0; it can be started again and is ready."""
+    """SIGTERM ends the node with status 0, also with a SIGINT right behind it; it can be started again and is ready."""
     site.node.send_signal(signal.SIGTERM)
+    site.node.send_signal(signal.SIGINT)
     assert site.node.wait(PATIENCE) == 0
     assert not os.path.exists(site.path("node", "node.json"))
     site.start_node()
 
 
-SCENARIOS = [metrics, readiness, provisioning, refusals, drain, logs]
+def message_length(site):
+    """`limits.message_length` bounds new and edited messages."""
+    _, session = site.call("POST", "/auth/register", {"username": "wordy", "password": "long enough", "return_token": True})
+    token = session["token"]
+    _, guild = site.call("POST", "/guilds", {"name": "Essays"}, token)
+    path = f"/channels/{guild['system_channel_id']}/messages"
+    _, message = site.call("POST", path, {"content": "short"}, token)
+    for method, target in (("POST", path), ("PATCH", f"{path}/{message['id']}")):
+        statuses = [site.call(method, target, {"content": "é" * length}, token)[0] for length in (2500, 2501)]
+        assert statuses == [200, 400], (method, statuses)
+
+
+def one_continue(site):
+    """A proxy that asks with `Expect: 100-continue` is told once to go on."""
+    host, port = site.card["listen"].split(":")
+    with socket.create_connection((host, int(port)), PATIENCE) as line, line.makefile("rb") as answers:
+        line.sendall(b"POST /api/v10/auth/login HTTP/1.1\r\nHost: flux\r\nConnection: close\r\n"
+                     b"Expect: 100-continue\r\nContent-Length: 2\r\n\r\n")
+        first = answers.readline()
+        line.sendall(b"{}")
+        statuses = re.findall(rb"^HTTP/1.1 (\d+)", first + answers.read(), re.M)
+    assert statuses == [b"100", b"400"], statuses
+
+
+class StoreWithoutBuckets(http.server.BaseHTTPRequestHandler):
+    """An S3 service that knows no bucket."""
+
+    def do_PUT(self):
+        self.rfile.read(int(self.headers["Content-Length"]))
+        body = b"<Error><Code>NoSuchBucket</Code></Error>"
+        self.send_response(404)
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+    def log_message(self, *_): pass
+
+
+def missing_bucket(site):
+    """A store that refuses shows at the start: the node is not ready, and its log says why."""
+    other = Site(site.flux, site.path("other"))
+    os.mkdir(other.directory)
+    with http.server.HTTPServer(("127.0.0.1", 0), StoreWithoutBuckets) as store:
+        threading.Thread(target=store.serve_forever, daemon=True).start()
+        try:
+            other.start("storage.kind=s3", f"storage.s3.endpoint=http://127.0.0.1:{store.server_port}", "storage.s3.bucket=gone",
+                        "storage.s3.access_key=id", "storage.s3.secret_key=hush", ready=False)
+            until("the reason", lambda: [r["code"] for r in json.loads(other.get("/readyz")[2])["reasons"]] == ["storage"])
+        finally:
+            other.stop()
+            store.shutdown()
+    with open(other.log) as file:
+        log = file.read()
+    assert "NoSuchBucket" in log and "hush" not in log
+
+
+SCENARIOS = [metrics, readiness, provisioning, message_length, one_continue, refusals, missing_bucket, drain, logs]
 
 
 def main():

@@ -13,6 +13,7 @@ import struct
 import sys
 import traceback
 import zlib
+from datetime import datetime, timedelta, timezone
 from urllib.parse import urlsplit
 
 import aiohttp
@@ -268,6 +269,76 @@ class Scenarios:
         await ada.call("POST", f"/oauth2/authorize?client_id={application['id']}&scope=bot", {
             "guild_id": self.home["id"], "permissions": "0", "authorize": True})
         await ada.hear("GUILD_MEMBER_ADD", lambda d: d["user"]["id"] == application["id"])
+        token = (await ada.call("POST", f"/applications/{application['id']}/bot", {}))["token"]
+        async with aiohttp.ClientSession() as http, http.ws_connect(self.url + "/?v=10&encoding=json") as socket:
+            await socket.receive_json(timeout=PATIENCE)
+            await socket.send_json({"op": 2, "d": {"token": token, "intents": 0, "properties": {}}})
+            ready = await socket.receive_json(timeout=PATIENCE)
+        assert ready["d"]["private_channels"] == [], "JDA reads the list without asking whether it is there"
+
+    async def names(self):
+        """no name consists of characters that cannot be seen"""
+        home = f"/guilds/{self.home['id']}"
+        for method, path, key in [
+                ("POST", "/guilds", "name"), ("PATCH", home, "name"), ("POST", home + "/channels", "name"),
+                ("PATCH", f"/channels/{self.general}", "name"), ("POST", home + "/roles", "name"),
+                ("PATCH", home + "/members/@me", "nick"), ("PATCH", "/users/@me", "global_name"), ("POST", "/applications", "name")]:
+            refusal = await refused(400, self.ada.call(method, path, {key: "\u2060\u3164 \u2800"}))
+            assert key in refusal["errors"], (path, refusal)
+
+    async def ways_in(self):
+        """nested JSON is checked alike in a send, an edit, a form, over the socket and in settings"""
+        ben, path = self.ben, f"/channels/{self.general}/messages"
+        wrong = {"embeds": [{"title": "t", "thumbnail": 7}]}
+
+        def form(files):
+            """URL-encoded where it has no file."""
+            fields = aiohttp.FormData({"payload_json": json.dumps(wrong)})
+            for number in range(files): fields.add_field(f"files[{number}]", b"-", filename="dash.txt")
+            return fields
+        own = await ben.call("POST", path, {"content": "so far"})
+        await ben.socket.send_json({"op": 100, "d": {"channel_id": self.general, "nonce": "wrong", **wrong}})
+        refusals = [(await ben.hear(101, lambda d: d["nonce"] == "wrong"))["error"]]
+        for method, target in (("POST", path), ("PATCH", f"{path}/{own['id']}")):
+            for way in ({"body": wrong}, {"form": form(1)}, {"form": form(0)}):
+                refusals.append(await refused(400, ben.call(method, target, **way)))
+        for refusal in refusals:
+            assert refusal["code"] == 50035 and "thumbnail" in refusal["errors"]["embeds"]["0"], refusal
+        assert "attachments" in (await refused(400, ben.call("POST", path, form=form(11))))["errors"]
+        await refused(400, ben.call("PATCH", f"/users/@me/guilds/{self.home['id']}/settings", {"channel_overrides": [None]}))
+
+    async def founding(self):
+        """a guild begins with the roles, categories and private channels that were asked for"""
+        view = str(1 << 10)
+        guild = await self.ada.call("POST", "/guilds", {
+            "name": "club", "verification_level": 1, "system_channel_id": 2, "roles": [{"id": 0}, {"id": 1, "name": "board"}],
+            "channels": [
+                {"id": 1, "name": "inner", "type": 4,
+                 "permission_overwrites": [{"id": 0, "type": 0, "deny": view}, {"id": 1, "type": 0, "allow": view}]},
+                {"name": "minutes", "parent_id": 1}, {"id": 2, "name": "hall", "rate_limit_per_user": 5}]})
+        assert guild["verification_level"] == 1 and [r["name"] for r in guild["roles"]] == ["@everyone", "board"], guild
+        invite = await self.ada.call("POST", f"/channels/{guild['system_channel_id']}/invites", {})
+        await self.ben.call("POST", f"/invites/{invite['code']}", {})
+        path = f"/guilds/{guild['id']}"
+        seen = await self.ben.call("GET", path + "/channels")
+        assert [(c["name"], c["rate_limit_per_user"]) for c in seen] == [("hall", 5)], seen
+        await self.ada.call("PUT", f"{path}/members/{self.ben.id}/roles/{guild['roles'][1]['id']}")
+        assert len(await self.ben.call("GET", path + "/channels")) == 3
+
+    async def moderation(self):
+        """a time-out stops edits and reactions, a block hides mentions, a ban deletes as far back as its query says"""
+        ada, ben, home = self.ada, self.ben, f"/guilds/{self.home['id']}"
+        said = await ben.call("POST", f"/channels/{self.general}/messages", {"content": f"boo <@{ada.id}>"})
+        message = f"/channels/{self.general}/messages/{said['id']}"
+        await ada.call("PUT", message + "/reactions/👎/@me")
+        end = datetime.now(timezone.utc) + timedelta(minutes=10)
+        await ada.call("PATCH", f"{home}/members/{ben.id}", {"communication_disabled_until": end.isoformat()})
+        await refused(403, ben.call("PATCH", message, {"content": "still here"}))
+        await refused(403, ben.call("PUT", message + "/reactions/👎/@me"))
+        await ada.call("PUT", f"/users/@me/relationships/{ben.id}", {"type": 2})
+        assert await ada.call("GET", "/users/@me/mentions") == []
+        await ada.call("PUT", f"{home}/bans/{ben.id}?delete_message_seconds=600")
+        await ada.hear("MESSAGE_DELETE_BULK", lambda d: said["id"] in d["ids"])
 
     async def page(self):
         """the address of the server answers, and so does a missing file of the client"""
@@ -279,7 +350,7 @@ class Scenarios:
     async def run(self):
         failed = 0
         steps = [self.sign_in, self.strangers, self.ready, self.guild, self.talk, self.files, self.emoji, self.people, self.settings,
-                 self.bots, self.page]
+                 self.bots, self.names, self.ways_in, self.founding, self.moderation, self.page]
         for step in steps:
             try:
                 await step()

@@ -19,7 +19,9 @@ extension BodyReader {
         let host = rest.dropFirst(2).prefix { !"/?#".contains($0) }
         // The name of a file stands in the place of the host, and may have spaces.
         let isPlainHost = scheme == "attachment" || !host.contains(where: \.isWhitespace)
-        guard rest.hasPrefix("//"), !host.isEmpty, isPlainHost, !address.unicodeScalars.contains(where: { $0.value < 0x20 }) else {
+        guard rest.hasPrefix("//"), !host.isEmpty, isPlainHost,
+            !address.unicodeScalars.contains(where: { $0.value < 0x20 })
+        else {
             refuse(key, code: "URL_TYPE_INVALID_URL", message: "Not a well formed URL.")
             return .absent
         }
