@@ -40,6 +40,7 @@ import Testing
             (.createChannel, ["name": "x", "topic": 5]), (.update, ["name": nil, "system_channel_id": "5"]),
             (.update, ["icon": "data:image/png;base64,xx"]), (.update, ["verification_level": 9]),
             (.createRole, ["color": 0x100_0000]), (.createRole, ["name": 5]), (.createRole, ["permissions": "x"]),
+            (.createRole, ["unicode_emoji": "fox"]),
             (.reorderRoles, [:]), (.reorderRoles, [["id": "77", "position": 1]]), (.reorderChannels, [["id": "77"]]),
             (.updateMember(GuildWorld.plain), ["roles": ["77"]]),
             (.updateMember(GuildWorld.plain), ["roles": [JSON(GuildWorld.guildID)]]),
@@ -52,6 +53,14 @@ import Testing
         var world = GuildWorld()
         #expect(world.refusal(operation, body) == 50035)
         world.checkInvariants()
+    }
+
+    @Test func aBanReachesMessagesWhoseIDsAreAheadOfTheClock() throws {
+        var world = GuildWorld()
+        let ahead = Snowflake.lowest(atMilliseconds: world.now.milliseconds + 240_000)
+        world.state.advance(GuildWorld.general, lastMessageID: ahead, lastSequence: 1, epoch: 1)
+        let banned = try world.perform(.ban(GuildWorld.plain), ["delete_message_seconds": 60])
+        #expect(banned.plan.purge?.until == ahead.timestamp)
     }
 
     @Test func unknownThingsAreToldApart() {

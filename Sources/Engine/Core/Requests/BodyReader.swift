@@ -56,6 +56,11 @@ public struct BodyReader: Sendable {
         object[key] != nil
     }
 
+    /// Whether this member is a text of nothing but white space.
+    func isBlank(_ key: String) -> Bool {
+        object[key]?.stringValue?.withoutSpaceAround.isEmpty == true
+    }
+
     /// A text of so many Unicode scalar values. One with a NUL, which no column can hold, is refused.
     public mutating func string(_ key: String, length: ClosedRange<Int>) -> BodyField<String> {
         read(key) { value, reader in reader.string(value, key).flatMap { reader.checked($0, key, length) } }
@@ -95,8 +100,7 @@ public struct BodyReader: Sendable {
 
     /// A name that need not be there: one of nothing but white space takes it away, as null does.
     public mutating func optionalName(_ key: String, _ length: ClosedRange<Int>) -> BodyField<String> {
-        if let text = object[key]?.stringValue, text.withoutSpaceAround.isEmpty { return .null }
-        return name(key, length)
+        isBlank(key) ? .null : name(key, length)
     }
 
     /// A text that is shown: white space around it is cut off before it is counted. A whole number is taken as its digits: bots
@@ -197,10 +201,14 @@ public struct BodyReader: Sendable {
         }
     }
 
-    /// A moment in ISO 8601.
+    /// The beginning of the year 1. Python knows no earlier moment, and its libraries end the bot that is sent one.
+    private static let earliestMoment = Timestamp(microseconds: -62_135_596_800_000_000)
+
+    /// A moment in ISO 8601, from the year 1 on.
     public mutating func timestamp(_ key: String) -> BodyField<Timestamp> {
         read(key) { value, reader in
-            guard let moment = value.stringValue.flatMap({ Timestamp(iso8601: $0) }) else {
+            guard let moment = value.stringValue.flatMap({ Timestamp(iso8601: $0) }), moment >= Self.earliestMoment
+            else {
                 reader.refuse(key, code: "DATE_TIME_TYPE_PARSE", message: "Could not parse. Should be ISO8601.")
                 return nil
             }
@@ -241,7 +249,7 @@ public struct BodyReader: Sendable {
     }
 
     /// A list of so many objects, each read by a reader of its own.
-    mutating func parts<Value>(
+    public mutating func parts<Value>(
         _ key: String, count: ClosedRange<Int>, _ read: (inout BodyReader) -> Value
     ) -> BodyField<[Value]> {
         let field = list(key, count: count)

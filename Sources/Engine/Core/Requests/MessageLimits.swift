@@ -1,6 +1,6 @@
 /// Bounds of what a message may hold (protocol 5.5).
 public enum MessageLimits {
-    /// Unicode scalar values of `content`.
+    /// Unicode scalar values of `content`, unless the operator says otherwise.
     public static let content = 2000
     /// Characters of `nonce`.
     public static let nonce = 25
@@ -13,7 +13,7 @@ public enum MessageLimits {
     public static let components = 40
     /// Rows of components where the message has no `componentsFlag`.
     public static let rows = 5
-    /// Unicode scalar values of a text among the components.
+    /// Unicode scalar values of all texts among the components together.
     public static let componentText = 4000
     public static let stickers = 3
     public static let attachments = 10
@@ -25,6 +25,8 @@ public enum MessageLimits {
     public static let componentBytes = 256 * 1024
     /// The message shows no embeds.
     public static let suppressEmbedsFlag = 4
+    /// The message is a forward (`HAS_SNAPSHOT`). The server alone sets it.
+    public static let snapshotFlag = 1 << 14
     /// The message consists of components alone (`IS_COMPONENTS_V2`). Once set it stays.
     public static let componentsFlag = 1 << 15
     /// The flags that a sender may set; besides these 4096, silent.

@@ -48,9 +48,11 @@ extension ChannelActor {
     func edit(_ id: MessageID, _ command: ChannelCommand, attachments new: [Attachment]) async throws -> CommandReply {
         let permissions = try permissions(of: command.caller)
         try requireMessages()
+        if !isDirect { try conversation.checkMaySend(command.caller.userID) }
         let edited = try await withMessage(id) { channel, entry, message in
             let edit = try MessageEdit(
-                json: command.body, messageFlags: message.flags, length: services.settings.rules().messageLength)
+                json: command.body, messageFlags: message.flags,
+                contentLimit: channel.services.settings.rules().messageLength)
             let isAuthor = message.authorID == command.caller.userID
             if !isAuthor {
                 guard edit.changesFlagsOnly else { throw APIError.notAuthor }

@@ -84,7 +84,7 @@ extension ChannelActor {
         try requireMessages()
         guard permissions.contains(.sendMessages) else { throw APIError.missingPermissions }
         try conversation.checkMaySend(caller.userID)
-        let draft = try MessageDraft(json: send.body, length: services.settings.rules().messageLength)
+        let draft = try MessageDraft(json: send.body, contentLimit: services.settings.rules().messageLength)
         let nonce = draft.nonceText.map { NonceTable.Key(authorID: caller.userID, nonce: $0) }
         if let nonce, send.enforcesNonce || draft.enforceNonce, let earlier = state.nonces.message(of: nonce, at: now) {
             return answerRepeat(earlier, send)
@@ -154,6 +154,7 @@ extension ChannelActor {
                 repliedTo = user
             case .forwarded(let snapshot, let origin):
                 composed.message.snapshots = [snapshot]
+                composed.message.flags |= MessageLimits.snapshotFlag
                 composed.message.reference = origin
             case .missing where wanted.failIfNotExists: throw ReferenceRefusal.unknownMessage
             case .missing: break

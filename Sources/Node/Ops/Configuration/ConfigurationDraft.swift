@@ -32,6 +32,8 @@ struct ConfigurationDraft {
                             + "write the path out if a home directory was meant")
                 }
             case (.scalar("")?, nil, true), (nil, nil, true): break
+            case (_?, let key?, _) where places[key.path] != nil:
+                report(.init(place: place, message: "written twice: \(key.path)"))
             case (let text?, let key?, _): set(key, to: text, from: place)
             case (nil, let key?, _):
                 problems.append(
@@ -81,6 +83,10 @@ struct ConfigurationDraft {
     }
 
     private mutating func reportUnknown(_ path: String, at place: ConfigurationProblem.Place) {
+        // Without a space behind its colon a value, which may be a secret, becomes a part of the key.
+        if let colon = path.firstIndex(of: ":") {
+            return report(.init(place: place, message: "\(path[..<colon]): a space has to follow the colon"))
+        }
         let section = path.split(separator: ".").dropLast().joined(separator: ".")
         let candidates = Set(Self.keysByPath.keys).union(Self.sections)
         let hint: String

@@ -54,7 +54,8 @@ public struct ConfigurationKey: Sendable {
 
     /// The sentence that says why a text is no value of this key.
     func refusal(of text: String) -> String {
-        let shown = isSecret ? "the value" : "\"\(text)\""
+        // A password may stand before an @, whatever else is wrong with the address.
+        let shown = isSecret || text.contains("@") ? "the value" : "\"\(text)\""
         return "\(path): \(shown) is refused" + (objection(text).map { ": " + $0 } ?? "; allowed: \(allowed)")
     }
 }
