@@ -29,6 +29,9 @@ public struct SnowflakeMinter: Sendable {
         lastCounter = 4095
     }
 
+    /// Milliseconds since 1970 UTC; every id so far carries an earlier time, those of former incarnations too.
+    public var unusedFromMilliseconds: Int64 { lastMilliseconds + 1 + Snowflake.discordEpochMilliseconds }
+
     /// Whether ids greater than `floor` can be minted for as long as it takes to reserve more. A channel's last id may be of a node
     /// that has started often, and so be further ahead than this node has reserved: then it has to reserve first.
     public func hasRoom(above floor: Snowflake) -> Bool {

@@ -134,4 +134,9 @@ extension LeaseStore {
     static let raiseEpochs = PreparedQuery("leases.raise", "UPDATE leases SET epoch = epoch + 1000000")
 
     static let renewEveryLane = PreparedQuery("leases.renewEveryLane", "UPDATE lanes SET gen = gen + 1")
+
+    static let unreserveIDs = PreparedQuery(
+        "leases.unreserveIDs",
+        "UPDATE nodes SET high_water_ms = least(high_water_ms, $3) WHERE id = $1 AND incarnation = $2",
+        [.int2, .int8, .int8])
 }

@@ -83,6 +83,14 @@ public struct LeaseStore: Sendable {
         return try row.int("high_water_ms")
     }
 
+    /// Gives back the ids from `milliseconds` on, when the node mints no more. Else its next run would begin minutes ahead of the
+    /// clock, and so would the times of its messages.
+    public func unreserve(_ identity: NodeRun, from milliseconds: Int64) async throws(StoreError) {
+        try await database.run(
+            Statement(LeaseStore.unreserveIDs, [.int(identity.node), .int(identity.incarnation), .int(milliseconds)]),
+            timeout: .seconds(1))
+    }
+
     /// One row of the table of leases.
     public struct Lease: Sendable, Equatable {
         public var slot: Slot

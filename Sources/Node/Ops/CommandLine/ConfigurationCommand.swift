@@ -33,9 +33,7 @@ struct ConfigurationCommand: ParsableCommand {
             if json {
                 print(Self.report(problems, warnings))
             } else {
-                for warning in warnings {
-                    FileHandle.standardError.write(Data("warning: \(warning)\n".utf8))
-                }
+                AdminOptions.advise(warnings.map { "warning: " + $0 })
                 guard problems.isEmpty else { throw ConfigurationProblems(problems: problems) }
                 let file = options.file(ProcessInfo.processInfo.environment)
                 print("\(file ?? "the default configuration") is fine")
@@ -100,7 +98,9 @@ struct ConfigurationCommand: ParsableCommand {
             } else if reference {
                 print(ConfigurationPrinter.reference(), terminator: "")
             } else {
-                print(ConfigurationPrinter.effective(try options.load()), terminator: "")
+                let loaded = try options.load()
+                AdminOptions.advise(loaded.warnings.map { "warning: " + $0 })
+                print(ConfigurationPrinter.effective(loaded), terminator: "")
             }
         }
     }

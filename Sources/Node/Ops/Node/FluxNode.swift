@@ -191,6 +191,10 @@ public final class FluxNode: Sendable {
         }
         cluster.withLockedValue { $0?.part = nil }
         await engine.stop()
+        if let unused = engine.identifiers.close() {
+            // If it fails, the next run begins ahead of the clock, as after a crash.
+            try? await LeaseStore(store.control).unreserve(store.registration.identity, from: unused)
+        }
         certificates.cancel()
         housekeeping.cancel()
         engineMetrics.observe(nil)
