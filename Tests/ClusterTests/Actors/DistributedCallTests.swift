@@ -78,7 +78,7 @@ import Testing
     }
 
     @Test func theEpochOfTheLeaseReachesTheActor() async throws {
-        try await TestCluster.run { cluster in
+        try await TestCluster.run { cluster throws in
             let node = cluster.nodes[0]
             #expect(try await node.counter(1).currentEpoch() == 1)
             await node.acquire([ActorAddress.counter(1).slot])

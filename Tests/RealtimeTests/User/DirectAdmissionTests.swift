@@ -32,6 +32,9 @@ import Testing
             try await node.say("hello", in: channel, as: bob)
             let closed: JSON = ["restricted_guilds": [JSON(scene.guild.id)]]
             try await node.act(.updateSettings, closed, as: ada)
+            await #expect(throws: APIError.cannotMessageUser) {
+                try await node.realtime.perform(ChannelCommand(caller: bob, operation: .typing), on: channel)
+            }
             await #expect(throws: APIError.cannotMessageUser) { try await node.say("still", in: channel, as: bob) }
             // The other way is open: Bob has closed nothing.
             try await node.say("bye", in: channel, as: ada)

@@ -8,7 +8,7 @@ extension ChannelActor {
         let permissions = try permissions(of: command.caller)
         try requireMessages()
         guard permissions.contains(.readMessageHistory) else { throw APIError.missingPermissions }
-        try conversation.checkMaySend(command.caller.userID)
+        try await requireAdmission(of: command.caller.userID)
         let userID = command.caller.userID
         try await withMessage(id) { channel, entry, _ in
             let reactions = try await channel.reactions(of: id, in: entry)

@@ -16,9 +16,10 @@ extension ChannelActor {
         return .ok { writer in channel.write(to: &writer, recipients: others) }
     }
 
-    func typing(_ command: ChannelCommand) throws -> CommandReply {
+    func typing(_ command: ChannelCommand) async throws -> CommandReply {
         try require(.sendMessages, of: command.caller)
         try requireMessages()
+        try await requireAdmission(of: command.caller.userID)
         let payload = body.typing(
             command.caller.userID, atSeconds: Timestamp.now().seconds,
             member: conversation.participant(command.caller.userID)?.memberWithUser)

@@ -95,7 +95,7 @@ distributed actor ChannelActor: KeyedActor {
         case .clearReactions(let id, let emoji): try await clearReactions(emoji, of: id, command)
         case .listReactions(let id, let emoji, let after, let limit):
             try await listReactions(emoji, of: id, after: after, limit: limit, command)
-        case .typing: try typing(command)
+        case .typing: try await typing(command)
         case .events(let after, let limit, let epoch):
             try await events(after: after, limit: limit, epoch: epoch, command)
         case .pins(let before, let limit, let legacy):

@@ -61,6 +61,21 @@ extension ChannelActor {
         for follower in followers { accept(follower) }
     }
 
+    /// Refuses who may not write here, for changes that need no order among sends: typing and reactions.
+    func requireAdmission(of author: UserID) async throws {
+        while let direct = conversation as? DirectConversation, direct.admissions[author] == nil,
+            let recipient = direct.peer(of: author)
+        {
+            let changes = direct.admissions.changes
+            guard let answer = try? await services.admits(author, writingTo: recipient) else {
+                throw APIError.notCommitted
+            }
+            guard !isOver else { throw SlotLoss.notBegun }
+            direct.admissions.learn(answer, of: author, asOf: changes)
+        }
+        try conversation.checkMaySend(author)
+    }
+
     /// Who may write here may be others than before.
     func admissionsChanged() { (conversation as? DirectConversation)?.admissions.forget() }
 }
