@@ -37,6 +37,7 @@ class Node:
         self.data = cluster.home / self.name
         self.client, self.link, self.admin = free_port(), free_port(), free_port()
         self.process = None
+        self.program = cluster.program
 
     @property
     def url(self):
@@ -63,7 +64,7 @@ class Node:
             token = subprocess.run([binary("flux"), "node", "token", "create", "--admin", first.admin_url],
                                    check=True, capture_output=True, text=True).stdout.split()[-1]
             command = ["node", "join", f"127.0.0.1:{first.link}", "--token", token, *options]
-        self.process = subprocess.Popen([binary("flux"), *map(str, command)], stdout=self.log, stderr=self.log)
+        self.process = subprocess.Popen([self.program, *map(str, command)], stdout=self.log, stderr=self.log)
 
     @property
     def log(self):
@@ -90,7 +91,8 @@ class Cluster:
     # Where the logs of the nodes are kept; nowhere if None.
     logs = None
 
-    def __init__(self, count, options=("--rate-limits", "off"), tls=False):
+    def __init__(self, count, options=("--rate-limits", "off"), tls=False, program=None):
+        self.program = program or binary("flux")
         self.home = Path(tempfile.mkdtemp(prefix="flux-measure-"))
         self.home.chmod(0o755)
         self.nodes = []

@@ -1,6 +1,6 @@
-"""The shared discord.py check on one node of a cluster, while a second session of the same bot on another node hears it all.
+"""The discord.py scenarios on one node of a cluster, while a second session of the same bot on another node hears it all.
 
-    python cluster_scenarios.py --smoke ../shared/compat/discordpy_smoke.py --url http://127.0.0.1:8080 --other http://127.0.0.1:8082
+    python cluster_scenarios.py --url http://127.0.0.1:8080 --other http://127.0.0.1:8082
 
 What the bot is told on the first node the second session has to be told on the other, word for word and in the same order
 in each channel. Exit status 0 when the check passed and that holds, else 1.
@@ -8,27 +8,21 @@ in each channel. Exit status 0 when the check passed and that holds, else 1.
 import argparse
 import asyncio
 import collections
-import importlib.util
 import json
 import logging
 import sys
 
 import aiohttp
+import discord
 
-from people import PATIENCE
+import bot_scenarios
+from people import PATIENCE, Disturbance
 
-BEFORE = ("READY", "RESUMED", "GUILD_CREATE")
+BEFORE = ("READY", "RESUMED", "GUILD_CREATE", "GUILD_MEMBERS_CHUNK")
 """What tells a session how things stand, at its own time."""
 
 FLEETING = ("PRESENCE_UPDATE", "TYPING_START")
 """What may be dropped."""
-
-
-def load(path):
-    spec = importlib.util.spec_from_file_location("smoke", path)
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    return module
 
 
 def place(event):
@@ -74,14 +68,14 @@ class Twin:
             await socket.send_json({"op": 1, "d": self.last})
 
 
-def watch(smoke, other):
+def watch(other):
     """Has every bot of the check be followed by a twin on another node; what was heard, by bot."""
     pairs = []
 
-    class Watched(smoke.EchoBot):
+    class Watched(bot_scenarios.Listener):
         def __init__(self):
             super().__init__()
-            self.heard = []
+            self.told = []
 
         async def start(self, token, **more):
             twin = Twin(other, token, self.intents.value)
@@ -104,12 +98,12 @@ def watch(smoke, other):
 
     def heard(kind, parse):
         def take(body):
-            if pairs and lasting(kind, body): pairs[-1][0].heard.append((kind, json.loads(json.dumps(body))))
+            if pairs and lasting(kind, body): pairs[-1][0].told.append((kind, json.loads(json.dumps(body))))
             return parse(body)
         return take
 
-    noted(smoke.discord.state.ConnectionState)
-    smoke.EchoBot = Watched
+    noted(discord.state.ConnectionState)
+    bot_scenarios.Listener = Watched
     return pairs
 
 
@@ -123,7 +117,7 @@ async def compare(bot, twin, running):
     """Waits until the twin has heard what the bot was told."""
     def missing():
         told = by_place(twin_events())
-        for where, events in by_place(bot.heard).items():
+        for where, events in by_place(bot.told).items():
             rest = iter(told[where])
             for event in events:
                 if not any(event == other for other in rest): return where, event
@@ -137,15 +131,14 @@ async def compare(bot, twin, running):
     if running.done(): running.result()
     gone = missing()
     assert not gone, f"not heard on the other node, or out of order: {gone}"
-    assert len(bot.heard) > 20, f"only {len(bot.heard)} events were compared"
+    assert len(bot.told) > 20, f"only {len(bot.told)} events were compared"
     running.cancel()
-    return len(bot.heard)
+    return len(bot.told)
 
 
 async def run(options):
-    smoke = load(options.smoke)
-    pairs = watch(smoke, options.other)
-    status = await smoke.run(options.url, PATIENCE)
+    pairs = watch(options.other)
+    status = await bot_scenarios.run(options.url, Disturbance(None))
     name = "a second session on another node hears what the bot hears"
     try:
         assert pairs, "the check started no bot"
@@ -159,7 +152,6 @@ async def run(options):
 
 def main():
     options = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    options.add_argument("--smoke", required=True)
     options.add_argument("--url", required=True)
     options.add_argument("--other", required=True)
     logging.basicConfig(level=logging.ERROR)
