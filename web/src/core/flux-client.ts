@@ -26,13 +26,15 @@ import { snapshot, snapshotKey } from "./store/snapshot";
 const regularly = 10_000;
 const soon = 2000;
 const rarely = 30_000;
+/** The length of a message on nodes of earlier builds, which do not tell it. */
+const usualLength = 2000;
 const loginKey = "flux.login";
 
 /** Joins the parts of core: what one of them tells goes to the others from here. */
 export class FluxClient implements Client {
   readonly phase = new Cell<Phase>("starting");
   readonly isTold = new Cell(false);
-  readonly limits = new Cell<Limits>({ fileSize: 25 << 20, files: 10, text: 2000 });
+  readonly limits = new Cell<Limits>({ fileSize: 25 << 20, files: 10, text: usualLength });
   readonly remembers = new Cell(true);
   readonly upgrade = new Cell<(() => void) | null>(null);
   readonly queries = queries;
@@ -255,7 +257,11 @@ export class FluxClient implements Client {
   async #askLimits(): Promise<void> {
     const { limits } = await this.api.get<Gate>("/gateway").catch((): Gate => ({}));
     if (!limits) return;
-    this.limits.set({ fileSize: limits.attachment_size, files: limits.attachments, text: limits.message_length });
+    this.limits.set({
+      fileSize: limits.attachment_size,
+      files: limits.attachments,
+      text: limits.message_length ?? usualLength,
+    });
   }
 
   /** Another tab has logged in, or out. */
@@ -318,7 +324,7 @@ export class FluxClient implements Client {
 
 /** The part of the `GET /gateway` response that is used here. */
 interface Gate {
-  limits?: { attachment_size: number; attachments: number; message_length: number };
+  limits?: { attachment_size: number; attachments: number; message_length?: number };
 }
 
 const fetchNow: typeof fetch = (...request) => fetch(...request);

@@ -28,6 +28,7 @@ export function Forward({ message, onClose }: { message: Message; onClose(): voi
   const [now] = useState(Date.now);
   const [chosen, setChosen] = useState<readonly Target[]>([]);
   const found = useValue(() => targets(typed.replace(/^[#@]/, ""), now, takesMessages), [typed, now]);
+  const longest = useValue(() => client.limits.get().text, []);
   const isChosen = ({ key }: Target) => chosen.some((other) => other.key === key);
   // The chosen targets stay in sight, whatever is searched for next.
   const list = [...chosen.filter(({ key }) => !found.some((target) => target.key === key)), ...found];
@@ -94,7 +95,7 @@ export function Forward({ message, onClose }: { message: Message; onClose(): voi
         ))}
         {list.length === 0 && <p>{words.none}</p>}
       </fieldset>
-      <Field label={words.note} autoComplete="off" maxLength={2000} value={note} onChange={setNote} />
+      <Field label={words.note} autoComplete="off" maxLength={longest} value={note} onChange={setNote} />
       <div className="answers">
         <Button kind="plain" onClick={onClose}>
           {words.cancel}
