@@ -9,7 +9,7 @@ import { go } from "../ui/address";
 export function useKeys(place: Place): void {
   useEffect(() => {
     const press = (event: KeyboardEvent) => {
-      if (event.defaultPrevented || event.isComposing || document.querySelector("dialog:modal")) return;
+      if (event.defaultPrevented || document.querySelector("dialog:modal")) return;
       const command = (event.ctrlKey || event.metaKey) && !event.altKey && !event.shiftKey;
       const arrow = event.key === "ArrowUp" ? -1 : event.key === "ArrowDown" ? 1 : 0;
       if (command && event.key.toLowerCase() === "k") show({ what: "jump" });

@@ -1,6 +1,7 @@
 import { createRoot } from "react-dom/client";
 import { client } from "../core/start";
 import { go } from "../ui/address";
+import { leaveKeysToInputMethod } from "../ui/input-method";
 import { keepSeenHeight } from "../ui/seen-height";
 import { liveWithTranslation } from "../ui/translated";
 import { App } from "./app";
@@ -8,6 +9,7 @@ import { keepLook } from "./look";
 import "./style.css";
 
 liveWithTranslation();
+leaveKeysToInputMethod();
 keepSeenHeight();
 client.notices.openWith(go);
 const root = document.getElementById("root");

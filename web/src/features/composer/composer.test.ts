@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { random } from "../../../test/random";
-import { filesPasted, isComposed, lengthOf, marked, marksFor } from "./keys";
+import { filesPasted, lengthOf, marked, marksFor } from "./keys";
 import { askedAt, fitting, taken } from "./suggest";
 import { fromWire, type Known, toWire } from "./wire";
 
@@ -25,8 +25,6 @@ const known: Known = {
 
 const press = {
   key: "Enter",
-  keyCode: 13,
-  isComposing: false,
   shiftKey: false,
   ctrlKey: false,
   altKey: false,
@@ -113,14 +111,6 @@ test("the choice follows from what is typed at that moment, not from the list of
   const later = { query: "ti", choices: fitting([{ key: "Ti", names: ["Ti"] }, ...people], "ti") };
   assert.equal(taken(later, { query: "ti", marked: "Timo" })?.key, "Timo");
   assert.equal(taken({ query: "x", choices: [] }, { query: "", marked: "Tom" }), undefined);
-});
-
-test("while a word is being composed, every key belongs to the input method", () => {
-  assert.deepEqual([press, { ...press, isComposing: true }, { ...press, keyCode: 229 }].map(isComposed), [
-    false,
-    true,
-    true,
-  ]);
 });
 
 test("AltGr writes letters and marks nothing", () => {

@@ -1,20 +1,10 @@
 /** The relevant fields of a key press. */
 export interface Press {
   readonly key: string;
-  readonly keyCode: number;
-  readonly isComposing: boolean;
   readonly shiftKey: boolean;
   readonly ctrlKey: boolean;
   readonly altKey: boolean;
   readonly metaKey: boolean;
-}
-
-/**
- * Whether a key belongs to the input method: while a Japanese, Chinese or Korean word is being composed, Enter confirms the word and arrows choose
- * another one. Safari ends the composition before it tells of the key, and leaves only the code 229.
- */
-export function isComposed({ isComposing, keyCode }: Press): boolean {
-  return isComposing || keyCode === 229;
 }
 
 const marks: Readonly<Record<string, string>> = { b: "**", i: "*", u: "__" };

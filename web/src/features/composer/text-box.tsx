@@ -17,7 +17,7 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { Glyph } from "../emoji/glyph";
 import { loadBook } from "../emoji/load";
-import { filesPasted, isComposed, marked, marksFor } from "./keys";
+import { filesPasted, marked, marksFor } from "./keys";
 import type { Nameable } from "./known";
 import { type Option, optionsFor } from "./options";
 import { askedAt, taken } from "./suggest";
@@ -102,7 +102,6 @@ export function TextBox({
   };
 
   const key = (event: KeyboardEvent<HTMLTextAreaElement>) => {
-    if (isComposed(event.nativeEvent)) return;
     const { selectionStart, selectionEnd, value: text } = event.currentTarget;
     if (isOpen && !event.ctrlKey && !event.altKey && !event.metaKey && !event.shiftKey) {
       const step = event.key === "ArrowDown" ? 1 : event.key === "ArrowUp" ? -1 : 0;

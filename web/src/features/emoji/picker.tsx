@@ -81,7 +81,6 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
     const now = buttons.indexOf(document.activeElement as HTMLButtonElement);
     const inField = event.target === field.current;
     const forward = getComputedStyle(event.currentTarget).direction === "rtl" ? -1 : 1;
-    if (event.nativeEvent.isComposing || event.keyCode === 229) return;
     if (inField && event.key === "Enter") {
       const first = sections[0]?.emoji[0];
       if (asked.trim() && first) pick(first.emoji, event.shiftKey);

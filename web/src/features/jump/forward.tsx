@@ -40,7 +40,7 @@ export function Forward({ message, onClose }: { message: Message; onClose(): voi
   };
   const press = (event: KeyboardEvent) => {
     const first = found.find((target) => !isChosen(target));
-    if (event.key !== "Enter" || event.nativeEvent.isComposing || !typed || !first) return;
+    if (event.key !== "Enter" || !typed || !first) return;
     event.preventDefault();
     choose(first);
     setTyped("");

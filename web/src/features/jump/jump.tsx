@@ -34,7 +34,6 @@ export function Jump({ onClose }: { onClose(): void }) {
     }
   };
   const press = (event: KeyboardEvent) => {
-    if (event.nativeEvent.isComposing) return;
     const by = event.key === "ArrowDown" ? 1 : event.key === "ArrowUp" ? -1 : 0;
     const target = list[chosen];
     if (by && list.length > 0) setChosen((chosen + by + list.length) % list.length);
