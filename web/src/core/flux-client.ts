@@ -110,6 +110,7 @@ export class FluxClient implements Client {
     setInterval(() => {
       this.histories.save();
       this.store.look(Date.now());
+      if (this.#gateway.isOpen) void this.histories.repair();
     }, regularly);
     addEventListener("storage", ({ key }) => {
       if (key === loginKey) this.#heardLogin(readLogin());
@@ -290,10 +291,11 @@ export class FluxClient implements Client {
         this.#missing.clear();
         void this.#askLimits();
         this.#companions?.look();
-        void this.histories.renewed();
+        void this.histories.renewed().then(() => this.histories.repair());
         this.outbox.connected();
         return;
       case "RESUMED":
+        void this.histories.repair();
         this.histories.flush();
         this.outbox.connected();
         return;

@@ -166,3 +166,22 @@ test("a message that was deleted does not stay unread", async () => {
   histories.seen(channel.id, id);
   assert.deepEqual(store.unread("direct"), { unread: false, mentions: 0 });
 });
+
+test("a page and a gap whose requests failed are repaired without another event", async () => {
+  const { channel, histories, ready, deliver, shown } = world();
+  channel.write("a");
+  await ready();
+  channel.fail = 1;
+  await histories.open(channel.id);
+  await histories.repair();
+  channel.write("lost");
+  channel.fail = 1;
+  deliver(channel.write("b"));
+  await settled();
+  assert.deepEqual(shown(), ["a"]);
+  await histories.repair();
+  assert.deepEqual(shown(), ["a", "lost", "b"]);
+  channel.asked = [];
+  await histories.repair();
+  assert.deepEqual(channel.asked, []);
+});

@@ -178,6 +178,19 @@ export class ChannelHistories implements Histories {
     await this.#catchUp(changed.filter((channel) => this.#left.has(channel)));
   }
 
+  /** Repeats requests that failed for want of a line or a node: in a quiet channel no later event would show the gap. */
+  async repair(): Promise<void> {
+    const all = [...this.#histories];
+    const failed = all.filter(([channel, { shown }]) => {
+      const error = shown.get()?.error;
+      return !this.#left.has(channel) && error instanceof ApiError && (error.status === 0 || error.status >= 500);
+    });
+    await Promise.all([
+      this.#catchUp(all.flatMap(([channel, { isBehind }]) => (isBehind ? [channel] : []))),
+      ...failed.map(([channel]) => this.retry(channel)),
+    ]);
+  }
+
   /** Begins with what somebody who has logged in has read before. */
   enter(keep: HistoryKeep): void {
     this.#keep = keep;
@@ -318,7 +331,10 @@ export class ChannelHistories implements Histories {
       return history ? [{ id, history, place: history.place, generation: history.generation }] : [];
     });
     if (asked.length === 0) return;
-    for (const { history } of asked) history.begin();
+    for (const { history } of asked) {
+      history.isBehind = false;
+      history.begin();
+    }
     const anew: typeof asked = [];
     try {
       const wishes = asked.map(({ id, place }) => ({ id, after_seq: place.seq, epoch: place.epoch }));
@@ -331,7 +347,7 @@ export class ChannelHistories implements Histories {
         else anew.push(one);
       }
     } catch {
-      // The line is gone again. The next session begins with the same question.
+      for (const { history } of asked) history.isBehind = true;
     } finally {
       together(() => {
         for (const { id, history } of asked) this.#end(id, history);
@@ -356,6 +372,7 @@ export class ChannelHistories implements Histories {
     if (!block || !first || history.isKept) return this.#restart(channel, history, {});
     history.restart(this.#head(channel));
     const { generation } = history;
+    history.show({ error: null });
     history.begin();
     try {
       const messages: Message[] = [];

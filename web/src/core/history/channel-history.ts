@@ -29,6 +29,8 @@ export class ChannelHistory {
   following = true;
   /** These are the messages of an earlier visit: who comes wants the newest, not what they read last week. */
   isKept = false;
+  /** The log was asked for missing events and did not answer. */
+  isBehind = false;
   /** Repeats the request that failed. */
   again: (() => Promise<void>) | undefined;
   /** Grows when the messages are replaced as a whole: what was asked for before does not fit any more. */
