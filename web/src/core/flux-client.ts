@@ -136,6 +136,7 @@ export class FluxClient implements Client {
         notices: this.notices,
         upgrade: this.upgrade,
         attended: (present) => this.#gateway.attended(present),
+        woken: () => this.wake(),
       });
     } catch {
       // The line broke while it loaded: everything else works, and the next visit has it.

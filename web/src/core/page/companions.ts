@@ -4,6 +4,7 @@ import { Speaker } from "../notices/speaker";
 import type { Cell } from "../reactive";
 import type { Memory } from "../store/memory";
 import { watchAttendance } from "./attendance";
+import { watchSleep } from "./sleep";
 import { Worker } from "./worker";
 
 interface Page {
@@ -12,6 +13,8 @@ interface Page {
   readonly upgrade: Cell<(() => void) | null>;
   /** Whether somebody sits at the page. */
   attended(present: boolean): void;
+  /** The machine has slept. */
+  woken(): void;
 }
 
 /** The helpers that work beside the page. They load later, as reading the first channel does not need them. */
@@ -19,11 +22,12 @@ export class Companions {
   readonly #worker: Worker;
   readonly #speaker: Speaker;
 
-  constructor({ store, notices, upgrade, attended }: Page) {
+  constructor({ store, notices, upgrade, attended, woken }: Page) {
     this.#worker = new Worker(upgrade);
     this.#speaker = new Speaker(store, notices, (title, options) => this.#worker.notify(title, options));
     void this.#worker.start((address) => notices.open(address));
     watchAttendance(attended);
+    watchSleep(woken);
   }
 
   /** A message has come. */
