@@ -296,6 +296,7 @@ export class FluxClient implements Client {
         this.outbox.connected();
         return;
       case "RESUMED":
+        this.#companions?.look();
         void this.histories.repair();
         this.histories.flush();
         this.outbox.connected();

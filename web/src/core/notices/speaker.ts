@@ -38,13 +38,15 @@ export class Speaker {
   hear(message: Message): void {
     if (!this.#speaks || !isWanted(this.#store, message)) return;
     this.#gathered.push(message);
-    if (this.#gathered.length === 1) setTimeout(() => this.#speak(), gathering);
+    if (this.#gathered.length > 1) return;
+    const hasTurn = claim();
+    setTimeout(() => this.#speak(hasTurn()), gathering);
   }
 
-  #speak(): void {
+  #speak(hasTurn: boolean): void {
     const news = stillNews(this.#store, this.#gathered, Date.now());
     this.#gathered = [];
-    if (news.length === 0) return;
+    if (!hasTurn || news.length === 0) return;
     const { desktop, sound } = this.#notices.choice.get();
     if (sound) chime();
     if (!desktop || this.#notices.permission.get() !== "granted") return;
@@ -74,5 +76,17 @@ export class Speaker {
     if (this.#notify(title, options)) return;
     const shown = new Notification(title, options);
     shown.onclick = () => this.#notices.open(address);
+  }
+}
+
+/** Chooses one tab where there are no locks, as on plain HTTP: each writes its mark, and the answer tells later whether that one stayed. */
+function claim(): () => boolean {
+  const key = "flux.speaker";
+  const mark = String(Math.random());
+  try {
+    localStorage.setItem(key, mark);
+    return () => localStorage.getItem(key) === mark;
+  } catch {
+    return () => true;
   }
 }

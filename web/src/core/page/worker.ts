@@ -1,17 +1,14 @@
 import type { Cell } from "../reactive";
 
 const address = "/sw.js";
-/** How often it is looked for a newer version at most. */
-const pause = 600_000;
 
 /**
  * The page's side of the service worker (worker/sw.ts): registers it, and offers a newer version when one waits. There is none on plain
- * HTTP; then each load brings the newest page.
+ * HTTP; there a newer version is known by the name of its script.
  */
 export class Worker {
   readonly #upgrade: Cell<(() => void) | null>;
   #registration: ServiceWorkerRegistration | undefined;
-  #looked = Date.now();
 
   constructor(upgrade: Cell<(() => void) | null>) {
     this.#upgrade = upgrade;
@@ -38,9 +35,15 @@ export class Worker {
 
   /** Looks whether the server has a newer version by now. */
   look(): void {
-    if (!this.#registration || Date.now() - this.#looked < pause) return;
-    this.#looked = Date.now();
-    this.#registration.update().catch(() => {});
+    (this.#registration?.update() ?? this.#comparePage()).catch(() => {});
+  }
+
+  async #comparePage(): Promise<void> {
+    const own = document.querySelector("script[type=module]")?.getAttribute("src");
+    if (!own) return;
+    const page = await (await fetch("/", { cache: "no-cache" })).text();
+    // The error page of a proxy names no script at all.
+    if (page.includes("/assets/") && !page.includes(own)) this.#upgrade.set(() => location.reload());
   }
 
   /** Shows a notification, which lives on without the page. */
