@@ -10,9 +10,10 @@ interface Look {
   readonly language: Language | null;
   readonly isCompact: boolean;
   readonly isStill: boolean;
+  readonly isMirrored: boolean;
 }
 
-const usual: Look = { theme: "system", language: null, isCompact: false, isStill: false };
+const usual: Look = { theme: "system", language: null, isCompact: false, isStill: false, isMirrored: false };
 
 /** The look of the last visit: it holds until the settings have come, and at the door. */
 const last = remembered<Look>("look", usual, (stored) => ({ ...usual, ...(stored as Partial<Look>) }));
@@ -25,6 +26,7 @@ const chosen = new Derived((): Look => {
     language: languages.find((one) => one === settings.client_language) ?? null,
     isCompact: settings.message_display_compact === true,
     isStill: settings.less_motion === true,
+    isMirrored: settings.right_to_left === true,
   };
 });
 
@@ -54,6 +56,7 @@ export function keepLook(): Promise<void> {
     dataset.contrast = look.theme === "contrast" || (look.theme === "system" && contrast.matches) ? "more" : "";
     dataset.density = look.isCompact ? "compact" : "";
     dataset.motion = look.isStill ? "less" : "";
+    document.dir = look.isMirrored ? "rtl" : "ltr";
     if (client.phase.get() === "in") last.set(look);
     return speak(look.language ?? preferredLanguage());
   };

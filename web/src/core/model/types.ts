@@ -224,6 +224,7 @@ export interface Settings {
   client_theme?: "light" | "dark" | "system" | "contrast";
   /** The language of this client; null: as the browser. */
   client_language?: string | null;
+  right_to_left?: boolean;
   less_motion?: boolean;
   message_display_compact?: boolean;
   /** Whether members of new guilds may not write to the person, and of which guilds they may not. */

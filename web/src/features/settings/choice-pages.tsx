@@ -175,6 +175,14 @@ export function LanguagePage() {
           ]}
         />
       </div>
+      <div className="options">
+        <Switch
+          label={words.mirrored}
+          hint={words.mirroredHint}
+          checked={settings.right_to_left ?? false}
+          onChange={(right_to_left) => save({ right_to_left })}
+        />
+      </div>
     </div>
   );
 }

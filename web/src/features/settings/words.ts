@@ -100,6 +100,8 @@ export const settingsWords = table(
     requestsHint: "People whom you share nothing with may ask you.",
     blocked: "Whom you have blocked",
 
+    mirrored: "From right to left",
+    mirroredHint: "Mirrors the page, for readers of Arabic, Hebrew or Persian.",
     languageText: "The language of buttons and menus. What people write stays as it is.",
     asBrowser: "As the browser",
   },
@@ -202,6 +204,8 @@ export const settingsWords = table(
     requestsHint: "Auch Leute, mit denen du nichts gemeinsam hast, dürfen fragen.",
     blocked: "Wen du blockiert hast",
 
+    mirrored: "Von rechts nach links",
+    mirroredHint: "Spiegelt die Seite, für alle, die Arabisch, Hebräisch oder Persisch lesen.",
     languageText: "Die Sprache von Knöpfen und Menüs. Was Leute schreiben, bleibt, wie es ist.",
     asBrowser: "Wie der Browser",
   },
