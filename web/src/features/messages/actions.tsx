@@ -15,6 +15,7 @@ import { useWords } from "../../ui/words";
 import { EmojiFloat } from "../emoji/float";
 import { isSpoken, type Rights, useRights } from "./rights";
 import { type Room, useRoom } from "./room";
+import { ToDay } from "./to-day";
 import { messageWords } from "./words";
 
 interface ActionsProps {
@@ -106,6 +107,7 @@ function itemsFor(message: Message, isOwn: boolean, rights: Rights, room: Room, 
     message.content !== "" && { label: say.copyText, icon: "copy", run: () => copy(message.content, say.copied) },
     { label: say.copyLink, icon: "link", run: () => copy(link(), say.copied) },
     { label: say.unread, icon: "bell", run: () => markUnread(message, room) },
+    { label: say.toDay, icon: "clock", run: () => open((close) => <ToDay onChoose={room.jumpTo} onClose={close} />) },
     "line",
     (isOwn || rights.manage) && { label: say.remove, icon: "delete", hard: true, run: () => askToRemove(message) },
   ];

@@ -1,6 +1,7 @@
 import { useRef } from "react";
 import { day } from "../../core/language/times";
 import { idAt } from "../../core/model/ids";
+import type { Id } from "../../core/model/types";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { useRoom } from "./room";
@@ -23,18 +24,19 @@ export function Day({ time }: { time: number }) {
         tabIndex={-1}
         aria-label={words.toDay}
         max={dateText(Date.now())}
-        onChange={({ target }) => {
-          const chosen = target.valueAsDate;
-          // The field speaks of UTC, the person of their own midnight.
-          if (chosen)
-            room.jumpTo(idAt(new Date(chosen.getUTCFullYear(), chosen.getUTCMonth(), chosen.getUTCDate()).getTime()));
-        }}
+        onChange={({ target }) => target.value && room.jumpTo(startOf(target.value))}
       />
     </div>
   );
 }
 
-function dateText(time: number): string {
+/** The cursor at the person's own midnight of a day such as "2026-12-17"; a date without a time would be read as UTC. */
+export function startOf(date: string): Id {
+  return idAt(Date.parse(`${date}T00:00`));
+}
+
+/** A moment's day as a date field takes it. */
+export function dateText(time: number): string {
   const date = new Date(time);
   const two = (number: number) => String(number).padStart(2, "0");
   return `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())}`;

@@ -75,6 +75,8 @@ inGerman(messageWords, {
   newAbove: (time: string) => `Neue Nachrichten seit ${time}`,
   toFirst: "Zur ersten neuen",
   markRead: "Als gelesen markieren",
+  day: "Tag",
+  goThere: "Dorthin",
   toDay: "Zu einem Tag",
   said: (name: string, text: string) => `${name}: ${text}`,
   picture: (host: string) => `Bild auf ${host}`,

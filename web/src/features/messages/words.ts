@@ -76,6 +76,8 @@ export const messageWords = table({
   newAbove: (time: string) => `New messages since ${time}`,
   toFirst: "To the first new one",
   markRead: "Mark as read",
+  day: "Day",
+  goThere: "Go there",
   toDay: "To a day",
   said: (name: string, text: string) => `${name}: ${text}`,
   picture: (host: string) => `Picture on ${host}`,
