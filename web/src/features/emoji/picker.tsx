@@ -45,6 +45,8 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
   const [over, setOver] = useState<Shown>();
   const grid = useRef<HTMLDivElement>(null);
   const field = useRef<HTMLInputElement>(null);
+  /** The search that Enter confirmed before the names were loaded. */
+  const early = useRef<string | undefined>(undefined);
   const id = useId();
 
   const load = () => {
@@ -76,6 +78,12 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
     onPick(emoji);
     if (!more) onClose();
   };
+  useEffect(() => {
+    if (!book) return;
+    const first = early.current === asked && sections[0]?.emoji[0];
+    early.current = undefined;
+    if (first) pick(first.emoji, false);
+  });
   const key = (event: KeyboardEvent<HTMLDivElement>) => {
     const buttons = [...(grid.current?.querySelectorAll<HTMLButtonElement>(".grid button") ?? [])];
     const now = buttons.indexOf(document.activeElement as HTMLButtonElement);
@@ -84,6 +92,7 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
     if (inField && event.key === "Enter") {
       const first = sections[0]?.emoji[0];
       if (asked.trim() && first) pick(first.emoji, event.shiftKey);
+      else if (asked.trim() && !book) early.current = asked;
     } else if (inField && event.key !== "ArrowDown") return;
     else if (!inField && now < 0) return;
     else if (event.key === "ArrowDown") below(buttons, now)?.focus();

@@ -15,13 +15,19 @@ export function Announcer({ messages, guild, me }: { messages: readonly Message[
   const last = messages.at(-1);
   const opened = useRef(Date.now());
   const isNews = last && last.author.id !== me && Date.parse(last.timestamp) > opened.current;
+  const waiting = useRef<Message | undefined>(undefined);
   useEffect(() => {
     if (!last || !isNews) return;
-    const timer = setTimeout(() => {
-      const text = brief(last.content, namesIn(guild)) || words(messageWords).filesOnly;
-      setSaid(words(messageWords).said(authorName(last, guild), text));
+    const isPlanned = waiting.current !== undefined;
+    waiting.current = last;
+    // A timer that began anew with each message would never end in a busy channel.
+    if (isPlanned) return;
+    setTimeout(() => {
+      const message = waiting.current ?? last;
+      waiting.current = undefined;
+      const text = brief(message.content, namesIn(guild)) || words(messageWords).filesOnly;
+      setSaid(words(messageWords).said(authorName(message, guild), text));
     }, pause);
-    return () => clearTimeout(timer);
   }, [last, isNews, guild]);
   return (
     <div className="hidden" aria-live="polite">

@@ -67,7 +67,9 @@ export const MessageView = memo(function MessageView(props: MessageViewProps) {
         if (!event.currentTarget.contains(event.relatedTarget)) setFocus(false);
       }}
     >
-      {wasSaid ? <Spoken {...props} id={id} goesOn={goesOn} /> : <SystemLine message={message} id={id} />}
+      <Part of={message.edited_timestamp ?? ""}>
+        {wasSaid ? <Spoken {...props} id={id} goesOn={goesOn} /> : <SystemLine message={message} id={id} />}
+      </Part>
       {(isOver || hasFocus || at) && !props.isEdited && (
         <Part>
           <Actions message={message} isOwn={isOwn} at={at} onClose={close} />
