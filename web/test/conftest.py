@@ -1,4 +1,4 @@
-"""What tests in a browser are given: `server` (one node), `cluster` (three), and `people`, who come to either."""
+"""Fixtures of the tests in a browser: `server` (one node, or FLUX_TEST_NODES), `cluster` (three), and `people`, who come to either."""
 
 import itertools
 import os
@@ -27,14 +27,24 @@ def start(count: int, options: list[str] | None = None) -> Iterator[Server]:
 
 @pytest.fixture(scope="session")
 def server() -> Iterator[Server]:
-    """One node, for all tests that need no more. They write more in a minute than people do."""
-    yield from start(1, ["--set", "rate_limits.enabled=off"])
+    """One node, or as many as FLUX_TEST_NODES says, for tests that kill none. They write more in a minute than people do."""
+    yield from start(int(os.environ.get("FLUX_TEST_NODES", "1")), ["--set", "rate_limits.enabled=off"])
 
 
 @pytest.fixture(scope="session")
-def cluster() -> Iterator[Server]:
-    """Three nodes. Who kills one starts it again."""
+def three_nodes() -> Iterator[Server]:
     yield from start(3)
+
+
+@pytest.fixture
+def cluster(three_nodes: Server) -> Server:
+    """Three running nodes, whichever of them an earlier test has killed."""
+    for node in three_nodes.nodes:
+        if node.process.poll() is not None:
+            node.start()
+    for node in three_nodes.nodes:
+        node.wait_until_ready()
+    return three_nodes
 
 
 @pytest.fixture(scope="session")

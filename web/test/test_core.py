@@ -14,8 +14,15 @@ def settle(person: Person, condition: str) -> None:
 
 
 def contents(channel: str) -> str:
-    """What people wrote in a channel, as the page has it."""
+    """An expression for the texts of a channel, as the page has them."""
     return f"client.histories.get('{channel}')?.messages.filter(({{ type }}) => type === 0).map(({{ content }}) => content)"
+
+
+def committed(channel: str, *writers: Person) -> list[str]:
+    """The channel's texts on the server, once it has answered all that these people sent. Pages show a message earlier than that."""
+    for person in writers:
+        person.until(lambda: person.kept("jobs"), [])
+    return [message["content"] for message in writers[0].stored(channel)]
 
 
 def befriend(ada: Person, lin: Person) -> str:
@@ -42,7 +49,7 @@ def test_a_conversation_survives_its_nodes(cluster, people):
         settle(person, f"client.store.channels.get('{channel}') !== undefined")
         person.page.evaluate(f"client.histories.open('{channel}')")
     settle(lin, f"{contents(channel)}?.join() === 'one'")
-    assert lin.page.evaluate("client.store.unread('direct')") == {"unread": True, "mentions": 1}
+    lin.until(lambda: lin.page.evaluate("client.store.unread('direct')"), {"unread": True, "mentions": 1})
     lin.page.evaluate(f"client.histories.seen('{channel}', client.histories.get('{channel}').messages[0].id)")
     settle(ada, f"client.store.receipts('{channel}').size === 1")
 
@@ -58,17 +65,16 @@ def test_a_conversation_survives_its_nodes(cluster, people):
     for person in (ada, lin):
         settle(person, f"client.outbox.pending('{channel}').length === 0")
         settle(person, f"{contents(channel)}.length === 9")
-    told = ada.page.evaluate(contents(channel))
-    assert told == lin.page.evaluate(contents(channel))
+    told = committed(channel, ada, lin)
     assert [text for text in told if not text.endswith("too")] == ["one", "two", "three", "four", "five"]
-    stored = [message["content"] for message in ada.call("GET", f"/channels/{channel}/messages")]
-    assert stored[::-1] == told
-    cluster.nodes[0].start()
+    assert [text for text in told if text.endswith("too")] == ["two too", "three too", "four too", "five too"]
+    for person in (ada, lin):
+        person.until(lambda: person.page.evaluate(contents(channel)), told)
 
 
 def test_a_line_that_breaks_and_stands_loses_nothing(server, people):
     ada = people("ada", server.nodes[0], bare=True)
-    lin = people("lin", server.nodes[0], bare=True)
+    lin = people("lin", server.nodes[-1], bare=True)
     ada.register()
     lin.register()
     settle(ada, "client.phase.get() === 'in'")
@@ -102,7 +108,7 @@ def test_a_line_that_breaks_and_stands_loses_nothing(server, people):
     settle(ada, f"{contents(channel)}.length === 3")
     settle(ada, f"client.outbox.pending('{channel}').length === 0")
     assert sorted(ada.page.evaluate(contents(channel))) == ["meanwhile", "while it stood", "while it was cut"]
-    assert len([one for one in ada.call("GET", f"/channels/{channel}/messages") if one["type"] == 0]) == 3
+    assert len(committed(channel, ada)) == 3
 
 
 def test_files_reactions_and_edits(server, people):
@@ -120,16 +126,16 @@ def test_files_reactions_and_edits(server, people):
     )
     last = f"client.histories.get('{channel}')?.messages.at(-1)"
     settle(ada, f"{last}?.attachments.length === 1")
+    assert committed(channel, ada) == ["with a file"]
     assert ada.page.evaluate(f"fetch({last}.attachments[0].url).then((answer) => answer.text())") == "hello"
-    ada.page.evaluate(f"client.outbox.react({last}, '👍', true)")
-    assert ada.page.evaluate(f"{last}.reactions[0].me") is True, "it shows at once"
+    assert ada.page.evaluate(f"client.outbox.react({last}, '👍', true), {last}.reactions[0].me") is True, "it shows at once"
     ada.page.evaluate(f"client.outbox.edit({last}, 'changed')")
-    stored = f"client.api.get('/channels/{channel}/messages').then(([last]) => [last.content, last.reactions?.[0].count])"
-    ada.page.wait_for_function(f"async () => (await {stored}).join() === 'changed,1'")
-    assert ada.page.evaluate(f"[{last}.content, {last}.reactions[0].count]") == ["changed", 1]
+    ada.until(lambda: ada.stored(channel)[0]["content"], "changed")
+    assert [reaction["count"] for reaction in ada.stored(channel)[0]["reactions"]] == [1]
+    settle(ada, f"[{last}.content, {last}.reactions?.[0].count].join() === 'changed,1'")
     ada.page.evaluate(f"client.outbox.remove({last})")
     settle(ada, f"{contents(channel)}.length === 0")
-    # Nobody may react to what is gone: it says so, and can be forgotten.
+    # A file that is too large is refused without the server.
     too_large = f"""() => client.outbox.send('{channel}', {{
         content: "", files: [{{ file: new File([new Uint8Array(26 << 20)], "large") }}],
     }})"""
@@ -159,8 +165,9 @@ def test_two_tabs_are_one_person(server, people):
     for page in (ada.page, other):
         page.wait_for_function(f"{contents(channel)}.length === 10")
         page.wait_for_function(f"client.outbox.pending('{channel}').length === 0")
-    told = ada.page.evaluate(contents(channel))
-    assert told == other.evaluate(contents(channel))
+    told = committed(channel, ada)
+    for page in (ada.page, other):
+        ada.until(lambda: page.evaluate(contents(channel)), told)
     assert [text for text in told if text[0] == "a"] == [f"a{index}" for index in range(5)]
     # Who leaves in one tab leaves in all.
     ada.page.evaluate("client.logOut()")

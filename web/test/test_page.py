@@ -1,4 +1,4 @@
-"""What a browser does with the page: newer versions, notifications, and logins that end."""
+"""The page in its browser: newer versions, notifications, and logins that end."""
 
 import os
 import shutil
@@ -50,7 +50,7 @@ def test_a_newer_version_is_offered_and_the_open_page_works_on(people, tmp_path)
 def test_one_tab_speaks_for_all(server, people):
     ada = people("ada", server.nodes[0], bare=True)
     # Only a browser that remembers its people lets them have notifications.
-    lin = people("lin", server.nodes[0], keeps=True, permissions=["notifications"])
+    lin = people("lin", server.nodes[-1], keeps=True, permissions=["notifications"])
     lin.context.add_init_script(
         """window.told = [];
         window.tones = 0;
@@ -67,8 +67,11 @@ def test_one_tab_speaks_for_all(server, people):
     ada.page.wait_for_function("client.phase.get() === 'in'")
     peer = lin.call("GET", "/users/@me")["id"]
     channel = ada.call("POST", "/users/@me/channels", {"recipient_id": peer})["id"]
+    # The three arrive together, however long the server takes for each.
+    lin.line.stall()
     for index in range(3):
         ada.call("POST", f"/channels/{channel}/messages", {"content": f"message {index}"})
+    lin.line.flow()
     for page in (lin.page, other):
         page.wait_for_function("() => document.title.startsWith('(3) ')")
     lin.page.wait_for_function("() => window.told.length === 1")

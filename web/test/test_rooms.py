@@ -45,7 +45,7 @@ def test_the_first_evening_by_keyboard_alone(server, people):
     """From registering to a channel for insiders: nobody touches a mouse."""
     keys = Keys()
     ada = people("ada", server.nodes[0])
-    lin = people("lin", server.nodes[0])
+    lin = people("lin", server.nodes[-1])
     page = ada.go("/register")
     password = page.get_by_role("textbox", name="Password")
     keys.write(page.get_by_label("Name", exact=True), ada.name)
@@ -99,7 +99,7 @@ def test_a_server_in_the_local_network(server, people):
 
 def test_axe_finds_nothing_on_any_screen(server, people):
     ada = people("ada", server.nodes[0])
-    lin = people("lin", server.nodes[0])
+    lin = people("lin", server.nodes[-1])
     ada.register()
     lin.register()
     guild, channel = make_guild(ada)
@@ -226,7 +226,7 @@ def test_addresses_titles_and_the_focus(server, people):
 def test_running_a_community(server, people):
     """Channels, order, roles, access, time-outs and bans, each seen by the one whom it concerns."""
     ada = people("ada", server.nodes[0])
-    lin = people("lin", server.nodes[0])
+    lin = people("lin", server.nodes[-1])
     ada.register()
     lin.register()
     guild, channel = make_guild(ada)
@@ -272,10 +272,8 @@ def test_running_a_community(server, people):
     go(page, f"/channels/{guild}/{channel}")
     page.get_by_role("link", name="hut keys").focus()
     page.keyboard.press("Alt+ArrowUp")
-    names = "[...document.querySelectorAll('.channel .name')].map((name) => name.textContent).join()"
     for person in (page, other):
-        expect(person.locator(".channels li").first).to_contain_text("hut keys")
-        assert person.evaluate(names) == "hut keys,general"
+        expect(person.locator(".channel .name")).to_have_text(["hut keys", "general"])
 
     page.get_by_role("complementary", name="Members").get_by_role("button", name=lin.name).click()
     page.get_by_role("button", name=re.compile("^What you can do")).click()

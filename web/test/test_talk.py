@@ -112,7 +112,7 @@ def test_enter_that_confirms_a_word_sends_nothing(server, people):
         assert is_left, "the key belongs to the input method"
         expect(field(ada.page)).to_have_value("にほん")
     write(ada, "日本")
-    assert sent(ada, place) == ["日本"]
+    ada.until(lambda: sent(ada, place), ["日本"])
 
 
 def test_letters_on_altgr_are_letters(server, people):
@@ -147,7 +147,7 @@ def test_text_from_a_word_processor_stays_text(server, people):
 
 
 def test_a_draft_belongs_to_its_channel(server, people, tmp_path):
-    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[0])
+    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[-1])
     for person in (ada, lin):
         person.register()
     place = club(lin, ada)
@@ -205,7 +205,7 @@ def test_a_quick_tab_names_whom_one_has_typed(server, people):
 
 
 def test_a_refused_message_stays_until_it_is_sent(server, people):
-    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[0])
+    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[-1])
     for person in (ada, lin):
         person.register()
     club(lin, ada)
@@ -243,7 +243,7 @@ def test_marks_links_and_words(server, people):
 
 
 def test_nothing_moves_while_somebody_reads(server, people, tmp_path):
-    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[0])
+    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[-1])
     for person in (ada, lin):
         person.register()
     place = club(ada, lin)
@@ -292,11 +292,12 @@ def test_a_picture_that_loads_moves_nothing(server, people):
     write(ada, "The ridge")
     say(ada, place, *story(4))
     held: list[Route] = []
-    ada.page.route("**/attachments/**", held.append)
+    ada.page.route("**/attachments/**", lambda route: held.append(route))
     ada.page.reload()
     picture = message(ada.page, "The ridge").locator("img")
     expect(message(ada.page, "m3 ")).to_be_in_viewport()
     expect(picture).to_have_js_property("complete", False)
+    ada.until(lambda: bool(held), True)
     before = rows(ada.page)
     for route in held:
         route.continue_()
@@ -305,7 +306,7 @@ def test_a_picture_that_loads_moves_nothing(server, people):
 
 
 def test_new_messages_lead_to_the_first_of_them(server, people):
-    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[0])
+    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[-1])
     for person in (ada, lin):
         person.register()
     place = club(ada, lin)
@@ -401,7 +402,7 @@ TRANSLATE = """() => {
 
 
 def test_it_lives_through_a_translation(server, people):
-    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[0])
+    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[-1])
     for person in (ada, lin):
         person.register()
     place = club(ada, lin)
@@ -439,11 +440,11 @@ def test_the_emoji_picker_shows_the_tab_that_was_pressed_last(server, people):
     expect(field(ada.page)).to_have_value("👍")
     field(ada.page).press("Enter")
     expect(message(ada.page, "👍")).not_to_have_class(re.compile("waits"))
-    assert sent(ada, place) == ["👍"]
+    ada.until(lambda: sent(ada, place), ["👍"])
 
 
 def test_files_go_out_and_come_in(server, people, tmp_path):
-    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[0])
+    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[-1])
     for person in (ada, lin):
         person.register()
     place = club(ada, lin)
@@ -507,7 +508,7 @@ def test_the_tools_of_a_message_come_to_a_resting_pointer(server, people):
 
 
 def test_all_of_it_by_keyboard(server, people):
-    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[0])
+    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[-1])
     for person in (ada, lin):
         person.register()
     place = club(ada, lin)
@@ -516,6 +517,7 @@ def test_all_of_it_by_keyboard(server, people):
     write(ada, "mine")
     # Arrow up in the empty field edits the last one of one's own.
     ada.page.keyboard.press("ArrowUp")
+    expect(ada.page.get_by_role("textbox", name="Edit your message")).to_be_focused()
     ada.page.keyboard.type(", changed")
     ada.page.keyboard.press("Enter")
     expect(message(ada.page, "mine, changed")).to_contain_text("edited")

@@ -2,7 +2,7 @@
 
 import re
 
-from playwright.sync_api import expect
+from playwright.sync_api import Locator, expect
 
 from .hands import Keys, Mouse
 from .people import PASSWORD, Person
@@ -23,6 +23,11 @@ def say(person: Person, text: str, hands: Hands) -> None:
     person.page.keyboard.press("Enter")
 
 
+def shown(person: Person, text: str) -> Locator:
+    """A text among the messages. Elsewhere the page repeats it a moment later, for screen readers."""
+    return person.page.get_by_role("log").get_by_text(text)
+
+
 def befriend(ada: Person, lin: Person, hands: Hands) -> None:
     """One asks, the other accepts, and they write to each other."""
     page, other = ada.page, lin.page
@@ -30,13 +35,14 @@ def befriend(ada: Person, lin: Person, hands: Hands) -> None:
     hands.write(page.get_by_label("Their name"), lin.name)
     page.keyboard.press("Enter")
     hands.press(other.get_by_role("link", name=re.compile("^Friends")).first)
+    hands.press(other.get_by_role("tab", name="Requests"))
     hands.press(other.get_by_role("button", name=f"Accept the request of {ada.name}"))
     hands.press(page.get_by_role("tab", name="All"))
     hands.press(page.get_by_role("button", name=f"Write to {lin.name}"))
     say(ada, "Hello!", hands)
     conversations = other.get_by_role("navigation", name="Conversations")
     hands.press(conversations.get_by_role("link", name=re.compile(ada.name)))
-    expect(other.get_by_text("Hello!")).to_be_visible()
+    expect(shown(lin, "Hello!")).to_be_visible()
     expect(page.get_by_text(re.compile("^Seen"))).to_be_visible()
 
 
@@ -62,7 +68,7 @@ def share(ada: Person, lin: Person, hands: Hands) -> None:
     chooser.value.set_files({"name": "notes.txt", "mimeType": "text/plain", "buffer": b"from a file"})
     expect(page.get_by_role("button", name="Remove notes.txt")).to_be_visible()
     say(ada, "With notes", hands)
-    expect(other.get_by_text("notes.txt")).to_be_visible()
+    expect(shown(lin, "notes.txt")).to_be_visible()
 
     written = page.get_by_role("article").filter(has_text="With notes")
     hands.press_on(written, "React")
@@ -73,7 +79,7 @@ def share(ada: Person, lin: Person, hands: Hands) -> None:
     hands.press_on(written, "Edit")
     hands.write(page.get_by_role("textbox", name="Edit your message"), "With better notes")
     page.keyboard.press("Enter")
-    expect(other.get_by_text("With better notes")).to_be_visible()
+    expect(shown(lin, "With better notes")).to_be_visible()
 
 
 def hide_a_channel(ada: Person, lin: Person, hands: Hands) -> None:
@@ -84,6 +90,7 @@ def hide_a_channel(ada: Person, lin: Person, hands: Hands) -> None:
     hands.press(page.get_by_role("menuitem", name="New channel"))
     hands.write(page.get_by_label("Name", exact=True), "secret")
     page.keyboard.press("Enter")
+    expect(page.get_by_role("heading", name="secret", exact=True)).to_be_visible()
     expect(secret).to_be_visible()
 
     hands.press(page.get_by_role("button", name="Menu of the community"))

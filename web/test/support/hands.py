@@ -1,6 +1,11 @@
 """Two ways to use a page: with the pointer, and with the keyboard alone."""
 
-from playwright.sync_api import Locator
+import re
+
+from playwright.sync_api import Locator, expect
+
+# The id of a message. One that is on its way has none, and its element will be replaced.
+STORED = re.compile(r"\d+")
 
 
 class Mouse:
@@ -14,7 +19,9 @@ class Mouse:
 
     def press_on(self, message: Locator, name: str) -> None:
         """Presses a button that shows while the pointer is on the message."""
-        message.hover()
+        expect(message).to_have_attribute("data-message", STORED)
+        # The focus keeps the buttons there when a new row moves the message away from under the pointer.
+        message.click(position={"x": 4, "y": 4})
         message.get_by_role("button", name=name).click()
 
 
@@ -37,6 +44,7 @@ class Keys:
 
     def press_on(self, message: Locator, name: str) -> None:
         """Goes up to the message from the last one, and into it."""
+        expect(message).to_have_attribute("data-message", STORED)
         self._reach(message.page.get_by_role("log"))
         self._reach(message, "ArrowUp")
         self.press(message.get_by_role("button", name=name))

@@ -40,6 +40,11 @@ class Line:
         except (OSError, EOFError):
             writer.transport.abort()
             return
+        # The line may have been cut during the greeting.
+        if not self._open:
+            writer.transport.abort()
+            far_writer.transport.abort()
+            return
         writer.write(b"\x05\0\0\x01" + bytes(6))
         self._writers |= {writer, far_writer}
         await asyncio.gather(self._carry(reader, far_writer), self._carry(far_reader, writer))

@@ -1,5 +1,6 @@
 """Real nodes on free ports, with a throw-away data directory: one alone, or a cluster with a Postgres in common."""
 
+import random
 import signal
 import socket
 import subprocess
@@ -11,12 +12,19 @@ from pathlib import Path
 PROJECT = Path(__file__).parents[3]
 # All nodes are one server to a browser, however many there are: as behind a load balancer.
 ORIGIN = "http://flux.localhost"
+# Ports below those that the system gives to outgoing connections, which could take the one of a node that is not listening yet, or killed.
+PORTS = iter(random.sample(range(10_000, 32_000), 1000))
 
 
 def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
+    for port in PORTS:
+        with socket.socket() as probe:
+            try:
+                probe.bind(("127.0.0.1", port))
+            except OSError:
+                continue
+            return port
+    raise RuntimeError("no port is free")
 
 
 class Node:
@@ -78,7 +86,7 @@ class Server:
             if count == 1:
                 self._add(Node(flux, folder / "node1", ["node", "run"], options or []))
             else:
-                self._start_cluster(flux, folder, count)
+                self._start_cluster(flux, folder, count, options or [])
         except BaseException:
             self.stop()
             raise
@@ -87,7 +95,7 @@ class Server:
         self.nodes.append(node)
         node.start()
 
-    def _start_cluster(self, flux: Path, folder: Path, count: int) -> None:
+    def _start_cluster(self, flux: Path, folder: Path, count: int, options: list[str]) -> None:
         url = folder / "postgres.url"
         with open(url, "wb") as out, open(folder / "postgres.log", "wb") as log:
             command = [flux, "postgres", "run", "--data-dir", folder / "postgres", "--port", str(free_port())]
@@ -96,8 +104,8 @@ class Server:
             if self.postgres.poll() is not None:
                 raise RuntimeError((folder / "postgres.log").read_text())
             time.sleep(0.1)
-        files = ["--set", f"storage.directory={folder / 'files'}"]
-        self._add(Node(flux, folder / "node1", ["node", "run"], [*files, "--set", f"database.url_file={url}", "--name", "node1"]))
+        common = ["--set", f"storage.directory={folder / 'files'}", *options]
+        self._add(Node(flux, folder / "node1", ["node", "run"], [*common, "--set", f"database.url_file={url}", "--name", "node1"]))
         first = self.nodes[0]
         for number in range(2, count + 1):
             admin = f"http://127.0.0.1:{first.admin}"
@@ -106,7 +114,7 @@ class Server:
             token.touch(0o600)
             token.write_text(made.stdout.split()[-1] + "\n")
             join = ["node", "join", f"127.0.0.1:{first.cluster}", "--token-file", str(token)]
-            self._add(Node(flux, folder / f"node{number}", join, [*files, "--name", f"node{number}"]))
+            self._add(Node(flux, folder / f"node{number}", join, [*common, "--name", f"node{number}"]))
 
     def logs(self) -> str:
         return "\n".join(f"--- {node.home.name}\n{Path(f'{node.home}.log').read_text()[-3000:]}" for node in self.nodes)

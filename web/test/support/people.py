@@ -2,6 +2,8 @@
 
 import re
 import tempfile
+import time
+from collections.abc import Callable
 from pathlib import Path
 
 from axe_playwright_python.base import AXE_SCRIPT
@@ -71,6 +73,7 @@ class Person:
         page.goto(PLAIN if self._bare else address)
         if self._bare:
             page.add_script_tag(path=self._bare, type="module")
+            page.wait_for_function("() => 'client' in window")
         return page
 
     def tab(self, address: str = "/") -> Page:
@@ -88,6 +91,28 @@ class Person:
                 return text ? JSON.parse(text) : null;
             }""",
             [method, path, body],
+        )
+
+    def until(self, read: Callable[[], object], wanted: object) -> None:
+        """Reads until the wanted value comes. For the server and the database: Playwright's own waiting takes any promise for true."""
+        deadline = time.monotonic() + PATIENCE / 1000
+        while (found := read()) != wanted:
+            assert time.monotonic() < deadline, f"{self.name} waits for {wanted}, and sees {found}"
+            self.page.wait_for_timeout(100)
+
+    def stored(self, channel: str) -> list[dict]:
+        """The messages that people wrote in a channel as the server has them, oldest first. A page shows them before their commit."""
+        return [one for one in self.call("GET", f"/channels/{channel}/messages") if one["type"] == 0][::-1]
+
+    def kept(self, shelf: str) -> list[dict]:
+        """The records on a shelf of the browser's database."""
+        return self.page.evaluate(
+            """async (shelf) => {
+                const result = (request) => new Promise((done) => { request.onsuccess = () => done(request.result); });
+                const database = await result(indexedDB.open((await indexedDB.databases())[0].name));
+                return result(database.transaction(shelf).objectStore(shelf).getAll()).finally(() => database.close());
+            }""",
+            shelf,
         )
 
     def register(self) -> None:
@@ -117,7 +142,7 @@ class Person:
             page.screenshot(path=SCREENSHOTS / f"{name}-{self.name}-{index}.png")
 
     def ask_axe(self, screen: str, *, colors: bool = False) -> list[str]:
-        """What axe finds on the screen. `colors`: nothing else has changed since it was asked last."""
+        """The findings of axe on the screen. `colors`: nothing else has changed since it was asked last."""
         if not self.page.evaluate("'axe' in window"):
             self.page.evaluate(AXE_SCRIPT)
         options = {"runOnly": ["color-contrast", "link-in-text-block"]} if colors else {}
@@ -125,7 +150,7 @@ class Person:
         return [f"{screen}: {one['id']}: {one['help']} {[node['target'] for node in one['nodes'][:5]]}" for one in found]
 
     def check_access(self, screen: str) -> None:
-        """What axe finds is a failure."""
+        """Fails on any finding of axe."""
         assert not (found := self.ask_axe(screen)), "\n".join(found)
 
     def leave(self) -> None:
