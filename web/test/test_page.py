@@ -9,6 +9,9 @@ from support.nodes import Server
 from support.people import PASSWORD
 
 DIST = Path(__file__).parents[1] / "dist"
+COUNT_TONES = """window.tones = 0;
+const { createOscillator } = AudioContext.prototype;
+AudioContext.prototype.createOscillator = function () { window.tones += 1; return createOscillator.call(this); };"""
 
 
 def test_a_newer_version_is_offered_and_the_open_page_works_on(people, tmp_path):
@@ -20,6 +23,10 @@ def test_a_newer_version_is_offered_and_the_open_page_works_on(people, tmp_path)
         ada = people("ada", server.nodes[0])
         ada.register()
         ada.page.wait_for_function("() => navigator.serviceWorker.controller !== null")
+        # Plain HTTP has no service worker that would find the new version.
+        lin = people("lin", server.nodes[0], base_url="http://chat.lan")
+        lin.register()
+        expect(lin.page.get_by_role("heading", name="Welcome")).to_be_visible()
 
         # Another build: the scripts have other names, and those of before are gone from the server.
         scripts = list(client.glob("assets/*.js"))
@@ -34,8 +41,8 @@ def test_a_newer_version_is_offered_and_the_open_page_works_on(people, tmp_path)
             packed.unlink()
         server.nodes[0].stop()
         server.nodes[0].start()
-        ada.page.evaluate("navigator.serviceWorker.getRegistration().then((one) => one.update())")
-        expect(ada.page.get_by_text("A newer version is there.")).to_be_visible()
+        for person in (ada, lin):
+            expect(person.page.get_by_text("A newer version is there.")).to_be_visible()
 
         # Lazily loaded code still loads, and nobody is thrown out of the page.
         ada.page.get_by_role("link", name="Friends").first.click()
@@ -53,12 +60,10 @@ def test_one_tab_speaks_for_all(server, people):
     lin = people("lin", server.nodes[-1], keeps=True, permissions=["notifications"])
     lin.context.add_init_script(
         """window.told = [];
-        window.tones = 0;
         if (window.ServiceWorkerRegistration)
-            ServiceWorkerRegistration.prototype.showNotification = async (title, { body }) => void window.told.push(body);
-        const { createOscillator } = AudioContext.prototype;
-        AudioContext.prototype.createOscillator = function () { window.tones += 1; return createOscillator.call(this); };"""
+            ServiceWorkerRegistration.prototype.showNotification = async (title, { body }) => void window.told.push(body);"""
     )
+    lin.context.add_init_script(COUNT_TONES)
     ada.register()
     lin.register()
     lin.page.wait_for_function("() => navigator.serviceWorker.controller !== null")
@@ -80,6 +85,22 @@ def test_one_tab_speaks_for_all(server, people):
     # Each time a chime of two tones, from the tab that was there first.
     assert lin.page.evaluate("[window.told, window.tones]") == [["3 new messages", "One more"], 4]
     assert other.evaluate("[window.told, window.tones]") == [[], 0]
+
+
+def test_tabs_without_locks_make_one_sound(server, people):
+    ada = people("ada", server.nodes[0], bare=True)
+    lin = people("lin", server.nodes[-1], bare=True, base_url="http://chat.lan")
+    lin.context.add_init_script(COUNT_TONES)
+    ada.register()
+    lin.register()
+    tabs = [lin.page, lin.tab(), lin.tab()]
+    for tab in tabs:
+        tab.wait_for_function("client.isTold.get()")
+    channel = ada.call("POST", "/users/@me/channels", {"recipient_id": lin.call("GET", "/users/@me")["id"]})["id"]
+    ada.call("POST", f"/channels/{channel}/messages", {"content": "Hello"})
+    lin.until(lambda: any(tab.evaluate("tones") for tab in tabs), True)
+    lin.page.wait_for_timeout(500)
+    assert sorted(tab.evaluate("tones") for tab in tabs) == [0, 0, 2]
 
 
 def test_a_login_that_ends_elsewhere_leads_to_the_door_and_keeps_the_draft(server, people):

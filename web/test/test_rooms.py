@@ -203,8 +203,9 @@ def test_addresses_titles_and_the_focus(server, people):
     page.keyboard.press("Control+k")
     field = page.get_by_role("dialog").get_by_role("combobox")
     field.fill("gen")
-    composing = "(field) => field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, isComposing: true }))"
-    field.evaluate(composing)
+    composing = "(field, state) => field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, ...state }))"
+    for state in ({"isComposing": True}, {"keyCode": 229}):
+        field.evaluate(composing, state)
     expect(field).to_be_visible()
     page.keyboard.press("Enter")
     expect(page).to_have_url(re.compile(f"/channels/{guild}/{channel}$"))
@@ -418,8 +419,9 @@ def test_from_right_to_left(server, people, width):
     ada = people("ada", server.nodes[0], viewport={"width": width, "height": 740})
     ada.register()
     guild, channel = make_guild(ada)
-    page = ada.go()
-    page.evaluate("document.documentElement.dir = 'rtl'")
+    page = ada.go("/settings/language")
+    page.get_by_role("switch", name="From right to left").check()
+    expect(page.locator("html")).to_have_attribute("dir", "rtl")
     go(page, f"/channels/{guild}")
     rail = page.get_by_role("navigation", name="Communities")
     expect(rail).to_be_visible()

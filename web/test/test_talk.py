@@ -569,3 +569,96 @@ def test_a_phone(server, people):
     ada.page.get_by_role("dialog").get_by_role("button", name="Delete").click()
     expect(message(ada.page, "hold me")).to_have_count(0)
     ada.check_access("channel on a phone")
+
+
+def test_the_count_in_the_title_leads_to_its_message(server, people):
+    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[-1], bare=True)
+    for person in (ada, lin):
+        person.register()
+    guild = lin.call("POST", "/guilds", {"name": "Club"})["id"]
+    general = lin.call("GET", f"/guilds/{guild}/channels")[0]["id"]
+    hut, secret = (lin.call("POST", f"/guilds/{guild}/channels", {"name": name, "type": 0})["id"] for name in ("hut", "secret"))
+    ada.call("POST", f"/invites/{lin.call('POST', f'/channels/{general}/invites', {})['code']}", {})
+    page = ada.go(f"/channels/{guild}/{general}")
+    expect(log(page)).to_be_visible()
+    call = f"<@{ada.call('GET', '/users/@me')['id']}> look"
+    _, regretted = say(lin, {"channel": hut}, call, call)
+    say(lin, {"channel": secret}, call)
+    expect(page).to_have_title(re.compile(r"^\(3\) "))
+    lin.call("DELETE", f"/channels/{hut}/messages/{regretted}")
+    lin.call("PUT", f"/channels/{secret}/permissions/{guild}", {"type": 0, "allow": "0", "deny": str(1 << 10)})
+    expect(page).to_have_title(re.compile(r"^\(1\) "))
+    page.get_by_role("link", name="hut").click()
+    expect(message(page, "look")).to_be_in_viewport()
+    expect(page).to_have_title(re.compile("^hut"))
+
+
+def test_a_page_that_slept_in_plain_sight_fills_up(server, people):
+    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[-1], bare=True)
+    for person in (ada, lin):
+        person.register()
+    place = club(ada, lin)
+    write(ada, "Good night")
+    ada.line.stall()
+    say(lin, place, "Good morning")
+    # The clock leaps, and the browser tells of nothing.
+    with ada.page.expect_websocket():
+        ada.page.evaluate("() => { const { now } = Date; Date.now = () => now() + 60_000; }")
+        expect(ada.page.get_by_text("The server does not answer.")).to_be_visible()
+        ada.line.flow()
+    expect(message(ada.page, "Good morning")).to_be_in_viewport()
+
+
+def test_controls_and_a_busy_channel_speak_to_screen_readers(server, people):
+    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[-1], bare=True)
+    for person in (ada, lin):
+        person.register()
+    place = club(ada, lin)
+    say(lin, place, "first")
+    message(ada.page, "first").focus()
+    for name, keys in {"React": "E", "Answer": "R", "Forward": "F", "Jump to a channel": "Control+K"}.items():
+        expect(ada.page.get_by_role("button", name=name)).to_have_attribute("aria-keyshortcuts", keys)
+    spoken = ada.page.locator("[aria-live=polite]", has_text=f"{lin.name}: more")
+    ada.until(lambda: say(lin, place, "more") and spoken.count(), 1)
+
+
+def test_a_jump_to_a_day(server, people):
+    ada = people("ada", server.nodes[0])
+    ada.register()
+    say(ada, club(ada), *story(40))
+    message(ada.page, "m39 ").click(button="right")
+    ada.page.get_by_role("menuitem", name="To a day").click()
+    ada.page.get_by_label("Day", exact=True).fill("2020-01-01")
+    ada.page.get_by_role("button", name="Go there").click()
+    expect(message(ada.page, "m0")).to_be_in_viewport()
+
+
+def test_enter_picks_an_emoji_whose_name_comes_late(server, people):
+    # Past the worker a test could not hold the names back.
+    ada = people("ada", server.nodes[0], service_workers="block")
+    ada.register()
+    held: list[Route] = []
+    ada.page.route("**/emoji-names-*", lambda route: held.append(route))
+    club(ada)
+    ada.page.get_by_role("button", name="Emoji").click()
+    ada.page.get_by_role("searchbox", name="Search an emoji").fill("thumbs up")
+    ada.page.keyboard.press("Enter")
+    ada.until(lambda: len(held), 1)
+    held[0].continue_()
+    expect(field(ada.page)).to_have_value("👍")
+
+
+def test_a_message_that_cannot_be_drawn_fails_alone(server, people):
+    # Past the worker a test could not answer in the server's place.
+    ada = people("ada", server.nodes[0], service_workers="block")
+    ada.register()
+    guild = club(ada)["guild"]
+    other = ada.call("POST", f"/guilds/{guild}/channels", {"name": "other", "type": 0})["id"]
+    say(ada, {"channel": other}, "sound", "odd")
+    sound, odd = ada.stored(other)
+    ada.page.route(re.compile(f"/{other}/messages[?]"), lambda route: route.fulfill(json=[{**odd, "attachments": [None]}, sound]))
+    ada.page.get_by_role("link", name="other").click()
+    expect(message(ada.page, "This part does not work")).to_be_visible()
+    expect(message(ada.page, "sound")).to_be_visible()
+    write(ada, "still here")
+    ada.problems[:] = [problem for problem in ada.problems if "TypeError" not in problem]
