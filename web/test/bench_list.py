@@ -1,24 +1,36 @@
-"""Measures the virtual list beside the plain way, in which every message is in the page.
+"""Measures a busy channel in the client, beside the plain way, in which every message is in the page. Run ./build before.
 
-    .venv/bin/python test/bench_list.py [--rows 50000] [--rate 200] [--seconds 6]
+    .venv/bin/python test/bench_list.py PATH_OF_FLUX [--ways client list plain] [--nodes 3] [--rows 50000] [--rate 200] [--seconds 6]
 
-Each line is one case: at the end, where new messages push the others up, and scrolled up, where nothing may move. `slow` is the time that 99 % of
-the frames stay under; `late` the share of frames above 20 ms; `work` the processor time of the page's main thread for a frame, which says more
-than the other two where the machine has other things to do; `heap` what the page holds in memory after a collection; `drift` by how many pixels
-a message that is being read moved.
+    client   the real client, from the gateway to its rows; messages are written to one real node and read from another
+    list     the virtual list alone, with simple rows that are all in memory
+    plain    the same rows, all in the page
+
+Each line is one case: at the end, where new messages push the others up, and scrolled up, where nothing may move. `95 %` and `99 %` are the
+times that so many of the frames stay under; `work` the processor time of the page's main thread for a frame, which says more where the machine
+has other things to do; `heap` the memory of the page after a collection; `drift` by how many pixels a message that is being read moved;
+`rate` the messages a second that the nodes really took.
+The aims are 99 % under 20 ms, a heap under 60 MB and no drift; with a processor four times slower, 95 % under 50 ms.
 """
 
 import argparse
 import subprocess
 import tempfile
 import threading
+import time
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
-from playwright.sync_api import Page, sync_playwright
+from playwright.sync_api import Browser, Page, sync_playwright
+from support.nodes import Server
+from support.people import CHROMIUM, Person
+from support.talk import NO_LIMITS, Talk
 
 WEB = Path(__file__).parent.parent
+WAYS = ["client", "list", "plain"]
+# How many times slower the processor is, and whether the reader has scrolled up.
+CASES = [(1, False), (1, True), (4, False), (4, True)]
 
 # Counts frames for some seconds, and looks where a message stands that is in the view.
 WATCH = """async (seconds) => {
@@ -37,7 +49,8 @@ WATCH = """async (seconds) => {
     const frame = (now) => {
       frames.push(now - last);
       last = now;
-      if (seen.isConnected) drift = Math.max(drift, Math.abs(seen.getBoundingClientRect().top - start));
+      // A message that has left the page has moved further than any number says.
+      drift = seen.isConnected ? Math.max(drift, Math.abs(seen.getBoundingClientRect().top - start)) : Infinity;
       if (now < end) requestAnimationFrame(frame);
       else done();
     };
@@ -45,8 +58,8 @@ WATCH = """async (seconds) => {
   });
   frames.sort((a, b) => a - b);
   return {
-    slow: frames[Math.floor(frames.length * 0.99)],
-    late: frames.filter((time) => time > 20).length / frames.length,
+    p99: frames[Math.floor(frames.length * 0.99)],
+    p95: frames[Math.floor(frames.length * 0.95)],
     count: frames.length,
     rows: log.querySelectorAll("[data-row]").length,
     drift,
@@ -75,7 +88,7 @@ def build(folder: Path) -> None:
 def measure(page: Page, slower: int, seconds: float, scrolled: bool) -> dict:
     tools = page.context.new_cdp_session(page)
     if scrolled:
-        page.mouse.move(400, 300)
+        page.mouse.move(640, 300)
         for _ in range(10):
             page.mouse.wheel(0, -700)
             page.wait_for_timeout(50)
@@ -96,39 +109,76 @@ def measure(page: Page, slower: int, seconds: float, scrolled: bool) -> dict:
     return found
 
 
+def report(way: str, slower: int, scrolled: bool, found: dict) -> None:
+    title = f"{way}, {'scrolled up' if scrolled else 'at the end'}, processor 1/{slower}"
+    drift = f"{found['drift']:.1f} px" if scrolled else ""
+    print(
+        f"{title:36}{found['p95']:7.1f} ms{found['p99']:7.1f} ms{found['work']:7.1f} ms"
+        f"{found['rows']:7}{found['heap']:7.1f} MB{drift:>10}{found.get('rate', ''):>6}",
+        flush=True,
+    )
+
+
+def measure_client(browser: Browser, wish: argparse.Namespace) -> None:
+    server = Server(wish.flux, wish.nodes, NO_LIMITS)
+    try:
+        talk = Talk(server.nodes[0])
+        talk.fill(wish.rows)
+        for slower, scrolled in CASES:
+            person = Person("reader", server.nodes[-1].port, browser)
+            talk.admit(person)
+            page = person.go(talk.address)
+            page.wait_for_function("() => document.querySelector('[data-message]') && navigator.serviceWorker.controller")
+            with talk.flowing(wish.rate):
+                # The client fills its window of messages first, as it has after any longer stay.
+                page.wait_for_timeout(3000)
+                count, start = talk.count, time.monotonic()
+                found = measure(page, slower, wish.seconds, scrolled)
+                found["rate"] = round((talk.count - count) / (time.monotonic() - start))
+            report("client", slower, scrolled, found)
+            if not scrolled:
+                # A list that stopped following would have had easy frames.
+                page.locator(f"[data-message='{talk.last}']").wait_for()
+            person.leave()
+    finally:
+        server.stop()
+
+
+def measure_rows(browser: Browser, wish: argparse.Namespace, way: str) -> None:
+    with tempfile.TemporaryDirectory() as name:
+        build(Path(name))
+        server = ThreadingHTTPServer(("127.0.0.1", 0), partial(Quiet, directory=name))
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        for slower, scrolled in CASES:
+            page = browser.new_page(viewport={"width": 1280, "height": 800})
+            page.set_default_timeout(600_000)
+            page.goto(f"http://127.0.0.1:{server.server_port}/?rows={wish.rows}&rate={wish.rate}&{way}")
+            page.locator("[data-row]").first.wait_for(state="attached")
+            page.wait_for_timeout(500)
+            report(way, slower, scrolled, measure(page, slower, wish.seconds, scrolled))
+            page.close()
+        server.shutdown()
+
+
 def main() -> None:
     wishes = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    wishes.add_argument("flux", type=lambda text: Path(text).resolve())
+    wishes.add_argument("--ways", nargs="+", choices=WAYS, default=WAYS)
+    wishes.add_argument("--nodes", type=int, default=3)
     wishes.add_argument("--rows", type=int, default=50_000)
     wishes.add_argument("--rate", type=int, default=200)
     wishes.add_argument("--seconds", type=float, default=6)
     wish = wishes.parse_args()
-    with tempfile.TemporaryDirectory() as name, sync_playwright() as playwright:
-        build(Path(name))
-        server = ThreadingHTTPServer(("127.0.0.1", 0), partial(Quiet, directory=name))
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        browser = playwright.chromium.launch(
-            executable_path="/usr/bin/chromium", args=["--no-sandbox", "--disable-dev-shm-usage"]
-        )
-        print(f"{wish.rows:,} messages, {wish.rate} more a second, {wish.seconds:g} s a case")
-        print(f"{'':34}{'slow':>10}{'late':>8}{'work':>10}{'rows':>7}{'heap':>10}{'drift':>9}")
-        for slower in (1, 4):
-            for way in ("list", "plain"):
-                for scrolled in (False, True):
-                    page = browser.new_page(viewport={"width": 1280, "height": 800})
-                    page.goto(f"http://127.0.0.1:{server.server_port}/?rows={wish.rows}&rate={wish.rate}&{way}")
-                    page.locator("[data-row]").first.wait_for(state="attached", timeout=600_000)
-                    page.wait_for_timeout(500)
-                    found = measure(page, slower, wish.seconds, scrolled)
-                    title = f"{way}, {'scrolled up' if scrolled else 'at the end'}, processor 1/{slower}"
-                    drift = f"{found['drift']:.1f} px" if scrolled else ""
-                    print(
-                        f"{title:34}{found['slow']:7.1f} ms{found['late']:8.1%}{found['work']:7.1f} ms"
-                        f"{found['rows']:7}{found['heap']:7.1f} MB{drift:>9}",
-                        flush=True,
-                    )
-                    page.close()
+    print(f"{wish.rows:,} messages, {wish.rate} more a second, {wish.seconds:g} s a case")
+    print(f"{'':36}{'95 %':>10}{'99 %':>10}{'work':>10}{'rows':>7}{'heap':>10}{'drift':>10}{'rate':>6}", flush=True)
+    with sync_playwright() as playwright:
+        browser = playwright.chromium.launch(**CHROMIUM)
+        for way in wish.ways:
+            if way == "client":
+                measure_client(browser, wish)
+            else:
+                measure_rows(browser, wish, way)
         browser.close()
-        server.shutdown()
 
 
 if __name__ == "__main__":
