@@ -20,7 +20,7 @@ export default {
   },
 };
 
-/** What the page imports before it runs. */
+/** The modules that the page imports before it runs. */
 let first;
 
 function reachable(from, getModuleInfo) {

@@ -9,7 +9,7 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-# What a browser may have to load before somebody reads their first channel, in kB.
+# The script that a browser may have to load before somebody reads their first channel, in kB.
 BUDGET = 130
 dist = Path(".cache/dist")
 kept = Path(".cache/packed")

@@ -1,4 +1,4 @@
-// What our tests use of Node, whose types are in neither registry.
+// The parts of Node that our tests use; its types are in neither registry.
 declare module "node:test" {
   type Body = (context: { after(end: () => void | Promise<void>): void }) => void | Promise<void>;
   export default function test(name: string, body: Body): Promise<void>;

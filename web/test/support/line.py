@@ -83,7 +83,7 @@ class Line:
         self._open = True
 
     def lead_to(self, target: int) -> None:
-        """What connects from now on reaches another node."""
+        """Leads later connections to another node."""
         self.target = target
 
     def stall(self) -> None:
