@@ -26,7 +26,7 @@ export function DirectList({ open, isPage }: { open: Id | "friends" | undefined;
   return (
     <>
       <header>
-        <h2 aria-level={isPage ? 1 : undefined}>{words.messages}</h2>
+        {isPage ? <h1>{words.messages}</h1> : <h2>{words.messages}</h2>}
         <Tool icon="add" label={words.write} onClick={() => show({ what: "jump" })} />
       </header>
       <nav className="channels" aria-label={words.conversations}>

@@ -11,11 +11,10 @@ export function GuildHeader({ guild, isPage }: { guild: Id; isPage: boolean }) {
   const words = useWords(railWords);
   const name = useValue(() => client.store.guilds.get(guild)?.name, [guild]);
   const isOpen = useValue(() => overlay.get()?.what === "guild-menu", []);
+  const Heading = isPage ? "h1" : "h2";
   return (
     <header>
-      <h2 dir="auto" aria-level={isPage ? 1 : undefined}>
-        {name}
-      </h2>
+      <Heading dir="auto">{name}</Heading>
       <Tool
         icon="down"
         label={words.menu}
