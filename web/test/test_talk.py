@@ -497,6 +497,8 @@ def test_the_tools_of_a_message_come_to_a_resting_pointer(server, people):
     ada = people("ada", server.nodes[0])
     ada.register()
     club(ada)
+    expect(ada.page.get_by_text("Club is ready")).to_be_visible()
+    ada.page.wait_for_function("() => navigator.serviceWorker.controller !== null")
     ada.line.cut()
     field(ada.page).fill("soon there")
     field(ada.page).press("Enter")
@@ -662,3 +664,20 @@ def test_a_message_that_cannot_be_drawn_fails_alone(server, people):
     expect(message(ada.page, "sound")).to_be_visible()
     write(ada, "still here")
     ada.problems[:] = [problem for problem in ada.problems if "TypeError" not in problem]
+
+
+def test_a_message_waits_in_sight_in_a_channel_that_did_not_load(server, people):
+    ada = people("ada", server.nodes[0])
+    ada.register()
+    other = ada.call("POST", f"/guilds/{club(ada)['guild']}/channels", {"name": "other", "type": 0})["id"]
+    say(ada, {"channel": other}, "earlier")
+    expect(ada.page.get_by_role("link", name="other")).to_be_visible()
+    ada.page.wait_for_function("() => navigator.serviceWorker.controller !== null")
+    ada.set_offline(True)
+    ada.page.get_by_role("link", name="other").click()
+    expect(ada.page.get_by_text("The messages could not be loaded")).to_be_visible()
+    field(ada.page).fill("later")
+    field(ada.page).press("Enter")
+    expect(message(ada.page, "later")).to_have_class(re.compile("waits"))
+    ada.set_offline(False)
+    expect(log(ada.page).locator("[data-message] .text")).to_have_text(["earlier", "later"])

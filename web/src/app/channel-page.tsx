@@ -86,7 +86,9 @@ function Beginning({ channel }: { channel: Channel }): ReactNode {
     return found !== undefined && found.owner_id === client.store.me.get()?.id && (found.member_count ?? 1) <= 1;
   }, [guild]);
   return guild && isAlone ? (
-    <FirstSteps guild={guild} link={<InviteLink guild={guild} channel={channel.id} />} />
+    <Part>
+      <FirstSteps guild={guild} link={<InviteLink guild={guild} channel={channel.id} />} />
+    </Part>
   ) : null;
 }
 

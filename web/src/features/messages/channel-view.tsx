@@ -65,7 +65,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
     [channel],
   );
   const messages = timeline?.messages ?? noMessages;
-  const isWhole = timeline !== undefined && !timeline.hasOlder && !timeline.loading;
+  const isWhole = timeline !== undefined && !timeline.hasOlder && !timeline.loading && !timeline.error;
   const rows = useMemo(() => visit.rows.of(messages, pending, isWhole), [visit, messages, pending, isWhole]);
 
   const first = useRef(message);
@@ -185,7 +185,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
       <div className="conversation" onKeyDown={key}>
         {!opened ? (
           <Loading />
-        ) : timeline?.error && messages.length === 0 ? (
+        ) : timeline?.error && isEmpty ? (
           <Failed error={timeline.error} channel={channel} />
         ) : (
           <List
@@ -201,7 +201,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
             onSight={(sight, place) => visit.saw(rows, sight, place)}
           />
         )}
-        {opened && timeline?.error && messages.length > 0 && <Failed error={timeline.error} channel={channel} />}
+        {opened && timeline?.error && !isEmpty && <Failed error={timeline.error} channel={channel} />}
         <Above visit={visit} />
         <Below visit={visit} />
       </div>
