@@ -133,6 +133,7 @@ def test_axe_finds_nothing_on_any_screen(server, people):
         found.extend(f"{address}: two controls are called {name!r}" for name in person.page.evaluate(ALIKE))
         for scheme in ("light", "dark"):
             person.page.emulate_media(color_scheme=scheme)
+            expect(person.page.locator("html")).to_have_attribute("data-theme", scheme)
             found.extend(person.ask_axe(f"{address} ({scheme})", colors=scheme == "dark"))
 
     for address in ("/register", "/login", f"/invite/{code}"):

@@ -145,6 +145,13 @@ class Person:
         """The findings of axe on the screen. `colors`: nothing else has changed since it was asked last."""
         if not self.page.evaluate("'axe' in window"):
             self.page.evaluate(AXE_SCRIPT)
+        # Colours in the middle of a transition have any contrast. A change of theme begins its transitions in the next frame.
+        self.page.evaluate(
+            """async () => {
+                await new Promise(requestAnimationFrame);
+                for (const one of document.getAnimations()) if (one.effect.getTiming().iterations < Infinity) one.finish();
+            }"""
+        )
         options = {"runOnly": ["color-contrast", "link-in-text-block"]} if colors else {}
         found = self.page.evaluate("(options) => axe.run(options)", options)["violations"]
         return [f"{screen}: {one['id']}: {one['help']} {[node['target'] for node in one['nodes'][:5]]}" for one in found]
