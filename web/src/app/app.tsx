@@ -32,7 +32,7 @@ export function App() {
   if (phase === "out") cameIn.current = true;
   return (
     <>
-      <Part of={address.get()}>
+      <Part of={address.get()} waiting={<Starting />}>
         {phase === "starting" ? (
           <Starting />
         ) : phase === "out" ? (

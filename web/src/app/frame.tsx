@@ -70,7 +70,7 @@ export function Frame({ place }: { place: Place }) {
       <Rail open={guild} />
       <Side guild={guild} channel={channel} isFriends={place.at === "friends"} isPage={showsList && !isWide} />
       <main className="page" id="page" tabIndex={-1}>
-        <Part of={`${guild} ${channel} ${place.at}`}>
+        <Part of={`${guild} ${channel} ${place.at}`} waiting={<div className="page-waits" aria-busy="true" />}>
           {/* In a channel they stand below its name. */}
           {!isChannel && <Strips />}
           {isChannel ? (

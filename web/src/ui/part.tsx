@@ -16,6 +16,9 @@ interface PartProps {
 /** Grows whenever somebody wants a part that failed once more: code that could not be loaded is then asked for again. */
 let tries = 0;
 
+/** The parts on the page, which are drawn anew when code arrives: left to itself, React shows a placeholder for 300 ms at least. */
+const parts = new Set<Part>();
+
 /** A piece of the page that may fail on its own: it then says so and offers another try, and the rest goes on. */
 export class Part extends Component<PartProps, { error: unknown; of: string | undefined }> {
   override state = { error: undefined as unknown, of: this.props.of };
@@ -28,6 +31,14 @@ export class Part extends Component<PartProps, { error: unknown; of: string | un
     if (props.of === state.of) return null;
     if (state.error) tries += 1;
     return { error: undefined, of: props.of };
+  }
+
+  override componentDidMount() {
+    parts.add(this);
+  }
+
+  override componentWillUnmount() {
+    parts.delete(this);
   }
 
   override componentDidCatch(error: unknown) {
@@ -71,6 +82,7 @@ export function lazily<P extends object>(load: () => Promise<ComponentType<P>>):
     question.promise.then(
       (view) => {
         loaded = view;
+        for (const part of parts) part.forceUpdate();
       },
       () => {
         question.failed = true;
