@@ -10,6 +10,7 @@ export const welcomeWords = table(
     joinHint: "Open the link that you got, or paste it here.",
     friend: "Find a friend",
     friendHint: "Write to somebody whose name you know.",
+    settings: "Settings",
   },
   {
     welcome: (name: string) => `Willkommen, ${name}`,
@@ -20,5 +21,6 @@ export const welcomeWords = table(
     joinHint: "Öffne den Link, den du bekommen hast, oder füge ihn hier ein.",
     friend: "Jemanden finden",
     friendHint: "Schreib jemandem, dessen Namen du kennst.",
+    settings: "Einstellungen",
   },
 );

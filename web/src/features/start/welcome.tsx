@@ -2,6 +2,8 @@ import { show } from "../../core/overlays";
 import { addressOf } from "../../core/places";
 import { client } from "../../core/start";
 import { go } from "../../ui/address";
+import { Link } from "../../ui/link";
+import { sideBySide, useMedia } from "../../ui/media";
 import { useTitle } from "../../ui/title";
 import { useValue } from "../../ui/value";
 import { Way } from "../../ui/way";
@@ -13,6 +15,7 @@ export function Welcome() {
   const words = useWords(welcomeWords);
   const name = useValue(() => client.store.me.get()?.global_name || client.store.me.get()?.username || "", []);
   const title = words.welcome(name);
+  const isWide = useMedia(sideBySide);
   useTitle(title);
   return (
     <section className="start">
@@ -38,6 +41,12 @@ export function Welcome() {
           onClick={() => go(addressOf({ at: "friends" }))}
         />
       </div>
+      {/* A phone shows no list beside this screen, and so no other way to the language or to logging out. */}
+      {!isWide && (
+        <Link className="button quiet" to={addressOf({ at: "settings" })}>
+          {words.settings}
+        </Link>
+      )}
     </section>
   );
 }
