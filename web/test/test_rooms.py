@@ -45,7 +45,7 @@ def test_the_first_evening_by_keyboard_alone(server, people):
     """From registering to a channel for insiders: nobody touches a mouse."""
     keys = Keys()
     ada = people("ada", server.nodes[0])
-    lin = people("lin", server.nodes[0])
+    lin = people("lin", server.nodes[-1])
     page = ada.go("/register")
     password = page.get_by_role("textbox", name="Password")
     keys.write(page.get_by_label("Name", exact=True), ada.name)
@@ -99,7 +99,7 @@ def test_a_server_in_the_local_network(server, people):
 
 def test_axe_finds_nothing_on_any_screen(server, people):
     ada = people("ada", server.nodes[0])
-    lin = people("lin", server.nodes[0])
+    lin = people("lin", server.nodes[-1])
     ada.register()
     lin.register()
     guild, channel = make_guild(ada)
@@ -133,6 +133,7 @@ def test_axe_finds_nothing_on_any_screen(server, people):
         found.extend(f"{address}: two controls are called {name!r}" for name in person.page.evaluate(ALIKE))
         for scheme in ("light", "dark"):
             person.page.emulate_media(color_scheme=scheme)
+            expect(person.page.locator("html")).to_have_attribute("data-theme", scheme)
             found.extend(person.ask_axe(f"{address} ({scheme})", colors=scheme == "dark"))
 
     for address in ("/register", "/login", f"/invite/{code}"):
@@ -203,8 +204,9 @@ def test_addresses_titles_and_the_focus(server, people):
     page.keyboard.press("Control+k")
     field = page.get_by_role("dialog").get_by_role("combobox")
     field.fill("gen")
-    composing = "(field) => field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, isComposing: true }))"
-    field.evaluate(composing)
+    composing = "(field, state) => field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, ...state }))"
+    for state in ({"isComposing": True}, {"keyCode": 229}):
+        field.evaluate(composing, state)
     expect(field).to_be_visible()
     page.keyboard.press("Enter")
     expect(page).to_have_url(re.compile(f"/channels/{guild}/{channel}$"))
@@ -226,7 +228,7 @@ def test_addresses_titles_and_the_focus(server, people):
 def test_running_a_community(server, people):
     """Channels, order, roles, access, time-outs and bans, each seen by the one whom it concerns."""
     ada = people("ada", server.nodes[0])
-    lin = people("lin", server.nodes[0])
+    lin = people("lin", server.nodes[-1])
     ada.register()
     lin.register()
     guild, channel = make_guild(ada)
@@ -272,10 +274,8 @@ def test_running_a_community(server, people):
     go(page, f"/channels/{guild}/{channel}")
     page.get_by_role("link", name="hut keys").focus()
     page.keyboard.press("Alt+ArrowUp")
-    names = "[...document.querySelectorAll('.channel .name')].map((name) => name.textContent).join()"
     for person in (page, other):
-        expect(person.locator(".channels li").first).to_contain_text("hut keys")
-        assert person.evaluate(names) == "hut keys,general"
+        expect(person.locator(".channel .name")).to_have_text(["hut keys", "general"])
 
     page.get_by_role("complementary", name="Members").get_by_role("button", name=lin.name).click()
     page.get_by_role("button", name=re.compile("^What you can do")).click()
@@ -420,8 +420,9 @@ def test_from_right_to_left(server, people, width):
     ada = people("ada", server.nodes[0], viewport={"width": width, "height": 740})
     ada.register()
     guild, channel = make_guild(ada)
-    page = ada.go()
-    page.evaluate("document.documentElement.dir = 'rtl'")
+    page = ada.go("/settings/language")
+    page.get_by_role("switch", name="From right to left").check()
+    expect(page.locator("html")).to_have_attribute("dir", "rtl")
     go(page, f"/channels/{guild}")
     rail = page.get_by_role("navigation", name="Communities")
     expect(rail).to_be_visible()

@@ -26,13 +26,15 @@ import { snapshot, snapshotKey } from "./store/snapshot";
 const regularly = 10_000;
 const soon = 2000;
 const rarely = 30_000;
+/** The length of a message on nodes of earlier builds, which do not tell it. */
+const usualLength = 2000;
 const loginKey = "flux.login";
 
 /** Joins the parts of core: what one of them tells goes to the others from here. */
 export class FluxClient implements Client {
   readonly phase = new Cell<Phase>("starting");
   readonly isTold = new Cell(false);
-  readonly limits = new Cell<Limits>({ fileSize: 25 << 20, files: 10, text: 2000 });
+  readonly limits = new Cell<Limits>({ fileSize: 25 << 20, files: 10, text: usualLength });
   readonly remembers = new Cell(true);
   readonly upgrade = new Cell<(() => void) | null>(null);
   readonly queries = queries;
@@ -108,6 +110,7 @@ export class FluxClient implements Client {
     setInterval(() => {
       this.histories.save();
       this.store.look(Date.now());
+      if (this.#gateway.isOpen) void this.histories.repair();
     }, regularly);
     addEventListener("storage", ({ key }) => {
       if (key === loginKey) this.#heardLogin(readLogin());
@@ -133,6 +136,7 @@ export class FluxClient implements Client {
         notices: this.notices,
         upgrade: this.upgrade,
         attended: (present) => this.#gateway.attended(present),
+        woken: () => this.wake(),
       });
     } catch {
       // The line broke while it loaded: everything else works, and the next visit has it.
@@ -255,7 +259,11 @@ export class FluxClient implements Client {
   async #askLimits(): Promise<void> {
     const { limits } = await this.api.get<Gate>("/gateway").catch((): Gate => ({}));
     if (!limits) return;
-    this.limits.set({ fileSize: limits.attachment_size, files: limits.attachments, text: limits.message_length });
+    this.limits.set({
+      fileSize: limits.attachment_size,
+      files: limits.attachments,
+      text: limits.message_length ?? usualLength,
+    });
   }
 
   /** Another tab has logged in, or out. */
@@ -284,10 +292,12 @@ export class FluxClient implements Client {
         this.#missing.clear();
         void this.#askLimits();
         this.#companions?.look();
-        void this.histories.renewed();
+        void this.histories.renewed().then(() => this.histories.repair());
         this.outbox.connected();
         return;
       case "RESUMED":
+        this.#companions?.look();
+        void this.histories.repair();
         this.histories.flush();
         this.outbox.connected();
         return;
@@ -318,7 +328,7 @@ export class FluxClient implements Client {
 
 /** The part of the `GET /gateway` response that is used here. */
 interface Gate {
-  limits?: { attachment_size: number; attachments: number; message_length: number };
+  limits?: { attachment_size: number; attachments: number; message_length?: number };
 }
 
 const fetchNow: typeof fetch = (...request) => fetch(...request);
