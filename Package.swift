@@ -211,7 +211,7 @@ let package = Package(
         .testTarget(
             name: "SystemTests",
             dependencies: [
-                "FluxCore", "FluxFuzzing", "CZlib", nioCore, nioPosix, nioHTTP1, concurrencyHelpers,
+                "FluxCore", "FluxFuzzing", "FluxTestSupport", "CZlib", nioCore, nioPosix, nioHTTP1, concurrencyHelpers,
                 .target(name: "flux"),
                 .target(name: "flux-bench"),
             ],

@@ -283,13 +283,11 @@ import Testing
             let fast = try await RawClient(port: port.port, group: port.group)
             try await fast.identify()
             try await slow.stopReading()
-            var sent = 0
-            while !port.sessions.journal.withLockedValue({ $0.contains("detach nil") }) {
-                #expect(sent < 5_000)
+            for sent in stride(from: 5, through: 300, by: 5) {
                 port.sessions.deliver(bodies(5, size: 10_000))
-                sent += 5
                 try await expectDispatches(fast, (sent - 3)...(sent + 1))
             }
+            try await port.sessions.waitForCutOff()
             try await fast.send(.text(#"{"op":1,"d":null}"#))
             #expect(try await fast.payload() == #"{"op":11,"s":null,"t":null,"d":null}"#)
             try await slow.startReading()

@@ -241,11 +241,8 @@ import Testing
                 do { try await client.send(flood) } catch { break }
             }
             #expect(rounds < 20_000)
-            for _ in 0..<2_000 where !port.sessions.journal.withLockedValue({ $0.contains("detach nil") }) {
-                try await Task.sleep(for: .milliseconds(5))
-            }
             // It was closed without a code from the client: its session may be resumed.
-            #expect(port.sessions.journal.withLockedValue { $0.contains("detach nil") })
+            try await port.sessions.waitForCutOff()
         }
     }
 
@@ -262,15 +259,10 @@ import Testing
             _ = try await slow.frame()
             try await slow.stopReading()
             var random = SeededGenerator(seed: 5)
-            var sent = 0
-            while !port.sessions.journal.withLockedValue({ $0.contains("detach nil") }), sent < 4_000 {
-                // Hardly compresses: half of it is left.
-                let noise = (0..<8_000).map { _ in UInt8.random(in: 0x23...0x5B, using: &random) }
-                port.sessions.deliver(["\"\(String(decoding: noise, as: UTF8.self))\""])
-                sent += 1
-                if sent.isMultiple(of: 20) { try await Task.sleep(for: .milliseconds(10)) }
-            }
-            #expect(sent < 4_000)
+            // Longer than the window of zlib, so that it hardly compresses however often it is sent.
+            let noise = (0..<40_000).map { _ in UInt8.random(in: 0x23...0x5B, using: &random) }
+            port.sessions.deliver(Array(repeating: "\"\(String(decoding: noise, as: UTF8.self))\"", count: 100))
+            try await port.sessions.waitForCutOff()
             try await slow.startReading()
             try await slow.waitForClose()
         }

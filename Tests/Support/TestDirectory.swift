@@ -6,7 +6,7 @@ import NIOConcurrencyHelpers
 /// behind is recognised.
 enum TestDirectory {
     private static let prefix = "flux-test-"
-    private static let path = "/tmp/\(prefix)\(ProcessInfo.processInfo.processIdentifier)"
+    private static let path = "\(ScratchPlace.path)/\(prefix)\(ProcessInfo.processInfo.processIdentifier)"
 
     static var configuration: PrivatePostgres.Configuration {
         var configuration = PrivatePostgres.Configuration(dataDirectory: path)
@@ -42,11 +42,12 @@ enum TestDirectory {
 
     /// Stops the servers of test processes that are gone, and removes their files.
     static func removeAbandoned() {
-        for name in (try? FileManager.default.contentsOfDirectory(atPath: "/tmp")) ?? [] where name.hasPrefix(prefix) {
+        for name in (try? FileManager.default.contentsOfDirectory(atPath: ScratchPlace.path)) ?? []
+        where name.hasPrefix(prefix) {
             guard let owner = Int32(name.dropFirst(prefix.count)), kill(owner, 0) == -1, errno == ESRCH else {
                 continue
             }
-            let directory = "/tmp/\(name)"
+            let directory = "\(ScratchPlace.path)/\(name)"
             let own = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
             for place in [directory] + own.map({ "\(directory)/\($0)" }) { endServer(in: place) }
             try? FileManager.default.removeItem(atPath: directory)

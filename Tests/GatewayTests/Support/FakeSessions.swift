@@ -2,6 +2,7 @@ import FluxCore
 import FluxRealtime
 import NIOConcurrencyHelpers
 import NIOCore
+import Testing
 
 @testable import FluxGateway
 
@@ -17,6 +18,15 @@ final class FakeSessions: SessionService, @unchecked Sendable {
 
     init(eventLoops: [any EventLoop]) {
         self.eventLoops = eventLoops
+    }
+
+    /// Waits until a connection has let go of its session without a close frame. A client that does not read is given seconds.
+    func waitForCutOff() async throws {
+        let end = ContinuousClock.now + .seconds(120)
+        while !journal.withLockedValue({ $0.contains("detach nil") }) {
+            try #require(ContinuousClock.now < end, "no connection was cut off")
+            try await Task.sleep(for: .milliseconds(20))
+        }
     }
 
     func record(_ entry: String) {

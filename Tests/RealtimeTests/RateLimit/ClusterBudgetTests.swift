@@ -50,9 +50,10 @@ import Testing
             let others = cluster.nodes.indices.filter { $0 != owner }
             for other in others { cluster.network.cut(cluster.nodes[owner].id, cluster.nodes[other].id) }
             let share = 50 / BorrowedBudget.ownShare
-            for other in others {
-                try await expect(share, of: allowed(60, of: user, on: [cluster.nodes[other]]), cluster)
-            }
+            // Side by side, as each waits long for the lender.
+            async let first = allowed(60, of: user, on: [cluster.nodes[others[0]]])
+            async let second = allowed(60, of: user, on: [cluster.nodes[others[1]]])
+            for count in await [first, second] { try expect(share, of: count, cluster) }
             try await expect(50, of: allowed(60, of: user, on: [cluster.nodes[owner]]), cluster)
         }
     }

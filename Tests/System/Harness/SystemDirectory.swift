@@ -1,7 +1,8 @@
+import FluxTestSupport
 import Foundation
 import NIOConcurrencyHelpers
 
-/// A directory below /tmp for the files of one process under test, removed with whatever still runs in it.
+/// A directory for the files of one process under test, removed with whatever still runs in it.
 ///
 /// Its name holds the id of the test process, and a file in it the ids of what was started: when a test process was
 /// killed, the next one ends what it left behind.
@@ -19,7 +20,7 @@ final class SystemDirectory: Sendable {
             Self.removeAbandoned()
             atexit { SystemDirectory.removeAll(of: getpid()) }
         }
-        path = "/tmp/\(Self.prefix)\(getpid())-\(number)"
+        path = "\(ScratchPlace.path)/\(Self.prefix)\(getpid())-\(number)"
         try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
     }
 
@@ -55,12 +56,12 @@ final class SystemDirectory: Sendable {
     }
 
     private static func directories() -> [(path: String, owner: pid_t)] {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: "/tmp")) ?? []
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: ScratchPlace.path)) ?? []
         return names.compactMap { name in
             guard name.hasPrefix(prefix), let number = name.dropFirst(prefix.count).split(separator: "-").first,
                 let owner = pid_t(number)
             else { return nil }
-            return ("/tmp/" + name, owner)
+            return ("\(ScratchPlace.path)/\(name)", owner)
         }
     }
 
