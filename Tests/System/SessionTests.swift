@@ -141,31 +141,26 @@ import Testing
     }
 
     @Test(arguments: Kind.allCases) func aClientThatDoesNotReadIsClosedAndResumes(kind: Kind) async throws {
-        try await withNode { node in
+        let limits = ["--set", "limits.slow_consumer=256KiB", "--set", "limits.replay_bytes=2MiB"]
+        try await withNode(NodeProcess.Options(arguments: limits)) { node in
             let population = try await Population.make(on: node, people: 4)
             let channel = try #require(population.channels.first)
             let slow = node.gateway(population.people[1], kind.options(receiveBuffer: 4096))
             let others = [node.gateway(population.people[2]), node.gateway(population.people[3], kind.options())]
             try await slow.identify()
             for other in others { try await other.identify() }
-            // While a session opens more may wait for its client.
-            try await Task.sleep(for: .seconds(11))
+            slow.send(1, JSON(slow.lastSequence ?? 0))
+            try await slow.stopReading()
+            // More than a session keeps for a client that is away, and less than for one that is behind.
             try await Load.run(
                 on: node, by: population.people[0], in: channel, senders: 4, overSockets: true, length: 1900
-            ) { load in
-                try await load.flow(20)
-                slow.send(1, JSON(slow.lastSequence ?? 0))
-                try await slow.stopReading()
-                _ = try await eventually("the slow client to be closed", within: .seconds(300)) {
-                    () async throws -> Bool? in
-                    let closed = try await node.metric("flux_gateway_slow_consumers_total") ?? 0
-                    return closed >= 1 ? true : nil
-                }
-                for other in others { #expect(other.isConnected) }
-                try await load.flow(10)
-                try await slow.resetTCP()
-                try await slow.resume()
+            ) { try await $0.flow(1_000) }
+            _ = try await eventually("the slow client to be closed", within: .seconds(120)) {
+                try await node.metric("flux_gateway_slow_consumers_total") ?? 0 >= 1 ? true : nil
             }
+            for other in others { #expect(other.isConnected) }
+            try await slow.resetTCP()
+            try await slow.resume()
             try await finish([slow] + others, node, by: population.people[0], in: channel)
             #expect(slow.dispatches.count { $0.kind == "RESUMED" } == 1)
             // Nobody else had to come back.
@@ -182,11 +177,8 @@ import Testing
             let lively = node.gateway(population.people[2])
             try await silent.identify()
             try await lively.identify()
+            _ = try await eventually("the end of the silent connection", within: .seconds(180)) { silent.closeCode }
             try await Load.run(on: node, by: population.people[0], in: channel, senders: 1) { load in
-                _ = try await eventually("the end of the silent connection", within: .seconds(180)) {
-                    () async throws -> Bool? in
-                    silent.closeCode != nil ? true : nil
-                }
                 #expect(silent.closeCode == 4009)
                 #expect(lively.isConnected)
                 try await load.flow(20)

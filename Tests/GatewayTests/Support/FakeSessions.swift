@@ -111,7 +111,7 @@ final class FakeSession: SessionHandle {
         }
     }
 
-    func holdBack(after sequence: UInt64) {}
+    func holdBack() {}
 
     func following(_ sequence: UInt64) -> FollowingDispatch {
         guard sequence < self.sequence else { return .none }

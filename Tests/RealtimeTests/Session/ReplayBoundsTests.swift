@@ -67,18 +67,18 @@ import Testing
         func event() -> StreamEvent { StreamEvent(kind: .messageCreate, body: []) }
         var ring = ReplayRing(maximumCount: 10, maximumCost: 1 << 20)
         for _ in 0..<20 { _ = ring.append(event()) }
-        ring.owe(after: 15)
+        ring.isOwing = true
         for _ in 0..<30 { _ = ring.append(event()) }
-        // Those that the client was given go first.
-        #expect(ring.count == 35)
-        #expect(ring.dispatch(after: 14) == nil)
-        #expect(ring.dispatch(after: 15) != nil)
+        // Those that the client was given stay too: they may lie unread in its socket.
+        #expect(ring.count == 40)
+        #expect(ring.dispatch(after: 9) == nil)
+        #expect(ring.dispatch(after: 10) != nil)
         #expect(ring.dispatch(after: 49) != nil)
         #expect(ring.dispatch(after: 50) == nil)
         for _ in 0..<20 { _ = ring.append(event()) }
         #expect(ring.count == 40)
         #expect(ring.dispatch(after: 15) == nil)
-        ring.owe(after: nil)
+        ring.isOwing = false
         _ = ring.append(event())
         #expect(ring.count == 10)
     }

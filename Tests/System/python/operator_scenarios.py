@@ -139,7 +139,7 @@ def metrics(site):
         status, kind, text = site.get("/metrics")
         assert (status, kind) == (200, "text/plain; version=0.0.4; charset=utf-8"), (status, kind)
         return text
-    text = until("a commit that was counted", lambda: (t := samples()) if re.search(
+    text = until("a commit that was counted", lambda: samples() if re.search(
         r"^flux_live_to_final_seconds_count.* [1-9]", samples(), re.M) else None)
     assert text.endswith("\n")
     kinds, helped, family, seen = {}, set(), None, set()

@@ -11,7 +11,7 @@ enum ChannelCalls {
     static let relationshipsChanged = ActorCall<ChannelActor, Nothing, Nothing>(number: 2, isIdempotent: true)
     /// Who may write in a DM may be others than before.
     static let admissionsChanged = ActorCall<ChannelActor, Nothing, Nothing>(
-        number: 5, isIdempotent: true, wakes: false)
+        number: 5, isIdempotent: true, wakes: false, since: WireVersion(rawValue: 2))
     /// Asks for the entries of a conversation's log after the last one that a recipient was shown.
     static let missed = ActorCall<ChannelActor, DirectQuestion, DirectCorrection>(number: 4, isIdempotent: true)
 

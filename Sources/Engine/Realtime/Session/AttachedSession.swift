@@ -47,7 +47,7 @@ final class AttachedSession: SessionHandle {
         return true
     }
 
-    func holdBack(after sequence: UInt64) { held?.holdBack(after: sequence) }
+    func holdBack() { held?.holdBack() }
 
     func following(_ sequence: UInt64) -> FollowingDispatch { held?.following(sequence) ?? .none }
 

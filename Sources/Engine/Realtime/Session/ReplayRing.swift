@@ -16,8 +16,8 @@ package struct ReplayRing {
     package private(set) var cost = 0
     package let maximumCount: Int
     package let maximumCost: Int
-    /// The first dispatch that the connection let pass; nil when it let none pass.
-    private var firstOwed: UInt64?
+    /// Whether the connection has let dispatches pass that it has not asked for yet.
+    package var isOwing = false
 
     private static let patience = 4
 
@@ -46,19 +46,16 @@ package struct ReplayRing {
         lastSequence += UInt64(run.events.count)
         count += run.events.count
         cost += run.cost
-        if firstOwed == nil { dropOldest(count - max(1, maximumCount)) }
+        if !isOwing { dropOldest(count - max(1, maximumCount)) }
         while isOverfull { dropOldest() }
         return first
     }
 
     private var isOverfull: Bool {
-        guard count > maximumCount || cost > maximumCost, count > 1 else { return false }
-        guard let firstOwed, firstOwed <= oldest else { return true }
-        return count > maximumCount * Self.patience || cost > maximumCost * Self.patience
+        // Dispatches in the socket's buffers are older than those that wait here, and a client that is cut off needs them too.
+        let factor = isOwing ? Self.patience : 1
+        return count > 1 && (count > maximumCount * factor || cost > maximumCost * factor)
     }
-
-    /// The connection lets everything after `sequence` pass; nil: nothing any more.
-    package mutating func owe(after sequence: UInt64?) { firstOwed = sequence.map { $0 + 1 } }
 
     /// The dispatch after `sequence`; nil if it is no longer held, or not there yet.
     package func dispatch(after sequence: UInt64) -> StreamEvent? {

@@ -81,7 +81,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         let hold = AttachedSession(self)
         self.hold = hold
         self.transport = transport
-        ring.owe(after: nil)
+        ring.isOwing = false
         return hold
     }
 
@@ -109,16 +109,15 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         transport?.deliver(event, sequence: sequence)
     }
 
-    /// The connection lets dispatches pass from the one after `sequence` on.
-    func holdBack(after sequence: UInt64) { ring.owe(after: sequence) }
+    /// The connection lets dispatches pass until it asks for them.
+    func holdBack() { ring.isOwing = true }
 
     /// Returns the dispatch after `sequence`, for a connection that skipped it.
     func following(_ sequence: UInt64) -> FollowingDispatch {
         guard sequence < ring.lastSequence else {
-            ring.owe(after: nil)
+            ring.isOwing = false
             return .none
         }
-        ring.owe(after: sequence)
         return ring.dispatch(after: sequence).map(FollowingDispatch.event) ?? .lost
     }
 

@@ -22,8 +22,8 @@ public protocol SessionHandle: AnyObject {
     /// - Returns: false if `d` has no usable channel id or nonce, so that no answer could name it (close 4002).
     func send(_ body: JSON) -> Bool
 
-    /// The client has enough to read: the connection takes no dispatch after `sequence` before it asks for it.
-    func holdBack(after sequence: UInt64)
+    /// The client has enough to read: the connection takes no further dispatch before it asks for it.
+    func holdBack()
 
     /// The dispatch after `sequence`, for a connection that held back.
     func following(_ sequence: UInt64) -> FollowingDispatch

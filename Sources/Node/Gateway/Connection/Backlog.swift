@@ -4,7 +4,7 @@
 /// no memory however many come in one turn; it asks the session for them when the client has read on.
 ///
 /// That so much waits does not make a client slow: it may have had no chance to read. Too slow is who
-/// - takes nothing while the loop looks `patience` times, a second apart, and more than the limit waits;
+/// - takes nothing while the loop looks `patience` times, about two seconds apart, and more than the limit waits;
 /// - leaves more than the limit of answers to what it said itself, which nobody else holds;
 /// - has fallen behind what its session holds, which the connection finds out when it asks.
 struct Backlog {

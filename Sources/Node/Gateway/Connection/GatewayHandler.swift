@@ -474,7 +474,7 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     private func took(upTo sequence: UInt64) {
         lastSequence = sequence
         if backlog.took(unsent: unsent) {
-            session?.holdBack(after: sequence)
+            session?.holdBack()
             watch()
         }
     }
