@@ -1,5 +1,5 @@
-# One of several nodes on machines of their own, with a Postgres and an object store beside them. The same file on every
-# machine but for `name` and the two addresses, which FLUX_NAME, FLUX_CLUSTER_LISTEN and FLUX_ADMIN_LISTEN may set instead.
+# One node of a cluster with a shared Postgres and object store. Only `name` and the node's addresses differ between
+# machines; FLUX_NAME, FLUX_CLUSTER_LISTEN and FLUX_ADMIN_LISTEN can set them.
 #
 #   first node    flux node run --config /etc/flux/node.yaml
 #   every other   flux node join FIRST:7400 --token-file TOKEN_FILE --config /etc/flux/node.yaml
@@ -24,6 +24,7 @@ database:
   connections: 8
   lanes: 2
 
+# Without a bucket, every node keeps a full copy of the files in its own directory.
 storage:
   kind: s3
   s3:
@@ -34,6 +35,7 @@ storage:
     access_key_file: /etc/flux/s3-access-key
     secret_key_file: /etc/flux/s3-secret-key
 
+# A shared setting: the cluster keeps one value for all nodes. See `flux config shared` and `flux config set`.
 auth:
   registration: closed
 

@@ -101,8 +101,10 @@ package struct ConversationLogs {
     /// Before the first event: a conversation as it is stored.
     package mutating func begin(_ channel: Channel) { place(DirectHead(channel), of: channel.id, isFinal: true) }
 
-    /// Before the first event, and after all conversations have begun: what a former owner has shown, whose listeners are on their way
-    /// here and go on from there. More may be stored by now: what was committed while the user changed hands.
+    /// Restores how far the former owner has shown each conversation. Call it after every `begin` and before the first event.
+    ///
+    /// Its listeners go on from there. A message that was committed while the user changed hands is stored but was never shown, so
+    /// starting from the stored head would skip it (I6).
     package mutating func recall(_ memory: [ChannelID: DirectHead]) -> [Step] {
         isExpecting = true
         var steps: [Step] = []

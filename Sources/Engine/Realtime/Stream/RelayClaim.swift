@@ -1,7 +1,9 @@
 import FluxCluster
 import FluxCore
 
-/// A node holds that it is sent a stream, by this registration, and that it has all of it up to a position.
+/// A node's periodic report that it follows a stream, under this registration and up to this position.
+///
+/// A short cut can swallow a stream's last events together with its head. If nothing follows, only this position reveals the gap (I6).
 package struct RelayClaim: WireCodable, Equatable {
     package var key: StreamKey
     package var registration: UInt64

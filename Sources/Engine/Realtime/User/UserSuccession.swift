@@ -33,7 +33,10 @@ package struct UserSuccession {
         self.start = start
     }
 
-    /// Something is missing in what comes after this event: nobody who has come no further can go on.
+    /// Marks a gap after this event. A relay that has come no further begins anew.
+    ///
+    /// An owner without listeners does not fetch the events of a DM that it missed. A relay that could not reach it meanwhile would
+    /// otherwise go on behind that gap (I6).
     package mutating func passedOver(after position: StreamPosition) { gap = position }
 
     /// How the stream goes on.
