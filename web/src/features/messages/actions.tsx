@@ -126,7 +126,17 @@ function markUnread(message: Message, room: Room): void {
   room.markUnread();
   const before = idAt(timeOf(message.id));
   const path = `/channels/${message.channel_id}/messages/${before}/ack`;
-  attempt(words(messageWords).notMarked, () => client.api.post(path, { token: null, manual: true }));
+  const mark = (state: object) => client.foresee("MESSAGE_ACK", { channel_id: message.channel_id, ...state });
+  attempt(words(messageWords).notMarked, async () => {
+    const former = client.store.readStates.peek(message.channel_id);
+    mark({ message_id: before });
+    try {
+      await client.api.post(path, { token: null, manual: true });
+    } catch (error) {
+      if (former) mark({ message_id: former.last_message_id, mention_count: former.mention_count });
+      throw error;
+    }
+  });
 }
 
 export function askToRemove(message: Message): void {
