@@ -29,8 +29,9 @@ struct PlanTests {
             try await fill(database)
             for query in Self.hot {
                 let plan = try await plan(of: query, in: database)
-                // The partition without an upper bound is empty by design; reading its no pages is the cheapest there is.
-                let scans = plan.filter { $0.contains("Seq Scan") && !$0.contains("_future ") }
+                // Partitions for the coming weeks are empty, and there are more of them as the calendar goes on. They cost nothing to read.
+                let empty = /_future |_p\d+ .*cost=0\.00\.\.0\.00\b/
+                let scans = plan.filter { $0.contains("Seq Scan") && !$0.contains(empty) }
                 #expect(scans.isEmpty, "\(query.name):\n\(plan.joined(separator: "\n"))")
             }
         }
