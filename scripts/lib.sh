@@ -93,3 +93,25 @@ wait_until_ready() {
     done
     return 1
 }
+
+# side_by_side COMMAND WORD...: runs the command once for each word, all at once; fails if one of them does.
+side_by_side() {
+    local command=$1 word job jobs=() status=0
+    shift
+    for word in "$@"; do
+        "$command" "$word" &
+        jobs+=($!)
+    done
+    for job in "${jobs[@]}"; do wait "$job" || status=1; done
+    return "$status"
+}
+
+# need_python NAME REQUIREMENTS: makes .build/venv-NAME with these packages, unless it has them.
+need_python() {
+    local venv=.build/venv-$1
+    if ! [ -x "$venv/bin/python" ] || ! cmp -s "$2" "$venv/installed.txt"; then
+        python3 -m venv --clear "$venv"
+        "$venv/bin/pip" install --quiet --disable-pip-version-check --no-compile -r "$2"
+        cp "$2" "$venv/installed.txt"
+    fi
+}
