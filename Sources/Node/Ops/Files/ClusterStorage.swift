@@ -36,7 +36,10 @@ final class ClusterStorage: ObjectStorage {
 
     func open(_ key: ObjectKey, range: RequestedRange?) async throws(StorageError) -> OpenObject? {
         if let object = try await own.open(key, range: range) { return object }
-        guard let peers = try? await peers() else { throw .unavailable("Postgres cannot say who else has files") }
+        guard let peers = try? await peers(), let isDeleted = try? await copies.isDeleted(key.description) else {
+            throw .unavailable("Postgres cannot say who else has files")
+        }
+        guard !isDeleted else { return nil }
         var answers = 0
         for peer in peers where peer.isLiving {
             do {

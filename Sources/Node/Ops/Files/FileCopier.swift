@@ -59,7 +59,9 @@ struct FileCopier: Sendable {
 
     /// - Returns: false if the copy has to wait for its source.
     private func make(_ copy: FileCopies.Copy, isSourceLiving: Bool) async throws -> Bool {
-        guard let key = ObjectKey(path: copy.key), try await storage.own.open(key, range: nil) == nil else {
+        guard let key = ObjectKey(path: copy.key), try await storage.own.open(key, range: nil) == nil,
+            try await !storage.copies.isDeleted(copy.key)
+        else {
             return true
         }
         guard isSourceLiving else { return false }

@@ -60,6 +60,11 @@ public struct FileCopies: Sendable {
         try await database.run(Statement(Queries.finish, [.int(node), .int(copy.source), .text(copy.key)]))
     }
 
+    /// Whether a file was deleted. Some nodes may still have it for a moment.
+    public func isDeleted(_ key: String) async throws(StoreError) -> Bool {
+        try await !database.run(Statement(Queries.deleted, [.text(key)])).isEmpty
+    }
+
     /// Whether a file exists that has not reached this node.
     public func isAwaited(_ key: String) async throws(StoreError) -> Bool {
         try await !database.run(Statement(Queries.awaited, [.int(node), .text(key)])).isEmpty
@@ -120,11 +125,14 @@ public struct FileCopies: Sendable {
             DELETE FROM file_copies WHERE target = $1 AND source = $2 AND key = $3 AND NOT EXISTS (SELECT FROM deleted WHERE removal = 1)
             """, [.int2, .int2, .text], repeatable: true)
 
+        static let deleted = PreparedQuery(
+            "fileCopies.deleted", "SELECT name FROM files WHERE key = $1 AND removal > 0", [.text])
+
         static let awaited = PreparedQuery(
             "fileCopies.awaited",
             """
             SELECT peer FROM file_peers p JOIN file_copies c ON c.target = p.node AND c.source = p.peer AND c.key = $2
-            WHERE p.node = $1 AND NOT EXISTS (SELECT FROM files WHERE key = $2 AND removal > 0)
+            WHERE p.node = $1
             """, [.int2, .text])
 
         // A bucket outlives its nodes.
