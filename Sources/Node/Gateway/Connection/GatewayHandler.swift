@@ -512,10 +512,8 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
             context.close(promise: nil)
             return
         }
-        guard !isCollected() else { return }
-        writeRuns()
-        frames.seal()
-        guard !socket.isBusy else { return }
+        // Behind a full socket runs stay references.
+        guard !isCollected(), !socket.isBusy else { return }
         send(context)
     }
 
@@ -540,6 +538,8 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     }
 
     private func send(_ context: ChannelHandlerContext) {
+        writeRuns()
+        frames.seal()
         guard frames.byteCount > 0 else {
             sentEverything(context)
             return
@@ -552,6 +552,10 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
             sentEverything(context)
         case .full:
             loop.counters.fullSockets += 1
+            // The rest may wait long, and must not keep the loop's large buffer.
+            var rest = ByteBuffer()
+            rest.writeImmutableBuffer(frames.buffer)
+            loop.giveBack(frames.exchangeBuffer(for: rest))
             sendThroughChannel(context)
         case .useChannel:
             sendThroughChannel(context)
@@ -574,8 +578,6 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
         guard let context else { return }
         socket.channelHasSent(on: context, isSecure: isSecure)
         guard !isFlushDue else { return }
-        writeRuns()
-        frames.seal()
         send(context)
     }
 
