@@ -54,6 +54,9 @@ let package = Package(
         .systemLibrary(name: "CPNG", path: "Sources/CPNG", pkgConfig: "libpng", providers: [.apt(["libpng-dev"])]),
         .systemLibrary(name: "CWebP", path: "Sources/CWebP", pkgConfig: "libwebp", providers: [.apt(["libwebp-dev"])]),
 
+        // The part of the C library that gives freed memory back; Swift's own module leaves it out.
+        .systemLibrary(name: "CMalloc", path: "Sources/CMalloc"),
+
         // The crash reporter. It is C because it runs in a signal handler, where Swift's runtime may not.
         .target(name: "CCrash", path: "Sources/CCrash"),
 
@@ -114,7 +117,8 @@ let package = Package(
         .target(
             name: "FluxOps",
             dependencies: [
-                "CCrash", "CPNG", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxRealtime", "FluxGateway",
+                "CCrash", "CMalloc", "CPNG", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxRealtime",
+                "FluxGateway",
                 "FluxAPI",
                 hummingbird, lifecycle, nioCore, nioPosix, concurrencyHelpers, collections, logging, metrics,
                 .product(name: "HTTPTypes", package: "swift-http-types"),

@@ -74,6 +74,8 @@ public final class FluxNode: Sendable {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: configuration.loops ?? System.coreCount)
         CrashReport.cover(group)
         let lag = EventLoopLag(group: group, factory: metrics)
+        let trimming = Task { await FreedMemory.keepReturning() }
+        defer { trimming.cancel() }
         let process = ProcessMetrics()
         metrics.addCollector { process.collect(into: &$0) }
         metrics.addCollector { [engineMetrics] in engineMetrics.collect(into: &$0) }
