@@ -25,6 +25,7 @@ self.addEventListener("fetch", (event) => {
 });
 self.addEventListener("message", ({ data }) => {
   if (data === "upgrade") self.skipWaiting();
+  if (data === "claim") self.clients.claim();
 });
 self.addEventListener("notificationclick", (event) => {
   event.notification.close();

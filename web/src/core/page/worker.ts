@@ -25,6 +25,8 @@ export class Worker {
       this.#registration = registration;
       const offer = () => this.#offer(registration, container);
       offer();
+      // A page that was loading while the first worker took over has been missed by it.
+      void container.ready.then(({ active }) => container.controller || active?.postMessage("claim"));
       registration.addEventListener("updatefound", () => {
         registration.installing?.addEventListener("statechange", offer);
       });
