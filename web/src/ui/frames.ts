@@ -1,5 +1,6 @@
 import { useMemo, useSyncExternalStore } from "react";
 import { Derived } from "../core/reactive";
+import { Pace } from "./pace";
 
 /** So long a page in the background waits for a frame that does not come. */
 const patience = 200;
@@ -28,24 +29,35 @@ class Steady<T> {
   };
 
   readonly watch = (listener: () => void): (() => void) => {
+    const pace = new Pace();
     let frame = 0;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const stop = () => {
       cancelAnimationFrame(frame);
       clearTimeout(timer);
-      frame = 0;
+      timer = undefined;
     };
     const look = () => {
       stop();
       const value = this.#value.get();
       if (Object.is(value, this.#shown?.of)) return;
       this.#shown = { of: value };
+      const start = performance.now();
+      if (!document.hidden) {
+        pace.draws();
+        requestAnimationFrame(() => pace.drew(start, performance.now()));
+      }
       listener();
     };
-    const end = this.#value.watch(() => {
-      if (frame) return;
+    const lookSoon = () => {
       frame = requestAnimationFrame(look);
       timer = setTimeout(look, patience);
+    };
+    const end = this.#value.watch(() => {
+      if (timer !== undefined) return;
+      const pause = pace.pause(performance.now());
+      if (pause > 0) timer = setTimeout(lookSoon, pause);
+      else lookSoon();
     });
     // It may have changed between the drawing and now.
     look();
