@@ -104,12 +104,13 @@ extension PlantedBug {
     fileprivate var recordedSeed: UInt64 {
         switch self {
         case .sequenceRestarts, .deliveredTwiceAfterResume, .acknowledgedBeforeCommit, .nonceForgotten, .noRetraction,
-            .accessTakenBeforeConfirmation, .outboxForgotten, .votesOfTheDead:
+            .accessTakenBeforeConfirmation, .outboxForgotten:
             1
         case .conversationGapIgnored: 2
         case .noFencing, .frozenTooEarly: 3
         case .sendsOvertake, .snapshotBeforeRegistering, .staleUserViewKept: 4
         case .outboxUnswept: 5
+        case .votesOfTheDead: 10
         case .deliveryWithoutLease: 33
         case .conversationNotRetracted: 53
         case .reactionVoidsForgotten: 195
