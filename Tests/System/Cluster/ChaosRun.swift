@@ -37,7 +37,24 @@ struct ChaosRun {
         let urls = (numbers ?? Array(cluster.nodes.indices)).map { cluster[$0].url }
         bench = try BenchRun("chaos", people: people, urls: urls, Self.load + arguments)
         try await bench.wait(for: "messages a second")
+        try await Self.waitForEveryChannel(of: people, at: cluster[numbers?.first ?? 0])
         try await Task.sleep(for: .seconds(1))
+    }
+
+    /// A channel's recovery counts from its last message before the fault, so each must have one.
+    private static func waitForEveryChannel(of people: String, at node: NodeProcess) async throws {
+        var seen: Set<String> = []
+        for line in try String(contentsOfFile: people, encoding: .utf8).split(separator: "\n") {
+            let person = try JSON.parse(Array(line.utf8))
+            let client = HTTPClient(port: node.port, token: person["access_token"]?.stringValue)
+            defer { client.close() }
+            for channel in person["channel_ids"]?.arrayValue?.compactMap(\.stringValue) ?? []
+            where seen.insert(channel).inserted {
+                _ = try await eventually("a message in \(channel)", within: .seconds(120)) {
+                    try await client.send(.GET, "/api/v10/channels/\(channel)/messages?limit=1").body.arrayValue?.first
+                }
+            }
+        }
     }
 
     /// Does something to the nodes, and lets the load go on for a while when it is done.
