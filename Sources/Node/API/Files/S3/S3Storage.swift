@@ -128,7 +128,8 @@ public final class S3Storage: ObjectStorage {
             version: .http1_1, method: HTTPMethod(rawValue: method), uri: path, headers: HTTPHeaders(signed))
         let connection = try await takeConnection()
         try await connection.send(.head(head))
-        let isSent = NIOLockedValueBox(false)
+        // A request without content is whole with its head, so no answer to it is early.
+        let isSent = NIOLockedValueBox(content == nil)
         // From the beginning: a service may refuse a file before it has all of it, and hang up.
         async let answer = response(over: connection, isSent)
         do {
