@@ -44,7 +44,7 @@ struct ChaosRun {
     /// A channel's recovery counts from its last message before the fault, so each must have one.
     private static func waitForEveryChannel(of people: String, at node: NodeProcess) async throws {
         var seen: Set<String> = []
-        for line in try String(contentsOfFile: people, encoding: .utf8).split(separator: "\n") {
+        for line in people.split(separator: "\n") {
             let person = try JSON.parse(Array(line.utf8))
             let client = HTTPClient(port: node.port, token: person["access_token"]?.stringValue)
             defer { client.close() }
