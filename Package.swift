@@ -40,13 +40,17 @@ let package = Package(
     ],
     targets: [
         // System libraries, each with one job: libpq speaks to Postgres, OpenSSL does TLS, signatures and digests,
-        // libargon2 hashes passwords, zlib compresses gateway streams, libjpeg-turbo, libpng and libwebp decode pictures.
+        // libargon2 hashes passwords, libnghttp2 speaks HTTP/2, zlib and libzstd compress gateway streams,
+        // libjpeg-turbo, libpng and libwebp decode pictures.
         .systemLibrary(
             name: "CPostgres", path: "Sources/CPostgres", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
         .systemLibrary(
             name: "COpenSSL", path: "Sources/COpenSSL", pkgConfig: "openssl", providers: [.apt(["libssl-dev"])]),
         .systemLibrary(
             name: "CArgon2", path: "Sources/CArgon2", pkgConfig: "libargon2", providers: [.apt(["libargon2-dev"])]),
+        .systemLibrary(
+            name: "CNghttp2", path: "Sources/CNghttp2", pkgConfig: "libnghttp2", providers: [.apt(["libnghttp2-dev"])]),
+        .systemLibrary(name: "CZstd", path: "Sources/CZstd", pkgConfig: "libzstd", providers: [.apt(["libzstd-dev"])]),
         .systemLibrary(name: "CZlib", path: "Sources/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
         .systemLibrary(
             name: "CTurboJPEG", path: "Sources/CTurboJPEG", pkgConfig: "libturbojpeg",
@@ -95,7 +99,8 @@ let package = Package(
         .target(
             name: "FluxGateway",
             dependencies: [
-                "FluxCore", "FluxSecurity", "FluxCluster", "FluxRealtime", "CZlib", nioCore, nioPosix, nioHTTP1,
+                "FluxCore", "FluxSecurity", "FluxCluster", "FluxRealtime", "CNghttp2", "CZlib", "CZstd", nioCore,
+                nioPosix, nioHTTP1,
                 concurrencyHelpers, collections, logging, metrics,
                 .product(name: "HummingbirdCore", package: "hummingbird"),
                 .product(name: "NIOHTTPTypes", package: "swift-nio-extras"),

@@ -8,7 +8,7 @@ say() { printf '%s\n' "$*" >&2; }
 die() { say "$*"; exit 1; }
 
 # The Debian packages that each step needs.
-build_packages=(libpq-dev libssl-dev libargon2-dev zlib1g-dev libturbojpeg0-dev libpng-dev libwebp-dev pkg-config git ca-certificates)
+build_packages=(libpq-dev libssl-dev libargon2-dev libnghttp2-dev zlib1g-dev libzstd-dev libturbojpeg0-dev libpng-dev libwebp-dev pkg-config git ca-certificates)
 test_packages=(python3 python3-venv)
 # The packages needed by the first steps that scripts/run prints.
 example_packages=(curl python3-venv)

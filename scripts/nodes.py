@@ -61,7 +61,7 @@ class Node:
             if first is self:
                 command += ["--database-url", self.cluster.database]
         else:
-            token = subprocess.run([binary("flux"), "node", "token", "create", "--admin", first.admin_url],
+            token = subprocess.run([first.program, "node", "token", "create", "--admin", first.admin_url],
                                    check=True, capture_output=True, text=True).stdout.split()[-1]
             command = ["node", "join", f"127.0.0.1:{first.link}", "--token", token, *options]
         self.process = subprocess.Popen([self.program, *map(str, command)], stdout=self.log, stderr=self.log)
@@ -90,10 +90,12 @@ class Node:
 class Cluster:
     # Where the logs of the nodes are kept; nowhere if None.
     logs = None
+    # The directory for the data; the system's temporary one if None.
+    place = None
 
     def __init__(self, count, options=("--rate-limits", "off"), tls=False, program=None):
         self.program = program or binary("flux")
-        self.home = Path(tempfile.mkdtemp(prefix="flux-measure-"))
+        self.home = Path(tempfile.mkdtemp(prefix="flux-measure-", dir=self.place))
         self.home.chmod(0o755)
         self.nodes = []
         self.people = None
@@ -102,7 +104,7 @@ class Cluster:
         if tls:
             self.options += ["--set", f"tls.cert={self.certificate}", "--set", f"tls.key={self.home}/key.pem"]
         self.postgres = subprocess.Popen(
-            [binary("flux"), "postgres", "run", "--data-dir", str(self.home / "postgres"), "--port", str(free_port())],
+            [self.program, "postgres", "run", "--data-dir", str(self.home / "postgres"), "--port", str(free_port())],
             stdout=subprocess.PIPE, stderr=open(self.home / "postgres.log", "a"), text=True)
         self.database = self.postgres.stdout.readline().strip()
         for number in range(1, count + 1):
@@ -120,7 +122,7 @@ class Cluster:
 
     def slots(self):
         running = [node for node in self.nodes if node.process.poll() is None]
-        listed = subprocess.run([binary("flux"), "node", "ls", "--json", "--admin", running[0].admin_url],
+        listed = subprocess.run([self.program, "node", "ls", "--json", "--admin", running[0].admin_url],
                                 capture_output=True, text=True).stdout
         rows = json.loads(listed or "{}")
         return {row["name"]: row["slots"] for row in (rows["nodes"] if isinstance(rows, dict) and rows else rows)}
@@ -138,7 +140,7 @@ class Cluster:
     def provision(self, users, guilds, members, channels=1):
         """Makes people, or finds those of an earlier call again and gives them new tokens."""
         path, new = self.home / "people.jsonl", self.home / "people.new"
-        subprocess.run([binary("flux"), "admin", "provision", "--admin", self.nodes[0].admin_url, "--users", str(users),
+        subprocess.run([self.program, "admin", "provision", "--admin", self.nodes[0].admin_url, "--users", str(users),
                         "--guilds", str(guilds), "--members", str(members), "--channels", str(channels), "--out", str(new)],
                        check=True, capture_output=True)
         new.replace(path)

@@ -51,6 +51,23 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case guildAuditLogEntryCreate = 48
     case channelRecipientAdd = 49
     case channelRecipientRemove = 50
+    case threadCreate = 51
+    case threadUpdate = 52
+    case threadDelete = 53
+    case threadListSync = 54
+    case threadMemberUpdate = 55
+    case threadMembersUpdate = 56
+    case messagePollVoteAdd = 57
+    case messagePollVoteRemove = 58
+    case autoModerationRuleCreate = 59
+    case autoModerationRuleUpdate = 60
+    case autoModerationRuleDelete = 61
+    case autoModerationActionExecution = 62
+    case applicationCommandPermissionsUpdate = 63
+    case applicationCommandAutocompleteResponse = 64
+    case interactionModalCreate = 65
+    case reportUpdate = 66
+    case announcementUpdate = 67
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
     public var name: String {
@@ -118,6 +135,23 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
         case .guildAuditLogEntryCreate: "GUILD_AUDIT_LOG_ENTRY_CREATE"
         case .channelRecipientAdd: "CHANNEL_RECIPIENT_ADD"
         case .channelRecipientRemove: "CHANNEL_RECIPIENT_REMOVE"
+        case .threadCreate: "THREAD_CREATE"
+        case .threadUpdate: "THREAD_UPDATE"
+        case .threadDelete: "THREAD_DELETE"
+        case .threadListSync: "THREAD_LIST_SYNC"
+        case .threadMemberUpdate: "THREAD_MEMBER_UPDATE"
+        case .threadMembersUpdate: "THREAD_MEMBERS_UPDATE"
+        case .messagePollVoteAdd: "MESSAGE_POLL_VOTE_ADD"
+        case .messagePollVoteRemove: "MESSAGE_POLL_VOTE_REMOVE"
+        case .autoModerationRuleCreate: "AUTO_MODERATION_RULE_CREATE"
+        case .autoModerationRuleUpdate: "AUTO_MODERATION_RULE_UPDATE"
+        case .autoModerationRuleDelete: "AUTO_MODERATION_RULE_DELETE"
+        case .autoModerationActionExecution: "AUTO_MODERATION_ACTION_EXECUTION"
+        case .applicationCommandPermissionsUpdate: "APPLICATION_COMMAND_PERMISSIONS_UPDATE"
+        case .applicationCommandAutocompleteResponse: "APPLICATION_COMMAND_AUTOCOMPLETE_RESPONSE"
+        case .interactionModalCreate: "INTERACTION_MODAL_CREATE"
+        case .reportUpdate: "REPORT_UPDATE"
+        case .announcementUpdate: "ANNOUNCEMENT_UPDATE"
         }
     }
 }
@@ -127,7 +161,8 @@ extension EventKind {
     public var guildIntent: Intents? {
         switch self {
         case .guildCreate, .guildUpdate, .guildDelete, .guildRoleCreate, .guildRoleUpdate, .guildRoleDelete,
-            .channelCreate, .channelUpdate, .channelDelete, .channelPinsUpdate:
+            .channelCreate, .channelUpdate, .channelDelete, .channelPinsUpdate, .threadCreate, .threadUpdate,
+            .threadDelete, .threadListSync, .threadMemberUpdate, .threadMembersUpdate:
             .guilds
         case .guildMemberAdd, .guildMemberUpdate, .guildMemberRemove: .guildMembers
         case .guildBanAdd, .guildBanRemove, .guildAuditLogEntryCreate: .guildModeration
@@ -140,6 +175,10 @@ extension EventKind {
         case .messageReactionAdd, .messageReactionRemove, .messageReactionRemoveAll, .messageReactionRemoveEmoji:
             .guildMessageReactions
         case .typingStart: .guildMessageTyping
+        case .messagePollVoteAdd, .messagePollVoteRemove: .guildMessagePolls
+        case .autoModerationRuleCreate, .autoModerationRuleUpdate, .autoModerationRuleDelete:
+            .autoModerationConfiguration
+        case .autoModerationActionExecution: .autoModerationExecution
         default: nil
         }
     }
@@ -151,6 +190,7 @@ extension EventKind {
         case .messageReactionAdd, .messageReactionRemove, .messageReactionRemoveAll, .messageReactionRemoveEmoji:
             .directMessageReactions
         case .typingStart: .directMessageTyping
+        case .messagePollVoteAdd, .messagePollVoteRemove: .directMessagePolls
         default: nil
         }
     }
@@ -160,7 +200,8 @@ extension EventKind {
         switch self {
         case .messageAck, .relationshipAdd, .relationshipUpdate, .relationshipRemove, .readReceipt,
             .userSettingsUpdate, .userGuildSettingsUpdate, .userNoteUpdate, .sessionsReplace, .interactionSuccess,
-            .interactionFailure, .channelRecipientAdd, .channelRecipientRemove:
+            .interactionFailure, .channelRecipientAdd, .channelRecipientRemove, .applicationCommandAutocompleteResponse,
+            .interactionModalCreate, .reportUpdate, .announcementUpdate:
             true
         default: false
         }

@@ -25,9 +25,10 @@ package struct WireStreamEvent: WireCodable, Equatable {
     package func encode(to writer: inout WireWriter) {
         writer.record { fields in
             fields.value(event.position)
-            fields.byte(event.kind.rawValue)
+            fields.eventKind(event.kind)
             fields.byteArray(event.body)
-            fields.value(event.audience)
+            // An older node keeps its count of the stream, and gives an event that it cannot name to nobody.
+            fields.value(fields.knows(event.kind) ? event.audience : .nobody)
             fields.unsigned(event.intents.rawValue)
             fields.optional(event.subject)
             fields.optional(event.mark)
@@ -49,6 +50,18 @@ package struct WireStreamEvent: WireCodable, Equatable {
                 position: position, kind: kind, body: body, audience: audience, intents: intents, subject: subject,
                 control: control, mark: mark)
         }
+    }
+}
+
+extension WireWriter {
+    /// Whether the reader knows this kind of event.
+    func knows(_ kind: EventKind) -> Bool {
+        kind.rawValue <= EventKind.channelRecipientRemove.rawValue || version.rawValue >= 3
+    }
+
+    /// The number of an event's kind. An unknown number would cost the reader its whole frame, so a harmless one stands in.
+    mutating func eventKind(_ kind: EventKind) {
+        byte((knows(kind) ? kind : .typingStart).rawValue)
     }
 }
 
@@ -104,7 +117,7 @@ extension StreamMark: WireCodable {
         case .log(let head, let kind, let messageID):
             writer.byte(1)
             writer.value(head)
-            writer.byte(kind.rawValue)
+            writer.eventKind(kind)
             writer.optional(messageID)
         case .version(let version):
             writer.byte(2)

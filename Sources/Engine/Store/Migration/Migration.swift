@@ -40,5 +40,12 @@ public struct Migration: Sendable {
         Migration(17, "refresh", PackageResources._017_refresh_sql, oldestReader: 11),
         Migration(18, "shared_settings", PackageResources._018_shared_settings_sql, oldestReader: 11),
         Migration(19, "file_copies", PackageResources._019_file_copies_sql, oldestReader: 11),
+        Migration(20, "webhooks_and_polls", PackageResources._020_webhooks_and_polls_sql, oldestReader: 11),
+        Migration(21, "commands", PackageResources._021_commands_sql, oldestReader: 11),
+        Migration(22, "threads_and_safety", PackageResources._022_threads_and_safety_sql, oldestReader: 11),
+        Migration(23, "groups_and_accounts", PackageResources._023_groups_and_accounts_sql, oldestReader: 11),
+        Migration(24, "search", PackageResources._024_search_sql, oldestReader: 11),
+        Migration(25, "imports", PackageResources._025_imports_sql, oldestReader: 11),
+        Migration(26, "administration", PackageResources._026_administration_sql, oldestReader: 11),
     ]
 }

@@ -20,6 +20,8 @@ struct NodeEdge: Sendable {
     let storage: ClusterStorage
     /// Its `run` has to run as long as the port is open.
     let copier: FileCopier
+    /// The features' background work, which has to run as long as the port is open.
+    let chores: [EdgeParts.Chore]
     let gateway: Gateway
     private let responder: APIResponder
     private let tls: TLSContext?
@@ -70,11 +72,10 @@ struct NodeEdge: Sendable {
             limits: RateLimitGate(
                 configuration: shared.current(\.rateLimits), limiter: RealtimeRateLimiter(realtime: realtime)))
         services.register(in: routes, storage: storage)
-        AccountRoutes(
-            system: accounts, services: services,
-            isRegistrationOpen: shared.current(\.isRegistrationOpen)
-        ).register(in: routes)
-        ApplicationRoutes(database: store.database, system: accounts, services: services).register(in: routes)
+        chores = try EdgeParts(
+            configuration: configuration, engine: engine, store: store, directory: directory, accounts: accounts,
+            services: services, storage: storage, routes: routes, group: group, logger: logger
+        ).addFeatures()
         HealthRoutes(readiness: readiness).register(in: routes)
         var answers = APIResponder.Configuration(bodyLimit: shared.current(\.uploads.totalBytes), logger: logger)
         answers.trustedProxies = trustedProxies

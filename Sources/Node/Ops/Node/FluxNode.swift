@@ -224,6 +224,8 @@ public final class FluxNode: Sendable {
             ).run()
         }
         defer { removal.cancel() }
+        let chores = edge.chores.map { chore in Task { await chore() } }
+        defer { for chore in chores { chore.cancel() } }
         let probe = StorageProbe(
             edge.storage.own, node: store.identity.node.rawValue, readiness: readiness, logger: logger)
         let probing = await probe?.begin()

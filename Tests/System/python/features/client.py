@@ -1,0 +1,107 @@
+"""A small client of REST and the gateway, for people and bots."""
+import json
+import secrets
+import time
+from functools import partialmethod
+
+import httpx
+from websockets.sync.client import connect
+
+PATIENCE = 30
+TRANSPORT = httpx.HTTPTransport()
+
+
+def until(condition):
+    """Waits until `condition()` gives something true, and returns that."""
+    end = time.monotonic() + PATIENCE
+    while not (result := condition()):
+        assert time.monotonic() < end, "the condition did not come true"
+        time.sleep(0.05)
+    return result
+
+
+class Client:
+    def __init__(self, url, token=None):
+        self.url, self.token = url, token
+
+    def request(self, method, path, body=None, headers=None, **options):
+        """The whole answer, whatever its status. The options are those of httpx."""
+        headers = {**({"Authorization": self.token} if self.token else {}), **(headers or {})}
+        # A client of its own each time, so that no cookie is kept.
+        http = httpx.Client(transport=TRANSPORT, timeout=PATIENCE)
+        return http.request(method, f"{self.url}/api/v10{path}", json=body, headers=headers, **options)
+
+    def call(self, method, path, body=None, **options):
+        """The JSON of an answer that must be a success."""
+        answer = self.request(method, path, body, **options)
+        assert answer.is_success, f"{method} {path}: {answer.status_code} {answer.text}"
+        return answer.json() if answer.content else None
+
+    get = partialmethod(call, "GET")
+    post = partialmethod(call, "POST")
+    put = partialmethod(call, "PUT")
+    patch = partialmethod(call, "PATCH")
+    delete = partialmethod(call, "DELETE")
+
+    def refusal(self, method, path, body=None, **options):
+        """The status and the code of an answer that must be a refusal."""
+        answer = self.request(method, path, body, **options)
+        assert answer.is_error, f"{method} {path}: {answer.status_code} {answer.text}"
+        return answer.status_code, answer.json().get("code")
+
+    def register(self, **more):
+        self.name, self.password = f"p{secrets.token_hex(5)}", secrets.token_urlsafe(12)
+        session = self.post("/auth/register", {"username": self.name, "password": self.password, "return_token": True, **more})
+        self.token, self.id = session["token"], session["user"]["id"]
+        return self
+
+    def invite(self, other, channel):
+        other.post(f"/invites/{self.post(f'/channels/{channel}/invites', {})['code']}", {})
+
+    def send(self, channel, text, **more):
+        return self.post(f"/channels/{channel}/messages", {"content": text, **more})
+
+    def make_bot(self, guild, permissions=1 << 3):
+        """A bot in a guild of this person, with its `application` and its `id`."""
+        application = self.post("/applications", {"name": f"b{secrets.token_hex(5)}"})["id"]
+        bot = Client(self.url, "Bot " + self.post(f"/applications/{application}/bot", {})["token"])
+        self.post(f"/oauth2/authorize?client_id={application}&scope=bot",
+                  {"guild_id": guild, "permissions": str(permissions), "authorize": True})
+        bot.application, bot.id = application, bot.get("/users/@me")["id"]
+        return bot
+
+    def connect(self, **identify):
+        return Gateway(self, **identify)
+
+
+class Gateway:
+    """A session. `ready` is its READY; `passed` holds the dispatches that `expect` has read and not returned."""
+
+    opened = []
+
+    def __init__(self, client, **identify):
+        self.socket = connect(client.url.replace("http", "ws", 1) + "/?v=10&encoding=json", proxy=None, max_size=None,
+                              max_queue=None, open_timeout=PATIENCE, close_timeout=1)
+        self.opened.append(self)
+        self.passed, self.beaten = [], time.monotonic()
+        if client.token.startswith("Bot "):
+            identify.setdefault("intents", 0x0331FFFF)
+        self.send(2, {"token": client.token.removeprefix("Bot "), "properties": {}, **identify})
+        self.ready = self.expect("READY")
+
+    def send(self, op, data):
+        self.socket.send(json.dumps({"op": op, "d": data}))
+
+    def expect(self, name, **fields):
+        """The data of the first dispatch of this name that has these fields."""
+        while True:
+            for event in self.passed:
+                if event["t"] == name and all(event["d"].get(key) == value for key, value in fields.items()):
+                    self.passed.remove(event)
+                    return event["d"]
+            if time.monotonic() - self.beaten > 10:
+                self.beaten = time.monotonic()
+                self.send(1, None)
+            payload = json.loads(self.socket.recv(PATIENCE))
+            if payload["op"] == 0:
+                self.passed.append(payload)

@@ -1,0 +1,67 @@
+"""Fixtures: `cluster` is shared by all tests, `own_cluster` starts another, `person` registers somebody, `club` is a guild of two."""
+import itertools
+import os
+import sys
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+
+sys.path.insert(0, str(Path(__file__).parents[4] / "scripts"))
+
+from client import Client, Gateway
+from nodes import Cluster
+
+# Memory, because a disk is slow to delete a database.
+Cluster.place = "/dev/shm" if os.path.isdir("/dev/shm") else None
+OPTIONS = ["--rate-limits", "off"]
+
+
+def pytest_configure(config):
+    config.addinivalue_line("markers", "long: left out of the gate")
+
+
+@pytest.fixture(scope="session")
+def cluster():
+    """Tests leave its nodes running and its settings as they were."""
+    started = Cluster(int(os.environ.get("FLUX_TEST_NODES", "3")), OPTIONS, program=os.environ["FLUX"])
+    yield started
+    started.stop()
+
+
+@pytest.fixture
+def own_cluster():
+    """own_cluster(count, *options) starts nodes for one test."""
+    started = []
+
+    def start(count, *options, tls=False):
+        started.append(Cluster(count, [*OPTIONS, *options], tls=tls, program=os.environ["FLUX"]))
+        return started[-1]
+
+    yield start
+    for one in started:
+        one.stop()
+
+
+@pytest.fixture(autouse=True)
+def closed_gateways():
+    yield
+    while Gateway.opened:
+        Gateway.opened.pop().socket.close()
+
+
+@pytest.fixture
+def person(cluster):
+    """person() registers somebody, each on the next node."""
+    nodes = itertools.cycle(cluster.nodes)
+    return lambda: Client(next(nodes).url).register()
+
+
+@pytest.fixture
+def club(person):
+    """An `owner` and a `member`, and the ids of their `guild` and `channel`."""
+    owner, member = person(), person()
+    guild = owner.post("/guilds", {"name": "Club"})["id"]
+    channel = owner.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"]
+    owner.invite(member, channel)
+    return SimpleNamespace(owner=owner, member=member, guild=guild, channel=channel)
