@@ -30,6 +30,7 @@ public enum ConfigurationSchema {
         Section(
             name: "auth", summary: "Accounts. Access tokens live 15 minutes, sign-ins 30 days without use.",
             keys: authentication),
+        Section(name: "outgoing", summary: "Requests that the node makes to other servers.", keys: outgoing),
         Section(name: "logging", summary: "What is written to standard error.", keys: logging),
     ]
 
@@ -94,6 +95,9 @@ public enum ConfigurationSchema {
         ConfigurationKey(
             "storage.directory", optional: .path, \.storage.directory,
             "For kind directory. Nothing: files in data_dir. Nodes copy what they lack."),
+        ConfigurationKey(
+            "storage.keep_free", optional: .size(0...(1 << 50)), \.storage.keepFreeBytes,
+            "Disk space that uploads leave for Postgres. Nothing: a tenth of the disk, at most 1 GiB."),
         ConfigurationKey(
             "storage.s3.endpoint", optional: .serviceURL, \.storage.s3.endpoint,
             "The service, for example https://s3.eu-central-1.amazonaws.com."),
@@ -196,7 +200,13 @@ public enum ConfigurationSchema {
     private static let authentication: [ConfigurationKey] = [
         ConfigurationKey(
             "auth.registration", .choice(), \.authentication.registration,
-            "Whether anybody may make an account, or nobody.")
+            "Who may make an account: anybody, people with an invite to a guild, or nobody.")
+    ]
+
+    private static let outgoing: [ConfigurationKey] = [
+        ConfigurationKey(
+            "outgoing.allowed_networks", list: .addressRange, \.outgoingAllowedNetworks,
+            "Private networks that addresses given by users (bot endpoints, push services) may lead to.")
     ]
 
     private static let logging: [ConfigurationKey] = [

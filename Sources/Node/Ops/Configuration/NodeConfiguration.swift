@@ -24,6 +24,8 @@ public struct NodeConfiguration: Sendable, Equatable {
     public var publicURL: String?
     /// Peers whose `X-Forwarded-For` and `X-Forwarded-Proto` are believed.
     public var trustedProxies: [String] = []
+    /// Private networks that addresses given by users may lead to.
+    public var outgoingAllowedNetworks: [String] = []
     /// Event loops; nil stands for one per core.
     public var loops: Int?
 
@@ -89,6 +91,8 @@ extension NodeConfiguration {
         public var kind = Kind.directory
         /// The directory; nil stands for `files` in the data directory.
         public var directory: String?
+        /// Disk space that uploads leave for Postgres; nil stands for a share of the disk.
+        public var keepFreeBytes: Int?
         /// The object store.
         public var s3 = S3()
 
@@ -159,6 +163,8 @@ extension NodeConfiguration {
         public enum Registration: String, Sendable, CaseIterable {
             /// Anybody.
             case open
+            /// Only people who bring an invite to a guild.
+            case invitation
             /// Nobody but the administrator.
             case closed
         }
