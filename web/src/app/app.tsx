@@ -1,7 +1,9 @@
 import { useEffect, useRef } from "react";
+import { settle } from "../core/page/settled";
 import { type Place, placeAt } from "../core/places";
 import { client } from "../core/start";
 import { Account } from "../features/account/account";
+import { Slot } from "../features/slots/slots";
 import { address, go } from "../ui/address";
 import { Brand } from "../ui/mark";
 import { Opened } from "../ui/over";
@@ -13,6 +15,7 @@ import { useValue } from "../ui/value";
 import { useWords } from "../ui/words";
 import { Frame } from "./frame";
 import { useKeys } from "./keys";
+import { Mounted } from "./mounts";
 import { Overlays } from "./overlays";
 import { homeAddress, lastRoom } from "./visited";
 import { appWords } from "./words";
@@ -28,6 +31,11 @@ export function App() {
   useEffect(() => client.notices.setTitle(name), [name]);
   useArrival(place);
   useKeys(place);
+  useEffect(() => {
+    // A channel says so itself, when its messages are there.
+    const isChannel = place.at === "channel" ? place.guild || place.channel : place.at === "home" && homeAddress();
+    if (phase === "out" || (phase === "in" && !isChannel)) settle();
+  }, [phase, place]);
   const cameIn = useRef(false);
   if (phase === "out") cameIn.current = true;
   return (
@@ -103,7 +111,19 @@ function Inside({ place, cameIn }: { place: Place; cameIn: boolean }) {
     case "settings":
     case "guild-settings":
     case "add-bot":
-      return <SettingsRoom place={place} home={lastRoom()} />;
+      return (
+        <Mounted>
+          <SettingsRoom place={place} home={lastRoom()} />
+        </Mounted>
+      );
+    case "nowhere":
+      return (
+        <Mounted>
+          <Slot name="screen" props={{ address: address.get(), home: lastRoom() }}>
+            <Frame place={place} />
+          </Slot>
+        </Mounted>
+      );
     default:
       return <Frame place={place} />;
   }

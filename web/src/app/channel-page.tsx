@@ -6,6 +6,7 @@ import { client } from "../core/start";
 import { iconOf } from "../features/channels/kind";
 import { ChannelView } from "../features/messages/channel-view";
 import { PinsButton } from "../features/pins/pins-button";
+import { Slot } from "../features/slots/slots";
 import { Tool } from "../ui/button";
 import { Icon } from "../ui/icon";
 import { Link } from "../ui/link";
@@ -50,6 +51,7 @@ export function ChannelPage({ guild, channel: id, message, members }: ChannelPag
             <DirectTitle channel={channel} />
           </Part>
         )}
+        <Slot name="header" props={{ channel: id, guild: channel.guild_id }} />
         <PinsButton channel={id} />
         {members && (
           <Tool icon="members" label={words.members} aria-pressed={members.isOpen} onClick={members.toggle} />

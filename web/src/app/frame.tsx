@@ -7,6 +7,7 @@ import { ChannelList } from "../features/channels/list";
 import { GuildHeader } from "../features/guilds/header";
 import { Rail } from "../features/guilds/rail";
 import { Me } from "../features/profile/me";
+import { panel } from "../features/slots/slots";
 import { go } from "../ui/address";
 import { Link } from "../ui/link";
 import { sideBySide, useMedia } from "../ui/media";
@@ -41,7 +42,8 @@ export function Frame({ place }: { place: Place }) {
   const hasRoom = useMedia("(min-width: 1101px)");
   const isBeside = useValue(() => besides.get(), []);
   const [isOver, setOver] = useState(false);
-  const showsMembers = Boolean(guild && channel && isMember) && (hasRoom ? isBeside : isOver);
+  const aside = useValue(() => panel.get(), []);
+  const showsMembers = !aside && Boolean(guild && channel && isMember) && (hasRoom ? isBeside : isOver);
   const isEmpty = useValue(
     () =>
       client.store.guilds.size === 0 &&
@@ -61,9 +63,21 @@ export function Frame({ place }: { place: Place }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: what lay over the page goes with it
   useEffect(() => setOver(false), [channel]);
 
-  const toggle = () => (hasRoom ? besides.set(!isBeside) : setOver(!isOver));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a panel belongs to its guild
+  useEffect(() => () => panel.set(null), [guild]);
+
+  const toggle = () => {
+    panel.set(null);
+    if (hasRoom) besides.set(!showsMembers);
+    else setOver(!showsMembers);
+  };
   return (
-    <div className="app" data-open={showsList ? "list" : "page"} data-people={showsMembers ? "" : undefined}>
+    <div
+      className="app"
+      data-open={showsList ? "list" : "page"}
+      data-panel={aside ? "" : undefined}
+      data-people={showsMembers ? "" : undefined}
+    >
       <a className="skip" href="#page">
         {words.skip}
       </a>
@@ -91,6 +105,7 @@ export function Frame({ place }: { place: Place }) {
           )}
         </Part>
       </main>
+      {aside && <Part>{aside}</Part>}
       {showsMembers && guild && (
         <Part of={guild}>
           <Members guild={guild} channel={channel} {...(hasRoom ? {} : { onClose: () => setOver(false) })} />

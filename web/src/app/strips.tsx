@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { client } from "../core/start";
+import { Slot } from "../features/slots/slots";
 import { Button } from "../ui/button";
 import { Said } from "../ui/said";
 import { useValue } from "../ui/value";
@@ -50,6 +51,7 @@ export function Strips() {
           </Button>
         </div>
       )}
+      <Slot name="strip" props={{}} />
     </Said>
   );
 }

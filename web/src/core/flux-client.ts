@@ -6,6 +6,7 @@ import type { Client, Limits, Phase } from "./client";
 import { Database } from "./database/database";
 import { FollowUps } from "./follow-ups";
 import { Gateway } from "./gateway/gateway";
+import { announce } from "./hear";
 import { ChannelHistories } from "./history/channel-histories";
 import { DatabaseHistoryKeep } from "./history/history-keep";
 import type { Id, Message } from "./model/types";
@@ -16,6 +17,7 @@ import { DatabaseKeep } from "./outbox/keep";
 import { LocalDrafts } from "./outbox/local-drafts";
 import { LocalOutbox, type News } from "./outbox/local-outbox";
 import type { Companions } from "./page/companions";
+import { settle, settled } from "./page/settled";
 import { queries } from "./query/shared";
 import { Cell, Derived, together } from "./reactive";
 import { apply } from "./store/events";
@@ -100,9 +102,9 @@ export class FluxClient implements Client {
   async start(): Promise<void> {
     this.#gateway.attend();
     this.notices.start();
-    // The first screen comes first.
-    if (document.readyState === "complete") void this.#accompany();
-    else addEventListener("load", () => this.#accompany());
+    void settled.then(() => this.#accompany());
+    // A tab in the background draws nothing, and still has to notify.
+    setTimeout(settle, document.hidden ? 0 : 2 * soon);
     document.addEventListener("visibilitychange", () => {
       if (document.hidden) this.#save();
     });
@@ -171,6 +173,7 @@ export class FluxClient implements Client {
 
   foresee(event: string, data: unknown): void {
     apply(this.store, event, data);
+    this.histories.ephemeral.take(event, data as Message);
   }
 
   wake(): void {
@@ -247,6 +250,7 @@ export class FluxClient implements Client {
       this.#missing.clear();
       this.store.clear();
       queries.clear();
+      announce("LOGGED_OUT");
     });
   }
 
@@ -278,6 +282,7 @@ export class FluxClient implements Client {
   #dispatch(t: string, d: unknown): void {
     apply(this.store, t, d);
     this.histories.take(t, d);
+    announce(t, d);
     // State that changes all the time is not worth a save of everything.
     if (!/^(MESSAGE|TYPING|PRESENCE|READ|VOICE)/.test(t)) {
       this.#saving ??= setTimeout(() => this.#saveStore(), Math.max(soon, this.#saved + rarely - Date.now()));

@@ -9,6 +9,7 @@ interface Person {
   username: string;
   global_name?: string | null;
   avatar?: string | null;
+  avatar_guild?: string;
 }
 
 interface FaceProps {
@@ -23,10 +24,11 @@ interface FaceProps {
 export function Face({ user, size = "normal", status }: FaceProps) {
   const words = useWords(uiWords);
   const name = user.global_name || user.username;
+  const folder = user.avatar_guild ? `/guilds/${user.avatar_guild}/users/${user.id}/avatars` : `/avatars/${user.id}`;
   return (
     <span className={`face ${size} hue${hueOf(user.id)}`}>
       <span aria-hidden="true">{firstLetter(name)}</span>
-      {user.avatar && <Picture url={`/avatars/${user.id}/${user.avatar}.webp?size=${pixels[size]}`} />}
+      {user.avatar && <Picture url={`${folder}/${user.avatar}.webp?size=${pixels[size]}`} />}
       {status && status !== "offline" && <i className={status} />}
       {status && <span className="hidden">{`${words[status]} `}</span>}
     </span>

@@ -1,5 +1,6 @@
-import { Fragment, type ReactNode } from "react";
+import type { ReactNode } from "react";
 import { Cell } from "../core/reactive";
+import { Part } from "./part";
 import { useValue } from "./value";
 
 type Render = (close: () => void) => ReactNode;
@@ -18,6 +19,6 @@ export function open(render: Render): void {
 export function Opened() {
   const all = useValue(() => opened.get(), []);
   return all.map(({ key, render }) => (
-    <Fragment key={key}>{render(() => opened.update((now) => now.filter((one) => one.key !== key)))}</Fragment>
+    <Part key={key}>{render(() => opened.update((now) => now.filter((one) => one.key !== key)))}</Part>
   ));
 }

@@ -6,6 +6,7 @@ import { markRead } from "../store/events";
 import type { Memory } from "../store/memory";
 import { type Block, changed, emptyBlock, messageOf, mostMessages, withNewer, withOlder } from "./block";
 import { ChannelHistory } from "./channel-history";
+import { Ephemeral } from "./ephemeral";
 import type { Histories, Timeline } from "./histories";
 import { forgetfulHistoryKeep, type HistoryKeep } from "./history-keep";
 import { isWhole, type LogAnswer, loggedEvent, type Place } from "./log";
@@ -37,6 +38,7 @@ export class ChannelHistories implements Histories {
   readonly #histories = new Map<Id, ChannelHistory>();
   readonly #timelines = new Map<Id, Derived<Timeline | undefined>>();
   readonly #reading: Reading;
+  readonly ephemeral = new Ephemeral();
   #keep: HistoryKeep = forgetfulHistoryKeep;
   /** Up to where each channel is kept. */
   readonly #kept = new Map<Id, Block>();
@@ -108,6 +110,12 @@ export class ChannelHistories implements Histories {
     const { store } = this.#world;
     const block = this.#histories.get(channel)?.block;
     const last = store.heads.peek(channel)?.last ?? null;
+    if (this.ephemeral.peek(channel)?.some(({ id }) => id === message)) {
+      // The server knows only the stored message above it.
+      const above = block?.messages.findLast(({ id }) => isAfter(message, id));
+      if (above) this.seen(channel, above.id);
+      return;
+    }
     // The newest one that is there may not be the last one that was: nothing behind it is left to be read.
     const isEnd = block?.hasNewer === false && block.messages.at(-1)?.id === message;
     const read = isEnd && last && isAfter(last, message) ? last : message;
@@ -143,6 +151,7 @@ export class ChannelHistories implements Histories {
 
   /** Takes in an event of the gateway. */
   take(t: string, d: unknown): void {
+    this.ephemeral.take(t, d as Message);
     const event = loggedEvent(t, d);
     const history = event && this.#histories.get(event.d.channel_id);
     if (event && history?.take(event, this.#me)) void this.#catchUp([event.d.channel_id]);
@@ -200,6 +209,7 @@ export class ChannelHistories implements Histories {
   clear(): void {
     this.#keep = forgetfulHistoryKeep;
     this.#kept.clear();
+    this.ephemeral.clear();
     for (const channel of [...this.#histories.keys()]) this.#forget(channel);
   }
 
@@ -227,7 +237,11 @@ export class ChannelHistories implements Histories {
     const history = this.#find(channel);
     const shown = history.shown.get();
     if (!shown) return undefined;
-    return { ...shown, messages: this.#world.overlay(channel, shown.messages), readUpTo: history.readUpTo };
+    return {
+      ...shown,
+      messages: this.#world.overlay(channel, this.ephemeral.among(channel, shown)),
+      readUpTo: history.readUpTo,
+    };
   }
 
   #find(channel: Id): ChannelHistory {

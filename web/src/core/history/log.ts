@@ -33,7 +33,7 @@ export function isWhole(answer: Pick<LogAnswer, "last_seq" | "truncated" | "roll
 
 const logged = /^MESSAGE_(CREATE|UPDATE|DELETE|DELETE_BULK|REACTION_\w+)$/;
 
-/** The event, if it is one of a channel's log. */
+/** The event, if it is one of a channel's log. Events of ephemeral messages have no number. */
 export function loggedEvent(t: string, d: unknown): Logged | undefined {
-  return logged.test(t) ? { t, d: d as Logged["d"] } : undefined;
+  return logged.test(t) && (d as Partial<Place>).seq ? { t, d: d as Logged["d"] } : undefined;
 }

@@ -9,6 +9,8 @@ export interface User {
   username: string;
   global_name: string | null;
   avatar: string | null;
+  /** Set by `store.faceOf`: the avatar is that of this guild. */
+  avatar_guild?: Id;
   banner?: string | null;
   accent_color?: number | null;
   bot?: boolean;
@@ -147,6 +149,7 @@ export interface Message {
   flags: number;
   nonce?: string | number;
   webhook_id?: Id;
+  application_id?: Id;
   message_reference?: { type?: number; channel_id: Id; message_id?: Id; guild_id?: Id };
   referenced_message?: Message | null;
   /** The content of a forwarded message. */

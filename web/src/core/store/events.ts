@@ -1,9 +1,9 @@
+import { isEphemeral } from "../history/ephemeral";
 import { loggedEvent, type Place } from "../history/log";
 import { isAfter } from "../model/ids";
 import {
   type Channel,
   type Guild,
-  type GuildSettings,
   type Id,
   type Member,
   type Message,
@@ -18,6 +18,7 @@ import {
   type VoiceState,
 } from "../model/types";
 import { together } from "../reactive";
+import { liveTablesOf } from "./live-tables";
 import type { Memory } from "./memory";
 import { calls } from "./mentions";
 import type { Table } from "./table";
@@ -34,7 +35,9 @@ const changes: Record<string, (store: Memory, d: never) => void> = {
     learn(store, d.user);
     for (const user of d.users) learn(store, user);
     store.settings.set(d.user_settings);
-    for (const entry of d.user_guild_settings.entries) store.guildSettings.put(entry.guild_id, entry);
+    for (const [name, table] of liveTablesOf(store)) {
+      for (const [key, row] of d.saved_tables?.[name] ?? []) table.put(key, row);
+    }
     for (const guild of d.guilds) putGuild(store, guild);
     for (const channel of d.private_channels) putChannel(store, channel);
     for (const relationship of d.relationships) putRelationship(store, relationship);
@@ -113,7 +116,8 @@ const changes: Record<string, (store: Memory, d: never) => void> = {
   },
 
   MESSAGE_CREATE(store, d: Message & { member?: Omit<Member, "user"> }) {
-    learn(store, d.author);
+    if (!d.webhook_id) learn(store, d.author);
+    if (isEphemeral(d)) return;
     if (d.guild_id && d.member) putMember(store, d.guild_id, { ...d.member, user: d.author });
     stopTyping(store, d.channel_id, d.author.id);
     const head = store.heads.peek(d.channel_id);
@@ -146,9 +150,6 @@ const changes: Record<string, (store: Memory, d: never) => void> = {
   USER_SETTINGS_UPDATE(store, d: Settings) {
     store.settings.update((settings) => ({ ...settings, ...d }));
   },
-  USER_GUILD_SETTINGS_UPDATE(store, d: GuildSettings) {
-    store.guildSettings.put(d.guild_id, d);
-  },
 
   MESSAGE_ACK(store, d: { channel_id: Id; message_id: Id; mention_count?: number }) {
     store.calling.delete(d.channel_id);
@@ -171,6 +172,7 @@ export function apply(store: Memory, t: string, d: unknown): void {
   const event = loggedEvent(t, d);
   together(() => {
     change?.(store, d);
+    for (const [, table] of liveTablesOf(store)) table.on[t]?.(table, d as never);
     if (!event) return;
     const { channel_id: channel, seq, epoch } = event.d;
     store.heads.change(channel, (head) => (isLater({ seq, epoch }, head) ? { ...head, seq, epoch } : undefined));

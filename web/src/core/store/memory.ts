@@ -4,7 +4,6 @@ import {
   type Channel,
   ChannelType,
   type Guild,
-  type GuildSettings,
   type Id,
   type Member,
   type OwnUser,
@@ -19,6 +18,7 @@ import {
   type VoiceState,
 } from "../model/types";
 import { Cell, Derived, sameList, type Value } from "../reactive";
+import { LiveTables } from "./live-tables";
 import type { Store } from "./store";
 import { Table } from "./table";
 
@@ -51,7 +51,7 @@ const noId: readonly Id[] = [];
 const nobody: readonly VoiceState[] = [];
 
 /** The tables of the store, and what follows from them. Only `store/events.ts` writes them. */
-export class Memory implements Store {
+export class Memory extends LiveTables implements Store {
   readonly me = new Cell<OwnUser | undefined>(undefined);
   readonly origin = new Cell("");
   readonly users = new Table<User>();
@@ -61,7 +61,6 @@ export class Memory implements Store {
   readonly presences = new Table<Presence>();
   readonly readStates = new Table<ReadState>();
   readonly settings = new Cell<Settings>({});
-  readonly guildSettings = new Table<GuildSettings>();
 
   readonly heads = new Table<Head>();
   readonly typists = new Table<readonly Id[]>();
@@ -134,6 +133,13 @@ export class Memory implements Store {
     return nick || known?.global_name || known?.username || "?";
   }
 
+  faceOf(user: User, guild?: Id): User {
+    const known = this.users.get(user.id) ?? user;
+    const { nick, avatar } = (guild && this.members(guild).get(user.id)) || {};
+    if (!guild || !(nick || avatar)) return known;
+    return { ...known, ...(nick && { global_name: nick }), ...(avatar && { avatar, avatar_guild: guild }) };
+  }
+
   colorOf(user: Id, guild?: Id): number {
     if (!guild) return 0;
     const colored = (this.members(guild).get(user)?.roles ?? [])
@@ -166,17 +172,7 @@ export class Memory implements Store {
   clear(): void {
     this.me.set(undefined);
     this.settings.set({});
-    const tables = [this.users, this.guilds, this.channels, this.relationships, this.presences, this.readStates];
-    for (const table of [
-      ...tables,
-      this.guildSettings,
-      this.heads,
-      this.typists,
-      this.speakers,
-      this.places,
-      this.calling,
-    ])
-      table.clear();
+    for (const field of Object.values(this)) if (field instanceof Table) field.clear();
     for (const tables of [this.#roles, this.#members, this.#receipts]) {
       for (const table of tables.values()) table.clear();
     }

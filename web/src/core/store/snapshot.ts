@@ -1,4 +1,5 @@
 import type { Id, User } from "../model/types";
+import { liveTablesOf } from "./live-tables";
 import type { Memory } from "./memory";
 import type { GuildCreate, Ready } from "./wire";
 
@@ -46,6 +47,7 @@ export function snapshot(store: Memory): Ready | undefined {
     presences: [],
     read_state: { entries: [...store.readStates.entries()].map(([id, state]) => ({ id, ...state })) },
     user_settings: store.settings.get(),
-    user_guild_settings: { entries: [...store.guildSettings.values()] },
+    user_guild_settings: { entries: [] },
+    saved_tables: Object.fromEntries(liveTablesOf(store).map(([name, table]) => [name, [...table.entries()]])),
   };
 }

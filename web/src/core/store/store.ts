@@ -1,7 +1,6 @@
 import type {
   Channel,
   Guild,
-  GuildSettings,
   Id,
   Member,
   OwnUser,
@@ -15,13 +14,14 @@ import type {
   VoiceState,
 } from "../model/types";
 import type { Value } from "../reactive";
+import type { LiveTables } from "./live-tables";
 import type { Table } from "./table";
 
 /**
  * The state received from the gateway, normalised: each object stands once, under its id. Features read it inside `useValue`; only core
  * writes it.
  */
-export interface Store {
+export interface Store extends LiveTables {
   readonly me: Value<OwnUser | undefined>;
   /** Where the server says that it is: its files have addresses there. This page may have been opened by another one. */
   readonly origin: Value<string>;
@@ -35,7 +35,6 @@ export interface Store {
   readonly presences: Table<Presence>;
   readonly readStates: Table<ReadState>;
   readonly settings: Value<Settings>;
-  readonly guildSettings: Table<GuildSettings>;
 
   roles(guild: Id): Table<Role>;
   members(guild: Id): Table<Member>;
@@ -57,6 +56,8 @@ export interface Store {
   /** The name and colour that a person has in a guild, or everywhere. */
   nameOf(user: Id, guild?: Id): string;
   colorOf(user: Id, guild?: Id): number;
+  /** The person with the name and avatar that they have in a guild, for `Face`. */
+  faceOf(user: User, guild?: Id): User;
   /** Whether there is something unread, and how many messages call the person. Only what one can still view counts. */
   unread(place: { channel: Id } | { guild: Id } | "direct"): { unread: boolean; mentions: number };
 }

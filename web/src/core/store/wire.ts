@@ -42,4 +42,6 @@ export interface Ready {
   user_settings: Settings;
   user_guild_settings: { entries: GuildSettings[] };
   users: User[];
+  /** Only in a snapshot: the rows of the live tables, by name. */
+  saved_tables?: Record<string, [string, unknown][]>;
 }

@@ -6,6 +6,8 @@ import { attempt } from "../../ui/toast";
 import { channelListWords } from "./list-words";
 import type { Move } from "./order";
 
+export { moved, stepped } from "./order";
+
 /** Gives channels their new places, for everybody. */
 export function arrangeChannels(guild: Id, moves: readonly Move[]): void {
   if (moves.length === 0) return;

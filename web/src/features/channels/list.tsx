@@ -12,10 +12,8 @@ import { Link } from "../../ui/link";
 import { useOrder } from "../../ui/order";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { arrangeChannels } from "./arrange";
 import { iconOf } from "./kind";
 import { channelListWords } from "./list-words";
-import { moved, stepped } from "./order";
 
 /** The categories that are folded in this browser. */
 const folded = remembered<readonly Id[]>("folded", [], readList);
@@ -28,9 +26,11 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
   const manages = useValue(() => Boolean(client.store.permissions({ guild }) & Permission.manageChannels), [guild]);
   const isHere = useValue(() => !client.store.guilds.get(guild)?.unavailable, [guild]);
   const item = useOrder({
-    move: (id, spot, other) => arrangeChannels(guild, moved(list, id, spot, other)),
+    move: (id, spot, other) =>
+      import("./arrange").then(({ arrangeChannels, moved }) => arrangeChannels(guild, moved(list, id, spot, other))),
     takes: (id, other) => isCategory(list, id) && !isCategory(list, other),
-    step: (id, by) => arrangeChannels(guild, stepped(list, id, by)),
+    step: (id, by) =>
+      import("./arrange").then(({ arrangeChannels, stepped }) => arrangeChannels(guild, stepped(list, id, by))),
   });
   const openMenu = (id: Id) => (event: MouseEvent<HTMLElement>) => {
     event.preventDefault();

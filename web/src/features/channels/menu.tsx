@@ -13,6 +13,7 @@ import { open } from "../../ui/over";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
+import { useOffered } from "../slots/slots";
 import { arrangeChannels } from "./arrange";
 import { stepped } from "./order";
 import { channelWords } from "./words";
@@ -37,6 +38,7 @@ export function ChannelMenu({ id, at, onClose }: ChannelMenuProps) {
     () => Boolean(guild && client.store.permissions({ guild }) & Permission.manageChannels),
     [guild],
   );
+  const offered = useOffered("channel-menu", { channel: id, guild });
   if (!channel || !guild) return null;
   const isCategory = channel.type === ChannelType.category;
   const move = (by: -1 | 1) => arrangeChannels(guild, stepped(client.store.channelsOf(guild), id, by));
@@ -54,6 +56,7 @@ export function ChannelMenu({ id, at, onClose }: ChannelMenuProps) {
       items={[
         !isCategory && { label: words.read, icon: "check", run: () => attempt(words.notRead, () => markRead([id])) },
         { label: words.mute, icon: "bellOff", checked: isMuted, run: () => attempt(words.notKept, mute) },
+        ...offered,
         "line",
         !isCategory &&
           Boolean(rights & Permission.createInvites) && {

@@ -11,6 +11,7 @@ import { useWords } from "../../ui/words";
 import { EmojiFloat } from "../emoji/float";
 import { book, loadBook } from "../emoji/load";
 import { sizeText } from "../files/size";
+import { Slot } from "../slots/slots";
 import { whyBarred } from "./barred";
 import { useDropped } from "./drop";
 import { lengthOf } from "./keys";
@@ -61,6 +62,8 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
   const [problem, setProblem] = useState<string>();
   const [picking, setPicking] = useState<Element>();
   const box = useRef<TextBoxHandle>(null);
+  const [form, setForm] = useState<HTMLFormElement | null>(null);
+  const field = form?.querySelector<HTMLTextAreaElement>(":scope > .line textarea");
   const picker = useRef<HTMLInputElement>(null);
   useImperativeHandle(ref, () => ({
     focus: () => box.current?.focus(),
@@ -143,8 +146,10 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
 
   return (
     <form
+      ref={setForm}
       className="composer"
       onSubmit={(event) => {
+        if (event.defaultPrevented) return;
         event.preventDefault();
         sendNamed();
       }}
@@ -166,6 +171,7 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
           )}
         </p>
       )}
+      {field && <Slot name="composer" props={{ channel, guild, text, setText: write, field, onSent }} />}
       <div className="line">
         {mayAddFiles && <Tool icon="add" label={words.addFile} onClick={() => picker.current?.click()} />}
         <input
@@ -198,6 +204,7 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
             <span className="hidden">{words.leftLabel(left)}</span>
           </span>
         )}
+        <Slot name="composer-tool" props={{ channel, guild }} />
         <Tool
           icon="emoji"
           label={words.emoji}

@@ -102,6 +102,7 @@ export function TextBox({
   };
 
   const key = (event: KeyboardEvent<HTMLTextAreaElement>) => {
+    if (event.defaultPrevented) return;
     const { selectionStart, selectionEnd, value: text } = event.currentTarget;
     if (isOpen && !event.ctrlKey && !event.altKey && !event.metaKey && !event.shiftKey) {
       const step = event.key === "ArrowDown" ? 1 : event.key === "ArrowUp" ? -1 : 0;

@@ -13,6 +13,7 @@ import type { Side } from "../../ui/place";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
+import { useOffered } from "../slots/slots";
 import { stepped } from "./order";
 import { guildWords } from "./words";
 
@@ -22,6 +23,7 @@ const settings =
   Permission.manageRoles |
   Permission.manageChannels |
   Permission.manageEmoji |
+  Permission.viewAuditLog |
   Permission.kickMembers |
   Permission.banMembers;
 
@@ -40,6 +42,8 @@ export function GuildMenu({ id, at, side = "beside", onClose }: GuildMenuProps) 
   const isMuted = useValue(() => client.store.guildSettings.get(id)?.muted ?? false, [id]);
   const isOwner = useValue(() => client.store.me.get()?.id === guild?.owner_id, [guild?.owner_id]);
   const order = useValue(() => client.store.guildOrder.get(), []);
+  const offered = useOffered("guild-menu", { guild: id });
+  const pages = useOffered("guild-settings", { guild: id, item: undefined });
   if (!guild) return null;
   const [up, down] = [stepped(order, id, -1), stepped(order, id, 1)];
 
@@ -57,7 +61,7 @@ export function GuildMenu({ id, at, side = "beside", onClose }: GuildMenuProps) 
           icon: "personAdd",
           run: () => show({ what: "invite", guild: id }),
         },
-        manages(settings) && {
+        (manages(settings) || pages.length > 0) && {
           label: words.settings,
           icon: "settings",
           run: () => go(addressOf({ at: "guild-settings", guild: id })),
@@ -80,6 +84,7 @@ export function GuildMenu({ id, at, side = "beside", onClose }: GuildMenuProps) 
           checked: isMuted,
           run: () => attempt(words.notMuted, () => saveGuildSettings(id, { muted: !isMuted })),
         },
+        ...offered,
         "line",
         up && { label: words.up, icon: "up", shortcut: "Alt+↑", run: up },
         down && { label: words.down, icon: "down", shortcut: "Alt+↓", run: down },

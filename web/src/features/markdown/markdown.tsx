@@ -4,8 +4,8 @@ import type { Id } from "../../core/model/types";
 import { show } from "../../core/overlays";
 import { channelAddress, placeAt } from "../../core/places";
 import { client } from "../../core/start";
-import { Ask } from "../../ui/dialog";
 import { Link } from "../../ui/link";
+import { lazily, Part } from "../../ui/part";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { blocks } from "./blocks";
@@ -15,6 +15,8 @@ import { plainText } from "./inline";
 import { namesIn, written } from "./names";
 import type { Block, Inline } from "./tokens";
 import { markdownWords } from "./words";
+
+const Ask = lazily(() => import("../../ui/dialog").then((dialog) => dialog.Ask));
 
 interface MarkdownProps {
   text: string;
@@ -172,10 +174,12 @@ function Address({ url, asks, shown, children }: { url: string; asks: boolean; s
         {children}
       </a>
       {asked && (
-        <Ask title={words.elsewhere} answer={words.goThere} onAnswer={leave} onClose={() => setAsked(false)}>
-          <p>{words.elsewhereHint(shown)}</p>
-          <p className="address">{url}</p>
-        </Ask>
+        <Part>
+          <Ask title={words.elsewhere} answer={words.goThere} onAnswer={leave} onClose={() => setAsked(false)}>
+            <p>{words.elsewhereHint(shown)}</p>
+            <p className="address">{url}</p>
+          </Ask>
+        </Part>
       )}
     </>
   );

@@ -8,12 +8,14 @@ import { client } from "../../core/start";
 import { Tool } from "../../ui/button";
 import { copy } from "../../ui/copy";
 import { Ask } from "../../ui/dialog";
+import type { Anchor } from "../../ui/float";
 import { Menu, type MenuItems } from "../../ui/menu";
 import { open } from "../../ui/over";
 import { attempt } from "../../ui/toast";
 import { useWords } from "../../ui/words";
 import { EmojiFloat } from "../emoji/float";
-import { isSpoken, type Rights, useRights } from "./rights";
+import { useOffered } from "../slots/slots";
+import { isSpoken, useRights } from "./rights";
 import { type Room, useRoom } from "./room";
 import { ToDay } from "./to-day";
 import { messageWords } from "./words";
@@ -67,13 +69,7 @@ export function Actions({ message, isOwn, at, onClose }: ActionsProps) {
         />
       </div>
       {anchor && (
-        <Menu
-          label={say.message}
-          at={anchor}
-          side="end"
-          items={itemsFor(message, isOwn, rights, room, () => react(anchor))}
-          onClose={closeMenu}
-        />
+        <MessageMenu message={message} isOwn={isOwn} at={anchor} onReact={() => react(anchor)} onClose={closeMenu} />
       )}
       {reacting && (
         <EmojiFloat
@@ -88,13 +84,22 @@ export function Actions({ message, isOwn, at, onClose }: ActionsProps) {
   );
 }
 
-function itemsFor(message: Message, isOwn: boolean, rights: Rights, room: Room, react: () => void): MenuItems {
-  const say = words(messageWords);
+function MessageMenu({
+  message,
+  isOwn,
+  at,
+  onReact,
+  onClose,
+}: Omit<ActionsProps, "at"> & { at: Anchor; onReact(): void }) {
+  const room = useRoom();
+  const say = useWords(messageWords);
+  const rights = useRights(room.channel);
+  const offered = useOffered("message-menu", { message, guild: room.guild });
   const link = () =>
     location.origin + channelAddress({ id: room.channel, ...(room.guild && { guild_id: room.guild }) }, message.id);
-  return [
+  const items: MenuItems = [
     rights.write && { label: say.answer, icon: "answer", shortcut: "R", run: () => room.answer(message) },
-    rights.react && { label: say.react, icon: "emoji", shortcut: "E", run: react },
+    rights.react && { label: say.react, icon: "emoji", shortcut: "E", run: onReact },
     isSpoken(message) && {
       label: say.forward,
       icon: "passOn",
@@ -109,8 +114,11 @@ function itemsFor(message: Message, isOwn: boolean, rights: Rights, room: Room, 
     { label: say.unread, icon: "bell", run: () => markUnread(message, room) },
     { label: say.toDay, icon: "clock", run: () => open((close) => <ToDay onChoose={room.jumpTo} onClose={close} />) },
     "line",
+    ...offered,
+    "line",
     (isOwn || rights.manage) && { label: say.remove, icon: "delete", hard: true, run: () => askToRemove(message) },
   ];
+  return <Menu label={say.message} at={at} side="end" items={items} onClose={onClose} />;
 }
 
 function pin(message: Message): void {

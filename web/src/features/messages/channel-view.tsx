@@ -1,9 +1,11 @@
 import { type KeyboardEvent, type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from "react";
+import { isEphemeral } from "../../core/history/ephemeral";
 import { reason } from "../../core/language/reasons";
 import { clock } from "../../core/language/times";
 import { timeOf } from "../../core/model/ids";
 import { type Id, type Message, MessageType, type Receipt } from "../../core/model/types";
 import { show } from "../../core/overlays";
+import { settle, settled } from "../../core/page/settled";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { useEachFrame } from "../../ui/frames";
@@ -90,8 +92,11 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
     };
   }, [visit]);
   useEffect(() => {
+    if (!opened) return;
+    // A task that a frame plans runs after that frame is painted.
+    requestAnimationFrame(() => setTimeout(settle));
     // The code for message actions loads once messages show: when it is needed, the network may be gone.
-    if (opened) import("./later").catch(() => {});
+    settled.then(() => import("./later")).catch(() => {});
   }, [opened]);
   useTypingAnywhere(composer);
 
@@ -128,7 +133,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
     if (event.key === "Escape") return composer.current?.focus();
     // After a press with the mouse, letters are meant for the field.
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || !target.matches(":focus-visible")) return;
-    const chosen = messages.find(({ id }) => id === target.dataset.message);
+    const chosen = messages.find((one) => one.id === target.dataset.message && !isEphemeral(one));
     if (chosen && event.key === "r" && rights.write) room.answer(chosen);
     else if (chosen && event.key === "e" && rights.react) setReacting({ message: chosen, at: target });
     else if (chosen && event.key === "f" && isSpoken(chosen)) show({ what: "forward", message: chosen });

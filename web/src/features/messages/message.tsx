@@ -1,4 +1,5 @@
 import { memo, type ReactNode, useId, useState } from "react";
+import { isEphemeral } from "../../core/history/ephemeral";
 import { clock, fullDate } from "../../core/language/times";
 import { type Id, type Message, MessageType } from "../../core/model/types";
 import { show } from "../../core/overlays";
@@ -10,6 +11,7 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { Attachments } from "../files/attachments";
 import { Markdown } from "../markdown/markdown";
+import { Slot } from "../slots/slots";
 import { Answered } from "./answered";
 import { Complaint } from "./complaint";
 import { EditField } from "./edit";
@@ -70,7 +72,7 @@ export const MessageView = memo(function MessageView(props: MessageViewProps) {
       <Part of={message.edited_timestamp ?? ""}>
         {wasSaid ? <Spoken {...props} id={id} goesOn={goesOn} /> : <SystemLine message={message} id={id} />}
       </Part>
-      {(isOver || hasFocus || at) && !props.isEdited && (
+      {(isOver || hasFocus || at) && !props.isEdited && !isEphemeral(message) && (
         <Part>
           <Actions message={message} isOwn={isOwn} at={at} onClose={close} />
         </Part>
@@ -114,7 +116,7 @@ function Spoken({ message, id, goesOn, isEdited, editText }: MessageViewProps & 
           <div className="who">
             <Author message={message} id={id} />
             {(message.author.bot || message.webhook_id) && (
-              <span className="tag">{message.webhook_id ? words.webhook : words.bot}</span>
+              <span className="tag">{message.webhook_id && !message.application_id ? words.webhook : words.bot}</span>
             )}
             <Time id={id} time={time} />
           </div>
@@ -136,6 +138,15 @@ function Spoken({ message, id, goesOn, isEdited, editText }: MessageViewProps & 
           <Attachments files={message.attachments} />
           <Embeds embeds={message.embeds} />
         </div>
+        <Slot name="message" props={{ message, guild: room.guild }} />
+        {isEphemeral(message) && (
+          <p className="state">
+            <span>{words.onlyYou}</span>
+            <button type="button" onClick={() => client.foresee("MESSAGE_DELETE", message)}>
+              {words.dismiss}
+            </button>
+          </p>
+        )}
         {message.reactions && message.reactions.length > 0 && <Reactions message={message} />}
         <Complaint message={message} />
       </div>

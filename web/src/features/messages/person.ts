@@ -19,8 +19,5 @@ export function authorFace(
   { author, webhook_id: webhook }: Pick<Message, "author" | "webhook_id">,
   guild: Id | undefined,
 ): User {
-  if (webhook) return author;
-  const avatar = guild && client.store.members(guild).get(author.id)?.avatar;
-  const known = client.store.users.get(author.id) ?? author;
-  return avatar ? { ...known, avatar } : known;
+  return webhook ? author : client.store.faceOf(author, guild);
 }

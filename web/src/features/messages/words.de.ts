@@ -13,6 +13,8 @@ inGerman(messageWords, {
   freshLabel: "Neue Nachrichten ab hier",
   edited: "bearbeitet",
   editedAt: (time: string) => `Bearbeitet ${time}`,
+  onlyYou: "Nur du kannst das sehen",
+  dismiss: "Verwerfen",
   bot: "Bot",
   webhook: "Webhook",
   profile: (name: string) => `Profil von ${name}`,

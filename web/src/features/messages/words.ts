@@ -14,6 +14,8 @@ export const messageWords = table({
   freshLabel: "New messages from here",
   edited: "edited",
   editedAt: (time: string) => `Edited ${time}`,
+  onlyYou: "Only you can see this",
+  dismiss: "Dismiss",
   bot: "bot",
   webhook: "webhook",
   profile: (name: string) => `Profile of ${name}`,

@@ -10,6 +10,7 @@ import { Link } from "../../ui/link";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { Markdown } from "../markdown/markdown";
+import { Slot } from "../slots/slots";
 import { Banner } from "./banner";
 import { useProfile } from "./profile";
 import { Relation } from "./relation";
@@ -59,6 +60,7 @@ export function PersonCard({ user: id, guild, at, tools, onClose }: PersonCardPr
         )}
         {guild && <RolesOf user={id} guild={guild} />}
         <Relation user={user} name={name} onGone={onClose} />
+        <Slot name="person" props={{ user: id, guild, onClose }} />
       </div>
     </Float>
   );

@@ -1,20 +1,16 @@
 import { useState } from "react";
-import { saveSettings } from "../../core/deeds";
-import { show } from "../../core/overlays";
 import { addressOf } from "../../core/places";
 import { client } from "../../core/start";
-import { go } from "../../ui/address";
 import { Face } from "../../ui/face";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
-import { Menu } from "../../ui/menu";
-import { attempt } from "../../ui/toast";
+import { lazily, Part } from "../../ui/part";
 import { tip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { meWords } from "./me-words";
 
-const choices = ["online", "idle", "dnd", "invisible"] as const;
+const OwnMenu = lazily(() => import("./own-menu").then((menu) => menu.OwnMenu));
 
 /** Oneself below the list of channels: how others see one, and the way to the settings. */
 export function Me() {
@@ -46,26 +42,9 @@ export function Me() {
         <Icon name="settings" />
       </Link>
       {at && (
-        <Menu
-          label={words.status}
-          at={at}
-          side="above"
-          onClose={() => setAt(undefined)}
-          items={[
-            ...choices.map((choice) => ({
-              label: words[choice],
-              checked: choice === status,
-              run: () => attempt(words.notKept, () => saveSettings({ status: choice })),
-            })),
-            "line",
-            {
-              label: says ? words.change : words.say,
-              icon: "emoji",
-              run: () => show({ what: "status" }),
-            },
-            { label: words.profile, icon: "person", run: () => go(addressOf({ at: "settings", page: "profile" })) },
-          ]}
-        />
+        <Part>
+          <OwnMenu at={at} status={status} says={says} onClose={() => setAt(undefined)} />
+        </Part>
       )}
     </div>
   );

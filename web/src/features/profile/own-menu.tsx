@@ -1,0 +1,40 @@
+import { saveSettings } from "../../core/deeds";
+import { show } from "../../core/overlays";
+import { addressOf } from "../../core/places";
+import { go } from "../../ui/address";
+import { Menu } from "../../ui/menu";
+import { attempt } from "../../ui/toast";
+import { useWords } from "../../ui/words";
+import { useOffered } from "../slots/slots";
+import { meWords } from "./me-words";
+
+const choices = ["online", "idle", "dnd", "invisible"] as const;
+
+/** The menu behind one's own name. `says` is the custom status. */
+export function OwnMenu({ at, status, says, onClose }: { at: Element; status: string; says: string; onClose(): void }) {
+  const words = useWords(meWords);
+  const offered = useOffered("own-menu", {});
+  return (
+    <Menu
+      label={words.status}
+      at={at}
+      side="above"
+      onClose={onClose}
+      items={[
+        ...choices.map((choice) => ({
+          label: words[choice],
+          checked: choice === status,
+          run: () => attempt(words.notKept, () => saveSettings({ status: choice })),
+        })),
+        "line",
+        {
+          label: says ? words.change : words.say,
+          icon: "emoji",
+          run: () => show({ what: "status" }),
+        },
+        { label: words.profile, icon: "person", run: () => go(addressOf({ at: "settings", page: "profile" })) },
+        ...offered,
+      ]}
+    />
+  );
+}

@@ -1,0 +1,97 @@
+import type { ComponentType, ReactNode } from "react";
+import type { Id, Message } from "../../core/model/types";
+import { Cell } from "../../core/reactive";
+import { Table } from "../../core/store/table";
+import type { MenuItems } from "../../ui/menu";
+import type { Page } from "../../ui/pages";
+import { Part } from "../../ui/part";
+import { useValue } from "../../ui/value";
+
+interface InChannel {
+  channel: Id;
+  guild: Id | undefined;
+}
+
+/** The places where a feature can show a view, and the view's props. */
+export interface Slots {
+  /** Below a message's text, files and embeds. */
+  message: { message: Message; guild: Id | undefined };
+  /** Above the field. A `keydown` listener on `field`, or a `submit` listener on its form, takes the event with `preventDefault`. */
+  composer: InChannel & { text: string; setText(text: string): void; field: HTMLTextAreaElement; onSent(): void };
+  /** Beside the emoji button. */
+  "composer-tool": InChannel;
+  /** Among the buttons above a channel. */
+  header: InChannel;
+  /** A line above the messages. */
+  strip: object;
+  /** At the end of a person's card. */
+  person: { user: Id; guild: Id | undefined; onClose(): void };
+  /** The whole window, at an address that `core/places.ts` does not know. `home` leads back. */
+  screen: { address: string; home: string };
+}
+
+/** The lists that a feature can add to: their subject, and their entries. */
+interface Lists {
+  "message-menu": [Slots["message"], MenuItems[number]];
+  "guild-menu": [{ guild: Id }, MenuItems[number]];
+  "channel-menu": [InChannel, MenuItems[number]];
+  "own-menu": [object, MenuItems[number]];
+  settings: [{ item: string | undefined }, Page | false];
+  "guild-settings": [{ guild: Id; item: string | undefined }, Page | false];
+}
+
+const added = new Table<readonly ((subject: never) => readonly unknown[])[]>();
+
+function add(name: string, entries: (subject: never) => readonly unknown[]): void {
+  added.put(name, [...(added.peek(name) ?? []), entries]);
+}
+
+function useEntries<T>(name: string, subject: object): T[] {
+  const entries = () => (added.get(name) ?? []).flatMap((of) => of(subject as never)).filter(Boolean) as T[];
+  return useValue(entries, [name, ...Object.values(subject)]);
+}
+
+let mounted = 0;
+
+/** Shows a view in a slot while `when` holds, which may read the store. A view made by `lazily` loads only then. */
+export function mount<N extends keyof Slots>(
+  name: N,
+  View: ComponentType<Slots[N]>,
+  when: (props: Slots[N]) => unknown = () => true,
+): void {
+  mounted += 1;
+  const entry = { key: mounted, View };
+  add(name, (props) => [when(props) && entry]);
+}
+
+/** Adds items to a menu, or pages to settings. The function may read the store, queries and `words`. */
+export function offer<N extends keyof Lists>(name: N, entries: (subject: Lists[N][0]) => readonly Lists[N][1][]): void {
+  add(name, entries);
+}
+
+/** The entries that features have offered for a list. */
+export function useOffered<N extends keyof Lists>(name: N, subject: Lists[N][0]) {
+  return useEntries<Exclude<Lists[N][1], false | null | undefined>>(name, subject);
+}
+
+/** Draws the views of a slot, or the children when there are none. Each view fails on its own. */
+export function Slot<N extends keyof Slots>({
+  name,
+  props,
+  children,
+}: {
+  name: N;
+  props: Slots[N];
+  children?: ReactNode;
+}) {
+  const views = useEntries<{ key: number; View: ComponentType<object> }>(name, props);
+  if (views.length === 0) return children;
+  return views.map(({ key, View }) => (
+    <Part key={key}>
+      <View {...props} />
+    </Part>
+  ));
+}
+
+/** An `<aside className="panel">` in the place of the members. Null closes it, and so does going to another guild. */
+export const panel = new Cell<ReactNode>(null);
