@@ -44,7 +44,7 @@ export function Tabs<V extends string>({ label, value, tabs, onChange, children 
           </button>
         ))}
       </div>
-      <div className="panel" role="tabpanel" id={`${id}panel`} aria-labelledby={`${id}${value}`}>
+      <div className="tab-panel" role="tabpanel" id={`${id}panel`} aria-labelledby={`${id}${value}`}>
         {children}
       </div>
     </>
