@@ -2,37 +2,16 @@
 ///
 /// Without any, the header is ignored: what anyone can send must not choose whose rate limit is used up.
 public struct TrustedProxies: Sendable {
-    /// One network, as `address/bits` or a single address.
-    private struct Network: Sendable {
-        let prefix: [UInt8]
-        let bits: Int
-
-        func contains(_ address: ClientAddress) -> Bool {
-            guard address.bytes.count == prefix.count else { return false }
-            let whole = bits / 8
-            guard address.bytes[..<whole] == prefix[..<whole] else { return false }
-            let rest = bits % 8
-            return rest == 0 || (address.bytes[whole] ^ prefix[whole]) >> (8 - rest) == 0
-        }
-    }
-
-    private let networks: [Network]
+    private let networks: AddressRanges
 
     /// Believes nobody.
-    public static let none = TrustedProxies(networks: [])
+    public static let none = TrustedProxies(networks: .none)
 
-    private init(networks: [Network]) { self.networks = networks }
+    private init(networks: AddressRanges) { self.networks = networks }
 
-    /// Reads networks such as `10.0.0.0/8`, `fd00::/8` or `192.0.2.7`; nil if one of them is not understood.
+    /// Reads networks as `AddressRanges` does.
     public init?(_ texts: [String]) {
-        var networks: [Network] = []
-        for text in texts {
-            let parts = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
-            guard let address = ClientAddress(parts[0]), !address.bytes.isEmpty else { return nil }
-            let all = address.bytes.count * 8
-            guard parts.count == 1 || Int(parts[1]).map((0...all).contains) == true else { return nil }
-            networks.append(Network(prefix: address.bytes, bits: parts.count == 1 ? all : Int(parts[1]) ?? all))
-        }
+        guard let networks = AddressRanges(texts) else { return nil }
         self.networks = networks
     }
 
@@ -56,7 +35,7 @@ public struct TrustedProxies: Sendable {
         return client
     }
 
-    private func isTrusted(_ address: ClientAddress) -> Bool { networks.contains { $0.contains(address) } }
+    private func isTrusted(_ address: ClientAddress) -> Bool { networks.contains(address) }
 }
 
 extension ClientAddress {

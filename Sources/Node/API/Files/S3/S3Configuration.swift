@@ -48,30 +48,10 @@ public struct S3Configuration: Sendable {
         endpoint: String, bucket: String, region: String, credentials: Credentials, prefix: String = "",
         isPathStyle: Bool = true, authoritiesPEM: [UInt8]? = nil
     ) {
-        let rest: Substring
-        if endpoint.hasPrefix("https://") {
-            isSecure = true
-            rest = endpoint.dropFirst("https://".count)
-        } else if endpoint.hasPrefix("http://") {
-            isSecure = false
-            rest = endpoint.dropFirst("http://".count)
-        } else {
-            return nil
-        }
-        let authority = rest.last == "/" ? rest.dropLast() : rest
-        guard !authority.isEmpty, !authority.contains("/"), !authority.contains("?") else { return nil }
-        port = isSecure ? 443 : 80
-        if let colon = authority.lastIndex(of: ":"), !authority.hasSuffix("]") {
-            guard let number = Int(authority[authority.index(after: colon)...]), (1...65_535).contains(number) else {
-                return nil
-            }
-            port = number
-            host = String(authority[..<colon])
-        } else {
-            host = String(authority)
-        }
-        if host.hasPrefix("["), host.hasSuffix("]") { host = String(host.dropFirst().dropLast()) }
-        guard !host.isEmpty else { return nil }
+        guard let address = WebAddress(endpoint), address.target == "/" else { return nil }
+        isSecure = address.isSecure
+        host = address.host
+        port = address.port
         self.bucket = bucket
         self.region = region
         self.credentials = credentials

@@ -20,7 +20,7 @@ final class PullHandler: ChannelInboundHandler {
         } else if let failure {
             promise.fail(failure)
         } else if waiter != nil {
-            promise.fail(StorageError.unavailable("two readers of one response"))
+            promise.fail(OutgoingError.failed("two readers of one response"))
         } else {
             waiter = promise
             context?.read()

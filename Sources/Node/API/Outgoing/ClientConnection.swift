@@ -3,10 +3,10 @@ import NIOCore
 import NIOHTTP1
 import NIOPosix
 
-/// One HTTP/1.1 connection to an object storage. For one request at a time.
+/// One HTTP/1.1 connection to another server. For one request at a time.
 ///
 /// Every step has a deadline; after it the connection is closed and the step fails.
-final class ClientConnection: Sendable {
+public final class ClientConnection: Sendable {
     private let channel: any NIOCore.Channel
     private let handler: NIOLoopBound<PullHandler>
     private static let stepTimeout = TimeAmount.seconds(30)
@@ -19,16 +19,19 @@ final class ClientConnection: Sendable {
     deinit { channel.close(promise: nil) }
 
     /// Opens a connection, with TLS if there is a context for it.
-    static func open(
-        host: String, port: Int, tls: TLSContext?, group: any EventLoopGroup
+    /// - Parameter policy: the addresses that the host may resolve to; nil allows all.
+    public static func open(
+        host: String, port: Int, tls: TLSContext?, group: any EventLoopGroup, policy: DestinationPolicy? = nil,
+        timeout: TimeAmount = .seconds(10)
     ) async throws -> ClientConnection {
         try await ClientBootstrap(group: group)
-            .connectTimeout(.seconds(10))
+            .connectTimeout(timeout)
             .channelOption(.autoRead, value: false)
             .channelOption(.tcpOption(.tcp_nodelay), value: 1)
             .connect(host: host, port: port) { channel in
                 channel.eventLoop.makeCompletedFuture {
                     let pipeline = channel.pipeline.syncOperations
+                    if let policy { try pipeline.addHandler(DestinationGuard(policy)) }
                     if let tls { try pipeline.addHandler(tls.makeHandler(serverName: host)) }
                     try pipeline.addHTTPClientHandlers()
                     let handler = PullHandler()
@@ -43,7 +46,7 @@ final class ClientConnection: Sendable {
     var isOpen: Bool { channel.isActive }
 
     /// Sends a part of a request and returns when the socket has taken it.
-    func send(_ part: HTTPClientRequestPart) async throws {
+    public func send(_ part: HTTPClientRequestPart) async throws {
         let timeout = closeAfterTimeout()
         defer { timeout.cancel() }
         try await channel.writeAndFlush(part)
@@ -51,7 +54,7 @@ final class ClientConnection: Sendable {
 
     /// The next part of the response.
     /// - Parameter isPatient: without a deadline: the request is still being sent.
-    func next(isPatient: Bool = false) async throws -> HTTPClientResponsePart {
+    public func next(isPatient: Bool = false) async throws -> HTTPClientResponsePart {
         let timeout = isPatient ? nil : closeAfterTimeout()
         defer { timeout?.cancel() }
         return try await channel.eventLoop.flatSubmit { [channel, handler] in
@@ -62,10 +65,13 @@ final class ClientConnection: Sendable {
     }
 
     /// Closes the connection.
-    func close() { channel.close(promise: nil) }
+    public func close() { channel.close(promise: nil) }
 
     /// Gives whoever waits for the response as long as a step may take.
-    func closeAfterTimeout() -> Scheduled<Void> {
-        channel.eventLoop.scheduleTask(in: Self.stepTimeout) { [channel] in channel.close(promise: nil) }
+    func closeAfterTimeout() -> Scheduled<Void> { close(at: .now() + Self.stepTimeout) }
+
+    /// Closes the connection at the deadline, which fails the step that is then running.
+    func close(at deadline: NIODeadline) -> Scheduled<Void> {
+        channel.eventLoop.scheduleTask(deadline: deadline) { [channel] in channel.close(promise: nil) }
     }
 }

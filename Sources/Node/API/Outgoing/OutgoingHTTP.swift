@@ -1,0 +1,96 @@
+import FluxSecurity
+import NIOConcurrencyHelpers
+import NIOCore
+import NIOHTTP1
+import NIOPosix
+
+/// The HTTP client for calls to other servers. Each request has a connection of its own.
+///
+/// It follows no redirect and repeats nothing. Callers limit how many requests they run at once.
+public struct OutgoingHTTP: Sendable {
+    private let group: any EventLoopGroup
+    private let policy: DestinationPolicy
+    private let authoritiesPEM: [UInt8]?
+    /// Made by the first request that needs it, because the system's certificates take time and memory.
+    private let tls = NIOLockedValueBox<TLSContext?>(nil)
+
+    /// - Parameters:
+    ///   - allowedNetworks: private networks that users' addresses may lead to.
+    ///   - authoritiesPEM: certificates that are trusted instead of the system's.
+    public init(
+        group: any EventLoopGroup = MultiThreadedEventLoopGroup.singleton, allowedNetworks: AddressRanges = .none,
+        authoritiesPEM: [UInt8]? = nil
+    ) {
+        self.group = group
+        self.authoritiesPEM = authoritiesPEM
+        let devices = (try? System.enumerateDevices()) ?? []
+        policy = DestinationPolicy(allowed: allowedNetworks, own: Set(devices.map { ClientAddress($0.address) }))
+    }
+
+    /// Sends the request and reads the whole response. Cancelling the task closes the connection.
+    public func send(_ request: OutgoingRequest) async throws(OutgoingError) -> OutgoingResponse {
+        let limit = TimeAmount(request.timeLimit)
+        let deadline = NIODeadline.now() + limit
+        do {
+            let connection = try await ClientConnection.open(
+                host: request.address.host, port: request.address.port,
+                tls: request.address.isSecure ? try context() : nil, group: group,
+                policy: request.chosenBy == .user ? policy : nil, timeout: limit)
+            let timeout = connection.close(at: deadline)
+            defer {
+                timeout.cancel()
+                connection.close()
+            }
+            return try await withTaskCancellationHandler {
+                try await connection.send(.head(request.head))
+                if !request.body.isEmpty {
+                    try await connection.send(.body(.byteBuffer(ByteBuffer(bytes: request.body))))
+                }
+                // A quick server has answered and closed by now, and the end of the request has no bytes.
+                try? await connection.send(.end(nil))
+                return try await Self.response(from: connection, limit: request.sizeLimit)
+            } onCancel: {
+                connection.close()
+            }
+        } catch {
+            throw NIODeadline.now() >= deadline ? .timedOut : Self.reason(error)
+        }
+    }
+
+    private func context() throws -> TLSContext {
+        try tls.withLockedValue { kept in
+            let context = try kept ?? TLSContext(TLSConfiguration(role: .client(authoritiesPEM: authoritiesPEM)))
+            kept = context
+            return context
+        }
+    }
+
+    private static func response(from connection: ClientConnection, limit: Int) async throws -> OutgoingResponse {
+        var response = OutgoingResponse(status: 0, headers: [:], body: [])
+        while true {
+            switch try await connection.next(isPatient: true) {
+            case .head(let head):
+                response.status = Int(head.status.code)
+                response.headers = head.headers
+            case .body(let bytes):
+                guard response.body.count + bytes.readableBytes <= limit else { throw OutgoingError.tooLarge(limit) }
+                response.body += bytes.readableBytesView
+            case .end:
+                return response
+            }
+        }
+    }
+
+    private static func reason(_ error: any Error) -> OutgoingError {
+        switch error {
+        case let error as OutgoingError:
+            return error
+        case let error as NIOConnectionError:
+            // A name may have several addresses. The failure of one that was tried says more than the refusal of another.
+            let reasons = error.connectionErrors.map { reason($0.error) }
+            return reasons.first { $0 != .privateAddress } ?? reasons.first ?? .failed("the host name is unknown")
+        default:
+            return .failed(String(describing: error))
+        }
+    }
+}
