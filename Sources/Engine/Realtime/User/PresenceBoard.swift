@@ -24,6 +24,13 @@ struct PresenceBoard {
 
     var sessionCount: Int { sessions.count }
 
+    var reach: UserReach {
+        UserReach(
+            hasSessions: !sessions.isEmpty,
+            isActive: sessions.values.contains { !$0.isAbsent && $0.presence.status != .idle },
+            wantsQuiet: chosenStatus == .dnd)
+    }
+
     /// Each session's presence, in the order in which the sessions began.
     var list: [(session: SessionKey, presence: SessionPresence)] {
         sessions.map { ($0.key, $0.value.presence) }

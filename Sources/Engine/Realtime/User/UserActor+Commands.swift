@@ -17,6 +17,12 @@ extension UserActor {
         case .listDirectMessages: return try await listDirectMessages()
         case .openDirectMessage: return try await openDirectMessage(command)
         case .closeDirectMessage(let id): return try await closeDirectMessage(id, command)
+        case .publish(let kind):
+            emit(kind, body: command.body.encoded())
+            fallthrough
+        case .reach:
+            refreshChosenPresence()
+            return presence.reach.reply
         default: return try await decide(command)
         }
     }

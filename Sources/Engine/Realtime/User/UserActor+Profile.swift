@@ -27,6 +27,8 @@ extension UserActor {
             showProfile(changed)
             let (services, targets) = (services, notices.compactMap(\.target))
             Task.detached { await services.hint(targets) }
+        } else {
+            try await commitNothing()
         }
         return reply
     }

@@ -47,7 +47,8 @@ extension UserState {
         case .note(let id): return try showNote(about: id)
         case .setNote(let id): return try setNote(about: id, command.body, planning)
 
-        case .get, .updateProfile, .delete, .listDirectMessages, .openDirectMessage, .closeDirectMessage:
+        case .get, .updateProfile, .delete, .listDirectMessages, .openDirectMessage, .closeDirectMessage, .publish,
+            .reach:
             throw .notFound
         }
     }

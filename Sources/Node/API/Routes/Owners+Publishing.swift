@@ -1,0 +1,33 @@
+import FluxCore
+import FluxRealtime
+
+extension Owners {
+    /// Sends an event to a user's sessions, at most once and whatever their intents. Nothing is stored.
+    /// - Throws: 404/10013 for an unknown or deleted user.
+    @discardableResult
+    public func publish(_ kind: EventKind, _ body: JSON, to userID: UserID) async throws -> UserReach {
+        try await reach(of: userID, by: .publish(kind), body)
+    }
+
+    /// Whether an event would reach the user. Fails like `publish`.
+    public func reach(of userID: UserID) async throws -> UserReach { try await reach(of: userID, by: .reach, .null) }
+
+    private func reach(of userID: UserID, by operation: UserOperation, _ body: JSON) async throws -> UserReach {
+        // Without an idempotency key, an event is not sent again after a failover.
+        let command = UserCommand(caller: Caller(userID: userID, isBot: false), operation: operation, body: body)
+        do {
+            return try UserReach(await perform(command))
+        } catch let error as APIError where error.status == 401 { throw APIError.unknownUser }
+    }
+}
+
+extension Services {
+    /// See `Owners.publish`.
+    @discardableResult
+    public func publish(_ kind: EventKind, _ body: JSON, to userID: UserID) async throws -> UserReach {
+        try await owners.publish(kind, body, to: userID)
+    }
+
+    /// See `Owners.reach`.
+    public func reach(of userID: UserID) async throws -> UserReach { try await owners.reach(of: userID) }
+}
