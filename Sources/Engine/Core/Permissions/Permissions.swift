@@ -62,13 +62,13 @@ public struct Permissions: OptionSet, Hashable, Sendable {
     public static let everyoneDefault: Permissions = [
         .createInstantInvite, .addReactions, .viewChannel, .sendMessages, .embedLinks, .attachFiles,
         .readMessageHistory, .useExternalEmojis, .connect, .speak, .useVAD, .changeNickname, .useApplicationCommands,
-        .sendMessagesInThreads,
+        .sendMessagesInThreads, .createPublicThreads, .createPrivateThreads, .sendPolls,
     ]
 
     /// The permissions of the recipients in a direct conversation.
     public static let directMessage: Permissions = [
         .addReactions, .viewChannel, .sendMessages, .embedLinks, .attachFiles, .readMessageHistory, .useExternalEmojis,
-        .connect, .speak, .useVAD, .useApplicationCommands,
+        .connect, .speak, .useVAD, .useApplicationCommands, .sendPolls,
     ]
 
     /// The permissions that a timed-out member keeps.

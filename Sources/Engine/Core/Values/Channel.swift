@@ -8,7 +8,7 @@ public struct Channel: Sendable, Equatable {
     public var name: String
     public var position: Int
     public var topic: String?
-    /// The category it stands in.
+    /// The category it stands in, or the channel of a thread.
     public var parentID: ChannelID?
     public var nsfw: Bool
     /// Seconds between two messages of one member; 0 is no limit.
@@ -20,7 +20,7 @@ public struct Channel: Sendable, Equatable {
     public var overwrites: [Overwrite]
     /// Everyone in a direct conversation, oneself included; empty in a guild.
     public var recipients: [UserID]
-    /// The owner of a group.
+    /// The owner of a group, or who started a thread.
     public var ownerID: UserID?
     /// Image hash of a group.
     public var icon: String?
@@ -30,6 +30,8 @@ public struct Channel: Sendable, Equatable {
     public var lastSeq: SequenceNumber
     /// The epoch of `lastSeq`.
     public var epoch: Epoch
+    /// Nil unless this is a thread.
+    public var thread: ThreadDetails?
 
     public init(
         id: ChannelID, kind: ChannelKind, guildID: GuildID? = nil, name: String = "", position: Int = 0,
@@ -61,13 +63,19 @@ public struct Channel: Sendable, Equatable {
 
     /// Writes the channel object.
     ///
-    /// - Parameter recipients: in a direct conversation the people in it without the one who reads the object; ignored
-    ///   in a guild.
-    public func write(to writer: inout JSONWriter, recipients: [User] = []) {
+    /// - Parameters:
+    ///   - recipients: in a direct conversation the people in it without the one who reads the object; ignored in a guild.
+    ///   - reader: in a thread, whose membership is shown.
+    ///   - isNew: whether a thread is marked `newly_created`.
+    public func write(to writer: inout JSONWriter, recipients: [User] = [], reader: UserID? = nil, isNew: Bool = false)
+    {
         writer.beginObject()
         writer.field("id", id)
         writer.field("type", kind.rawValue)
-        if kind.isOfGuild {
+        if let thread {
+            writeThreadFields(thread, to: &writer, reader: reader)
+            if isNew { writer.field("newly_created", true) }
+        } else if kind.isOfGuild {
             writeGuildFields(to: &writer)
         } else {
             writeDirectFields(to: &writer, recipients: recipients)

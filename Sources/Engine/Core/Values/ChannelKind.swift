@@ -6,11 +6,17 @@ public enum ChannelKind: Int, Sendable, CaseIterable {
     case groupDirectMessage = 3
     case category = 4
     case news = 5
+    case newsThread = 10
+    case publicThread = 11
+    case privateThread = 12
+
+    /// Whether channels of this kind are threads of another channel.
+    public var isThread: Bool { self == .newsThread || self == .publicThread || self == .privateThread }
 
     /// Whether channels of this kind belong to a guild.
     public var isOfGuild: Bool {
         switch self {
-        case .text, .voice, .category, .news: true
+        case .text, .voice, .category, .news, .newsThread, .publicThread, .privateThread: true
         case .directMessage, .groupDirectMessage: false
         }
     }

@@ -125,6 +125,7 @@ distributed actor GuildActor: KeyedActor {
         let plan = try plan(command, people)
         guard !plan.changes.isEmpty else {
             if !command.operation.isRead { try await commitNothing() }
+            for event in plan.events { home.publish(event) }
             return plan.reply
         }
         let identifiers = services.identifiers

@@ -34,6 +34,8 @@ package enum GuildChange: Sendable, Equatable {
     case inviteCreated(Invite)
     case inviteUsed(code: String)
     case inviteDeleted(code: String)
+
+    case audited(AuditEntry)
 }
 
 /// A guild at its beginning.

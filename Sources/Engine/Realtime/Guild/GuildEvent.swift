@@ -1,7 +1,7 @@
 import FluxCore
 
 /// Something that the guild's stream carries next: an event with its body encoded once, or a control, or both.
-package struct GuildEvent: Sendable {
+package struct GuildEvent: Sendable, Equatable {
     package var kind: EventKind
     /// The event's `d`; empty where only the control counts.
     package var body: [UInt8]

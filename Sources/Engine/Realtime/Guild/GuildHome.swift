@@ -70,7 +70,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
         if state == nil, case .guildCreated(let founding)? = plan.changes.first { state = GuildState(founding) }
         version += 1
         let events = state?.apply(plan.changes, at: .now()) ?? []
-        for event in events { publish(event, .version(version)) }
+        for event in events + plan.events { publish(event, .version(version)) }
         for change in plan.changes {
             if case .memberRemoved(let userID) = change { watchers.forget(userID) }
         }

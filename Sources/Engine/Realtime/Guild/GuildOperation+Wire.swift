@@ -15,14 +15,17 @@ extension GuildOperation: WireCodable {
         case addBot
         // Since version 2.
         case listEmojis, emoji, createEmoji, updateEmoji, deleteEmoji
+        // Since version 3.
+        case access, record, publish
     }
 
     public func encode(to writer: inout WireWriter) {
         writer.byte(number.rawValue)
         if number.rawValue >= Number.listEmojis.rawValue { writer.require(WireVersion(rawValue: 2)) }
+        if number.rawValue >= Number.access.rawValue { writer.require(WireVersion(rawValue: 3)) }
         switch self {
         case .create, .update, .delete, .leave, .listChannels, .createChannel, .reorderChannels, .updateOwnMember,
-            .listRoles, .createRole, .reorderRoles, .listEmojis:
+            .listRoles, .createRole, .reorderRoles, .listEmojis, .record:
             break
         case .get(let withCounts), .summary(let withCounts):
             writer.bool(withCounts)
@@ -62,6 +65,12 @@ extension GuildOperation: WireCodable {
         case .addBot(let userID, let permissions):
             userID.encode(to: &writer)
             writer.unsigned(permissions.rawValue)
+        case .access(let scope):
+            writer.value(scope)
+        case .publish(let kind, let needed, let channelID):
+            writer.byte(kind.rawValue)
+            writer.unsigned(needed.rawValue)
+            writer.optional(channelID)
         }
     }
 
@@ -114,6 +123,11 @@ extension GuildOperation: WireCodable {
         case .createEmoji: self = .createEmoji(try reader.value(), isAnimated: try reader.bool())
         case .updateEmoji: self = .updateEmoji(try reader.value())
         case .deleteEmoji: self = .deleteEmoji(try reader.value())
+        case .access: self = .access(try reader.value())
+        case .record: self = .record
+        case .publish:
+            guard let kind = EventKind(rawValue: try reader.byte()) else { throw .malformed("no such event") }
+            self = .publish(kind, to: Permissions(rawValue: try reader.unsigned()), in: try reader.optional())
         }
     }
 
@@ -161,6 +175,9 @@ extension GuildOperation: WireCodable {
         case .createEmoji: .createEmoji
         case .updateEmoji: .updateEmoji
         case .deleteEmoji: .deleteEmoji
+        case .access: .access
+        case .record: .record
+        case .publish: .publish
         }
     }
 }

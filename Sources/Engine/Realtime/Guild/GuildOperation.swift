@@ -73,6 +73,13 @@ public enum GuildOperation: Sendable, Equatable {
 
     /// The bot joins, with a managed role where the permissions are not empty.
     case addBot(UserID, permissions: Permissions)
+
+    /// The caller's member object and permissions.
+    case access(ChannelScope)
+    /// Body: an audit entry. No permission is checked.
+    case record
+    /// Body: an event for the holders of permissions, in a channel or in the guild. No permission is checked.
+    case publish(EventKind, to: Permissions, in: ChannelID?)
 }
 
 /// One request to a guild.
@@ -97,12 +104,12 @@ extension GuildOperation: CommandOperation {
     var isRead: Bool {
         switch self {
         case .get, .summary, .listChannels, .channel, .member, .listMembers, .searchMembers, .listBans, .getBan,
-            .listRoles, .listEmojis, .emoji, .invite, .listInvites:
+            .listRoles, .listEmojis, .emoji, .invite, .listInvites, .access, .publish:
             true
         case .create, .update, .delete, .leave, .createChannel, .reorderChannels, .updateChannel, .deleteChannel,
             .setOverwrite, .deleteOverwrite, .updateMember, .updateOwnMember, .addRole, .removeRole, .kick, .ban,
             .unban, .createRole, .updateRole, .reorderRoles, .deleteRole, .createInvite, .acceptInvite, .deleteInvite,
-            .createEmoji, .updateEmoji, .deleteEmoji, .addBot:
+            .createEmoji, .updateEmoji, .deleteEmoji, .addBot, .record:
             false
         }
     }

@@ -12,6 +12,8 @@ package struct GuildPlan: Sendable, Equatable {
     var reply: CommandReply
     /// Messages that go with a ban, once it is durable.
     var purge: MessagePurge?
+    /// Events that tell of nothing stored. They follow those of the changes.
+    var events: [GuildEvent] = []
 
     init(changes: [GuildChange] = [], reply: CommandReply, purge: MessagePurge? = nil) {
         self.changes = changes

@@ -63,6 +63,7 @@ extension GuildState {
             }
             return []
         case .inviteDeleted(let code): return delete(invite: code, at: now)
+        case .audited(let entry): return [auditEvent(entry)]
         }
     }
 

@@ -121,7 +121,7 @@ extension GuildState {
 
 extension ChannelKind {
     /// The `type`s that a guild's channel may have.
-    static let ofGuild = allCases.filter(\.isOfGuild).map(\.rawValue)
+    static let ofGuild = allCases.filter { $0.isOfGuild && !$0.isThread }.map(\.rawValue)
 }
 
 extension BodyReader {

@@ -30,11 +30,20 @@ extension GuildState {
         case .create: throw .missingAccess
         case .invite(let code, let withCounts): return try showInvite(code, withCounts: withCounts, request)
         case .acceptInvite(let code): return try acceptInvite(code, request)
+        case .record:
+            guard let entry = AuditEntry(json: command.body) else { throw .internalFailure }
+            return GuildPlan(changes: [.audited(entry)], reply: .nothing)
+        case .publish(let kind, let needed, let channelID):
+            var plan = GuildPlan(reply: .nothing)
+            let audience = audience(holding: needed, in: channelID, at: request.now)
+            plan.events = [GuildEvent(kind, body: command.body.encoded(), audience: audience)]
+            return plan
         default: break
         }
         let actor = try actor(of: request)
         switch command.operation {
-        case .create, .invite, .acceptInvite: throw .missingAccess
+        case .create, .invite, .acceptInvite, .record, .publish: throw .missingAccess
+        case .access(let scope): return try showAccess(scope, request, actor)
         case .get(let withCounts): return showGuild(withCounts: withCounts)
         case .summary(let withCounts): return summary(for: actor, withCounts: withCounts)
         case .update: return try updateGuild(request, actor)

@@ -37,6 +37,7 @@ extension GuildState {
         case .inviteCreated(let invite): [.insertInvite(invite)]
         case .inviteUsed(let code): [.useInvite(code)]
         case .inviteDeleted(let code): [.deleteInvite(code)]
+        case .audited(let entry): [.insertAuditEntry(entry)]
         }
     }
 

@@ -17,6 +17,7 @@ package struct GuildState {
     private(set) var members: [UserID: MemberEntry] = [:]
     /// The members' ids in growing order.
     private(set) var memberIDs: [UserID] = []
+    private(set) var botIDs: Set<UserID> = []
     private(set) var emojis: [EmojiID: GuildEmoji] = [:]
     private(set) var invites: [String: Invite] = [:]
     private(set) var bans: [UserID: Ban] = [:]
@@ -167,6 +168,7 @@ extension GuildState {
         if members[member.userID] == nil { memberIDs.insert(member.userID, at: memberIDs.place(for: member.userID)) }
         members[member.userID] = MemberEntry(member: member, user: user, access: accessKey(of: member))
         absentTimeOuts[member.userID] = nil
+        if user.isBot { botIDs.insert(user.id) }
     }
 
     mutating func replace(_ member: Member) {
@@ -186,6 +188,7 @@ extension GuildState {
     mutating func removeMember(_ userID: UserID) {
         guard let entry = members.removeValue(forKey: userID) else { return }
         absentTimeOuts[userID] = entry.member.timedOutUntil
+        botIDs.remove(userID)
         let place = memberIDs.place(for: userID)
         if place < memberIDs.count, memberIDs[place] == userID { memberIDs.remove(at: place) }
         setPresence(.offline(userID))

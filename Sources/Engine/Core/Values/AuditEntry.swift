@@ -1,0 +1,105 @@
+/// One entry of a guild's audit log, in Discord's format.
+public struct AuditEntry: Sendable, Equatable {
+    /// The raw value is the entry's `action_type`.
+    public enum Action: Int, Sendable {
+        case guildUpdate = 1
+        case channelCreate = 10
+        case channelUpdate, channelDelete, overwriteCreate, overwriteUpdate, overwriteDelete
+        case kick = 20
+        case ban = 22
+        case unban, memberUpdate, memberRolesUpdate
+        case botAdd = 28
+        case roleCreate = 30
+        case roleUpdate, roleDelete
+        case inviteCreate = 40
+        case inviteDelete = 42
+        case webhookCreate = 50
+        case webhookUpdate, webhookDelete
+        case emojiCreate = 60
+        case emojiUpdate, emojiDelete
+        case messageDelete = 72
+        case messageBulkDelete, messagePin, messageUnpin
+        case threadCreate = 110
+        case threadUpdate, threadDelete
+        case commandPermissionUpdate = 121
+        case ruleCreate = 140
+        case ruleUpdate, ruleDelete, ruleBlocked, ruleAlerted, ruleTimedOut
+    }
+
+    public var id: Snowflake
+    public var guildID: GuildID
+    public var action: Action
+    /// Who acted.
+    public var userID: UserID?
+    public var targetID: Snowflake?
+    /// Objects of `key`, `old_value` and `new_value`.
+    public var changes: [JSON]
+    /// An object of strings, or null.
+    public var options: JSON
+    public var reason: String?
+
+    public init(
+        id: Snowflake, guildID: GuildID, action: Action, userID: UserID?, targetID: Snowflake?, changes: [JSON] = [],
+        options: JSON = .null, reason: String? = nil
+    ) {
+        self.id = id
+        self.guildID = guildID
+        self.action = action
+        self.userID = userID
+        self.targetID = targetID
+        self.changes = changes
+        self.options = options
+        self.reason = reason
+    }
+
+    /// Reads `json` back; nil for anything else.
+    public init?(json: JSON) {
+        guard let id = json["id"]?.snowflakeValue, let guildID = json["guild_id"]?.snowflakeValue,
+            let action = json["action_type"]?.intValue.flatMap(Action.init(rawValue:))
+        else { return nil }
+        self.init(
+            id: id, guildID: guildID, action: action, userID: json["user_id"]?.snowflakeValue,
+            targetID: json["target_id"]?.snowflakeValue, changes: json["changes"]?.arrayValue ?? [],
+            options: json["options"] ?? .null, reason: json["reason"]?.stringValue)
+    }
+
+    /// The entry object, which is also the body of its event.
+    public var json: JSON {
+        .written { writer in
+            writer.beginObject()
+            writer.field("id", id)
+            writer.field("guild_id", guildID)
+            writer.field("action_type", action.rawValue)
+            writer.field("user_id", userID)
+            writer.field("target_id", targetID)
+            if !changes.isEmpty { writer.field("changes", JSON.array(changes)) }
+            if !options.isNull { writer.field("options", options) }
+            if let reason { writer.field("reason", reason) }
+            writer.endObject()
+        }
+    }
+
+    /// The differences between two objects; nil stands for one that does not exist. A key such as `icon_hash` also finds `icon`.
+    public static func changes(from old: JSON?, to new: JSON?, keys: [String]) -> [JSON] {
+        keys.compactMap { key -> JSON? in
+            let field = key.hasSuffix("_hash") ? String(key.dropLast(5)) : key
+            func value(in object: JSON?) -> JSON { object?[key] ?? object?[field] ?? JSON.null }
+            let (before, after) = (value(in: old), value(in: new))
+            guard before != after else { return .none }
+            var change = JSONObject()
+            change["key"] = .string(key)
+            if !before.isNull { change["old_value"] = before }
+            if !after.isNull { change["new_value"] = after }
+            return .object(change)
+        }
+    }
+}
+
+extension JSON {
+    /// The value that `write` writes; null if it writes nothing.
+    public static func written(_ write: (inout JSONWriter) -> Void) -> JSON {
+        var writer = JSONWriter()
+        write(&writer)
+        return (try? parse(writer.bytes)) ?? .null
+    }
+}

@@ -1,0 +1,59 @@
+/// The state that a thread has beyond that of a channel.
+public struct ThreadDetails: Sendable, Equatable {
+    public var createdAt: Timestamp
+    /// The last change of `isArchived` or `idleMinutes`, or else the creation.
+    public var changedAt: Timestamp
+    /// Minutes without a message after which the thread is archived.
+    public var idleMinutes = 1440
+    public var isArchived = false
+    /// Whether only moderators may write and unarchive.
+    public var isLocked = false
+    /// Whether every member of a private thread may add others.
+    public var isInvitable = true
+    /// Without deleted messages.
+    public var messageCount = 0
+    /// With deleted messages.
+    public var totalSent = 0
+    /// The members, each with the time of joining.
+    public var members: [UserID: Timestamp] = [:]
+
+    public init(createdAt: Timestamp) {
+        self.createdAt = createdAt
+        changedAt = createdAt
+    }
+}
+
+extension Channel {
+    /// Writes the fields of a thread member object, without braces.
+    public func writeThreadMember(_ userID: UserID, to writer: inout JSONWriter) {
+        writer.field("id", id)
+        writer.field("user_id", userID)
+        writer.field("join_timestamp", thread?.members[userID])
+        writer.field("flags", 0)
+    }
+
+    func writeThreadFields(_ thread: ThreadDetails, to writer: inout JSONWriter, reader: UserID?) {
+        writer.field("guild_id", guildID)
+        writer.field("name", name)
+        writer.field("parent_id", parentID)
+        writer.field("owner_id", ownerID)
+        writer.field("rate_limit_per_user", slowmodeSeconds)
+        writer.field("message_count", thread.messageCount)
+        writer.field("total_message_sent", thread.totalSent)
+        writer.field("member_count", thread.members.count)
+        writer.key("thread_metadata")
+        writer.beginObject()
+        writer.field("archived", thread.isArchived)
+        writer.field("locked", thread.isLocked)
+        writer.field("auto_archive_duration", thread.idleMinutes)
+        writer.field("archive_timestamp", thread.changedAt)
+        writer.field("create_timestamp", thread.createdAt)
+        if kind == .privateThread { writer.field("invitable", thread.isInvitable) }
+        writer.endObject()
+        guard let reader, thread.members[reader] != nil else { return }
+        writer.key("member")
+        writer.beginObject()
+        writeThreadMember(reader, to: &writer)
+        writer.endObject()
+    }
+}

@@ -1,0 +1,58 @@
+import FluxCore
+
+/// The guild's services to features that keep their own data: permissions, events and audit entries.
+extension GuildState {
+    /// The reply that `MemberAccess` reads.
+    mutating func showAccess(_ scope: ChannelScope, _ request: GuildRequest, _ actor: GuildActing) throws(APIError)
+        -> GuildPlan
+    {
+        var shown: Channel?
+        var ids: [ChannelID] = []
+        switch scope {
+        case .none: break
+        case .one(let id):
+            guard let channel = channels[id] else { throw .unknownChannel }
+            (shown, ids) = (channel, [id])
+        case .all: ids = Array(channels.keys)
+        }
+        let (userID, now) = (actor.userID, request.now)
+        return GuildPlan(
+            reply: .ok { writer in
+                writer.beginObject()
+                if let member = fullBody(of: userID) { writer.field("member", raw: member) }
+                writer.field("owner", actor.isOwner)
+                writer.field("silenced", isTimedOut(userID, at: now) || isNewcomer(userID, at: now))
+                writer.field("locale", guild.preferredLocale)
+                writer.field("permissions", actor.permissions)
+                if let shown {
+                    writer.key("channel")
+                    shown.write(to: &writer)
+                }
+                writer.key("channels")
+                writer.beginObject()
+                for id in ids {
+                    let held = permissions(of: userID, in: id, at: now)
+                    guard held.contains(.viewChannel) else { continue }
+                    writer.key(escaping: id.description)
+                    writer.permissions(held)
+                }
+                writer.endObject()
+                writer.endObject()
+            })
+    }
+
+    /// The members who hold permissions in a channel, or in the guild as a whole.
+    mutating func audience(holding needed: Permissions, in channelID: ChannelID?, at now: Timestamp) -> Audience {
+        if let channelID { return .users(holders(of: needed.union(.viewChannel), in: channelID, at: now)) }
+        return needed.isEmpty ? .everyone : .users(memberIDs.filter { permissions(of: $0).isSuperset(of: needed) })
+    }
+
+    /// The bots that hold permissions. As at Discord, only bots get the events of the audit log and of filters.
+    mutating func bots(holding needed: Permissions) -> Audience {
+        .users(botIDs.sorted().filter { permissions(of: $0).isSuperset(of: needed) })
+    }
+
+    mutating func auditEvent(_ entry: AuditEntry) -> GuildEvent {
+        GuildEvent(.guildAuditLogEntryCreate, body: entry.json.encoded(), audience: bots(holding: .viewAuditLog))
+    }
+}

@@ -1,0 +1,74 @@
+import FluxCore
+
+/// Reads and purges the audit logs of guilds.
+public struct AuditLog: Sendable {
+    /// How long an entry is kept: 45 days, in seconds.
+    public static let seconds: Int64 = 45 * 86_400
+
+    private let database: Database
+
+    public init(_ database: Database) { self.database = database }
+
+    /// A page of entry objects: the oldest first if only `after` is given, otherwise the newest first.
+    public func page(
+        of guildID: GuildID, by userID: UserID?, action: Int?, before: Snowflake?, after: Snowflake?, limit: Int
+    ) async throws(StoreError) -> [JSON] {
+        let query = after != nil && before == nil ? Queries.forward : Queries.backward
+        let range: [SQLValue] = [.id(guildID), .id(after ?? Snowflake(0)), .id(before ?? .maximum)]
+        var entries: [JSON] = []
+        for row in try await database.run(Statement(query, range + [.id(userID), .int(action), .int(limit)])) {
+            guard let entry = try? JSON.parse(row.json(0)) else { throw .corrupt("audit entry") }
+            entries.append(entry)
+        }
+        return entries
+    }
+
+    /// Removes the entries that are too old, a piece at a time.
+    public func purge(at now: Timestamp) async throws(StoreError) {
+        let oldest = Snowflake.lowest(atMilliseconds: now.adding(seconds: -Self.seconds).milliseconds)
+        let piece = Statement(Queries.purge, [.id(oldest), .int(Maintenance.pieceSize)])
+        while try await database.run(piece).count == Maintenance.pieceSize, !Task.isCancelled {}
+    }
+
+    enum Queries {
+        static let forward = page("ASC")
+        static let backward = page("DESC")
+
+        private static func page(_ order: String) -> PreparedQuery {
+            PreparedQuery(
+                "auditLog.page\(order)",
+                """
+                SELECT body FROM audit_entries WHERE guild_id = $1 AND id > $2 AND id < $3
+                    AND ($4::bigint IS NULL OR user_id = $4) AND ($5::integer IS NULL OR action = $5)
+                ORDER BY id \(order) LIMIT $6
+                """, [.int8, .int8, .int8, .int8, .int4, .int4])
+        }
+
+        static let insert = PreparedQuery(
+            "auditLog.insert",
+            """
+            INSERT INTO audit_entries (guild_id, id, user_id, action, body) VALUES ($1, $2, $3, $4, $5)
+            ON CONFLICT DO NOTHING
+            """, [.int8, .int8, .int8, .int2, .json])
+
+        static let purge = PreparedQuery(
+            "auditLog.purge",
+            """
+            DELETE FROM audit_entries WHERE (guild_id, id) IN (
+                SELECT guild_id, id FROM audit_entries WHERE id < $1 ORDER BY id LIMIT $2 FOR UPDATE SKIP LOCKED)
+            RETURNING 1
+            """, [.int8, .int4])
+    }
+}
+
+extension Statement {
+    /// Stores an audit entry, unless it is stored already. It belongs in the transaction of its change.
+    public static func insertAuditEntry(_ entry: AuditEntry) -> Statement {
+        Statement(
+            AuditLog.Queries.insert,
+            [
+                .id(entry.guildID), .id(entry.id), .id(entry.userID), .int(entry.action.rawValue),
+                .json(entry.json.encoded()),
+            ])
+    }
+}

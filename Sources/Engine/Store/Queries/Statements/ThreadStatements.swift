@@ -1,0 +1,47 @@
+import FluxCore
+
+/// The writes of threads beyond those of channels, through the lane of the guild's slot.
+extension Statement {
+    /// Stores a thread's details, without its members. Its counts must hold up to its `lastMessageID`.
+    public static func putThread(_ channel: Channel) -> Statement {
+        let thread = channel.thread ?? ThreadDetails(createdAt: channel.id.timestamp)
+        return Statement(
+            Queries.put,
+            [
+                .id(channel.id), .timestamp(thread.createdAt), .timestamp(thread.changedAt),
+                .id(channel.lastMessageID ?? Snowflake(0)), .int(thread.messageCount), .int(thread.totalSent),
+                .int(thread.idleMinutes), .bool(thread.isArchived), .bool(thread.isLocked), .bool(thread.isInvitable),
+            ])
+    }
+
+    /// Adds a member to a thread, unless they are in it.
+    public static func insertThreadMember(_ userID: UserID, of threadID: ChannelID, at moment: Timestamp) -> Statement {
+        Statement(Queries.insertMember, [.id(threadID), .id(userID), .timestamp(moment)])
+    }
+
+    /// Removes a member from threads.
+    public static func deleteThreadMember(_ userID: UserID, of threadIDs: [ChannelID]) -> Statement {
+        Statement(Queries.deleteMember, [.ids(threadIDs), .id(userID)])
+    }
+
+    private enum Queries {
+        static let put = PreparedQuery(
+            "threads.put",
+            """
+            INSERT INTO threads (id, created_at, changed_at, counted_up_to, message_count, total_sent, idle_minutes,
+                archived, locked, invitable)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)
+            ON CONFLICT (id) DO UPDATE SET changed_at = $3, counted_up_to = $4, message_count = $5, total_sent = $6,
+                idle_minutes = $7, archived = $8, locked = $9, invitable = $10
+            """, [.int8, .timestamptz, .timestamptz, .int8, .int8, .int8, .int4, .bool, .bool, .bool])
+
+        static let insertMember = PreparedQuery(
+            "threads.insertMember",
+            "INSERT INTO thread_members (thread_id, user_id, joined_at) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING",
+            [.int8, .int8, .timestamptz])
+
+        static let deleteMember = PreparedQuery(
+            "threads.deleteMember", "DELETE FROM thread_members WHERE thread_id = ANY ($1) AND user_id = $2",
+            [.int8Array, .int8])
+    }
+}
