@@ -45,6 +45,7 @@ public final class RealtimeServices: Sendable {
     let sessions: SessionDirectory
     let logger: Logger
     let measurements = RealtimeMeasurements()
+    let callingMessages = CallingMessages()
     let links: StreamLinks
     let moves: SessionMoves
     let rollCalls: RollCalls

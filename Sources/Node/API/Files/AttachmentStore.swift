@@ -38,6 +38,12 @@ public struct AttachmentStore: Sendable {
         return ObjectKey(["attachments", "\(channelID)", "\(attachmentID)", String(name)])
     }
 
+    /// Throws 413 if the files would take their author beyond the quota.
+    func checkQuota(of author: UserID, adding new: [MultipartForm.File]) async throws {
+        guard !new.isEmpty, let room = try await files?.uploads.room(of: author) else { return }
+        guard new.reduce(0, { $0 + $1.content.size }) <= room else { throw APIError.quotaReached }
+    }
+
     /// Keeps the files of a form, each described by what the message says about it. If one cannot be kept, none is.
     func keep(_ files: [MultipartForm.File], describedBy payload: JSON?, in channelID: ChannelID) async throws
         -> [KeptFile]

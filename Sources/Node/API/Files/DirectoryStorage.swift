@@ -8,6 +8,7 @@ import NIOPosix
 /// object is either there whole or not there, also after a crash (POSIX rename is atomic).
 public final class DirectoryStorage: ObjectStorage {
     private let root: String
+    private let reserve: DiskReserve
     private let threads: NIOThreadPool
     /// Nodes may have mounted one directory, and may not.
     public let isShared = false
@@ -16,8 +17,9 @@ public final class DirectoryStorage: ObjectStorage {
 
     /// Makes a storage in a directory, which is made if missing. What was left half written a day ago or earlier is removed; what
     /// is younger may be on its way, from another node.
-    public init(root: String, threads: NIOThreadPool = .singleton) throws {
+    public init(root: String, reserve: DiskReserve = DiskReserve(), threads: NIOThreadPool = .singleton) throws {
         self.root = root
+        self.reserve = reserve
         self.threads = threads
         let manager = FileManager.default
         try manager.createDirectory(
@@ -39,6 +41,9 @@ public final class DirectoryStorage: ObjectStorage {
     /// Nodes of earlier versions empty `.writing` when they start, and may have the same directory.
     private static func temporaryDirectory(_ root: String) -> String { root + "/.arriving" }
 
+    /// The bytes that files may still take; nil if the file system does not say.
+    public func room() async throws -> Int? { try await threads.runIfActive { self.reserve.room(in: self.root) } }
+
     private func path(of key: ObjectKey) -> String { "\(root)/\(key)" }
 
     public func put(
@@ -52,7 +57,9 @@ public final class DirectoryStorage: ObjectStorage {
                 while offset < content.size {
                     let piece = try await content.read(offset..<min(content.size, offset + Self.pieceBytes))
                     let start = offset
-                    try await threads.runIfActive { try file.write(piece, at: start) }
+                    try await threads.runIfActive {
+                        try self.reserve.write(content.size - start, in: self.root) { try file.write(piece, at: start) }
+                    }
                     offset += piece.readableBytes
                 }
                 try await threads.runIfActive { try self.settle(file, at: key) }
@@ -60,9 +67,11 @@ public final class DirectoryStorage: ObjectStorage {
                 file.remove()
                 throw error
             }
+        } catch let error as StorageError {
+            throw error
         } catch let error as PosixError {
-            throw error.code == ENOSPC || error.code == EDQUOT || error.code == EACCES
-                ? .refused(error.description) : .unavailable(error.description)
+            if error.isFullDisk { throw .full }
+            throw error.code == EACCES ? .refused(error.description) : .unavailable(error.description)
         } catch {
             throw .unavailable(String(describing: error))
         }

@@ -23,8 +23,10 @@ public protocol ObjectStorage: Sendable {
 public enum StorageError: Error, Sendable, Hashable {
     /// It does not answer, or failed; it may work later.
     case unavailable(String)
-    /// It refused: wrong credentials, no such bucket, no space.
+    /// It refused: wrong credentials, no such bucket.
     case refused(String)
+    /// The disk has no room beside its reserve.
+    case full
     /// The range lies outside of the object, which has so many bytes.
     case unsatisfiable(size: Int)
 }

@@ -12,6 +12,8 @@ struct PosixError: Error, CustomStringConvertible {
         code = errno
     }
 
+    var isFullDisk: Bool { code == ENOSPC || code == EDQUOT }
+
     var description: String { "\(call): \(String(cString: strerror(code)))" }
 }
 

@@ -14,16 +14,19 @@ public final class UploadSpool: Sendable {
     public let memoryBytes: Int
     private let directory: String
     private let uploads: Int
+    private let reserve: DiskReserve
     private let open = NIOLockedValueBox(0)
     let threads: NIOThreadPool
 
     /// Makes a spool in a directory, which is made if missing and emptied of what an earlier run left behind.
     public init(
-        directory: String, memoryBytes: Int = 128 << 10, uploads: Int = 512, threads: NIOThreadPool = .singleton
+        directory: String, memoryBytes: Int = 128 << 10, uploads: Int = 512, reserve: DiskReserve = DiskReserve(),
+        threads: NIOThreadPool = .singleton
     ) throws {
         self.directory = directory
         self.memoryBytes = memoryBytes
         self.uploads = uploads
+        self.reserve = reserve
         self.threads = threads
         try FileManager.default.createDirectory(
             atPath: directory, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
@@ -52,6 +55,13 @@ public final class UploadSpool: Sendable {
 
     /// The name of a file that does not exist.
     fileprivate func newPath() -> String { "\(directory)/upload-\(UUID().uuidString)" }
+
+    /// Runs a write of `count` bytes on a thread that may block. Throws `StorageError.full` if they do not fit.
+    fileprivate func write<Value: Sendable>(_ count: Int, _ write: @escaping @Sendable () throws -> Value) async throws
+        -> Value
+    {
+        try await threads.runIfActive { try self.reserve.write(count, in: self.directory, write) }
+    }
 
     fileprivate func release() { open.withLockedValue { $0 -= 1 } }
 }
@@ -171,13 +181,13 @@ struct UploadWriter: ~Copyable {
             target = file
         } else {
             let path = spool.newPath()
-            target = try await spool.threads.runIfActive { try PosixFile(creating: path) }
+            target = try await spool.write(0) { try PosixFile(creating: path) }
             file = target
         }
         let bytes = pending
         let offset = written
         pending = ByteBuffer()
-        try await spool.threads.runIfActive { try target.write(bytes, at: offset) }
+        try await spool.write(bytes.readableBytes) { try target.write(bytes, at: offset) }
         written += bytes.readableBytes
     }
 }

@@ -6,7 +6,7 @@ import NIOCore
 /// removes it again.
 ///
 /// A storage that refuses (a wrong key, no such bucket) makes the node unready until it does not, so that a deployment stops here. One that
-/// is away does not: it comes back, and all the rest goes on without it. Once it has worked nothing is tried any more.
+/// is away or full does not: it comes back, and all the rest goes on without it. Once it has worked nothing is tried any more.
 struct StorageProbe: Sendable {
     /// The first segment of its files' keys.
     static let folder = "probe"

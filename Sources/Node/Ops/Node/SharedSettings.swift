@@ -17,6 +17,7 @@ final class SharedSettings: Sendable {
         let gatewayPayloads: RateWindow.Rule
         let uploads: MultipartLimits
         let isRegistrationOpen: Bool
+        let registration: RegistrationGate.Mode
 
         init(_ values: StoredSettings.Values, over own: NodeConfiguration) {
             let configuration = own.sharing(values)
@@ -30,9 +31,11 @@ final class SharedSettings: Sendable {
             gatewayPayloads = configuration.rateLimits.gateway.window
             uploads = MultipartLimits(fileBytes: configuration.limits.attachmentBytes)
             isRegistrationOpen = configuration.authentication.registration == .open
+            registration = .init(rawValue: configuration.authentication.registration.rawValue) ?? .closed
         }
     }
 
+    private let database: Database
     private let store: StoredSettings
     private let own: NodeConfiguration
     private let rules: NIOLockedValueBox<Rules>
@@ -40,6 +43,7 @@ final class SharedSettings: Sendable {
 
     /// Tells the cluster what was edited in the node's configuration, and logs where that is overruled.
     init(_ own: NodeConfiguration, node: UInt16, database: Database, logger: Logger) async throws(StoreError) {
+        self.database = database
         store = StoredSettings(database)
         self.own = own
         self.logger = logger
@@ -56,6 +60,9 @@ final class SharedSettings: Sendable {
 
     /// One of the rules in force.
     func current<Rule>(_ rule: (Rules) -> Rule) -> Rule { rules.withLockedValue { rule($0) } }
+
+    /// Admits new accounts by `auth.registration`.
+    var registrationGate: RegistrationGate { RegistrationGate(database) { self.current(\.registration) } }
 
     /// Follows changes until the task is cancelled. While Postgres is away the last values stand.
     func follow() async {

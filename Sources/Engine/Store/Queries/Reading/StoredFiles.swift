@@ -18,6 +18,9 @@ public struct StoredFiles: Sendable {
 
     public init(_ database: Database) { self.database = database }
 
+    /// The attachments that messages show, and their quotas.
+    public var uploads: Uploads { Uploads(database) }
+
     /// Notes that a file is about to be stored: unless a message, profile or guild shows it within a day, it goes.
     /// - Returns: false if the same picture is being removed at this moment; it can be stored when that is over.
     public func beginUpload(_ name: String, at key: String) async throws(StoreError) -> Bool {

@@ -1,0 +1,101 @@
+import FluxCore
+
+/// The attachments of all messages by their authors, and the quotas on them. Triggers keep the list.
+public struct Uploads: Sendable {
+    /// A choice of files. Each condition that is set must hold.
+    public struct Filter: Sendable, Equatable {
+        public var file: AttachmentID?
+        public var user: UserID?
+        public var guild: GuildID?
+        /// Only files of messages below this id.
+        public var before: MessageID?
+        /// Only files of more bytes.
+        public var largerThan: Int?
+
+        /// All files.
+        public init() {}
+
+        fileprivate var parameters: [SQLValue] { [.id(file), .id(user), .id(guild), .id(before), .int(largerThan)] }
+    }
+
+    private let database: Database
+
+    public init(_ database: Database) { self.database = database }
+
+    /// The bytes that a user may still add; nil without a quota.
+    public func room(of user: UserID) async throws(StoreError) -> Int64? {
+        try await database.run(Statement(Queries.room, [.id(user)])).first?.int(0)
+    }
+
+    /// Sets a user's quota, or without a user the default. Nil bytes remove it.
+    public func setQuota(_ bytes: Int?, of user: UserID?) async throws(StoreError) {
+        let id = SQLValue.id(user ?? UserID(0))
+        try await database.run(
+            bytes == nil ? Statement(Queries.removeQuota, [id]) : Statement(Queries.setQuota, [id, .int(bytes)]))
+    }
+
+    /// The quota of those who have none of their own.
+    public func defaultQuota() async throws(StoreError) -> Int? {
+        try await database.run(Statement(Queries.defaultQuota)).first?.integer(0)
+    }
+
+    /// The users who store most.
+    public func usage(limit: Int) async throws(StoreError) -> [JSON] {
+        try await database.listing(Queries.usage, [.int(limit)])
+    }
+
+    /// The largest files of a choice.
+    public func list(_ filter: Filter, limit: Int) async throws(StoreError) -> [JSON] {
+        try await database.listing(Queries.list, filter.parameters + [.int(limit)])
+    }
+
+    /// The number and the bytes of all files of a choice.
+    public func total(_ filter: Filter) async throws(StoreError) -> (count: Int, bytes: Int) {
+        let row = try await database.run(Statement(Queries.total, filter.parameters)).first
+        return (try row?.integer(0) ?? 0, try row?.integer(1) ?? 0)
+    }
+
+    enum Queries {
+        static let room = PreparedQuery(
+            "uploads.room",
+            """
+            SELECT q.bytes - (SELECT coalesce(sum(bytes), 0)::bigint FROM uploads WHERE user_id = $1)
+            FROM file_quotas q WHERE q.user_id IN (0, $1) ORDER BY q.user_id DESC LIMIT 1
+            """, [.int8])
+        static let setQuota = PreparedQuery(
+            "uploads.setQuota",
+            "INSERT INTO file_quotas VALUES ($1, $2) ON CONFLICT (user_id) DO UPDATE SET bytes = $2", [.int8, .int8])
+        static let removeQuota = PreparedQuery(
+            "uploads.removeQuota", "DELETE FROM file_quotas WHERE user_id = $1", [.int8])
+        static let defaultQuota = PreparedQuery(
+            "uploads.defaultQuota", "SELECT bytes FROM file_quotas WHERE user_id = 0")
+        static let usage = PreparedQuery(
+            "uploads.usage",
+            """
+            SELECT f.user_id, u.username, f.count, f.bytes, q.bytes AS quota_bytes
+            FROM (SELECT user_id, count(*), sum(bytes)::bigint AS bytes FROM uploads GROUP BY 1 ORDER BY 3 DESC LIMIT $1) f
+            LEFT JOIN users u ON u.id = f.user_id LEFT JOIN file_quotas q USING (user_id) ORDER BY f.bytes DESC
+            """, [.int4])
+
+        // Files of deleted channels and guilds are left out: they are being removed already.
+        private static let chosen = """
+            FROM uploads f JOIN channels c ON c.id = f.channel_id AND c.deleted_at IS NULL
+            LEFT JOIN guilds g ON g.id = c.guild_id LEFT JOIN users u ON u.id = f.user_id
+            WHERE g.deleted_at IS NULL AND ($1 IS NULL OR f.id = $1) AND ($2 IS NULL OR f.user_id = $2)
+                AND ($3 IS NULL OR c.guild_id = $3) AND ($4 IS NULL OR f.message_id < $4) AND ($5 IS NULL OR f.bytes > $5)
+            """
+        private static let filter = [SQLType](repeating: .int8, count: 5)
+
+        // Id, channel and name together make a file's address, so the name of a file in a DM is withheld.
+        static let list = PreparedQuery(
+            "uploads.list",
+            """
+            SELECT f.id, CASE WHEN c.guild_id IS NOT NULL THEN f.filename END AS filename, f.bytes, f.user_id, u.username,
+                c.guild_id, f.channel_id, f.message_id,
+                to_timestamp(((f.message_id >> 22) + \(Snowflake.discordEpochMilliseconds)) / 1000) AS created_at
+            \(chosen) ORDER BY f.bytes DESC LIMIT $6
+            """, filter + [.int4])
+        static let total = PreparedQuery(
+            "uploads.total", "SELECT count(*), coalesce(sum(f.bytes), 0)::bigint \(chosen)", filter)
+    }
+}

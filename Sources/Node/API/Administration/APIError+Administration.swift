@@ -1,0 +1,18 @@
+import FluxCore
+
+extension APIError {
+    public static let accountLocked = APIError(
+        status: 403, code: 20013, message: "An administrator has locked this account.")
+    /// Not a 5xx: clients repeat those, and the sender's later messages would wait behind this one.
+    static let diskFull = APIError(
+        status: 413, code: 910_001, message: "The server has no room for files. Messages without files still work.")
+    static let quotaReached = APIError(
+        status: 413, code: 910_002, message: "Your files fill your quota. Delete some, or ask an administrator.")
+    static let addressBanned = APIError(status: 403, code: 910_003, message: "Your network address is banned here.")
+    static let unknownReport = APIError(status: 404, code: 910_004, message: "Unknown Report")
+    static let tooManyReports = APIError(
+        status: 400, code: 910_005, message: "You have made too many reports in the last 24 hours.")
+
+    /// An administrator's request that is well formed and cannot be carried out.
+    static func notAdministrable(_ reason: String) -> APIError { APIError(status: 400, code: 910_006, message: reason) }
+}

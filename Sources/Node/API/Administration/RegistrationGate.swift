@@ -1,0 +1,46 @@
+import FluxCore
+import FluxStore
+
+/// Decides who may make an account. Administrators make accounts without it.
+public struct RegistrationGate: Sendable {
+    /// The values of `auth.registration`.
+    public enum Mode: String, Sendable, CaseIterable {
+        case open, invitation, closed
+    }
+
+    private let claims: InviteClaims
+    private let current: @Sendable () -> Mode
+
+    /// - Parameter mode: asked at each registration, as it may change.
+    public init(_ database: Database, mode: @escaping @Sendable () -> Mode) {
+        claims = InviteClaims(database)
+        current = mode
+    }
+
+    /// The mode in force.
+    public var mode: Mode { current() }
+
+    /// Runs `register` if the mode allows it. Throws 403/0 when closed, and 400/50035 when a good invite is missing.
+    func admit<Account>(invite: String?, _ register: () async throws -> Account) async throws -> Account {
+        switch mode {
+        case .open: return try await register()
+        case .closed: throw APIError(status: 403, code: 0, message: "This server takes no new accounts.")
+        case .invitation:
+            guard let invite else {
+                throw APIError.form(
+                    ["invite"], code: "INVITE_REQUIRED", message: "This server takes new accounts by invitation only.")
+            }
+            guard try await claims.claim(invite) else {
+                throw APIError.form(
+                    ["invite"], code: "INVITE_INVALID", message: "This invite is unknown, used up or expired.")
+            }
+            do {
+                return try await register()
+            } catch let refusal as APIError {
+                // After any other failure the account may exist.
+                try? await claims.release(invite)
+                throw refusal
+            }
+        }
+    }
+}
