@@ -134,7 +134,7 @@ import Testing
                 state = UserState(
                     LoadedUser(
                         user: User(id: UserID(1), username: "one"), settings: stored,
-                        guildSettings: [GuildID(7): stored]))
+                        entries: [.guildSettings: [GuildID(7): stored]]))
             }
         }
         #expect(accepted > FuzzBudget.inputs / 20)

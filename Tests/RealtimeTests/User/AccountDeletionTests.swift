@@ -71,7 +71,7 @@ import Testing
             #expect(loaded.user.isDeleted && loaded.user.bio.isEmpty && loaded.user.pronouns.isEmpty)
             #expect(loaded.user.globalName == nil && loaded.user.email == nil)
             #expect(loaded.relationships.isEmpty && loaded.directMessages.isEmpty && loaded.readStates.isEmpty)
-            #expect(loaded.notes.isEmpty && loaded.guildIDs.isEmpty)
+            #expect(loaded.entries.isEmpty && loaded.guildIDs.isEmpty)
             #expect(try await Accounts(node.database).passwordHash(of: ada.userID) == nil)
             #expect(try await Memberships(node.database).member(ada.userID, guildID: guild.id) == nil)
             _ = try await node.person("ada")

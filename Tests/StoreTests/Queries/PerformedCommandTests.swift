@@ -36,7 +36,7 @@ struct PerformedCommandTests {
                 Issue.record("\(String(describing: error))")
                 return
             }
-            #expect(try await Relationships(database).notes(of: ada) == [bob: "once"])
+            #expect(try await database.notes(of: ada) == [bob: "once"])
         }
     }
 

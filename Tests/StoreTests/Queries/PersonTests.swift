@@ -39,7 +39,7 @@ struct PersonTests {
             try await database.apply(
                 .setNote("n", userID: ada, about: bob), .setNote("m", userID: ada, about: Fixture.id(3)),
                 .setNote("", userID: ada, about: bob))
-            #expect(try await relationships.notes(of: ada) == [Fixture.id(3): "m"])
+            #expect(try await database.notes(of: ada) == [Fixture.id(3): "m"])
         }
     }
 
@@ -195,11 +195,11 @@ struct PersonTests {
                 .setGuildSettings([3], userID: ada, guildID: Fixture.id(600)),
                 .setGuildSettings([4], userID: ada, guildID: Fixture.id(600)))
             #expect(try await settings.find(of: ada) == [2])
-            #expect(try await settings.guilds(of: ada) == [Fixture.id(600): [4]])
+            #expect(try await database.entries(.guildSettings, of: ada) == [Fixture.id(600): [4]])
             try await database.run(.insertUser(Fixture.person(1)))
             let loaded = try #require(try await UserLoading(database).load(ada))
             #expect(loaded.user == Fixture.person(1) && loaded.settings == [2])
-            #expect(loaded.guildSettings == [Fixture.id(600): [4]] && loaded.relationships.isEmpty)
+            #expect(loaded.entries[.guildSettings] == [Fixture.id(600): [4]] && loaded.relationships.isEmpty)
             #expect(try await UserLoading(database).load(bob) == nil)
         }
     }
@@ -244,9 +244,9 @@ struct PersonTests {
                 let loaded = try #require(together[id])
                 #expect(loaded.user.username == person.username)
                 #expect(try await loaded.relationships == Relationships(database).list(of: id))
-                #expect(try await loaded.notes == Relationships(database).notes(of: id))
+                #expect(try await loaded.entries[.notes] ?? [:] == database.entries(.notes, of: id))
                 #expect(try await loaded.settings == Settings(database).find(of: id))
-                #expect(try await loaded.guildSettings == Settings(database).guilds(of: id))
+                #expect(try await loaded.entries[.guildSettings] ?? [:] == database.entries(.guildSettings, of: id))
                 #expect(try await loaded.directMessages == DirectMessages(database).list(of: id, closed: true))
                 #expect(try await loaded.readStates == ReadStates(database).list(of: id))
                 #expect(try await loaded.guildIDs == Memberships(database).guildIDs(of: id))
@@ -285,7 +285,7 @@ struct PersonTests {
                     .setNote("twice", userID: bob, about: ada), .takeFromOutbox(entries[0].id))
             }
             #expect(again == .constraint(name: "outbox_applied_once", sqlState: "23505"))
-            #expect(try await Relationships(database).notes(of: bob) == [ada: "applied"])
+            #expect(try await database.notes(of: bob) == [ada: "applied"])
             #expect(try await outbox.pending(in: slots) == Array(entries.dropFirst()))
         }
     }

@@ -243,7 +243,7 @@ public struct BodyReader: Sendable {
     }
 
     /// An object inside the body, read by a reader of its own.
-    mutating func part<Value>(_ key: String, _ read: (inout BodyReader) -> Value) -> BodyField<Value> {
+    public mutating func part<Value>(_ key: String, _ read: (inout BodyReader) -> Value) -> BodyField<Value> {
         let field = object(key)
         return field.map { self.read($0, at: [key], read) }
     }

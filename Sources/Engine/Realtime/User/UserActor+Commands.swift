@@ -118,7 +118,7 @@ extension UserActor {
                 }
                 planning.receipts = try await services.directMessages.receipts(in: id)
             case .updateGuildSettings(let id):
-                guard guildIDs.contains(id) else { throw APIError.missingAccess }
+                guard id == .directMessages || guildIDs.contains(id) else { throw APIError.missingAccess }
             case .acknowledge(let channelID, _):
                 try await gather(state.unknownChannels(in: command), into: &planning)
                 guard !planning.unreachable.contains(channelID) else { throw APIError.missingAccess }

@@ -34,7 +34,7 @@ extension UserActor {
         var users = peers
         for user in conversations.flatMap(\.others) { users[user.id] = user }
         var readStates: [ReadStateSpan] = []
-        let sections = [
+        var sections = [
             section("private_channels") { writer in
                 writer.beginArray()
                 for entry in conversations { entry.channel.write(to: &writer, recipients: entry.others) }
@@ -52,7 +52,11 @@ extension UserActor {
                 }
             },
             section("user_settings") { $0.json(state.settings.shown(locale: state.locale)) },
-            section("user_guild_settings") { state.writeGuildSettings(to: &$0) },
+        ]
+        for subject in UserSubject.all {
+            if let ready = subject.ready { sections.append(section(subject.table.name) { ready(state[subject], &$0) }) }
+        }
+        sections += [
             section("sessions") { presence.writeSessions(to: &$0) },
             section("users") { writer in
                 writer.beginArray()
@@ -118,17 +122,6 @@ extension UserState {
         writer.field("partial", false)
         writer.endObject()
         return spans
-    }
-
-    func writeGuildSettings(to writer: inout JSONWriter) {
-        writer.beginObject()
-        writer.key("entries")
-        writer.beginArray()
-        for (_, settings) in guildSettings.sorted(by: { $0.key < $1.key }) { writer.json(.object(settings)) }
-        writer.endArray()
-        writer.field("version", guildSettings.count)
-        writer.field("partial", false)
-        writer.endObject()
     }
 }
 

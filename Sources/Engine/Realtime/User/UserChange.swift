@@ -15,7 +15,6 @@ package enum UserChange: Sendable, Equatable {
     case settings(UserSettings, patch: JSONObject)
     /// How far the user has read is taken back from these DMs.
     case receiptsWithdrawn([ChannelID])
-    case guildSettings(GuildID, JSONObject)
-    /// Empty: removed.
-    case note(String, about: UserID)
+    /// A subject's value for an id; nil removes it.
+    case entry(UserSubject, Snowflake, [UInt8]?)
 }

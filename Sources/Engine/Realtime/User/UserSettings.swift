@@ -1,4 +1,5 @@
 import FluxCore
+import FluxStore
 
 /// A person's settings: a free object of which the server knows a few keys (protocol 9.5).
 package struct UserSettings: Sendable, Equatable {
@@ -120,7 +121,7 @@ package struct UserSettings: Sendable, Equatable {
         }
         _ = reader.string("theme", length: 1...32)
         _ = reader.string("locale", length: 2...16)
-        _ = reader.snowflakes("restricted_guilds", count: 0...UserState.guildSettingsLimit)
+        _ = reader.snowflakes("restricted_guilds", count: 0...PersonalTable.guildSettings.limit)
         _ = reader.object("friend_source_flags")
         if let status = reader.string("status", length: 1...16).value, PresenceStatus(rawValue: status) == nil {
             reader.refuse("status", code: "BASE_TYPE_CHOICES", message: "Value must be a status.")

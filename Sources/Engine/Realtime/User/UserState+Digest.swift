@@ -12,10 +12,9 @@ extension UserState {
             }
         }
         sum &+= StableHash.of(.settings, userID) { $0.add(settings.json.encoded()) }
-        for (guildID, object) in guildSettings {
-            sum &+= StableHash.of(.guildSettings, guildID) { $0.add(JSON.object(object).encoded()) }
+        for subject in UserSubject.all {
+            for (id, value) in self[subject] { sum &+= StableHash.of(subject.part, id) { $0.add(value) } }
         }
-        for (peerID, note) in notes { sum &+= StableHash.of(.note, peerID) { $0.add(note.utf8) } }
         return sum
     }
 }
@@ -24,19 +23,13 @@ extension UserChange {
     /// Whether it changes the digest.
     var isInDigest: Bool {
         switch self {
-        case .relationship, .settings, .guildSettings, .note: true
+        case .relationship, .settings, .entry: true
         case .noticeSent, .noticeTaken, .read, .receipt, .receiptsWithdrawn: false
         }
     }
 }
 
 extension StableHash {
-    /// The parts of what a user's sessions are shown.
-    enum Part: UInt64 {
-        case relationship = 1
-        case settings, guildSettings, note, face, guild, openConversation
-    }
-
     /// The hash of one thing.
     static func of(_ part: Part, _ id: Snowflake, _ content: (inout StableHash) -> Void = { _ in }) -> UInt64 {
         var hash = StableHash()

@@ -47,11 +47,8 @@ extension UserState {
                 writes.statements.append(.setSettings(settings.json.encoded(), userID: userID))
             case .receiptsWithdrawn(let channelIDs):
                 writes.statements.append(.deleteReceipts(of: userID, in: channelIDs))
-            case .guildSettings(let guildID, let object):
-                writes.statements.append(
-                    .setGuildSettings(JSON.object(object).encoded(), userID: userID, guildID: guildID))
-            case .note(let note, let peerID):
-                writes.statements.append(.setNote(note, userID: userID, about: peerID))
+            case .entry(let subject, let id, let value):
+                writes.statements.append(subject.table.setting(id, to: value, of: userID))
             }
         }
         return writes

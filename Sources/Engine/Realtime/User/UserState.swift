@@ -8,8 +8,6 @@ import FluxStore
 package struct UserState: Sendable {
     /// The most relationships that are not over, of each kind.
     static let relationshipLimit = 1_000
-    /// The most Unicode scalar values of a note.
-    static let noteLength = 256
 
     let userID: UserID
     let isBot: Bool
@@ -18,8 +16,8 @@ package struct UserState: Sendable {
     package private(set) var relationships: [UserID: RelationshipSide] = [:]
     private(set) var readMarks: [ChannelID: ReadMark] = [:]
     private(set) var settings: UserSettings
-    private(set) var guildSettings: [GuildID: JSONObject] = [:]
-    private(set) var notes: [UserID: String] = [:]
+    /// The values of each `UserSubject`.
+    private(set) var entries: [PersonalTable: PersonalTable.Entries]
     private var throttle = ReceiptThrottle()
     /// Stands for what of this the user's sessions are shown: equal exactly where that is, as good as surely. Without how far
     /// the user has read.
@@ -30,13 +28,10 @@ package struct UserState: Sendable {
         isBot = loaded.user.isBot
         locale = loaded.user.locale
         settings = UserSettings(stored: loaded.settings)
-        notes = loaded.notes
+        entries = loaded.entries
         for side in loaded.relationships { relationships[side.peerID] = side }
         for stored in loaded.readStates where stored.version > 0 {
             readMarks[stored.state.channelID] = ReadMark(stored)
-        }
-        for (guildID, bytes) in loaded.guildSettings {
-            guildSettings[guildID] = (try? JSON.parse(bytes))?.objectValue
         }
         digest = computeDigest()
     }
@@ -112,18 +107,9 @@ package struct UserState: Sendable {
             outcome.events.append(UserEvent(.userSettingsUpdate) { $0.json(.object(patch)) })
         case .receiptsWithdrawn:
             throttle.withdraw()
-        case .guildSettings(let guildID, let object):
-            guildSettings[guildID] = object
-            outcome.events.append(UserEvent(.userGuildSettingsUpdate) { $0.json(.object(object)) })
-        case .note(let note, let peerID):
-            notes[peerID] = note.isEmpty ? nil : note
-            outcome.events.append(
-                UserEvent(.userNoteUpdate) { writer in
-                    writer.beginObject()
-                    writer.field("id", peerID)
-                    writer.field("note", note)
-                    writer.endObject()
-                })
+        case .entry(let subject, let id, let value):
+            entries[subject.table, default: [:]][id] = value
+            outcome.events.append(subject.event(id, value))
         }
     }
 

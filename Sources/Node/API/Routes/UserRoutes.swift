@@ -34,7 +34,8 @@ struct UserRoutes {
             try await services.perform(.updateSettings, call, body: call.json())
         }
         routes.add(.patch, "/users/@me/guilds/{guild}/settings", access: .person) { call in
-            try await services.perform(.updateGuildSettings(call.id("guild")), call, body: call.json())
+            let guild = try call.text("guild") == "@me" ? .directMessages : call.id("guild")
+            return try await services.perform(.updateGuildSettings(guild), call, body: call.json())
         }
         routes.add(.get, "/users/@me/notes/{user}", access: .person) { call in
             try await services.perform(.note(call.id("user")), call)

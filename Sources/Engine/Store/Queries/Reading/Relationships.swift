@@ -29,23 +29,8 @@ public struct Relationships: Sendable {
                 Statement(Queries.mutualFriends, [.id(userID), .id(otherID), .int(max(0, min(limit, 1_000)))])))
     }
 
-    /// The person's notes on others, at most `pageLimit`.
-    public func notes(of userID: UserID) async throws(StoreError) -> [UserID: String] {
-        try Self.readNotes(try await database.run(Self.notesStatement(of: [userID])))
-    }
-
     static func statement(of userIDs: [UserID]) -> Statement {
         Statement(Queries.list, [.ids(userIDs), .int(pageLimit)])
-    }
-
-    static func notesStatement(of userIDs: [UserID]) -> Statement {
-        Statement(Queries.notes, [.ids(userIDs), .int(pageLimit)])
-    }
-
-    static func readNotes(_ rows: some Sequence<Row>) throws(StoreError) -> [UserID: String] {
-        var notes: [UserID: String] = [:]
-        for row in rows { notes[try row.id(0)] = try row.text(1) }
-        return notes
     }
 
     static func readAll(_ rows: some Sequence<Row>) throws(StoreError) -> [RelationshipSide] {
@@ -92,8 +77,5 @@ public struct Relationships: Sendable {
                 JOIN users u ON u.id = a.other_id
             WHERE a.user_id = $1 AND a.kind = 1 ORDER BY a.other_id LIMIT $3
             """, [.int8, .int8, .int4])
-
-        static let notes = PreparedQuery.forEach(
-            "notes.list", order: 1, [.int4], "SELECT other_id, note FROM notes WHERE user_id = wanted.id LIMIT $2")
     }
 }

@@ -1,5 +1,38 @@
 import FluxCore
 
+/// All that belongs to a person or bot, as the actor of the account needs it.
+public struct LoadedUser: Sendable {
+    public var user: User
+    /// Those that are over among them.
+    public var relationships: [RelationshipSide]
+    /// Open and closed.
+    public var directMessages: [DirectMessage]
+    public var readStates: [StoredReadState]
+    /// A JSON object in UTF-8; nil if none were ever set.
+    public var settings: [UInt8]?
+    /// Tables in which the person has nothing are missing.
+    public var entries: [PersonalTable: PersonalTable.Entries]
+    /// The person's guilds, ascending, at most `Memberships.pageLimit`.
+    public var guildIDs: [GuildID]
+    /// The pending outbox entries, in id order, at most `Outbox.pageLimit`.
+    public var outbox: [OutboxEntry]
+
+    public init(
+        user: User, relationships: [RelationshipSide] = [], directMessages: [DirectMessage] = [],
+        readStates: [StoredReadState] = [], settings: [UInt8]? = nil,
+        entries: [PersonalTable: PersonalTable.Entries] = [:], guildIDs: [GuildID] = [], outbox: [OutboxEntry] = []
+    ) {
+        self.user = user
+        self.relationships = relationships
+        self.directMessages = directMessages
+        self.readStates = readStates
+        self.settings = settings
+        self.entries = entries
+        self.guildIDs = guildIDs
+        self.outbox = outbox
+    }
+}
+
 /// Loads what belongs to accounts, of many at once: one round trip, however many they are, so that sessions that come back by
 /// the thousand cost queries by the dozen.
 public struct UserLoading: Sendable {
@@ -13,21 +46,19 @@ public struct UserLoading: Sendable {
     /// The accounts, each with what belongs to it; those that do not exist are missing. Ids that differ.
     /// - Parameter outboxKind: what stands for a user in the outbox's entries.
     public func load(_ ids: [UserID], outboxKind: UInt8) async throws(StoreError) -> [UserID: LoadedUser] {
-        let answers = try await database.transaction([
+        let statements = [
             Statement(Users.Queries.batch, [.ids(ids)]),
             Relationships.statement(of: ids), DirectMessages.statement(of: ids, closed: true),
-            ReadStates.statement(of: ids), Settings.statement(of: ids), Settings.guildsStatement(of: ids),
-            Relationships.notesStatement(of: ids), Memberships.statement(of: ids),
+            ReadStates.statement(of: ids), Settings.statement(of: ids), Memberships.statement(of: ids),
             Outbox.statement(of: ids, kind: outboxKind),
-        ])
+        ]
+        let answers = try await database.transaction(statements + PersonalTable.all.map { $0.listing(ids) })
         let relationships = try answers[1].byWanted()
         let directMessages = try answers[2].byWanted()
         let readStates = try answers[3].byWanted()
         let settings = try answers[4].byWanted()
-        let guildSettings = try answers[5].byWanted()
-        let notes = try answers[6].byWanted()
-        let guilds = try answers[7].byWanted()
-        let outbox = try answers[8].byWanted()
+        let guilds = try answers[5].byWanted()
+        let outbox = try answers[6].byWanted()
         var loaded: [UserID: LoadedUser] = [:]
         for user in try UserRow.readAll(answers[0]) {
             let id = user.id
@@ -38,9 +69,11 @@ public struct UserLoading: Sendable {
                 directMessages: try DirectMessages.readAll(directMessages[id] ?? []),
                 readStates: try ReadStates.readAll(readStates[id] ?? [], of: id),
                 settings: try Settings.read(settings[id] ?? []),
-                guildSettings: try Settings.readGuilds(guildSettings[id] ?? []),
-                notes: try Relationships.readNotes(notes[id] ?? []), guildIDs: guildIDs,
+                guildIDs: guildIDs,
                 outbox: try Outbox.readAll(outbox[id] ?? []))
+        }
+        for (table, answer) in zip(PersonalTable.all, answers.dropFirst(statements.count)) {
+            for (id, rows) in try answer.byWanted() { loaded[id]?.entries[table] = try table.read(rows) }
         }
         return loaded
     }

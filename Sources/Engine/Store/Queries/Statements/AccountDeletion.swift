@@ -12,9 +12,7 @@ extension Statement {
         WITH passwords AS (DELETE FROM passwords WHERE user_id = $1),
             logins AS (UPDATE logins SET ended_at = now() WHERE user_id = $1 AND ended_at IS NULL),
             relationships AS (DELETE FROM relationships WHERE user_id = $1),
-            notes AS (DELETE FROM notes WHERE user_id = $1),
             settings AS (DELETE FROM user_settings WHERE user_id = $1),
-            guild_settings AS (DELETE FROM user_guild_settings WHERE user_id = $1),
             read_states AS (DELETE FROM read_states WHERE user_id = $1),
             receipts AS (
                 DELETE FROM receipts WHERE user_id = $1

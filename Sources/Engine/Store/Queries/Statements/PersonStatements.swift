@@ -69,18 +69,6 @@ extension Statement {
         Statement(Queries.setSettings, [.id(userID), .bytes(settings)])
     }
 
-    /// The person's settings for one guild.
-    public static func setGuildSettings(_ settings: [UInt8], userID: UserID, guildID: GuildID) -> Statement {
-        Statement(Queries.setGuildSettings, [.id(userID), .id(guildID), .bytes(settings)])
-    }
-
-    /// The person's note on somebody; an empty one is removed.
-    public static func setNote(_ note: String, userID: UserID, about otherID: UserID) -> Statement {
-        note.isEmpty
-            ? Statement(Queries.removeNote, [.id(userID), .id(otherID)])
-            : Statement(Queries.setNote, [.id(userID), .id(otherID), .text(note)])
-    }
-
     private enum Queries {
         static let updateUser = PreparedQuery(
             "users.update",
@@ -149,22 +137,5 @@ extension Statement {
             INSERT INTO user_settings (user_id, settings) VALUES ($1, $2)
             ON CONFLICT (user_id) DO UPDATE SET settings = excluded.settings
             """, [.int8, .bytea])
-
-        static let setGuildSettings = PreparedQuery(
-            "settings.setForGuild",
-            """
-            INSERT INTO user_guild_settings (user_id, guild_id, settings) VALUES ($1, $2, $3)
-            ON CONFLICT (user_id, guild_id) DO UPDATE SET settings = excluded.settings
-            """, [.int8, .int8, .bytea])
-
-        static let setNote = PreparedQuery(
-            "notes.set",
-            """
-            INSERT INTO notes (user_id, other_id, note) VALUES ($1, $2, $3)
-            ON CONFLICT (user_id, other_id) DO UPDATE SET note = excluded.note
-            """, [.int8, .int8, .text])
-
-        static let removeNote = PreparedQuery(
-            "notes.remove", "DELETE FROM notes WHERE user_id = $1 AND other_id = $2", [.int8, .int8])
     }
 }
