@@ -25,6 +25,10 @@ public enum MessageLimits {
     public static let componentBytes = 256 * 1024
     /// The message shows no embeds.
     public static let suppressEmbedsFlag = 4
+    /// Only the person who began the interaction sees the message.
+    public static let ephemeralFlag = 1 << 6
+    /// The message stands in for a bot's deferred answer.
+    public static let loadingFlag = 1 << 7
     /// The message is a forward (`HAS_SNAPSHOT`). The server alone sets it.
     public static let snapshotFlag = 1 << 14
     /// The message consists of components alone (`IS_COMPONENTS_V2`). Once set it stays.

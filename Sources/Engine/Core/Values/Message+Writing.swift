@@ -24,7 +24,7 @@ extension Message {
     /// Writes the message object.
     ///
     /// - Parameters:
-    ///   - author: the author, or for a webhook its face.
+    ///   - author: the author's account; a webhook's message shows its `face` instead.
     ///   - mentions: the users of `mentions`; those who are unknown may be missing.
     ///   - reactions: as the reader sees them; left out when empty.
     ///   - referenced: what stands for the message answered.
@@ -39,7 +39,7 @@ extension Message {
         writer.field("id", id)
         writer.field("channel_id", channelID)
         writer.key("author")
-        author.write(to: &writer)
+        if let face { face.user(authorID).write(to: &writer) } else { author.write(to: &writer) }
         writer.field("content", content)
         writer.field("timestamp", createdAt)
         writer.field("edited_timestamp", editedAt)
@@ -82,6 +82,10 @@ extension Message {
         }
         if let webhookID { writer.field("webhook_id", webhookID) }
         if let applicationID { writer.field("application_id", applicationID) }
+        if let interaction {
+            if let summary = interaction["interaction"] { writer.field("interaction", summary) }
+            if let metadata = interaction["interaction_metadata"] { writer.field("interaction_metadata", metadata) }
+        }
         if !stickerIDs.isEmpty { writer.field("sticker_ids", stickerIDs) }
         if let guildEvent {
             writer.field("guild_id", guildEvent.guildID)

@@ -29,6 +29,10 @@ public struct Message: Sendable, Equatable {
     public var reference: MessageReference?
     public var webhookID: WebhookID?
     public var applicationID: ApplicationID?
+    /// The author of a webhook's message.
+    public var face: WebhookFace?
+    /// Of an answer to an interaction: an object with the members `interaction` and `interaction_metadata`.
+    public var interaction: JSON?
     /// The channel's number of its creation.
     public var seq: SequenceNumber
     /// The epoch of `seq`.

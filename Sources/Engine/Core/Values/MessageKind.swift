@@ -8,9 +8,13 @@ public enum MessageKind: Int, Sendable {
     case channelIconChanged = 5
     case pinned = 6
     case joined = 7
+    case threadCreated = 18
     case reply = 19
     case slashCommand = 20
+    case threadStarter = 21
     case contextCommand = 23
+    case autoModerationAction = 24
+    case pollResult = 46
 
     /// Whether somebody has written it. The others tell of what was done in the channel.
     public var isSentByPeople: Bool {

@@ -49,10 +49,7 @@ extension ChannelActor {
 
     /// Reads what else stands in the body of a message's event, then announces it, unless something newer was shown meanwhile.
     private func show(_ message: Message) async {
-        var author = conversation.participant(message.authorID)
-        if author == nil, let user = try? await services.users.user(message.authorID) {
-            author = Participant(user: user, member: nil, memberWithUser: nil)
-        }
+        let author = try? await author(of: message)
         let referenced = await referencedBody(of: message)
         correctionsWait = false
         guard case .state(let owed)? = state.owedCorrections.first, owed == message else { return payCorrections() }

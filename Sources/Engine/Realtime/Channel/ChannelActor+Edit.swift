@@ -50,27 +50,39 @@ extension ChannelActor {
         try requireMessages()
         if !isDirect { try conversation.checkMaySend(command.caller.userID) }
         let edited = try await withMessage(id) { channel, entry, message in
-            let edit = try MessageEdit(
-                json: command.body, messageFlags: message.flags,
-                contentLimit: channel.services.settings.rules().messageLength)
+            let edit = try channel.readEdit(command, of: message)
             let isAuthor = message.authorID == command.caller.userID
             if !isAuthor {
                 guard edit.changesFlagsOnly else { throw APIError.notAuthor }
                 guard permissions.contains(.manageMessages) else { throw APIError.missingPermissions }
             }
-            guard message.poll == nil || edit.changesFlagsOnly else { throw APIError.pollCannotBeEdited }
-            if !new.isEmpty, !permissions.contains(.attachFiles) { throw APIError.missingPermissions }
-            let repliedTo = edit.changesText(of: message.flags) ? try await channel.personAnswered(by: message) : nil
-            // It may have been changed meanwhile.
-            let changed = try channel.apply(
-                edit, to: entry.message ?? message, new: new, permissions: permissions, repliedTo: repliedTo)
             var right = WriteRight(caller: command.caller)
             if !isAuthor { right.needed.insert(.manageMessages) }
             if !new.isEmpty { right.needed.insert(.attachFiles) }
-            try await channel.store(changed, in: entry, by: right)
-            return changed
+            return try await channel.revise(
+                message, in: entry, by: edit, new: new, permissions: permissions, right: right)
         }
         return CommandReply(status: 200, body: try await render(edited, for: command.caller.userID))
+    }
+
+    func readEdit(_ command: ChannelCommand, of message: Message) throws(APIError) -> MessageEdit {
+        try MessageEdit(
+            json: command.body, messageFlags: message.flags, contentLimit: services.settings.rules().messageLength)
+    }
+
+    /// Makes an edit that its sender may make, and returns the message when that is durable.
+    func revise(
+        _ message: Message, in entry: ActiveMessage, by edit: MessageEdit, new: [Attachment], permissions: Permissions,
+        right: WriteRight?
+    ) async throws -> Message {
+        guard message.poll == nil || edit.changesFlagsOnly else { throw APIError.pollCannotBeEdited }
+        if !new.isEmpty, !permissions.contains(.attachFiles) { throw APIError.missingPermissions }
+        let repliedTo = edit.changesText(of: message.flags) ? try await personAnswered(by: message) : nil
+        // It may have been changed meanwhile.
+        let changed = try apply(
+            edit, to: entry.message ?? message, new: new, permissions: permissions, repliedTo: repliedTo)
+        try await store(changed, in: entry, by: right)
+        return changed
     }
 
     private func apply(
@@ -94,7 +106,9 @@ extension ChannelActor {
                 repliedTo: repliedTo
             ).write(to: &changed)
         }
-        if !edit.changesFlagsOnly { changed.editedAt = .now() }
+        // The answer that replaces a loading message is its first version.
+        if !edit.changesFlagsOnly, message.flags & MessageLimits.loadingFlag == 0 { changed.editedAt = .now() }
+        changed.flags &= ~MessageLimits.loadingFlag
         return changed
     }
 
@@ -136,11 +150,7 @@ extension ChannelActor {
 
     /// Shows and commits a message's new state as a MESSAGE_UPDATE: the whole message (protocol 7.9).
     func store(_ changed: Message, in entry: ActiveMessage, by right: WriteRight?) async throws {
-        var author = conversation.participant(changed.authorID)
-        if author == nil, let user = try await services.users.user(changed.authorID) {
-            author = Participant(user: user, member: nil, memberWithUser: nil)
-        }
-        guard let author else { throw APIError.unknownMessage }
+        let author = try await author(of: changed)
         let referenced = await referencedBody(of: changed)
         guard !entry.isDeleted, let former = entry.message else { throw APIError.unknownMessage }
         try await record(
@@ -184,17 +194,21 @@ extension ChannelActor {
             guard isAuthor || permissions.contains(.manageMessages) else {
                 throw channel.isDirect ? APIError.notInDirectMessage : APIError.missingPermissions
             }
-            guard !entry.isDeleted else { throw APIError.unknownMessage }
-            try await channel.record(
-                .messageDelete, about: id,
-                by: WriteRight(caller: command.caller, needed: isAuthor ? [] : .manageMessages),
-                makeBody: { channel.body.messageDelete(id, sequence: $0) },
-                makeChange: { .deleteMessages([id], channel.channelID, $0) },
-                messages: [MessageTransition(former: entry.message ?? message, message: nil)],
-                shown: { _ in entry.markDeleted() })
-            await channel.pinsMayHaveGone(with: [message])
+            try await channel.remove(
+                message, in: entry, by: WriteRight(caller: command.caller, needed: isAuthor ? [] : .manageMessages))
         }
         return .nothing
+    }
+
+    func remove(_ message: Message, in entry: ActiveMessage, by right: WriteRight?) async throws {
+        guard !entry.isDeleted else { throw APIError.unknownMessage }
+        try await record(
+            .messageDelete, about: message.id, by: right,
+            makeBody: { self.body.messageDelete(message.id, sequence: $0) },
+            makeChange: { .deleteMessages([message.id], self.channelID, $0) },
+            messages: [MessageTransition(former: entry.message ?? message, message: nil)],
+            shown: { _ in entry.markDeleted() })
+        await pinsMayHaveGone(with: [message])
     }
 
     func bulkDelete(_ command: ChannelCommand) async throws -> CommandReply {

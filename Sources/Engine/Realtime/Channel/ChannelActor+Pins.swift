@@ -120,40 +120,16 @@ extension ChannelActor {
         conversation.publish(.channelPinsUpdate, body: body.pinsUpdate(state.lastPinAt), in: channelID, nil)
     }
 
-    /// The key by which the message is known that tells of the command's pin.
-    private func key(of command: ChannelCommand) -> NonceTable.Key? {
-        command.idempotencyKey == 0
-            ? nil : NonceTable.Key(authorID: command.caller.userID, idempotencyKey: command.idempotencyKey)
-    }
-
     private func hasAnnouncedPin(_ command: ChannelCommand) -> Bool {
-        key(of: command).map { state.nonces.message(of: $0, at: services.clock.wallMilliseconds) != nil } ?? false
+        hasPostedNotice(by: command.caller.userID, idempotencyKey: command.idempotencyKey)
     }
 
     /// The message of type 6 that tells of a pin, once for each command.
     private func announcePin(of id: MessageID, _ command: ChannelCommand) async throws {
-        while loop.isLaneFull(of: slot) {
-            guard await loop.roomForCommit(slot) else { throw APIError.notCommitted }
-        }
-        guard !isOver else { throw SlotLoss.underWay }
-        let author = command.caller.userID
-        let now = services.clock.wallMilliseconds
-        let key = key(of: command)
-        if hasAnnouncedPin(command) { return }
-        // Who has left meanwhile tells of nothing any more; nor does anybody where no further key could be kept.
-        guard let participant = conversation.participant(author),
-            key == nil || state.timeUntilRoomForNonce(at: now) == nil
-        else { return }
-        let message = Message(
-            id: try services.identifiers.next(above: state.lastMessageID), channelID: channelID,
-            guildID: state.guildID, authorID: author, kind: .pinned,
-            reference: MessageReference(channelID: channelID, messageID: id, guildID: state.guildID), seq: 0,
-            epoch: state.epoch)
-        do throws(CommitRefusal) {
-            try show(
-                message, by: participant, mentions: [], referenced: .absent, nonce: nil, key: key, answers: [])
-        } catch {
-            throw APIError.notCommitted
+        // Who has left meanwhile tells of nothing any more.
+        guard let author = conversation.participant(command.caller.userID) else { return }
+        try await postNotice(.pinned, by: author, idempotencyKey: command.idempotencyKey) { notice in
+            notice.reference = MessageReference(channelID: notice.channelID, messageID: id, guildID: notice.guildID)
         }
     }
 }

@@ -53,6 +53,13 @@ extension ChannelActor {
 
     func message(_ id: MessageID, _ command: ChannelCommand) async throws -> CommandReply {
         try requireHistory(of: command.caller)
+        let found = try await settledMessage(id)
+        try checkMayStillRead(command.caller, storedUpTo: found.epoch)
+        return CommandReply(status: 200, body: try await render(found, for: command.caller.userID))
+    }
+
+    /// A message as it stands once the changes that are under way are final.
+    func settledMessage(_ id: MessageID) async throws -> Message {
         await settle()
         let found: Message?
         if let message = state.tail[id] {
@@ -63,8 +70,7 @@ extension ChannelActor {
             }
         }
         guard let found else { throw APIError.unknownMessage }
-        try checkMayStillRead(command.caller, storedUpTo: found.epoch)
-        return CommandReply(status: 200, body: try await render(found, for: command.caller.userID))
+        return found
     }
 
     /// Returns the events after a seq (protocol 10.5).

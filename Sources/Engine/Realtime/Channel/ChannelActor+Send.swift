@@ -12,23 +12,29 @@ struct PendingSend: Sendable {
     var idempotencyKey: UInt64?
     /// Whether a repeat of the nonce is the same message even if the body does not ask for it (op 100).
     let enforcesNonce: Bool
-    /// Whether it still has to be counted; a send over REST was counted at the edge, where its headers are made.
+    /// Whether it still has to be counted; a send over REST was counted at the edge, where its headers are made. The edge counts
+    /// a webhook by address only, so the channel counts it too.
     let countsAgainstLimit: Bool
     /// It was counted before it had to wait, for what it refers to or for room in the lane.
     var hasBeenCounted = false
+    /// The webhook or interaction that sends; nil for a member.
+    var admitted: AdmittedSender?
     let answer: ChannelActor.SendAnswer
 }
 
 extension ChannelActor {
     /// REST: sends and answers with the message once it is durable.
-    func send(_ command: ChannelCommand, attachments: [Attachment]) async throws -> CommandReply {
+    func send(_ command: ChannelCommand, attachments: [Attachment], as admitted: AdmittedSender? = nil) async throws
+        -> CommandReply
+    {
         let message = try await withCheckedThrowingContinuation {
             (continuation: CheckedContinuation<Message, any Error>) in
             accept(
                 PendingSend(
                     caller: command.caller, body: command.body, attachments: attachments,
                     idempotencyKey: command.idempotencyKey == 0 ? nil : command.idempotencyKey, enforcesNonce: false,
-                    countsAgainstLimit: false, answer: { continuation.resume(with: $0) }))
+                    countsAgainstLimit: admitted?.sender.face != nil, admitted: admitted,
+                    answer: { continuation.resume(with: $0) }))
         }
         return CommandReply(status: 200, body: try await render(message, for: command.caller.userID))
     }
@@ -80,10 +86,10 @@ extension ChannelActor {
         let key = send.idempotencyKey.map { NonceTable.Key(authorID: caller.userID, idempotencyKey: $0) }
         // The same request again, whose answer was lost: whatever has changed since, it has been carried out.
         if let key, let earlier = state.nonces.message(of: key, at: now) { return answerRepeat(earlier, send) }
-        let permissions = try permissions(of: caller)
+        let permissions = try send.admitted.map { self.permissions(of: $0.sender, caller) } ?? permissions(of: caller)
         try requireMessages()
         guard permissions.contains(.sendMessages) else { throw APIError.missingPermissions }
-        try conversation.checkMaySend(caller.userID)
+        if send.admitted == nil || isDirect { try conversation.checkMaySend(caller.userID) }
         let draft = try MessageDraft(json: send.body, contentLimit: services.settings.rules().messageLength)
         let nonce = draft.nonceText.map { NonceTable.Key(authorID: caller.userID, nonce: $0) }
         if let nonce, send.enforcesNonce || draft.enforceNonce, let earlier = state.nonces.message(of: nonce, at: now) {
@@ -95,7 +101,10 @@ extension ChannelActor {
         var counted = send
         if send.countsAgainstLimit, !send.hasBeenCounted { try takeBudget(.messageCreate, of: caller.userID) }
         counted.hasBeenCounted = true
-        guard let author = conversation.participant(caller.userID) else { throw APIError.missingAccess }
+        guard
+            let author = conversation.participant(caller.userID)
+                ?? send.admitted.map({ Participant(stranger: $0.author) })
+        else { throw APIError.missingAccess }
         guard var composed = try compose(draft, send, permissions, reference) else {
             if let wanted = draft.reference { lookUp(wanted, for: counted) }
             return
@@ -117,14 +126,14 @@ extension ChannelActor {
     }
 
     /// A new message that nothing speaks against, but for its id, its number and its poll, which ends so long after the id's time.
-    private struct Composed {
+    struct Composed {
         var message: Message
         var mentions: [User] = []
         var referenced = Message.Referenced.absent
     }
 
     /// Makes a message of what its sender wants. - Returns: nil where it refers to something that has to be looked up first.
-    private func compose(
+    func compose(
         _ draft: MessageDraft, _ send: PendingSend, _ permissions: Permissions, _ reference: ResolvedReference?
     ) throws -> Composed? {
         if !send.attachments.isEmpty, !permissions.contains(.attachFiles) { throw APIError.missingPermissions }
@@ -133,6 +142,7 @@ extension ChannelActor {
             id: Snowflake(0), channelID: channelID, guildID: state.guildID, authorID: send.caller.userID,
             content: draft.content, tts: draft.tts, attachments: send.attachments, stickerIDs: draft.stickerIDs,
             flags: draft.flags, nonce: draft.nonce, seq: 0, epoch: state.epoch)
+        send.admitted?.sender.sign(&message)
         try show(draft.components, in: &message, among: send.attachments)
         // Text goes through without its embeds; where nothing is left, the sender is told why.
         let losesEmbeds = draft.embeds != .array([]) && !permissions.contains(.embedLinks)
@@ -151,7 +161,7 @@ extension ChannelActor {
                 composed.message.reference = MessageReference(
                     channelID: channelID, messageID: answered.id, guildID: state.guildID)
                 composed.referenced = .message(encodeReferenced(answered, author: user))
-                repliedTo = user
+                if answered.face == nil { repliedTo = user }
             case .forwarded(let snapshot, let origin):
                 composed.message.snapshots = [snapshot]
                 composed.message.flags |= MessageLimits.snapshotFlag
@@ -160,7 +170,7 @@ extension ChannelActor {
             case .missing: break
             }
         }
-        if composed.message.isEmpty, draft.poll == nil {
+        if composed.message.isEmpty, draft.poll == nil, send.admitted?.sender.isLoading != true {
             throw losesEmbeds ? APIError.missingPermissions : APIError.emptyMessage
         }
         try composed.message.checkComponentsAreAlone(withPoll: draft.poll != nil)
@@ -309,12 +319,11 @@ extension ChannelActor {
         for follower in followers { accept(follower) }
     }
 
-    private func answered(_ id: MessageID) async throws -> ResolvedReference {
+    func answered(_ id: MessageID) async throws -> ResolvedReference {
         await settle()
-        guard let message = try await services.messages.find(id, in: channelID, guildID: state.guildID),
-            let author = try await services.users.user(message.authorID)
+        guard let message = try await services.messages.find(id, in: channelID, guildID: state.guildID)
         else { return .missing }
-        return .found(message, author: author)
+        return .found(message, author: try await author(of: message).user)
     }
 
     private func encodeReferenced(_ message: Message, author: User) -> [UInt8] {

@@ -102,6 +102,7 @@ distributed actor ChannelActor: KeyedActor {
             try await pins(before: before, limit: limit, legacy: legacy, command)
         case .pin(let id): try await setPinned(true, id, command)
         case .unpin(let id): try await setPinned(false, id, command)
+        case .onBehalf(let sender, let operation): try await act(as: sender, operation, command)
         }
     }
 
@@ -137,6 +138,15 @@ distributed actor ChannelActor: KeyedActor {
     func requireMessages() throws(APIError) {
         guard let channel = conversation.channel(channelID) else { throw .unknownChannel }
         guard channel.kind.holdsMessages else { throw .wrongChannelKind }
+    }
+
+    /// The author of a message, who may have left or be a webhook.
+    func author(of message: Message) async throws(APIError) -> Participant {
+        if let face = message.face { return Participant(stranger: face.user(message.authorID)) }
+        if let participant = conversation.participant(message.authorID) { return participant }
+        do {
+            return Participant(stranger: try await services.users.user(message.authorID) ?? .deleted(message.authorID))
+        } catch { throw .notCommitted }
     }
 
     // MARK: Committing

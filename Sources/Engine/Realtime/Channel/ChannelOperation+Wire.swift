@@ -91,6 +91,11 @@ extension ChannelOperation: WireCodable {
             writer.signed(after)
             writer.signed(limit)
             writer.optional(epoch)
+        case .onBehalf(let sender, let operation):
+            writer.require(WireVersion(rawValue: 3))
+            writer.byte(17)
+            writer.value(sender)
+            writer.value(operation)
         }
     }
 
@@ -116,6 +121,7 @@ extension ChannelOperation: WireCodable {
         case 15: self = .unpin(try reader.value())
         case 16:
             self = .events(after: try reader.signed(), limit: try reader.signed(), epoch: try reader.optional())
+        case 17: self = .onBehalf(try reader.value(), try reader.value())
         case let other: throw .unknownCase(UInt64(other))
         }
     }

@@ -35,6 +35,9 @@ public enum ChannelOperation: Sendable, Equatable {
 
     /// Reads the events after a number that the caller holds; `epoch` is that number's.
     case events(after: SequenceNumber, limit: Int, epoch: Epoch?)
+
+    /// Acts for a webhook or an interaction.
+    indirect case onBehalf(WebhookSender, SenderOperation)
 }
 
 /// One request to a channel, of a guild or a direct conversation.
@@ -44,7 +47,7 @@ extension ChannelOperation: CommandOperation {
     public var needsKeyToRepeat: Bool {
         switch self {
         // The channel knows a message by its key, also the one that tells of a pin.
-        case .send, .pin: true
+        case .send, .pin, .onBehalf: true
         case .get, .history, .message, .listReactions, .pins, .events: false
         // These set a state. The edge knows a message that is gone by its tombstone (`Realtime.perform`).
         case .edit, .addReaction, .removeReaction, .clearReactions, .unpin, .delete, .bulkDelete, .typing: false

@@ -51,3 +51,8 @@ struct Participant {
     /// The member object with user, encoded; nil in a DM.
     let memberWithUser: [UInt8]?
 }
+
+extension Participant {
+    /// Somebody who is no member.
+    init(stranger user: User) { self.init(user: user, member: nil, memberWithUser: nil) }
+}

@@ -18,7 +18,7 @@ struct MessageRenderer: Sendable {
         guard let first = page.first else { return [] }
         let referenced = await referenced(by: page)
         do {
-            let people = try await users.users(Set(page.map(\.authorID)).union(page.flatMap(\.mentions)))
+            let people = try await users.users(page.accounts)
             let asked = page.map(\.id).filter { !withoutReactions.contains($0) }
             let counts =
                 asked.isEmpty ? [:] : try await reactions.counts(of: asked, in: first.channelID, viewer: viewer)
@@ -39,7 +39,7 @@ struct MessageRenderer: Sendable {
         guard let first = replies.first else { return [:] }
         let targets = Set(replies.compactMap(\.reference?.messageID))
         let found = (try? await messages.batch(Array(targets), in: first.channelID, guildID: first.guildID)) ?? []
-        let people = (try? await users.users(Set(found.map(\.authorID)).union(found.flatMap(\.mentions)))) ?? [:]
+        let people = (try? await users.users(found.accounts)) ?? [:]
         var bodies: [MessageID: [UInt8]] = [:]
         for message in found {
             var writer = JSONWriter()
@@ -72,7 +72,7 @@ struct MessageRenderer: Sendable {
         }
         let referenced = await referenced(by: created)
         let people: [UserID: User]
-        do { people = try await users.users(Set(created.map(\.authorID)).union(created.flatMap(\.mentions))) } catch {
+        do { people = try await users.users(created.accounts) } catch {
             throw .notCommitted
         }
         return page.events.compactMap { event in
@@ -88,6 +88,13 @@ struct MessageRenderer: Sendable {
             case .void: return nil
             }
         }
+    }
+}
+
+extension [Message] {
+    /// The accounts that the messages show. A webhook has none.
+    fileprivate var accounts: Set<UserID> {
+        Set(lazy.filter { $0.face == nil }.map(\.authorID)).union(flatMap(\.mentions))
     }
 }
 

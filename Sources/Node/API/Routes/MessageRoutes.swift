@@ -44,28 +44,14 @@ struct MessageRoutes {
         }
     }
 
-    /// Creates or edits a message, with files if the body is a form.
-    ///
-    /// The files are kept before the message is written, because the message names them; if the channel then refuses it,
-    /// they are forgotten. Who cannot even see the channel is refused before a file is read.
+    /// Creates or edits a message. Who cannot even see the channel is refused before a file is read.
     private func write(
         _ call: Call, _ operation: @Sendable ([Attachment]) -> ChannelOperation
     ) async throws -> Answer {
         let channel = try call.id("channel")
-        guard call.contentType == "multipart/form-data" else {
-            return try await services.perform(operation([]), on: channel, call, body: call.json())
-        }
-        _ = try await services.channelReply(.get, on: channel, call)
-        let form = try await MultipartForm.read(call.request, limits: services.multipart(), spool: services.spool)
-        let kept = try await services.attachments.keep(form.files, describedBy: form.payload, in: channel)
-        let attachments = kept.map(\.attachment)
-        do {
-            let body = form.payload ?? .object(JSONObject())
-            return try await services.perform(operation(attachments), on: channel, call, body: body)
-        } catch let error as APIError where error.status < 500 {
-            // Refused. After any other outcome the message may stand and need its files; where it does not, they go a day later.
-            await services.attachments.discard(attachments, in: channel)
-            throw error
+        if call.contentType == "multipart/form-data" { _ = try await services.channelReply(.get, on: channel, call) }
+        return try await services.withMessageBody(of: call, in: channel) { body, files in
+            try await services.perform(operation(files), on: channel, call, body: body)
         }
     }
 }

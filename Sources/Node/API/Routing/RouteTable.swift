@@ -108,6 +108,10 @@ public final class RouteTable {
 
     /// The channel, guild or webhook that a limit is counted for.
     private static func majorParameter(_ context: FluxRequestContext) -> UInt64 {
+        // All interactions of an application share its id, and each has a limit of its own.
+        if context.parameters["webhook"] != nil, let token = context.parameters["token"] {
+            return UInt64(truncatingIfNeeded: (PercentEncoding.decode(token) ?? "").hashValue)
+        }
         for name in ["channel", "guild", "webhook"] as [Substring] {
             if let id = context.parameters[name].flatMap({ Snowflake(String($0)) }) { return id.rawValue }
         }

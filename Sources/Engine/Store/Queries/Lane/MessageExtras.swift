@@ -30,6 +30,10 @@ enum MessageExtras {
         if let reference = message.reference { object["reference"] = encode(reference) }
         if let webhookID = message.webhookID { object["webhook"] = JSON(webhookID) }
         if let applicationID = message.applicationID { object["application"] = JSON(applicationID) }
+        if let face = message.face {
+            object["face"] = ["name": .string(face.name), "avatar": face.avatar.map(JSON.string) ?? .null]
+        }
+        object["interaction"] = message.interaction
         return object
     }
 
@@ -50,12 +54,17 @@ enum MessageExtras {
         message.reference = json["reference"].flatMap(reference)
         message.webhookID = json["webhook"]?.snowflakeValue
         message.applicationID = json["application"]?.snowflakeValue
+        if let face = json["face"], let name = face["name"]?.stringValue {
+            message.face = WebhookFace(name: name, avatar: face["avatar"]?.stringValue)
+        }
+        message.interaction = json["interaction"]
     }
 
     private static func holdsAny(_ message: Message) -> Bool {
         !message.attachments.isEmpty || message.reference != nil || hasElements(message.embeds)
             || hasElements(message.components) || !message.stickerIDs.isEmpty || message.webhookID != nil
             || message.applicationID != nil || message.poll != nil || hasElements(message.snapshots)
+            || message.face != nil || message.interaction != nil
     }
 
     private static func hasElements(_ json: JSON) -> Bool {

@@ -1,0 +1,37 @@
+import FluxCore
+import FluxRealtime
+
+extension Services {
+    /// Reads the body of a message, JSON or a form with files, and passes it to `write`. Check the caller's access first.
+    ///
+    /// The files are kept before the message is written, because the message names them. If it is refused, they are forgotten.
+    /// - Parameter message: finds the message in the body, for the names and descriptions of its files.
+    func withMessageBody<Value>(
+        of call: Call, in channel: ChannelID, message: (JSON) -> JSON? = { $0 },
+        _ write: (JSON, [Attachment]) async throws -> Value
+    ) async throws -> Value {
+        guard call.contentType == "multipart/form-data" else { return try await write(call.json(), []) }
+        let form = try await MultipartForm.read(call.request, limits: multipart(), spool: spool)
+        let body = form.payload ?? .object(JSONObject())
+        let files = try await attachments.keep(form.files, describedBy: message(body), in: channel).map(\.attachment)
+        do {
+            return try await write(body, files)
+        } catch let error as APIError where error.status < 500 {
+            // After any other outcome the message may stand and need its files; where it does not, they go a day later.
+            await attachments.discard(files, in: channel)
+            throw error
+        }
+    }
+
+    /// Performs an operation for a webhook or an interaction whose token the route has checked.
+    /// - Parameter author: the webhook's id, or the application's.
+    func reply(
+        to operation: SenderOperation, as sender: WebhookSender, author: UserID, in channel: ChannelID,
+        body: JSON = .null, idempotencyKey: UInt64 = .random(in: 1 ... .max)
+    ) async throws -> CommandReply {
+        let command = ChannelCommand(
+            caller: Caller(userID: author, isBot: true), idempotencyKey: idempotencyKey,
+            operation: .onBehalf(sender, operation), body: body)
+        return try await owners.perform(command, on: channel)
+    }
+}
