@@ -14,7 +14,7 @@ from nodes import Cluster
 
 # Memory, because a disk is slow to delete a database.
 Cluster.place = "/dev/shm" if os.path.isdir("/dev/shm") else None
-OPTIONS = ["--rate-limits", "off"]
+OPTIONS = ["--rate-limits", "off", "--set", "outgoing.allowed_networks=127.0.0.1"]
 
 
 def pytest_configure(config):
