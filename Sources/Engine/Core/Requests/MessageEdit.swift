@@ -11,6 +11,8 @@ public struct MessageEdit: Sendable, Equatable {
     public var attachments: [AttachmentPlaceholder]?
     /// All flags that the message is to have.
     public var flags: Int?
+    /// Only the answer that replaces a loading message may bring one.
+    public var poll: PollForm?
 
     public init(
         content: String? = nil, embeds: JSON? = nil, allowedMentions: AllowedMentions? = nil, components: JSON? = nil,
@@ -40,6 +42,7 @@ public struct MessageEdit: Sendable, Equatable {
         flags = reader.integer("flags", in: 0...Int(Int32.max)).value.map { Self.flags($0, of: messageFlags) }
         components = MessageFields.components(from: &reader, flags: flags ?? messageFlags)
         attachments = AttachmentPlaceholder.list(from: &reader)
+        if messageFlags & MessageLimits.loadingFlag != 0 { poll = PollForm.read(from: &reader) }
         try reader.finish()
     }
 
@@ -57,6 +60,6 @@ public struct MessageEdit: Sendable, Equatable {
     /// Whether nothing but flags is changed, which those who manage messages may do to others' messages.
     public var changesFlagsOnly: Bool {
         flags != nil && content == nil && embeds == nil && allowedMentions == nil && components == nil
-            && attachments == nil
+            && attachments == nil && poll == nil
     }
 }

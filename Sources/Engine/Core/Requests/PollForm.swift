@@ -1,4 +1,4 @@
-/// A poll as its sender wants it. It is shown; nobody can vote yet.
+/// A poll as its sender wants it.
 public struct PollForm: Sendable, Equatable {
     /// The poll object without its end.
     private let poll: JSONObject

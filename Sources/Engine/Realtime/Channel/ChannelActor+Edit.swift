@@ -81,6 +81,9 @@ extension ChannelActor {
         // It may have been changed meanwhile.
         let changed = try apply(
             edit, to: entry.message ?? message, new: new, permissions: permissions, repliedTo: repliedTo)
+        if edit.poll != nil, let poll = Poll(changed.poll), !schedule(poll, of: changed.id) {
+            throw APIError.notCommitted
+        }
         try await store(changed, in: entry, by: right)
         return changed
     }
@@ -96,6 +99,7 @@ extension ChannelActor {
         let losesEmbeds = edit.embeds.map { $0 != .array([]) } ?? false && !permissions.contains(.embedLinks)
         if let embeds = edit.embeds, !losesEmbeds { changed.embeds = stored(embeds, among: files) }
         if let components = edit.components { try show(components, in: &changed, among: files) }
+        if let poll = edit.poll { changed.poll = poll.json(sentAt: .now()) }
         if let flags = edit.flags { changed.flags = flags }
         changed.attachments = try Self.attachments(of: changed, after: edit, new: new)
         guard !changed.isEmpty else { throw losesEmbeds ? .missingPermissions : .emptyMessage }
@@ -209,6 +213,18 @@ extension ChannelActor {
             messages: [MessageTransition(former: entry.message ?? message, message: nil)],
             shown: { _ in entry.markDeleted() })
         await pinsMayHaveGone(with: [message])
+    }
+
+    /// Deletes a message, or takes one file off it. A message of which nothing is left goes too.
+    func expunge(_ id: MessageID, file: AttachmentID?) async throws -> CommandReply {
+        try await withMessage(id) { channel, entry, message in
+            var changed = message
+            changed.attachments.removeAll { $0.id == file }
+            guard file != nil, !changed.isEmpty else { return try await channel.remove(message, in: entry, by: nil) }
+            guard changed != message else { throw APIError.notFound }
+            try await channel.store(changed, in: entry, by: nil)
+        }
+        return .nothing
     }
 
     func bulkDelete(_ command: ChannelCommand) async throws -> CommandReply {

@@ -113,6 +113,9 @@ extension ChannelActor {
         try slowmode.check(caller.userID, seconds: pause, at: services.clock.milliseconds)
         composed.message.id = try services.identifiers.next(above: state.lastMessageID)
         composed.message.poll = draft.poll?.json(sentAt: composed.message.createdAt)
+        if let poll = Poll(composed.message.poll), !schedule(poll, of: composed.message.id) {
+            throw APIError.notCommitted
+        }
         do throws(CommitRefusal) {
             try show(
                 composed.message, by: author, mentions: composed.mentions, referenced: composed.referenced,
@@ -137,6 +140,7 @@ extension ChannelActor {
         _ draft: MessageDraft, _ send: PendingSend, _ permissions: Permissions, _ reference: ResolvedReference?
     ) throws -> Composed? {
         if !send.attachments.isEmpty, !permissions.contains(.attachFiles) { throw APIError.missingPermissions }
+        if draft.poll != nil, !permissions.contains(.sendPolls) { throw APIError.missingPermissions }
         if draft.tts, !isDirect, !permissions.contains(.sendTTSMessages) { throw APIError.missingPermissions }
         var message = Message(
             id: Snowflake(0), channelID: channelID, guildID: state.guildID, authorID: send.caller.userID,
@@ -273,6 +277,7 @@ extension ChannelActor {
             if conversation.participant(message.authorID)?.user.isBot == false {
                 loop.sentMarks.note(SentMark(channelID: channelID, messageID: message.id), by: message.authorID)
             }
+            services.callingMessages.note(message)
             for answer in answers { answer(.success(message)) }
         case .refused, .withdrawn:
             if state.createSettled(message, nonce: nonce, key: key, isDurable: false),

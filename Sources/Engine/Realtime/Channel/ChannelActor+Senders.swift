@@ -21,6 +21,7 @@ extension ChannelActor {
     {
         try requireMessages()
         let authorID = command.caller.userID
+        let command = command.notifyingUsersByDefault
         switch operation {
         case .send(let attachments):
             return try await send(command, attachments: attachments, as: admit(sender, authorID))
@@ -86,6 +87,19 @@ extension ChannelActor {
                 to: &writer, author: admitted.author, mentions: composed.mentions, referenced: composed.referenced,
                 mediaBase: services.settings.mediaBase)
         }
+    }
+}
+
+extension ChannelCommand {
+    /// Webhooks and interactions pass on strangers' words, so roles and everyone are notified only on request.
+    fileprivate var notifyingUsersByDefault: ChannelCommand {
+        guard var object = body.objectValue, object["allowed_mentions"]?.isNull ?? true,
+            object["content"] != nil || object["components"] != nil
+        else { return self }
+        object["allowed_mentions"] = ["parse": ["users"]]
+        var command = self
+        command.body = .object(object)
+        return command
     }
 }
 

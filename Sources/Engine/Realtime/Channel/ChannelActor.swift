@@ -33,6 +33,7 @@ distributed actor ChannelActor: KeyedActor {
     private(set) var isOver = false { didSet { if isOver { correctionsArePaid() } } }
     /// A message is pinned or unpinned when the one before it is stored so, or is not.
     let pinTurns = TurnQueue()
+    let pollTurns = TurnQueue()
     var limits: ChannelRateLimits
     var slowmode = SlowmodeClock()
     /// How many times a DM began to read whether its people block one another.
@@ -103,6 +104,11 @@ distributed actor ChannelActor: KeyedActor {
         case .pin(let id): try await setPinned(true, id, command)
         case .unpin(let id): try await setPinned(false, id, command)
         case .onBehalf(let sender, let operation): try await act(as: sender, operation, command)
+        case .vote(let id): try await vote(on: id, command)
+        case .voters(let id, let answer, let after, let limit):
+            try await voters(for: answer, of: id, after: after, limit: limit, command)
+        case .closePoll(let id): try await closePoll(id, command)
+        case .expunge(let id, let file): try await expunge(id, file: file)
         }
     }
 

@@ -53,6 +53,16 @@ struct ChannelEventBody {
         }
     }
 
+    /// - Parameter count: the answer's votes afterwards, so that a client which missed a vote does not stay wrong.
+    func vote(for answer: Int, of userID: UserID, on messageID: MessageID, count: Int) -> [UInt8] {
+        object(nil) { writer in
+            writer.field("user_id", userID)
+            writer.field("message_id", messageID)
+            writer.field("answer_id", answer)
+            writer.field("count", count)
+        }
+    }
+
     func pinsUpdate(_ lastPinAt: Timestamp?) -> [UInt8] {
         object(nil) { writer in writer.field("last_pin_timestamp", lastPinAt) }
     }

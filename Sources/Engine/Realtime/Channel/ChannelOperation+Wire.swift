@@ -29,6 +29,14 @@ extension ChannelOperation.Page: WireCodable {
     }
 }
 
+extension WireWriter {
+    /// Writes the number of an operation that older nodes do not know.
+    fileprivate mutating func numberOfVersion3(_ number: UInt8) {
+        require(WireVersion(rawValue: 3))
+        byte(number)
+    }
+}
+
 extension ChannelOperation: WireCodable {
     // The numbers of the operations between nodes never change their meaning.
     public func encode(to writer: inout WireWriter) {
@@ -92,10 +100,25 @@ extension ChannelOperation: WireCodable {
             writer.signed(limit)
             writer.optional(epoch)
         case .onBehalf(let sender, let operation):
-            writer.require(WireVersion(rawValue: 3))
-            writer.byte(17)
+            writer.numberOfVersion3(17)
             writer.value(sender)
             writer.value(operation)
+        case .vote(let id):
+            writer.numberOfVersion3(18)
+            writer.value(id)
+        case .voters(let id, let answer, let after, let limit):
+            writer.numberOfVersion3(19)
+            writer.value(id)
+            writer.signed(answer)
+            writer.optional(after)
+            writer.signed(limit)
+        case .closePoll(let id):
+            writer.numberOfVersion3(20)
+            writer.value(id)
+        case .expunge(let id, let file):
+            writer.numberOfVersion3(21)
+            writer.value(id)
+            writer.optional(file)
         }
     }
 
@@ -122,6 +145,13 @@ extension ChannelOperation: WireCodable {
         case 16:
             self = .events(after: try reader.signed(), limit: try reader.signed(), epoch: try reader.optional())
         case 17: self = .onBehalf(try reader.value(), try reader.value())
+        case 18: self = .vote(try reader.value())
+        case 19:
+            self = .voters(
+                try reader.value(), answer: try reader.signed(), after: try reader.optional(),
+                limit: try reader.signed())
+        case 20: self = .closePoll(try reader.value())
+        case 21: self = .expunge(try reader.value(), file: try reader.optional())
         case let other: throw .unknownCase(UInt64(other))
         }
     }

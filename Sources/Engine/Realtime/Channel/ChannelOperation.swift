@@ -38,6 +38,14 @@ public enum ChannelOperation: Sendable, Equatable {
 
     /// Acts for a webhook or an interaction.
     indirect case onBehalf(WebhookSender, SenderOperation)
+
+    /// Body: `answer_ids`.
+    case vote(MessageID)
+    case voters(MessageID, answer: Int, after: UserID?, limit: Int)
+    case closePoll(MessageID)
+
+    /// Deletes a message, or one of its files, for a server's administrator. The route has checked that right.
+    case expunge(MessageID, file: AttachmentID?)
 }
 
 /// One request to a channel, of a guild or a direct conversation.
@@ -48,9 +56,10 @@ extension ChannelOperation: CommandOperation {
         switch self {
         // The channel knows a message by its key, also the one that tells of a pin.
         case .send, .pin, .onBehalf: true
-        case .get, .history, .message, .listReactions, .pins, .events: false
+        case .get, .history, .message, .listReactions, .pins, .events, .voters: false
         // These set a state. The edge knows a message that is gone by its tombstone (`Realtime.perform`).
         case .edit, .addReaction, .removeReaction, .clearReactions, .unpin, .delete, .bulkDelete, .typing: false
+        case .vote, .closePoll, .expunge: false
         }
     }
 }

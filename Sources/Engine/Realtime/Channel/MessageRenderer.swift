@@ -22,7 +22,15 @@ struct MessageRenderer: Sendable {
             let asked = page.map(\.id).filter { !withoutReactions.contains($0) }
             let counts =
                 asked.isEmpty ? [:] : try await reactions.counts(of: asked, in: first.channelID, viewer: viewer)
+            let tallies = try await messages.polls.tallies(
+                of: page.filter { $0.poll != nil }.map(\.id), in: first.channelID, viewer: viewer)
             return page.map { message in
+                var message = message
+                // An imported poll has final results and no votes.
+                if let poll = Poll(message.poll), let tally = tallies[message.id] ?? (poll.isClosed ? nil : PollTally())
+                {
+                    message.poll = poll.showing(tally)
+                }
                 var writer = JSONWriter()
                 message.write(
                     to: &writer, author: people[message.authorID] ?? .deleted(message.authorID),

@@ -5,13 +5,18 @@ extension Services {
     /// Reads the body of a message, JSON or a form with files, and passes it to `write`. Check the caller's access first.
     ///
     /// The files are kept before the message is written, because the message names them. If it is refused, they are forgotten.
-    /// - Parameter message: finds the message in the body, for the names and descriptions of its files.
+    /// - Parameters:
+    ///   - author: whose quota the files count against, if not the caller's.
+    ///   - message: finds the message in the body, for the names and descriptions of its files.
     func withMessageBody<Value>(
-        of call: Call, in channel: ChannelID, message: (JSON) -> JSON? = { $0 },
+        of call: Call, in channel: ChannelID, author: UserID? = nil, message: (JSON) -> JSON? = { $0 },
         _ write: (JSON, [Attachment]) async throws -> Value
     ) async throws -> Value {
         guard call.contentType == "multipart/form-data" else { return try await write(call.json(), []) }
         let form = try await MultipartForm.read(call.request, limits: multipart(), spool: spool)
+        if let author = author ?? call.credential?.userID {
+            try await attachments.checkQuota(of: author, adding: form.files)
+        }
         let body = form.payload ?? .object(JSONObject())
         let files = try await attachments.keep(form.files, describedBy: message(body), in: channel).map(\.attachment)
         do {

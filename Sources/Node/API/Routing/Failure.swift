@@ -18,6 +18,8 @@ enum Failure {
         case StoreError.unavailable, StoreError.timedOut, is CancellationError:
             logger.warning("request refused: the store did not answer", metadata: ["error": "\(error)"])
             return .serviceUnavailable
+        case StorageError.full:
+            return .diskFull
         case StorageError.unavailable(let reason):
             logger.warning("request refused: the file storage did not answer", metadata: ["error": "\(reason)"])
             return .serviceUnavailable

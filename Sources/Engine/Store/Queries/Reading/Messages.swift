@@ -21,6 +21,9 @@ public struct Messages: Sendable {
 
     public init(_ database: Database) { self.database = database }
 
+    /// The votes on these messages.
+    public var polls: Polls { Polls(database) }
+
     /// A page of at most `limit` messages (held to 0…`pageLimit`), newest first in every case.
     public func history(
         _ page: Page, in channelID: ChannelID, guildID: GuildID?, limit: Int

@@ -1,0 +1,44 @@
+/// Makes embeds from another service's content. That service does not know our limits, so long texts are cut and bad links dropped.
+struct EmbedFitter {
+    /// The characters that the message's embeds may still show.
+    private var room = MessageLimits.embedCharacters
+
+    /// The text within a limit and the room that is left; nil if nothing remains.
+    mutating func text(_ text: String?, _ limit: Int) -> JSON? {
+        let fitted = Self.cut(text, min(limit, room))
+        room -= fitted?.unicodeScalars.count ?? 0
+        return fitted.map(JSON.string)
+    }
+
+    mutating func author(_ name: String?, link: JSON?, icon: JSON?) -> JSON? {
+        text(name, 256).map { JSON(members: ["name": $0, "url": Self.link(link), "icon_url": Self.link(icon)]) }
+    }
+
+    static func cut(_ text: String?, _ limit: Int) -> String? {
+        guard let text, limit > 0 else { return nil }
+        let kept = Array(text.withoutSpaceAround.unicodeScalars.lazy.filter { $0 != "\0" }.prefix(limit + 1))
+        guard !kept.isEmpty else { return nil }
+        return String(String.UnicodeScalarView(kept.count > limit ? kept.prefix(limit - 1) + ["…"] : kept))
+    }
+
+    /// The address, if an embed may have it.
+    static func link(_ address: JSON?) -> JSON? {
+        var reader = BodyReader(["url": address ?? .null])
+        return reader.link("url").json
+    }
+
+    /// A Markdown link, or the label alone where the address is none.
+    static func markdownLink(_ label: String, to address: JSON?) -> String {
+        guard let address = link(address)?.stringValue else { return label }
+        return
+            "[\(label)](\(address.replacing("(", with: "%28").replacing(")", with: "%29").replacing(" ", with: "%20")))"
+    }
+
+    /// Text that Markdown shows as it is.
+    static func escaped(_ text: String) -> String {
+        text.reduce(into: "") { escaped, character in
+            if "\\*_~`|[]<>".contains(character) { escaped.append("\\") }
+            escaped.append(character)
+        }
+    }
+}

@@ -1,0 +1,53 @@
+/// An incoming webhook: whoever has its token may write in its channel (protocol 5.9).
+public struct Webhook: Sendable, Equatable {
+    public static let perChannel = 15
+    public static let perGuild = 1000
+    public static let nameLength = 1...80
+
+    public var id: WebhookID
+    public var guildID: GuildID
+    public var channelID: ChannelID
+    public var creator: User
+    public var face: WebhookFace
+    public var token: String
+
+    public init(id: WebhookID, guildID: GuildID, channelID: ChannelID, creator: User, face: WebhookFace, token: String)
+    {
+        self.id = id
+        self.guildID = guildID
+        self.channelID = channelID
+        self.creator = creator
+        self.face = face
+        self.token = token
+    }
+
+    /// The application whose bot made it.
+    public var applicationID: ApplicationID? { creator.isBot ? creator.id : nil }
+
+    /// Writes the webhook object. Somebody who has only the token does not learn who made it.
+    public func write(to writer: inout JSONWriter, origin: String, withCreator: Bool) {
+        writer.beginObject()
+        writer.field("id", id)
+        writer.field("type", 1)
+        writer.field("guild_id", guildID)
+        writer.field("channel_id", channelID)
+        writer.field("name", face.name)
+        writer.field("avatar", face.avatar)
+        writer.field("application_id", applicationID)
+        writer.field("token", token)
+        writer.field("url", "\(origin)/api/webhooks/\(id)/\(token)")
+        if withCreator {
+            writer.key("user")
+            creator.write(to: &writer)
+        }
+        writer.endObject()
+    }
+}
+
+extension APIError {
+    public static let invalidWebhookToken = APIError(status: 401, code: 50027, message: "Invalid Webhook Token")
+    public static let tooManyWebhooks = APIError(
+        status: 400, code: 30007, message: "Maximum number of webhooks reached (\(Webhook.perChannel))")
+    public static let tooManyGuildWebhooks = APIError(
+        status: 400, code: 30058, message: "Maximum number of webhooks per guild reached (\(Webhook.perGuild))")
+}

@@ -1,0 +1,117 @@
+import FluxCore
+import FluxRealtime
+import FluxStore
+import HTTPTypes
+
+/// The messages of webhooks, in our form and in those of Slack and GitHub (protocol 5.9).
+public struct WebhookMessageRoutes: Sendable {
+    private let services: Services
+    private let webhooks: Webhooks
+    private let avatars: WebhookAvatars
+    private let followUps: (any FollowUps)?
+
+    /// A large push lists every commit with its files.
+    private static let gitHubBodyLimit = 5 << 20
+
+    public init(services: Services, database: Database, outgoing: OutgoingHTTP, followUps: (any FollowUps)?) {
+        self.services = services
+        self.followUps = followUps
+        webhooks = Webhooks(database)
+        avatars = WebhookAvatars(outgoing: outgoing, images: services.images, webhooks: webhooks)
+    }
+
+    public func register(in routes: RouteTable) {
+        let path = "/webhooks/{webhook}/{token}"
+        let message = path + "/messages/{message}"
+        routes.add(.post, path, access: .anyone, limit: .messageCreate) { try await answer(.send, $0) }
+        routes.add(.get, message, access: .anyone) { try await answer(.get, $0) }
+        routes.add(.patch, message, access: .anyone, limit: .messageChange) { try await answer(.edit, $0) }
+        routes.add(.delete, message, access: .anyone, limit: .messageChange) { try await answer(.delete, $0) }
+        routes.add(.post, path + "/slack", access: .anyone, limit: .messageCreate) { try await slack($0) }
+        routes.add(.post, path + "/github", access: .anyone, limit: .messageCreate) { try await gitHub($0) }
+    }
+
+    /// A webhook whose token was checked, and the channel or thread that the request is about.
+    private struct Target {
+        var webhook: Webhook
+        let channel: ChannelID
+        let withComponents: Bool
+
+        func read(_ body: JSON) throws(APIError) -> WebhookMessage {
+            try WebhookMessage(json: body, hasApplication: webhook.applicationID != nil, withComponents: withComponents)
+        }
+    }
+
+    private func target(of call: Call) async throws -> Target {
+        let webhook = try await webhooks.authenticate(call)
+        let thread = try call.query.snowflake("thread_id")
+        if let thread, try await !webhooks.isThread(thread, of: webhook.channelID) { throw APIError.unknownChannel }
+        return Target(
+            webhook: webhook, channel: thread ?? webhook.channelID,
+            withComponents: try call.query.flag("with_components") ?? false)
+    }
+
+    private func answer(_ action: WebhookMessageAction, _ call: Call) async throws -> Answer {
+        if let answer = try await followUps?.answer(action, call) { return answer }
+        let target = try await target(of: call)
+        switch action {
+        case .send:
+            let waits = try call.query.flag("wait") ?? false
+            let sent = try await services.withMessageBody(of: call, in: target.channel, author: target.webhook.id) {
+                body, files in
+                try await send(body, files: files, to: target)
+            }
+            return waits ? sent : .noContent
+        case .get: return try await perform(.message(call.id("message")), target)
+        case .edit:
+            let id = try call.id("message")
+            return try await services.withMessageBody(of: call, in: target.channel, author: target.webhook.id) {
+                body, files in
+                try await perform(.edit(id, attachments: files), target, body: target.read(body).body)
+            }
+        case .delete: return try await perform(.delete(call.id("message")), target)
+        }
+    }
+
+    /// Slack's clients take anything but the text `ok` for a failure.
+    private func slack(_ call: Call) async throws -> Answer {
+        let target = try await target(of: call)
+        let payload = try await Self.payload(of: call, limit: BodyCollector.jsonLimit)
+        _ = try await send(SlackPayload.message(payload, contentLimit: services.messageLength()), to: target)
+        return Answer(status: 200, headers: [.contentType: "text/plain"], body: .init(byteBuffer: .init(string: "ok")))
+    }
+
+    private func gitHub(_ call: Call) async throws -> Answer {
+        let target = try await target(of: call)
+        guard let event = HTTPField.Name("X-GitHub-Event").flatMap({ call.request.headers[$0] }) else {
+            throw APIError.form(["X-GitHub-Event"], code: "BASE_TYPE_REQUIRED", message: "This header is required")
+        }
+        let payload = try await Self.payload(of: call, limit: Self.gitHubBodyLimit)
+        if let body = try GitHubPayload.message(payload, event: event) { _ = try await send(body, to: target) }
+        return .noContent
+    }
+
+    /// Both services send their JSON either as the body or in a form's field `payload`.
+    private static func payload(of call: Call, limit: Int) async throws -> JSON {
+        let body = try await call.json(limit: limit)
+        guard let text = body["payload"]?.stringValue else { return body }
+        do { return try JSON.parse(text.utf8) } catch { throw APIError.notJSON }
+    }
+
+    private func send(_ body: JSON, files: [Attachment] = [], to target: Target) async throws -> Answer {
+        let message = try target.read(body)
+        var target = target
+        if let name = message.username { target.webhook.face.name = name }
+        if let address = message.avatarURL, let avatar = await avatars.hash(of: address, in: target.webhook.channelID) {
+            target.webhook.face.avatar = avatar
+        }
+        return try await perform(.send(attachments: files), target, body: message.body)
+    }
+
+    private func perform(_ operation: SenderOperation, _ target: Target, body: JSON = .null) async throws -> Answer {
+        let sender = WebhookSender(face: target.webhook.face, applicationID: target.webhook.applicationID)
+        return Answer(
+            try await services.reply(
+                to: operation, as: sender, author: target.webhook.id, in: target.channel, body: body))
+    }
+}
