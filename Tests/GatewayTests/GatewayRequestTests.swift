@@ -19,7 +19,7 @@ import Testing
         #expect(web.refusal == nil)
         #expect(web.compression == .none)
         #expect(web.isBatched)
-        for uri in ["/", "/?", "/?v=10", "/?compress=zstd-stream", "/?a&b=&=c&&", "/?v=10&v=7", "/?batch=0"] {
+        for uri in ["/", "/?", "/?v=10", "/?compress=lz4", "/?a&b=&=c&&", "/?v=10&v=7", "/?batch=0"] {
             #expect(GatewayQuery(uri: uri).refusal == nil)
             #expect(GatewayQuery(uri: uri).compression == .none)
             #expect(!GatewayQuery(uri: uri).isBatched)

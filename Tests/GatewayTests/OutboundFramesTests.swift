@@ -20,7 +20,7 @@ import Testing
 
     @Test(arguments: [0, 1, 60, 74, 75, 76, 77, 78, 100, 65_470, 65_483, 65_484, 65_485, 65_486, 200_000])
     func aDispatchIsOneTextFrame(length: Int) throws {
-        var frames = OutboundFrames(deflate: nil, isBatched: false)
+        var frames = OutboundFrames(compression: nil, isBatched: false)
         let body = noise(length, seed: 1)
         frames.append(event(.messageCreate, body), sequence: 17)
         frames.append(event(.typingStart, "{}"), sequence: .max)
@@ -32,7 +32,7 @@ import Testing
     }
 
     @Test(arguments: EventKind.allCases) func everyKindHasItsName(kind: EventKind) throws {
-        var frames = OutboundFrames(deflate: nil, isBatched: false)
+        var frames = OutboundFrames(compression: nil, isBatched: false)
         for sequence: UInt64 in [1, 9, 10, 99, 100, 12_345] {
             frames.append(event(kind, "null"), sequence: sequence)
             let text = try #require(try ServerFrame.read(from: &frames.buffer)).text
@@ -41,7 +41,7 @@ import Testing
     }
 
     @Test func otherPayloadsAndControlFrames() throws {
-        var frames = OutboundFrames(deflate: nil, isBatched: false)
+        var frames = OutboundFrames(compression: nil, isBatched: false)
         frames.append(.hello, body: #"{"heartbeat_interval":41250}"#.utf8)
         frames.append(.pong, payload: ByteBuffer(bytes: [1, 2, 3]))
         frames.append(.invalidSession, body: "false".utf8, isAlone: true)
@@ -60,7 +60,7 @@ import Testing
     @Test(arguments: [0, 10, 90, 500, 5000, 65_000, 300_000]) func aCompressedPayloadIsOneFrameOfTheStream(length: Int)
         throws
     {
-        var frames = OutboundFrames(deflate: DeflateStream(), isBatched: false)
+        var frames = OutboundFrames(compression: DeflateStream(), isBatched: false)
         let inflate = InflateStream()
         for sequence in 1...5 as ClosedRange<UInt64> {
             let body = noise(length, seed: sequence)
@@ -79,7 +79,7 @@ import Testing
     }
 
     @Test func repetitionIsCompressedAway() throws {
-        var frames = OutboundFrames(deflate: DeflateStream(), isBatched: false)
+        var frames = OutboundFrames(compression: DeflateStream(), isBatched: false)
         let body =
             #"{"id":"1234567890","channel_id":"987654321","author":{"id":"42","username":"somebody"},"content":"hello"}"#
         for sequence in 1...100 as ClosedRange<UInt64> {
@@ -91,7 +91,7 @@ import Testing
     // MARK: Batches
 
     @Test func payloadsShareAFrame() throws {
-        var frames = OutboundFrames(deflate: nil, isBatched: true)
+        var frames = OutboundFrames(compression: nil, isBatched: true)
         for sequence in 1...3 as ClosedRange<UInt64> { frames.append(event(.typingStart, "{}"), sequence: sequence) }
         frames.append(.heartbeatAcknowledgement, body: "null".utf8)
         frames.seal()
@@ -104,7 +104,7 @@ import Testing
     }
 
     @Test func someGoAlone() throws {
-        var frames = OutboundFrames(deflate: nil, isBatched: true)
+        var frames = OutboundFrames(compression: nil, isBatched: true)
         frames.append(event(.typingStart, "{}"), sequence: 1)
         frames.append(.reconnect, body: "null".utf8, isAlone: true)
         frames.append(event(.typingStart, "{}"), sequence: 2)
@@ -117,7 +117,7 @@ import Testing
     }
 
     @Test(arguments: [false, true]) func batchesAreBounded(isCompressed: Bool) throws {
-        var frames = OutboundFrames(deflate: isCompressed ? DeflateStream() : nil, isBatched: true)
+        var frames = OutboundFrames(compression: isCompressed ? DeflateStream() : nil, isBatched: true)
         let inflate = InflateStream()
         var random = SeededGenerator(seed: 4)
         var next: Int64 = 1

@@ -210,7 +210,9 @@ public final class Realtime: SessionService, Sendable {
         }
         loop.sessions.resume(
             key,
-            for: ArrivingClient(sequence: sequence, identity: identity, transport: transport, completion: completion))
+            for: ArrivingClient(
+                sequence: max(sequence, ReadyBody.sequence), identity: identity, transport: transport,
+                completion: completion))
     }
 
     /// Counts the objects that the engine holds right now, for the metrics.

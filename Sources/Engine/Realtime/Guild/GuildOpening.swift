@@ -9,8 +9,10 @@ struct GuildOpeningRequest: WireCodable, Equatable {
     /// Up to how many members the answer lists all of them.
     var largeThreshold: Int
     var wantsPresences: Bool
+    var hasLazyMembers: Bool
 
-    init(userID: UserID, node: NodeID, largeThreshold: Int, wantsPresences: Bool) {
+    init(userID: UserID, node: NodeID, largeThreshold: Int, wantsPresences: Bool, hasLazyMembers: Bool = false) {
+        self.hasLazyMembers = hasLazyMembers
         self.userID = userID
         self.node = node
         self.largeThreshold = largeThreshold
@@ -22,12 +24,14 @@ struct GuildOpeningRequest: WireCodable, Equatable {
         writer.value(node)
         writer.signed(largeThreshold)
         writer.bool(wantsPresences)
+        if writer.version.rawValue >= 3 { writer.bool(hasLazyMembers) }
     }
 
     init(from reader: inout WireReader) throws(WireError) {
         self.init(
             userID: try reader.value(), node: try reader.value(), largeThreshold: try reader.signed(),
             wantsPresences: try reader.bool())
+        if reader.version.rawValue >= 3 { hasLazyMembers = try reader.bool() }
     }
 }
 
@@ -39,6 +43,8 @@ struct GuildOpening: WireCodable {
     var body: [UInt8]
     /// Nothing from a node of an earlier build.
     var mentions = GuildMentions()
+    /// Whether the online members were left out, as the session wished.
+    var hasLazyMembers = false
 
     init(
         position: StreamPosition, visibility: ChannelVisibility, body: [UInt8],
@@ -55,6 +61,7 @@ struct GuildOpening: WireCodable {
         writer.list(Array(visibility.channels))
         writer.byteArray(body)
         writer.value(mentions)
+        if writer.version.rawValue >= 3 { writer.bool(hasLazyMembers) }
     }
 
     init(from reader: inout WireReader) throws(WireError) {
@@ -62,6 +69,7 @@ struct GuildOpening: WireCodable {
         let channels = try reader.list(of: ChannelID.self)
         self.init(position: position, visibility: ChannelVisibility(Set(channels)), body: try reader.byteArray())
         if !reader.isAtEnd { mentions = try reader.value() }
+        if reader.version.rawValue >= 3 { hasLazyMembers = try reader.bool() }
     }
 }
 

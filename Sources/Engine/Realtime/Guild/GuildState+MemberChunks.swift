@@ -27,6 +27,7 @@ extension GuildState {
     }
 
     private func members(for request: MemberRequest) -> (found: [UserID], missing: [UserID]) {
+        if request.wantsOnline { return (presences.keys.sorted(), []) }
         guard !request.userIDs.isEmpty else {
             return (search(request.query, limit: request.limit == 0 ? members.count : request.limit), [])
         }
@@ -47,11 +48,14 @@ extension GuildState {
         writer.endArray()
         writer.field("chunk_index", index)
         writer.field("chunk_count", count)
+        if request.wantsOnline { writer.field("member_count", members.count) }
         writer.field("not_found", missing)
         if request.wantsPresences {
             writer.key("presences")
             writer.beginArray()
-            for id in part { presences[id]?.write(to: &writer, guildID: guild.id) }
+            for id in part {
+                if let body = bodies.presence(of: id, among: presences, in: guild.id) { writer.raw(body) }
+            }
             writer.endArray()
         }
         if let nonce = request.nonce { writer.field("nonce", nonce) }

@@ -2,6 +2,21 @@ import FluxCore
 
 /// The guild data that a member's session is shown when it opens (protocol 6.6, GUILD_CREATE).
 extension GuildState {
+    /// The answer to a session that opens; nil for those who are no members.
+    mutating func opening(_ request: GuildOpeningRequest, at position: StreamPosition) -> GuildOpening? {
+        let isLazy = request.hasLazyMembers && members.count > request.largeThreshold
+        guard !isDeleted,
+            let (visibility, body) = opening(
+                for: request.userID, largeThreshold: request.largeThreshold,
+                wantsPresences: request.wantsPresences && !isLazy)
+        else { return nil }
+        var answer = GuildOpening(
+            position: position, visibility: visibility, body: body,
+            mentions: mentions(for: request.userID, in: visibility))
+        answer.hasLazyMembers = isLazy
+        return answer
+    }
+
     /// The `d` of GUILD_CREATE without `unavailable`, and what the member may view; nil for those who are no members.
     ///
     /// Put together from parts that are encoded once for all sessions.

@@ -92,11 +92,13 @@ extension MemberRequest: WireCodable {
         writer.list(userIDs)
         writer.bool(wantsPresences)
         writer.optional(nonce)
+        if writer.version.rawValue >= 3 { writer.bool(wantsOnline) }
     }
 
     init(from reader: inout WireReader) throws(WireError) {
         self.init(
             guildID: try reader.value(), query: try reader.string(), limit: try reader.signed(),
             userIDs: try reader.list(), wantsPresences: try reader.bool(), nonce: try reader.optional())
+        if reader.version.rawValue >= 3 { wantsOnline = try reader.bool() }
     }
 }

@@ -127,7 +127,7 @@ final class RealtimeLoop: @unchecked Sendable {
 
     /// Returns when every later event of the stream is certain to reach its subscribers on this loop, so that a snapshot may
     /// be taken (I6); false if the owner of the stream cannot be reached now. Callable from every task.
-    func isFollowed(_ key: StreamKey) async -> Bool {
+    nonisolated(nonsending) func isFollowed(_ key: StreamKey) async -> Bool {
         let (services, here) = (services, index)
         return await withCheckedContinuation { continuation in
             // By way of this loop, behind the registration that it has posted to the stream's: a call to the owner that came

@@ -24,6 +24,8 @@ public struct IdentifyRequest: Sendable {
     public var shard: (index: Int, count: Int)?
     /// The `presence` object as the client sent it; nil if it sent none.
     public var presence: JSON?
+    /// Whether large guilds come without their online members (protocol 10.6).
+    public var hasLazyMembers = false
 
     public init(intents: Intents, largeThreshold: Int, shard: (index: Int, count: Int)?, presence: JSON?) {
         self.intents = intents

@@ -13,6 +13,8 @@ struct MemberRequest: Sendable, Equatable {
     var userIDs: [UserID]
     var wantsPresences: Bool
     var nonce: String?
+    /// Asks for those who are online, and for the guild's presences and joins from then on (protocol 10.6).
+    var wantsOnline = false
 
     init(guildID: GuildID, query: String, limit: Int, userIDs: [UserID], wantsPresences: Bool, nonce: String?) {
         self.guildID = guildID
@@ -31,7 +33,8 @@ struct MemberRequest: Sendable, Equatable {
         guildID = guild
         query = fields["query"]?.stringValue ?? ""
         limit = max(0, Int(clamping: fields["limit"]?.intValue ?? 0))
-        wantsPresences = fields["presences"]?.boolValue ?? false
+        wantsOnline = fields["online"]?.boolValue ?? false
+        wantsPresences = fields["presences"]?.boolValue ?? wantsOnline
         nonce = fields["nonce"]?.stringValue
         if let nonce, nonce.utf8.count > Self.maximumNonceLength { self.nonce = nil }
         switch fields["user_ids"] {

@@ -5,6 +5,9 @@ struct ReadyBody {
     /// Flags of an application that may have the privileged intents without being asked (protocol 6.7).
     static let applicationFlags: Int64 = 1 << 13 | 1 << 15 | 1 << 19
 
+    /// READY is a session's first dispatch.
+    static let sequence: UInt64 = 1
+
     var sessionID: String
     var resumeURL: String
     var opening: UserOpening
@@ -15,7 +18,7 @@ struct ReadyBody {
     var userID: UserID
 
     func encoded() -> [UInt8] {
-        // The session keeps it until the first heartbeat, so it must not grow by doubling.
+        // It can be large, so it must not grow by doubling.
         let guildBytes = guilds.reduce(0) { $0 + 64 + (isBot ? 0 : $1.body?.count ?? 0) }
         let sectionBytes = opening.sections.reduce(0) { $0 + 32 + $1.json.count }
         var writer = JSONWriter(capacity: 512 + opening.ownUser.count + guildBytes + sectionBytes)

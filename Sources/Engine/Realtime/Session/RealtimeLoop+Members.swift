@@ -10,6 +10,7 @@ extension RealtimeLoop {
     /// The client asks for members. - Returns: false if too many of its requests wait.
     func requestMembers(_ request: MemberRequest, for session: Session) -> Bool {
         guard session.members.add(request) else { return false }
+        if request.wantsOnline { session.showMembers(of: request.guildID) }
         answerMembers(of: session)
         return true
     }

@@ -40,6 +40,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     var acknowledgements = PendingAcknowledgements()
     /// The client's unanswered member requests.
     var members = MemberAnswers()
+    var lazyMembers = LazyMembers()
     /// Where the session lives, once it has left the node that its id names.
     var home: SessionHome?
     /// When it was offered to another node last, in milliseconds of the engine's clock.
@@ -140,9 +141,28 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     }
 
     private func wants(_ event: StreamEvent) -> Bool {
-        if let shard = request.shard, shard.index != 0, event.isOfDirectConversation { return false }
+        if let shard = request.shard, shard.count > 1 {
+            if shard.index != 0, event.isOfDirectConversation { return false }
+            // It comes by the bot's own stream, which every shard hears. Only one of them may run the command.
+            if event.kind == .interactionCreate {
+                return (try? JSON.parse(event.body))?["guild_id"]?.snowflakeValue.map(serves) ?? (shard.index == 0)
+            }
+        }
         return !identity.isBot || event.intents.isEmpty || !request.intents.isDisjoint(with: event.intents)
             || event.subject == userID
+    }
+
+    func hearsCrowd(of key: StreamKey) -> Bool {
+        guard key.kind == .guild else { return true }
+        if identity.isBot, request.intents.isDisjoint(with: [.guildPresences, .guildMembers]) { return false }
+        return lazyMembers.hearsCrowd(of: key.id)
+    }
+
+    /// The client shows this guild's members, in place of those it showed before.
+    func showMembers(of guildID: GuildID) {
+        for case let id? in [exchange(&lazyMembers.shown, with: guildID), guildID] {
+            if let subscription = subscriptions[.guild(id)] { loop.registry.regroup(subscription) }
+        }
     }
 
     // MARK: Subscriptions
@@ -245,7 +265,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
             unroutedSends: unroutedSends.flatMap { channel, sends in
                 sends.map { SessionState.UnroutedSend(channelID: channel, ticket: $0.ticket, body: $0.body) }
             },
-            memberRequests: members.requests)
+            memberRequests: members.requests, lazyMembers: lazyMembers)
     }
 
     /// Takes over what another node knows of the session. Streams and open requests are taken up by the caller.
@@ -256,6 +276,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         countsAsOffline = state.countsAsOffline
         unavailableGuilds = Set(state.unavailableGuilds)
         presence = state.presence
+        lazyMembers = state.lazyMembers
         acknowledgements = state.acknowledgements
     }
 

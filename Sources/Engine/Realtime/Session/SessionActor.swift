@@ -182,11 +182,14 @@ distributed actor SessionActor: KeyedActor {
         GuildOpeningRequest(
             userID: session.userID, node: loop.services.system.identity.id,
             largeThreshold: session.request.largeThreshold,
-            wantsPresences: !session.identity.isBot || session.request.intents.contains(.guildPresences))
+            wantsPresences: !session.identity.isBot || session.request.intents.contains(.guildPresences),
+            hasLazyMembers: session.request.hasLazyMembers)
     }
 
     private func openGuilds(_ ids: [GuildID]) async -> [(id: GuildID, answer: Answer)] {
         let (request, loop) = (guildRequest, loop)
+        // A task group would cost a trip through another thread.
+        if ids.count == 1 { return [(ids[0], await Self.ask(ids[0], request: request, on: loop))] }
         var answers: [GuildID: Answer] = [:]
         await withTaskGroup(of: (GuildID, Answer).self) { group in
             var remaining = ids.makeIterator()
@@ -204,7 +207,9 @@ distributed actor SessionActor: KeyedActor {
         return ids.map { ($0, answers[$0] ?? .notNow) }
     }
 
-    private static func ask(_ id: GuildID, request: GuildOpeningRequest, on loop: RealtimeLoop) async -> Answer {
+    nonisolated(nonsending) private static func ask(_ id: GuildID, request: GuildOpeningRequest, on loop: RealtimeLoop)
+        async -> Answer
+    {
         guard await loop.isFollowed(.guild(id)) else { return .notNow }
         do { return .opened(try await loop.services.guild(id).open(request)) } catch let error as APIError
             where error.code == APIError.unknownGuild.code
@@ -255,6 +260,8 @@ distributed actor SessionActor: KeyedActor {
         session.unavailableGuilds = Set(guilds.lazy.filter { isBot || $0.answer.opening == nil }.map(\.id))
         session.becameReady()
         session.dispatch(StreamEvent(kind: .ready, body: ready.encoded()))
+        // Only READY tells the session's id, so no client that resumes can lack it.
+        session.acknowledge(ReadyBody.sequence)
         loop.answerMembers(of: session)
     }
 
@@ -267,6 +274,11 @@ distributed actor SessionActor: KeyedActor {
         switch answer {
         case .opened(let opening):
             session.doubtedLosses.remove(id)
+            if opening.hasLazyMembers {
+                session.lazyMembers.guilds.insert(id)
+            } else {
+                session.lazyMembers.guilds.remove(id)
+            }
             if session.unavailableGuilds.remove(id) != nil {
                 dispatchGuild(ReadyBody.becameAvailable(opening.body))
             } else if sinceReady {

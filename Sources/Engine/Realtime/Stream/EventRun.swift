@@ -7,11 +7,18 @@ public final class EventRun: Sendable {
     public let events: [StreamEvent]
     /// Bytes that holding on to all of them costs.
     public let cost: Int
-    /// For each event, the cost of those before it.
+    /// Whether a connection may hold them for a moment, to send them with others.
+    public let mayWait: Bool
+    /// For each event, the cost of those before it. Empty for a single event.
     private let offsets: [Int]
 
     public init(_ events: [StreamEvent]) {
         self.events = events
+        mayWait = events.allSatisfy { $0.kind == .presenceUpdate }
+        guard events.count > 1 else {
+            (offsets, cost) = ([], events.first?.cost ?? 0)
+            return
+        }
         var sum = 0
         offsets = events.map { event in
             defer { sum += event.cost }
@@ -22,6 +29,7 @@ public final class EventRun: Sendable {
 
     /// The cost of some of its events.
     func cost(of range: Range<Int>) -> Int {
-        (range.upperBound < offsets.count ? offsets[range.upperBound] : cost) - offsets[range.lowerBound]
+        guard !offsets.isEmpty else { return range.isEmpty ? 0 : cost }
+        return (range.upperBound < offsets.count ? offsets[range.upperBound] : cost) - offsets[range.lowerBound]
     }
 }

@@ -41,6 +41,9 @@ public final class StreamEvent: Sendable {
     /// Whether it happens in a direct conversation: of a sharded bot the first session alone gets it.
     public var isOfDirectConversation: Bool { !intents.isDisjoint(with: .direct) }
 
+    /// Whether it tells of a guild's coming and going. A large guild has many such events, and few sessions need them.
+    var isOfCrowd: Bool { (kind == .presenceUpdate || kind == .guildMemberAdd) && audience == .everyone }
+
     /// Bytes that holding on to the event costs, for the bounds of rings and buffers.
     public var cost: Int { body.count + 96 }
 }

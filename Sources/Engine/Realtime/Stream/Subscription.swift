@@ -7,6 +7,8 @@ package protocol StreamSubscriber: AnyObject {
     func receive(_ event: StreamEvent)
     /// The same for several events.
     func receive(_ run: EventRun)
+    /// Whether the subscriber wants this stream's presences and joins. After a change, call `SubscriptionRegistry.regroup`.
+    func hearsCrowd(of key: StreamKey) -> Bool
     /// The subscription is over: the member was removed or the stream ended.
     /// - Parameter isInDoubt: a later owner says that the member was removed than the one that gave the snapshot. That one may have lost
     ///   the stream and not known it: what the subscriber knows from elsewhere may be newer than the removal.
@@ -18,6 +20,7 @@ package protocol StreamSubscriber: AnyObject {
 }
 
 extension StreamSubscriber {
+    package func hearsCrowd(of key: StreamKey) -> Bool { true }
     package func receive(_ run: EventRun) { for event in run.events { receive(event) } }
 }
 
@@ -57,12 +60,16 @@ package final class Subscription {
     }
 }
 
-/// The live subscribers of a stream on one loop that may view the same channels.
+/// The live subscribers of a stream on one loop that get the same events.
 package final class SubscriberGroup {
     package let visibility: ChannelVisibility?
+    let hearsCrowd: Bool
     package private(set) var members: ContiguousArray<Subscription> = []
 
-    package init(visibility: ChannelVisibility?) { self.visibility = visibility }
+    init(visibility: ChannelVisibility?, hearsCrowd: Bool) {
+        self.visibility = visibility
+        self.hearsCrowd = hearsCrowd
+    }
 
     package func add(_ subscription: Subscription) {
         subscription.group = self

@@ -17,9 +17,14 @@ package final class SubscriptionRegistry {
 
         var isEmpty: Bool { byUser.isEmpty }
 
-        func group(of visibility: ChannelVisibility?) -> SubscriberGroup {
-            if let group = groups.first(where: { $0.visibility == visibility }) { return group }
-            let group = SubscriberGroup(visibility: visibility)
+        func group(of subscription: Subscription) -> SubscriberGroup {
+            let (visibility, hearsCrowd) = (
+                subscription.visibility, subscription.subscriber.hearsCrowd(of: subscription.key)
+            )
+            if let group = groups.first(where: { $0.hearsCrowd == hearsCrowd && $0.visibility == visibility }) {
+                return group
+            }
+            let group = SubscriberGroup(visibility: visibility, hearsCrowd: hearsCrowd)
             groups.append(group)
             return group
         }
@@ -99,6 +104,13 @@ package final class SubscriptionRegistry {
         settle(subscription, in: stream)
     }
 
+    /// The subscriber's answer to `hearsCrowd` has changed.
+    func regroup(_ subscription: Subscription) {
+        guard subscription.group != nil, let stream = streams[subscription.key] else { return }
+        stream.leaveGroup(subscription)
+        stream.group(of: subscription).add(subscription)
+    }
+
     /// Where a subscription stands: every event up to here has been passed on or was part of the snapshot. Nil while the
     /// snapshot is awaited.
     package func position(of subscription: Subscription) -> StreamPosition? {
@@ -131,21 +143,25 @@ package final class SubscriptionRegistry {
     package func deliver(_ entries: [RelayHub.Entry]) {
         var rest = entries[...]
         while let (key, event) = rest.popFirst() {
-            guard let stream = streams[key], stream.waiting.isEmpty, event.control == nil else {
+            guard let stream = streams[key], event.control == nil else {
                 deliver(event, of: key)
                 continue
             }
             var (events, cost) = ([event], event.cost)
             stream.position = event.position
             while cost < EventRun.costLimit, let next = rest.first, next.key == key, next.event.control == nil,
-                next.event.audience == event.audience
+                next.event.audience == event.audience, next.event.isOfCrowd == event.isOfCrowd
             {
                 events.append(next.event)
                 cost += next.event.cost
                 stream.position = next.event.position
                 rest.removeFirst()
             }
+            for subscription in stream.waiting {
+                for event in events { offer(event, to: subscription, in: stream) }
+            }
             handOut(EventRun(events), to: event.audience, in: stream)
+            settleWaiting(in: stream)
         }
     }
 
@@ -165,7 +181,8 @@ package final class SubscriptionRegistry {
     private func handOut(_ run: EventRun, to audience: Audience, in stream: StreamSubscribers) {
         switch audience {
         case .everyone:
-            for group in stream.groups { handOut(run, to: group) }
+            let isOfCrowd = run.events[0].isOfCrowd
+            for group in stream.groups where group.hearsCrowd || !isOfCrowd { handOut(run, to: group) }
         case .viewers(let channel):
             for group in stream.groups where group.visibility?.contains(channel) ?? true { handOut(run, to: group) }
         case .users(let users):
@@ -235,7 +252,7 @@ package final class SubscriptionRegistry {
 
     private func goLive(_ subscription: Subscription, in stream: StreamSubscribers) {
         subscription.phase = .live
-        let group = stream.group(of: subscription.visibility)
+        let group = stream.group(of: subscription)
         // One object for all who see the same, wherever each has it from.
         subscription.visibility = group.visibility
         group.add(subscription)
@@ -263,7 +280,7 @@ package final class SubscriptionRegistry {
     private func passPlain(_ event: StreamEvent, to subscription: Subscription) {
         let isFor =
             switch event.audience {
-            case .everyone: true
+            case .everyone: !event.isOfCrowd || subscription.subscriber.hearsCrowd(of: subscription.key)
             case .viewers(let channel): subscription.visibility?.contains(channel) ?? true
             case .users(let users): users.contains(subscription.subscriber.userID)
             case .nobody: false
@@ -280,7 +297,7 @@ package final class SubscriptionRegistry {
                 for subscription in stream.byUser[change.userID] ?? [] where subscription.group != nil {
                     stream.leaveGroup(subscription)
                     apply(change, to: subscription, in: stream)
-                    stream.group(of: subscription.visibility).add(subscription)
+                    stream.group(of: subscription).add(subscription)
                 }
             }
         case .memberRemoved(let user):

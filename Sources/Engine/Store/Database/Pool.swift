@@ -15,6 +15,8 @@ final class Pool: Sendable {
         var state: PoolState<PoolJob>
         var liveThreads: Int
         var isClosing = false
+        /// When the timekeeper looks next. Each look goes through all waiting calls, so it is woken only for an earlier deadline.
+        var nextLook: Duration?
         var whenEnded: [@Sendable () -> Void] = []
     }
 
@@ -152,8 +154,9 @@ final class Pool: Sendable {
         while true {
             let (expired, next, isOver, failure) = shared.withLock { shared in
                 let expired = shared.state.expire(at: now)
+                shared.nextLook = shared.state.nextDeadline
                 return (
-                    expired, shared.state.nextDeadline,
+                    expired, shared.nextLook,
                     shared.isClosing && shared.state.waitingCount == 0,
                     shared.state.connectedCount == 0 ? shared.state.lastFailure : nil
                 )
@@ -168,7 +171,9 @@ final class Pool: Sendable {
     private func handle(_ submission: PoolState<PoolJob>.Submission, of job: PoolJob) {
         switch submission {
         case .wake(let worker): wakeups[worker].wake()
-        case .queued: timekeeper.wake()
+        case .queued:
+            let nextLook = shared.withLock { $0.nextLook }
+            if nextLook.map({ job.deadline - origin < $0 }) ?? true { timekeeper.wake() }
         case .refused(let error): job.fail(error)
         }
     }

@@ -17,6 +17,7 @@ struct LaneCounters {
     private var due = Heap<Due>()
     /// When keys were last handed out; entries older than the interval are forgotten.
     private var handedOut: [CounterKey: Duration] = [:]
+    private var forgottenAt = Duration.zero
     private var serial: UInt64 = 0
     private let interval: Duration
 
@@ -72,7 +73,8 @@ struct LaneCounters {
             handedOut[next.key] = now
             taken.append(entry)
         }
-        if handedOut.count > 1024, waiting.count < handedOut.count / 2 {
+        if handedOut.count > 1024, now >= forgottenAt + interval {
+            forgottenAt = now
             handedOut = handedOut.filter { $0.value + interval > now }
         }
         return taken

@@ -1,4 +1,5 @@
 import FluxSecurity
+import NIOHTTP1
 
 /// The sender's details from the upgrade request; needed until the session is there.
 struct GatewayClientOrigin: Sendable {
@@ -25,10 +26,19 @@ struct GatewayClientOrigin: Sendable {
 
 /// An accepted handshake.
 struct GatewayUpgrade: Sendable {
-    /// The value of `Sec-WebSocket-Accept`.
-    var acceptKey: String
+    /// The value of `Sec-WebSocket-Accept`; nil over HTTP/2, where the stream's head is the answer.
+    var acceptKey: String?
     var query: GatewayQuery
     var origin: GatewayClientOrigin
     /// TLS stands in front, so the socket must not be written to directly.
     var isSecure: Bool
+
+    init(_ head: HTTPRequestHead, acceptKey: String?, isSecure: Bool) {
+        self.acceptKey = acceptKey
+        self.isSecure = isSecure
+        query = GatewayQuery(uri: head.uri)
+        origin = GatewayClientOrigin(
+            webOrigin: head.headers.first(name: "origin"), host: head.headers.first(name: "host"),
+            cookies: head.headers["cookie"])
+    }
 }

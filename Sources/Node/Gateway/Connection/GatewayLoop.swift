@@ -10,6 +10,8 @@ final class GatewayLoop: @unchecked Sendable {
     /// Bytes of spare buffers that are kept.
     private static let spareBytesLimit = 16 << 20
     private static let newBufferCapacity = 2048
+    /// How long presences wait for company. In a reconnect storm each would otherwise cost every member a `send`.
+    private static let leisure = TimeAmount.milliseconds(200)
     /// Grain of the timer. Nothing that it watches over is shorter than seconds.
     private static let tick = TimeAmount.seconds(1)
 
@@ -19,6 +21,7 @@ final class GatewayLoop: @unchecked Sendable {
     var counters = GatewayCounters()
 
     private let due = DueList<GatewayHandler>()
+    private let atLeisure = DueList<GatewayHandler>()
 
     private var spare: [ByteBuffer] = []
     private var spareBytes = 0
@@ -37,6 +40,14 @@ final class GatewayLoop: @unchecked Sendable {
     func flushAtEndOfTurn(_ handler: GatewayHandler) {
         if due.isEmpty { mesh.atEndOfTurn { self.due.takeAll { $0.flush() } } }
         due.append(handler)
+    }
+
+    /// Reminds the handler of its output in a moment. One timer serves all of them.
+    func remindAtLeisure(_ handler: GatewayHandler) {
+        if atLeisure.isEmpty {
+            eventLoop.assumeIsolated().scheduleTask(in: Self.leisure) { self.atLeisure.takeAll { $0.leisureEnded() } }
+        }
+        atLeisure.append(handler)
     }
 
     /// Tells a handler after a time that its batch is due.

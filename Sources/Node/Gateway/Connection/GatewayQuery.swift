@@ -9,6 +9,7 @@ struct GatewayQuery: Equatable, Sendable {
         case none
         /// One zlib stream for the whole connection (protocol 7.2).
         case zlibStream
+        case zstdStream
     }
 
     var compression = Compression.none
@@ -35,8 +36,8 @@ struct GatewayQuery: Equatable, Sendable {
         case "encoding":
             if value != "json" { refusal = refusal ?? .undecodable }
         case "compress":
-            // Anything else is served uncompressed. hikari asks only for what this server grants unless its Python has
-            // a zstd module, and a close code would keep the other libraries from working with plain text.
+            // Anything else is served uncompressed, which most libraries take.
+            if value == "zstd-stream" { compression = .zstdStream }
             if value == "zlib-stream" { compression = .zlibStream }
         case "batch":
             isBatched = value == "1"

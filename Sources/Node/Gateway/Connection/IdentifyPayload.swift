@@ -10,6 +10,7 @@ struct IdentifyPayload {
     var largeThreshold: Int
     var shard: (index: Int, count: Int)?
     var presence: JSON?
+    var hasLazyMembers: Bool
 
     private static let thresholds = 50...250
 
@@ -20,6 +21,7 @@ struct IdentifyPayload {
         intents = try Self.intents(fields["intents"])
         shard = try Self.shard(fields["shard"])
         if let presence = fields["presence"], !presence.isNull { self.presence = presence }
+        hasLazyMembers = fields["lazy_members"]?.boolValue ?? false
         let threshold = fields["large_threshold"]?.intValue ?? Self.thresholds.lowerBound
         largeThreshold = min(max(threshold, Self.thresholds.lowerBound), Self.thresholds.upperBound)
     }
@@ -43,7 +45,10 @@ struct IdentifyPayload {
     func request(as identity: GatewayIdentity) throws(SessionRefusal) -> IdentifyRequest {
         guard let intents = intents ?? (identity.isBot ? nil : .all) else { throw .close(.invalidIntents) }
         guard !identity.isBot || intents.isSubset(of: .all) else { throw .close(.invalidIntents) }
-        return IdentifyRequest(intents: intents, largeThreshold: largeThreshold, shard: shard, presence: presence)
+        var request = IdentifyRequest(
+            intents: intents, largeThreshold: largeThreshold, shard: shard, presence: presence)
+        request.hasLazyMembers = hasLazyMembers
+        return request
     }
 }
 

@@ -20,6 +20,9 @@ public struct ClientPortConfiguration: Sendable {
     /// Header fields of a request; beyond, 431.
     public var headerFieldCount = 100
 
+    /// The protocols for `tls` to offer, the preferred one first.
+    public static let applicationProtocols = ["h2", "http/1.1"]
+
     public init() {}
 }
 
@@ -35,8 +38,8 @@ extension HTTPServerBuilder {
     }
 }
 
-/// How hummingbird's server serves the client port: every connection begins as HTTP/1.1, and those that upgrade leave
-/// hummingbird's hands. A connection has a task only while it speaks HTTP.
+/// How hummingbird's server serves the client port: a connection has a task only while it speaks HTTP/1.1.
+/// A WebSocket leaves hummingbird's hands, and over HTTP/2 each request has a task of its own.
 struct ClientPort: HTTPChannelHandler {
     typealias RouterChannel = NIOAsyncChannel<HTTPRequestPart, HTTPResponsePart>
 
@@ -55,24 +58,49 @@ struct ClientPort: HTTPChannelHandler {
         channel.eventLoop.makeCompletedFuture {
             guard gateway.connections.admit(channel) else { throw ChannelError.ioOnClosedChannel }
             try channel.syncOptions?.setOption(.tcpOption(.tcp_nodelay), value: 1)
+            // A connection keeps its buffer, so it starts small. It grows for a sender that a turn's few reads would hold up.
+            try channel.syncOptions?.setOption(
+                .recvAllocator, value: AdaptiveRecvByteBufferAllocator(minimum: 512, initial: 512, maximum: 64 << 10))
             let pipeline = channel.pipeline.syncOperations
             if let tls = configuration.tls { try pipeline.addHandler(tls.makeHandler()) }
-
-            var limits = NIOHTTPDecoderLimitConfiguration()
-            limits.maxHeaderFieldSize = configuration.headerFieldSize
-            limits.maxHeaderListSize = configuration.headerListSize
-            limits.maxHeaderFieldCount = configuration.headerFieldCount
             let router = channel.eventLoop.makePromise(of: RouterChannel?.self)
-            try pipeline.addHandler(HTTPResponseEncoder())
-            try pipeline.addHandler(
-                ByteToMessageHandler(
-                    HTTPRequestDecoder(leftOverBytesStrategy: .forwardBytes, limitConfiguration: limits)))
-            try pipeline.addHandler(
-                HTTPConnectionHandler(
-                    gateway: gateway, trustedProxies: configuration.trustedProxies, limits: configuration.limits,
-                    isSecure: configuration.tls != nil, router: router))
+            if configuration.tls == nil {
+                try addHTTP1(to: pipeline, router: router)
+            } else {
+                try pipeline.addHandler(
+                    ProtocolChoice { handshake in
+                        if let handshake, handshake.applicationProtocol != "h2" {
+                            return try addHTTP1(to: pipeline, router: router)
+                        }
+                        router.succeed(nil)
+                        guard handshake != nil, let handler = HTTP2Handler(port: self, logger: logger) else {
+                            throw ChannelError.ioOnClosedChannel
+                        }
+                        try pipeline.addHandler(handler)
+                    })
+            }
             return Value(channel: channel, router: router.futureResult)
         }
+    }
+
+    private func addHTTP1(to pipeline: ChannelPipeline.SynchronousOperations, router: EventLoopPromise<RouterChannel?>)
+        throws
+    {
+        var limits = NIOHTTPDecoderLimitConfiguration()
+        limits.maxHeaderFieldSize = configuration.headerFieldSize
+        limits.maxHeaderListSize = configuration.headerListSize
+        limits.maxHeaderFieldCount = configuration.headerFieldCount
+        try pipeline.addHandler(HTTPResponseEncoder())
+        try pipeline.addHandler(
+            ByteToMessageHandler(HTTPRequestDecoder(leftOverBytesStrategy: .forwardBytes, limitConfiguration: limits)))
+        try pipeline.addHandler(makeGuard(router: router))
+    }
+
+    /// The handler in front of the router, for an HTTP/1.1 connection or an HTTP/2 stream.
+    func makeGuard(router: EventLoopPromise<RouterChannel?>) -> HTTPConnectionHandler {
+        HTTPConnectionHandler(
+            gateway: gateway, trustedProxies: configuration.trustedProxies, limits: configuration.limits,
+            isSecure: configuration.tls != nil, router: router)
     }
 
     func handle(value: Value, logger: Logger) async {

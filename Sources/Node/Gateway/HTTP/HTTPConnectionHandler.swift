@@ -195,7 +195,7 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
         }
         // After an upgrade that is none of ours (`Upgrade: h2c`) the decoder reads no further request.
         let asksForUpgrade = head.headers.contains(name: "upgrade")
-        state.head(isLast: !head.isKeepAlive || head.version == .http1_0 || asksForUpgrade, at: .now())
+        state.head(isLast: !head.isKeepAlive || head.version != .http1_1 || asksForUpgrade, at: .now())
 
         var head = head
         // Whether a body is asked for by `100 Continue` is said by the router, which knows how long it may be.
@@ -391,12 +391,7 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
         timer = nil
         waiting.removeAll()
 
-        let upgrade = GatewayUpgrade(
-            acceptKey: key, query: GatewayQuery(uri: head.uri),
-            origin: GatewayClientOrigin(
-                webOrigin: head.headers.first(name: "origin"), host: head.headers.first(name: "host"),
-                cookies: head.headers["cookie"]),
-            isSecure: isSecure)
+        let upgrade = GatewayUpgrade(head, acceptKey: key, isSecure: isSecure)
         guard let handler = gateway.makeHandler(upgrade, on: context.eventLoop) else {
             context.close(promise: nil)
             return

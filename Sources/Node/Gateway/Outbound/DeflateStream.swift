@@ -5,7 +5,7 @@ import NIOCore
 ///
 /// A small window and little memory: 4 KiB of history still finds the keys that repeat from event to event, and the
 /// stream costs 32 KiB a connection instead of 256.
-final class DeflateStream {
+final class DeflateStream: CompressionStream {
     private static let windowBits: Int32 = 12
     private static let memoryLevel: Int32 = 5
     /// The lowest level with lazy matching: at twice the speed of the default it gives away some percent of size.
@@ -22,10 +22,7 @@ final class DeflateStream {
         let status = deflateInit2_(
             stream, Self.level, Z_DEFLATED, Self.windowBits, Self.memoryLevel, Z_DEFAULT_STRATEGY, ZLIB_VERSION,
             Int32(MemoryLayout<z_stream>.size))
-        guard status == Z_OK else {
-            stream.deallocate()
-            return nil
-        }
+        guard status == Z_OK else { return nil }
     }
 
     deinit {

@@ -4,7 +4,7 @@ import NIOCore
 
 /// A connection's pending output: frames, one behind the other in one buffer.
 ///
-/// A payload becomes a text frame of its own; with `zlib-stream` a binary frame with its part of the stream; in batch
+/// A payload becomes a text frame of its own; with compression a binary frame with its part of the stream; in batch
 /// mode an element of the array of the frame that is open (protocol 7.2, 10.4). A frame's bytes are complete and in
 /// order once ``seal()`` has been called. Nothing is allocated but the buffer's growth.
 struct OutboundFrames {
@@ -17,14 +17,14 @@ struct OutboundFrames {
     /// The buffer that frames are written to. The owner may replace an empty one with a larger one.
     var buffer = ByteBuffer()
 
-    private let deflate: DeflateStream?
+    private let compression: (any CompressionStream)?
     private let isBatched: Bool
     /// The batched frame that payloads are being added to.
     private var open: (start: Int, payloads: Int, bytes: Int)?
 
-    /// - Parameter deflate: the connection's stream, when it is compressed.
-    init(deflate: DeflateStream?, isBatched: Bool) {
-        self.deflate = deflate
+    /// - Parameter compression: the connection's stream, when it is compressed.
+    init(compression: (any CompressionStream)?, isBatched: Bool) {
+        self.compression = compression
         self.isBatched = isBatched
     }
 
@@ -33,7 +33,7 @@ struct OutboundFrames {
 
     /// Makes room for payloads in one step. Compressed ones need far less.
     mutating func expect(_ byteCount: Int) {
-        if deflate == nil { buffer.reserveCapacity(minimumWritableBytes: byteCount) }
+        if compression == nil { buffer.reserveCapacity(minimumWritableBytes: byteCount) }
     }
 
     /// Puts a dispatch at the end.
@@ -96,7 +96,7 @@ struct OutboundFrames {
     private mutating func append(head: UnsafeRawBufferPointer, body: UnsafeRawBufferPointer) {
         if isBatched {
             appendToBatch(head: head, body: body)
-        } else if deflate != nil {
+        } else if compression != nil {
             let start = begin()
             write(head)
             write(body)
@@ -133,7 +133,7 @@ struct OutboundFrames {
     private mutating func appendToBatch(head: UnsafeRawBufferPointer, body: UnsafeRawBufferPointer) {
         var frame = open ?? (start: begin(), payloads: 0, bytes: 0)
         let separator: Unicode.Scalar = frame.payloads == 0 ? "[" : ","
-        if deflate == nil {
+        if compression == nil {
             write(head: head, body: body, after: 1) { $0[0] = UInt8(ascii: separator) }
         } else {
             write(ascii: separator)
@@ -157,8 +157,8 @@ struct OutboundFrames {
     }
 
     private mutating func write(_ bytes: UnsafeRawBufferPointer) {
-        if let deflate {
-            deflate.write(bytes, into: &buffer)
+        if let compression {
+            compression.write(bytes, into: &buffer)
         } else {
             buffer.writeBytes(bytes)
         }
@@ -170,10 +170,10 @@ struct OutboundFrames {
 
     /// Writes the header of the frame that ends here, and moves the payload if the header is not of the size foreseen.
     private mutating func end(frameAt start: Int) {
-        deflate?.flush(into: &buffer)
+        compression?.flush(into: &buffer)
         let payloadStart = start + Self.reservedHeader
         let length = buffer.writerIndex - payloadStart
-        let header = WebSocketFrameHeader(opcode: deflate == nil ? .text : .binary, payloadLength: length)
+        let header = WebSocketFrameHeader(opcode: compression == nil ? .text : .binary, payloadLength: length)
         let shift = header.byteCount - Self.reservedHeader
         if shift > 0 { buffer.writeRepeatingByte(0, count: shift) }
         buffer.withVeryUnsafeMutableBytes { bytes in

@@ -15,13 +15,15 @@ enum WebSocketHandshake: Equatable {
 
     private static let acceptSuffix = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11"
 
-    /// - Parameter head: any request. Only GET on `/` and `/gateway` can ask for an upgrade (protocol 2). twilight puts a slash behind the
-    ///   gateway's URL, which ends with one.
+    /// Whether a request's target is `/` or `/gateway` (protocol 2). twilight puts a slash behind the gateway's URL, which ends with one.
+    static func isGateway(_ uri: String) -> Bool {
+        let path = uri.utf8.prefix { $0 != UInt8(ascii: "?") }.drop { $0 == UInt8(ascii: "/") }
+        return path.isEmpty || path.elementsEqual("gateway".utf8)
+    }
+
+    /// - Parameter head: any request. Only a GET of the gateway can ask for an upgrade.
     init(_ head: HTTPRequestHead) {
-        let path = head.uri.prefix { $0 != "?" }
-        guard path.allSatisfy({ $0 == "/" }) || path.drop(while: { $0 == "/" }) == "gateway",
-            Self.lists(head.headers, "upgrade", "websocket")
-        else {
+        guard Self.isGateway(head.uri), Self.lists(head.headers, "upgrade", "websocket") else {
             self = .notAsked
             return
         }

@@ -121,7 +121,9 @@ struct NodeEdge: Sendable {
     static func tls(_ settings: NodeConfiguration.TLS) throws(CommandFailure) -> TLSContext? {
         guard let certificate = settings.certificate, let key = settings.key else { return nil }
         do {
-            return try TLSContext(certificateFile: certificate, privateKeyFile: key)
+            return try TLSContext(certificateFile: certificate, privateKeyFile: key) {
+                $0.applicationProtocols = ClientPortConfiguration.applicationProtocols
+            }
         } catch {
             throw CommandFailure(.configuration, "tls.cert \(certificate), tls.key \(key): \(error)")
         }

@@ -8,6 +8,8 @@ struct MovedDispatch: WireCodable {
     init(_ event: StreamEvent) { self.event = event }
 
     func encode(to writer: inout WireWriter) {
+        // An older node cannot replay what it cannot name. The move fails, and the client opens a new session (I6).
+        if !writer.knows(event.kind) { writer.require(.current) }
         writer.byte(event.kind.rawValue)
         writer.byteArray(event.body)
     }

@@ -28,6 +28,7 @@ struct SessionDescription: WireCodable {
             }
             fields.optional(request.presence)
             fields.list(streams)
+            if fields.version.rawValue >= 3 { fields.bool(request.hasLazyMembers) }
         }
     }
 
@@ -43,11 +44,13 @@ struct SessionDescription: WireCodable {
                 guard count >= 1, index >= 0, index < count else { throw WireError.malformed("no such shard") }
                 shard = (index, count)
             }
-            return SessionDescription(
+            var description = SessionDescription(
                 identity: identity,
                 request: IdentifyRequest(
                     intents: intents, largeThreshold: largeThreshold, shard: shard, presence: try fields.optional()),
                 streams: try fields.list())
+            if fields.version.rawValue >= 3 { description.request.hasLazyMembers = try fields.bool() }
+            return description
         }
     }
 }

@@ -73,12 +73,15 @@ struct SessionState: WireCodable {
     var unroutedSends: [UnroutedSend]
     /// Requests for members that have no answer yet.
     var memberRequests: [MemberRequest]
+    var lazyMembers: LazyMembers
 
     init(
         moves: UInt64, lastSequence: UInt64, dispatchCount: UInt64, countsAsOffline: Bool,
         unavailableGuilds: [GuildID], presence: SessionPresence, places: [Place],
-        acknowledgements: PendingAcknowledgements, unroutedSends: [UnroutedSend], memberRequests: [MemberRequest]
+        acknowledgements: PendingAcknowledgements, unroutedSends: [UnroutedSend], memberRequests: [MemberRequest],
+        lazyMembers: LazyMembers = LazyMembers()
     ) {
+        self.lazyMembers = lazyMembers
         self.moves = moves
         self.lastSequence = lastSequence
         self.dispatchCount = dispatchCount
@@ -103,6 +106,7 @@ struct SessionState: WireCodable {
             fields.value(acknowledgements)
             fields.list(unroutedSends)
             fields.list(memberRequests)
+            if fields.version.rawValue >= 3 { fields.value(lazyMembers) }
         }
     }
 
@@ -113,7 +117,8 @@ struct SessionState: WireCodable {
                 dispatchCount: try fields.unsigned(), countsAsOffline: try fields.bool(),
                 unavailableGuilds: try fields.list(), presence: try fields.value(), places: try fields.list(),
                 acknowledgements: try fields.value(), unroutedSends: try fields.list(),
-                memberRequests: try fields.list())
+                memberRequests: try fields.list(),
+                lazyMembers: fields.version.rawValue >= 3 ? try fields.value() : LazyMembers())
         }
     }
 }

@@ -1,0 +1,217 @@
+import FluxCore
+import FluxRealtime
+import NIOCore
+
+/// The way from the socket to a session.
+extension GatewayHandler {
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        var bytes = unwrapInboundIn(data)
+        if var joined = unparsed {
+            unparsed = nil
+            joined.discardReadBytes()
+            joined.writeBuffer(&bytes)
+            bytes = joined
+        }
+        do {
+            while let event = try parser.next(from: &bytes) { receive(event) }
+        } catch {
+            close(error.closeCode)
+        }
+        if bytes.readableBytes > 0 { unparsed = bytes }
+    }
+
+    func channelReadComplete(context: ChannelHandlerContext) {
+        context.read()
+    }
+
+    private func receive(_ event: WebSocketFrameParser.Event) {
+        switch event {
+        case .message(let payload): receive(message: payload)
+        case .ping(let payload):
+            if case .none = ending { answer { $0.append(.pong, payload: payload) } }
+        case .pong: break
+        case .close(let code): receive(close: code)
+        }
+    }
+
+    private func receive(close code: WebSocketCloseCode?) {
+        if case .none = ending {
+            clientCloseCode = code?.rawValue
+            state.closed()
+            letGoOfSession()
+            appendClose(code)
+        }
+        ending = .whenSent(until: .now() + Self.closeTimeout)
+        watch()
+        flushSoon()
+    }
+
+    private func receive(message: ByteBuffer) {
+        guard case .none = ending else { return }
+        guard let payloads = GatewayEnvelope.payloads(in: message.readableBytesUInt8Span, allowingBatch: isBatched)
+        else {
+            close(WebSocketCloseCode(.undecodable))
+            return
+        }
+        for range in payloads where !state.isClosed { receive(payload: message, in: range) }
+    }
+
+    private func receive(payload: ByteBuffer, in range: Range<Int>) {
+        loop.counters.payloadsReceived += 1
+        guard let envelope = GatewayEnvelope(scanning: payload.readableBytesUInt8Span, in: range) else {
+            close(WebSocketCloseCode(.undecodable))
+            return
+        }
+        switch state.admit(opcode: envelope.opcode, at: .now()) {
+        case .ignore:
+            break
+        case .close(let code):
+            close(WebSocketCloseCode(code))
+        case .perform(.heartbeat):
+            heartbeat(payload, envelope)
+        case .perform(let opcode):
+            guard let body = Self.body(payload, envelope) else {
+                close(WebSocketCloseCode(.undecodable))
+                return
+            }
+            perform(opcode, body)
+        case .holdBack(let opcode):
+            guard let body = Self.body(payload, envelope) else {
+                close(WebSocketCloseCode(.undecodable))
+                return
+            }
+            heldBack.append((opcode, body))
+        }
+    }
+
+    static func body(_ payload: ByteBuffer, _ envelope: GatewayEnvelope) -> JSON? {
+        guard let range = envelope.body else { return nil }
+        return payload.withUnsafeReadableBytes { bytes in
+            try? JSON.parse(UnsafeRawBufferPointer(rebasing: bytes[range]))
+        }
+    }
+
+    private func heartbeat(_ payload: ByteBuffer, _ envelope: GatewayEnvelope) {
+        let bytes = payload.readableBytesUInt8Span
+        var sequence: UInt64?
+        if let body = envelope.body, !GatewayEnvelope.isNull(bytes, body) {
+            guard let number = GatewayEnvelope.integer(bytes, body), number >= 0 else {
+                close(WebSocketCloseCode(.undecodable))
+                return
+            }
+            sequence = UInt64(number)
+        }
+        answer { $0.append(.heartbeatAcknowledgement, body: "null".utf8) }
+        session?.heartbeat(acknowledged: sequence)
+    }
+
+    private func perform(_ opcode: GatewayOpcode, _ body: JSON) {
+        let isDecodable: Bool
+        switch opcode {
+        case .identify:
+            identify(body)
+            return
+        case .resume:
+            resume(body)
+            return
+        case .presenceUpdate: isDecodable = session?.updatePresence(body) ?? true
+        case .voiceStateUpdate: isDecodable = session?.updateVoiceState(body) ?? true
+        case .requestGuildMembers: isDecodable = session?.requestMembers(body) ?? true
+        case .messageSend: isDecodable = session?.send(body) ?? true
+        default: return
+        }
+        if !isDecodable { close(WebSocketCloseCode(.undecodable)) }
+    }
+
+    // MARK: The session
+
+    private func identify(_ body: JSON) {
+        do throws(SessionRefusal) {
+            let payload = try IdentifyPayload(body)
+            authenticate(payload.token) { identity in
+                do throws(SessionRefusal) {
+                    let request = try payload.request(as: identity)
+                    self.gateway.sessions.identify(request, as: identity, over: self) { self.established($0) }
+                } catch {
+                    self.refused(error)
+                }
+            }
+        } catch {
+            refused(error)
+        }
+    }
+
+    private func resume(_ body: JSON) {
+        do throws(SessionRefusal) {
+            let payload = try ResumePayload(body)
+            authenticate(payload.token) { identity in
+                self.gateway.sessions.resume(
+                    payload.sessionIdentifier, after: payload.sequence, as: identity, over: self
+                ) { self.established($0) }
+            }
+        } catch {
+            refused(error)
+        }
+    }
+
+    /// Finds out who the token, or else the cookie, belongs to, and goes on with it on the loop if the connection still
+    /// waits for it. The one task of a connection's life.
+    private func authenticate(_ token: String?, then next: @escaping (GatewayIdentity) -> Void) {
+        guard
+            let token = token
+                ?? upgrade?.origin.accessToken(publicOrigin: gateway.configuration.publicOrigin)
+        else {
+            close(WebSocketCloseCode(.authenticationFailed))
+            return
+        }
+        let continuation = NIOLoopBound((self, next), eventLoop: loop.eventLoop)
+        let authenticator = gateway.authenticator
+        let eventLoop = loop.eventLoop
+        Task {
+            let result: Result<GatewayIdentity?, any Error>
+            do { result = .success(try await authenticator.identity(forToken: token)) } catch {
+                result = .failure(error)
+            }
+            eventLoop.execute {
+                let (handler, next) = continuation.value
+                guard case .none = handler.ending else { return }
+                switch result {
+                case .success(let identity?): next(identity)
+                case .success(nil): handler.close(WebSocketCloseCode(.authenticationFailed))
+                case .failure: handler.close(WebSocketCloseCode(.unknownError))
+                }
+            }
+        }
+    }
+
+    private func established(_ result: Result<any SessionHandle, SessionRefusal>) {
+        switch result {
+        case .success(let session):
+            guard case .none = ending else {
+                session.detach(closeCode: clientCloseCode)
+                return
+            }
+            self.session = session
+            upgrade = nil
+            state.established()
+            let waiting = heldBack
+            heldBack = []
+            for (opcode, body) in waiting where !state.isClosed { perform(opcode, body) }
+        case .failure(let refusal):
+            refused(refusal)
+        }
+    }
+
+    private func refused(_ refusal: SessionRefusal) {
+        guard case .none = ending else { return }
+        switch refusal {
+        case .invalidSession(let isResumable):
+            heldBack = []
+            state.sessionInvalidated(at: .now())
+            answer { $0.append(.invalidSession, body: (isResumable ? "true" : "false").utf8, isAlone: true) }
+            watch()
+        case .close(let code):
+            close(WebSocketCloseCode(code))
+        }
+    }
+}
