@@ -24,6 +24,8 @@ let package = Package(
     products: [
         .executable(name: "flux", targets: ["flux"]),
         .executable(name: "flux-bench", targets: ["flux-bench"]),
+        .library(name: "FluxCluster", targets: ["FluxCluster", "FluxCore", "FluxSecurity"]),
+        .library(name: "FluxClient", targets: ["FluxClient", "FluxCore"]),
     ],
     dependencies: [
         .package(url: "https://github.com/apple/swift-nio.git", from: "2.101.0"),
@@ -144,6 +146,15 @@ let package = Package(
             ],
             path: "Sources/Bench", swiftSettings: strict),
 
+        // A client of the gateway, for other programs.
+        .target(
+            name: "FluxClient",
+            dependencies: [
+                "FluxCore", "FluxSecurity", nioCore, nioPosix, nioHTTP1,
+                .product(name: "NIOWebSocket", package: "swift-nio"),
+            ],
+            path: "Sources/Client", swiftSettings: strict),
+
         // Tests, one folder per target.
         .target(
             name: "FluxTestSupport", dependencies: ["FluxCore", "FluxStore", logging], path: "Tests/Support",
@@ -214,6 +225,9 @@ let package = Package(
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ],
             path: "Tests/OpsTests", swiftSettings: strict),
+        .testTarget(
+            name: "ClientTests", dependencies: ["FluxClient", "FluxCore"], path: "Tests/ClientTests",
+            swiftSettings: strict),
         .testTarget(
             name: "BenchTests", dependencies: ["flux-bench", "FluxCore", "FluxFuzzing", nioCore, nioPosix],
             path: "Tests/BenchTests", swiftSettings: strict),

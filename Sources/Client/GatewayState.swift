@@ -1,0 +1,97 @@
+import FluxCore
+
+/// One session over any number of connections (protocol 7.4 to 7.6). It does no I/O.
+struct GatewayState {
+    enum Action: Equatable {
+        case write(JSON)
+        case beat(every: Duration)
+        case deliver(GatewayEvent)
+        /// The session takes messages from here on.
+        case opened
+        case answer(nonce: String, Result<Snowflake, GatewayError>)
+        case reconnect
+    }
+
+    private let intents: Intents
+    private var token = ""
+    private var session: String?
+    private var sequence: Int?
+    private var isBeatAnswered = true
+    private var failures = 0
+    private(set) var isOpen = false
+    /// Whether a gateway has ever greeted.
+    private(set) var wasGreeted = false
+
+    init(intents: Intents) { self.intents = intents }
+
+    mutating func connecting(token: String) {
+        self.token = token
+        isBeatAnswered = true
+    }
+
+    /// Unknown opcodes are skipped, so that a newer server can add some.
+    mutating func received(_ payload: JSON) -> [Action] {
+        let data = payload["d"] ?? .null
+        switch payload["op"]?.intValue {
+        case 0:
+            return dispatched(GatewayEvent(name: payload["t"]?.stringValue ?? "", data: data), payload["s"]?.intValue)
+        case 1: return [heartbeat]
+        case 7, nil: return [.reconnect]
+        case 9:
+            if data != true { (session, sequence) = (nil, nil) }
+            return [.reconnect]
+        case 10:
+            wasGreeted = true
+            let interval = min(max(data["heartbeat_interval"]?.intValue ?? 0, 1_000), 55_000)
+            return [.beat(every: .milliseconds(interval)), .write(greeting)]
+        case 11:
+            isBeatAnswered = true
+            return []
+        case 101:
+            let error = data["error"]
+            let refusal = GatewayError.refused(
+                code: error?["code"]?.intValue ?? 0, message: error?["message"]?.stringValue ?? "")
+            return [
+                .answer(
+                    nonce: data["nonce"]?.stringValue ?? "",
+                    data["id"]?.snowflakeValue.map(Result.success) ?? .failure(refusal))
+            ]
+        default: return []
+        }
+    }
+
+    /// A connection that left the last heartbeat unanswered is dead.
+    mutating func beatIsDue() -> Action {
+        defer { isBeatAnswered = false }
+        return isBeatAnswered ? heartbeat : .reconnect
+    }
+
+    /// - Returns: the longest pause before the next connection.
+    mutating func disconnected(code: Int?) throws(GatewayError) -> Duration {
+        isOpen = false
+        if let code, code == 4_004 || (4_010...4_014).contains(code) { throw .closed(code: code) }
+        failures = min(failures + 1, 8)
+        return .milliseconds(100 << failures)
+    }
+
+    private var heartbeat: Action { .write(["op": 1, "d": sequence.map { JSON($0) } ?? .null]) }
+
+    private var greeting: JSON {
+        guard let session, let sequence else {
+            return [
+                "op": 2,
+                "d": ["token": .string(token), "intents": JSON(Int(clamping: intents.rawValue)), "properties": [:]],
+            ]
+        }
+        return ["op": 6, "d": ["token": .string(token), "session_id": .string(session), "seq": JSON(sequence)]]
+    }
+
+    private mutating func dispatched(_ event: GatewayEvent, _ number: Int?) -> [Action] {
+        sequence = number ?? sequence
+        if event.name == "READY" { session = event.data["session_id"]?.stringValue }
+        guard !isOpen, ["READY", "RESUMED"].contains(event.name) else { return [.deliver(event)] }
+        isOpen = true
+        failures = 0
+        return [.opened, .deliver(event)]
+    }
+}

@@ -1,0 +1,32 @@
+import FluxCore
+import Testing
+
+@testable import FluxClient
+
+struct GatewayStateTests {
+    private let hello: JSON = ["op": 10, "d": ["heartbeat_interval": 2_000]]
+
+    @Test func aSessionIsResumedUntilTheServerForgetsIt() throws {
+        var state = GatewayState(intents: [])
+        state.connecting(token: "first")
+        let identify = state.received(hello)
+        #expect(state.received(["op": 0, "t": "READY", "s": 1, "d": ["session_id": "s"]]).first == .opened)
+        _ = state.received(["op": 0, "t": "MESSAGE_CREATE", "s": 2])
+        _ = try state.disconnected(code: nil)
+        state.connecting(token: "second")
+        let resume: JSON = ["op": 6, "d": ["token": "second", "session_id": "s", "seq": 2]]
+        #expect(state.received(hello).last == .write(resume))
+        #expect(state.received(["op": 9, "d": false]) == [.reconnect])
+        state.connecting(token: "first")
+        #expect(state.received(hello) == identify)
+        #expect(throws: GatewayError.closed(code: 4_004)) { try state.disconnected(code: 4_004) }
+    }
+
+    @Test func anUnansweredHeartbeatEndsTheConnection() {
+        var state = GatewayState(intents: [])
+        _ = state.beatIsDue()
+        _ = state.received(["op": 11])
+        #expect(state.beatIsDue() != .reconnect)
+        #expect(state.beatIsDue() == .reconnect)
+    }
+}
