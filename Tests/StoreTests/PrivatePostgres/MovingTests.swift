@@ -37,7 +37,7 @@ import Testing
         defer { try? FileManager.default.removeItem(atPath: file) }
         let (dump, url) = (server.programs.dump, server.url)
         let dumped = try await onThread("test-dump") { () throws(StoreError) in
-            try Command(dump, ["--format=custom", "--file=\(file)", "--dbname=\(url)"]).run()
+            try ProgramCall(dump, ["--format=custom", "--file=\(file)", "--dbname=\(url)"]).run()
         }
         #expect(dumped.succeeded, "\(dumped.output)")
         try await use(server) { _ = try await $0.run(Statement(Self.note, [.text("later")])) }

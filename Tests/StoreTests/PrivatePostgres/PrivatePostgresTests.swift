@@ -39,7 +39,7 @@ import Testing
         try #require(pipe(&ends) == 0)
         defer { for end in ends { close(end) } }
         let outcome = try await onThread("test-command") { () throws(StoreError) in
-            try Command("/bin/ls", ["/proc/self/fd"]).run()
+            try ProgramCall("/bin/ls", ["/proc/self/fd"]).run()
         }
         // The fourth is the directory that is being listed.
         #expect(outcome.output.split(separator: "\n") == ["0", "1", "2", "3"])

@@ -111,7 +111,7 @@ extension PrivatePostgres {
 
     /// As ourselves: the server's user may not be allowed to read the file.
     private static func run(_ executable: String, _ arguments: [String]) throws(StoreError) {
-        let outcome = try Command(executable, arguments).run()
+        let outcome = try ProgramCall(executable, arguments).run()
         guard outcome.succeeded else {
             throw .unusable("\(executable) ended with \(outcome.status): \(outcome.output)".onOneLine)
         }

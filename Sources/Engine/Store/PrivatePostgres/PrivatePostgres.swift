@@ -56,7 +56,7 @@ public final class PrivatePostgres: Sendable {
         self.configuration = configuration
         self.logger = logger
         wakeup = try Wakeup()
-        let user = try ServerUser.current()
+        let user = try ServerUser.current(for: configuration.dataDirectory + "/postgres")
         self.user = user
         try PrivatePostgres.makeDirectory(configuration.dataDirectory, mode: 0o755, of: nil)
         place = ServerPlace(below: configuration.dataDirectory) { user.canEnter($0) }
@@ -79,6 +79,15 @@ public final class PrivatePostgres: Sendable {
             Thread.detachNamed("pg-supervisor") { server.supervise() }
             return server
         }
+    }
+
+    /// Throws, with what to install, unless a server's programs are there.
+    public static func requirePrograms() throws(StoreError) { _ = try ServerPrograms.find(version: nil) }
+
+    /// The connection string of a server that another process runs; nil if none does.
+    public static func runningURL(_ configuration: Configuration, logger: Logger) throws(StoreError) -> String? {
+        let server = try PrivatePostgres(configuration, logger: logger)
+        return server.process == nil ? nil : server.url
     }
 
     /// The connection string over the Unix socket, for this user of this machine.

@@ -35,14 +35,27 @@ struct ServerPrograms: Sendable, Equatable {
         return found.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
     }
 
+    /// The oldest `pg_dump` and `pg_restore` of at least that major version. They may be installed without a server.
+    static func clients(atLeast version: Int) -> ServerPrograms? {
+        var best: (major: Int, programs: ServerPrograms)?
+        for programs in candidates(version: nil) where best?.major != version {
+            if let major = major(of: programs.dump), major >= version, major < best?.major ?? .max {
+                best = (major, programs)
+            }
+        }
+        return best?.programs
+    }
+
     private static func candidates(version: String?) -> [ServerPrograms] {
         (debianDirectories(version: version) + [configuredDirectory()].compactMap { $0 } + searchPath())
             .map(ServerPrograms.init)
     }
 
     /// The major version; nil if the programs do not tell.
-    var major: Int? {
-        guard let outcome = try? Command(control, ["--version"]).run() else { return nil }
+    var major: Int? { Self.major(of: control) }
+
+    private static func major(of program: String) -> Int? {
+        guard let outcome = try? ProgramCall(program, ["--version"]).run() else { return nil }
         // "pg_ctl (PostgreSQL) 15.8 (Debian …)"
         return outcome.output.split(separator: " ").dropFirst(2).first.flatMap { Int($0.prefix { $0.isNumber }) }
     }
@@ -65,7 +78,7 @@ struct ServerPrograms: Sendable, Equatable {
 
     private static func configuredDirectory() -> String? {
         for directory in searchPath() where FileManager.default.isExecutableFile(atPath: directory + "/pg_config") {
-            guard let outcome = try? Command(directory + "/pg_config", ["--bindir"]).run(), outcome.succeeded else {
+            guard let outcome = try? ProgramCall(directory + "/pg_config", ["--bindir"]).run(), outcome.succeeded else {
                 continue
             }
             return outcome.output

@@ -12,10 +12,16 @@ struct ServerUser: Sendable, Equatable {
     /// Whether that is another user than ours, so that we have to switch.
     var isForeign: Bool
 
-    /// Ourselves, or, as root, the user `postgres` that the server's package made, or else `nobody`.
-    static func current() throws(StoreError) -> ServerUser {
+    /// Ourselves, unless we are root. Then it is the owner of the server's directory, so that root's commands leave a service its data.
+    /// A new server gets the user `postgres`, or else `nobody`.
+    static func current(for directory: String) throws(StoreError) -> ServerUser {
         guard geteuid() == 0 else {
             return ServerUser(name: "", userID: geteuid(), groupID: getegid(), isForeign: false)
+        }
+        var status = stat()
+        if stat(directory, &status) == 0, status.st_uid != 0 {
+            return ServerUser(
+                name: "user \(status.st_uid)", userID: status.st_uid, groupID: status.st_gid, isForeign: true)
         }
         for name in ["postgres", "nobody"] {
             if let user = find(name) { return user }
@@ -35,9 +41,9 @@ struct ServerUser: Sendable, Equatable {
 
     /// `executable` with `arguments`, to be run as this user. Switching is left to `setpriv`, which does it after the
     /// exec, where no thread of ours runs any more; our working directory may be closed to this user.
-    func command(_ executable: String, _ arguments: [String]) -> Command {
-        guard isForeign else { return Command(executable, arguments) }
-        return Command(
+    func command(_ executable: String, _ arguments: [String]) -> ProgramCall {
+        guard isForeign else { return ProgramCall(executable, arguments) }
+        return ProgramCall(
             "/usr/bin/env",
             [
                 "--chdir=/", "/usr/bin/setpriv", "--reuid=\(userID)", "--regid=\(groupID)", "--clear-groups", "--",

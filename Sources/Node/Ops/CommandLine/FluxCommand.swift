@@ -15,7 +15,8 @@ public struct FluxCommand: AsyncParsableCommand {
             """,
         version: FluxVersion.text,
         subcommands: [
-            NodeCommand.self, ConfigurationCommand.self, PostgresCommand.self, AdminCommand.self, MetricsCommand.self,
+            SetupCommand.self, DoctorCommand.self, BackupCommand.self, RestoreCommand.self, NodeCommand.self,
+            ConfigurationCommand.self, PostgresCommand.self, AdminCommand.self, MetricsCommand.self,
             DemoCommand.self,
         ])
 

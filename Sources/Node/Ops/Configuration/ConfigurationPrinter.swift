@@ -13,6 +13,19 @@ public enum ConfigurationPrinter {
         return lines.joined(separator: "\n") + "\n"
     }
 
+    /// A file with the values that differ from the defaults. Secrets stand in it, in place of the files that they were read from.
+    static func file(_ configuration: NodeConfiguration) -> String {
+        let preset = NodeConfiguration()
+        let secretFiles = Set(ConfigurationSchema.keys.filter(\.isSecret).map { $0.path + "_file" })
+        var lines: [String] = []
+        write(
+            to: &lines, only: { $0.read(configuration) != $0.read(preset) && !secretFiles.contains($0.path) },
+            key: { key, indent in
+                ["\(indent)\(key.path.split(separator: ".").last ?? ""): \(yaml(key.read(configuration)))"]
+            })
+        return lines.joined(separator: "\n") + "\n"
+    }
+
     /// The reference file: every key with its default, what may stand there and what it does.
     public static func reference() -> String {
         let preset = NodeConfiguration()
@@ -44,14 +57,15 @@ public enum ConfigurationPrinter {
 
     /// Walks the schema and opens the sections on the way.
     private static func write(
-        to lines: inout [String], sectionComments: Bool = false, key render: (ConfigurationKey, String) -> [String]
+        to lines: inout [String], sectionComments: Bool = false,
+        only isWanted: (ConfigurationKey) -> Bool = { _ in true }, key render: (ConfigurationKey, String) -> [String]
     ) {
         for section in ConfigurationSchema.sections {
             if sectionComments {
                 lines += section.name.isEmpty ? [""] : ["", "# " + section.summary]
             }
             var open: [Substring] = []
-            for key in section.keys {
+            for key in section.keys where isWanted(key) {
                 let parents = Array(key.path.split(separator: ".").dropLast())
                 for (depth, parent) in parents.enumerated() where depth >= open.count || open[depth] != parent {
                     lines.append(String(repeating: "  ", count: depth) + parent + ":")

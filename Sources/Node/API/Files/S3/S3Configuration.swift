@@ -60,9 +60,11 @@ public struct S3Configuration: Sendable {
         self.authoritiesPEM = authoritiesPEM
     }
 
-    /// The path of an object, percent-encoded segment by segment.
-    func path(of key: ObjectKey) -> String {
-        let segments = "\(prefix)\(key)".split(separator: "/").map { PercentEncoding.encode(String($0)) }
+    /// The path of an object, or of the bucket for nil, percent-encoded segment by segment.
+    func path(of key: ObjectKey?) -> String {
+        let segments = (key.map { "\(prefix)\($0)" } ?? "").split(separator: "/").map {
+            PercentEncoding.encode(String($0))
+        }
         return "/" + ((isPathStyle ? [PercentEncoding.encode(bucket)] : []) + segments).joined(separator: "/")
     }
 

@@ -1,3 +1,4 @@
+import FluxCore
 import FluxSecurity
 import Foundation
 import Logging
@@ -86,23 +87,47 @@ public final class S3Storage: ObjectStorage {
         guard response.status / 100 == 2 || response.status == 404 else { throw refusal(response, "DELETE", key) }
     }
 
-    private func refusal(_ response: S3Response, _ method: String, _ key: ObjectKey) -> StorageError {
-        let text = "\(method) \(key): \(response.status) \(response.body.prefix(300))"
+    public func list(_ body: ([ObjectKey]) async throws -> Void) async throws {
+        var continuation: String?
+        repeat {
+            var query = [("list-type", "2"), ("prefix", configuration.prefix)]
+            if let continuation { query.append(("continuation-token", continuation)) }
+            let response = try await perform("GET", nil, query: query, fields: [], content: nil)
+            guard response.status == 200 else {
+                try await response.discard()
+                throw refusal(response, "GET", nil)
+            }
+            var xml: [UInt8] = []
+            while xml.count < ObjectListing.byteLimit, let piece = try await response.next() {
+                xml += piece.readableBytesView
+            }
+            let page = try ObjectListing(xml, prefix: configuration.prefix)
+            try await body(page.keys)
+            continuation = page.continuation
+        } while continuation != nil
+    }
+
+    private func refusal(_ response: S3Response, _ method: String, _ key: ObjectKey?) -> StorageError {
+        let text = "\(method) \(key?.description ?? "bucket"): \(response.status) \(response.body.prefix(300))"
         return response.status >= 500 || response.status == 429 ? .unavailable(text) : .refused(text)
     }
 
     /// Sends a request, again where that may help, and returns the response with its body unread.
+    /// - Parameter key: nil for the bucket itself.
     private func perform(
-        _ method: String, _ key: ObjectKey, fields: [(String, String)], content: UploadedContent?
+        _ method: String, _ key: ObjectKey?, query: [(String, String)] = [], fields: [(String, String)],
+        content: UploadedContent?
     ) async throws(StorageError) -> S3Response {
         var attempt = 1
         while true {
             do {
-                let response = try await send(method, key, fields: fields, content: content)
+                let response = try await send(method, key, query: query, fields: fields, content: content)
                 guard attempt < Self.attempts, try await response.mayPass() else { return response }
                 response.abandon()
             } catch {
-                if attempt == Self.attempts { throw .unavailable("\(method) \(key): \(error)") }
+                if attempt == Self.attempts {
+                    throw .unavailable("\(method) \(key?.description ?? "bucket"): \(error)")
+                }
             }
             // Twice as long each time, each between half and whole: nodes that failed together do not come back together.
             let pause = min(Double(1 << (attempt - 1)), Self.longestPause) * Double.random(in: 0.5...1)
@@ -116,16 +141,19 @@ public final class S3Storage: ObjectStorage {
     }
 
     private func send(
-        _ method: String, _ key: ObjectKey, fields: [(String, String)], content: UploadedContent?
+        _ method: String, _ key: ObjectKey?, query: [(String, String)] = [], fields: [(String, String)],
+        content: UploadedContent?
     ) async throws -> S3Response {
         let path = configuration.path(of: key)
         let signed = signature.sign(
             SignatureV4.Request(
-                method: method, path: path, headers: fields + [("host", configuration.hostField)],
+                method: method, path: path, query: query, headers: fields + [("host", configuration.hostField)],
                 payloadHash: content == nil ? SignatureV4.emptyPayload : SignatureV4.unsignedPayload),
             at: Int(Date().timeIntervalSince1970))
+        let parameters = query.map { "\($0)=\(PercentEncoding.encode($1))" }.joined(separator: "&")
         let head = HTTPRequestHead(
-            version: .http1_1, method: HTTPMethod(rawValue: method), uri: path, headers: HTTPHeaders(signed))
+            version: .http1_1, method: HTTPMethod(rawValue: method),
+            uri: query.isEmpty ? path : "\(path)?\(parameters)", headers: HTTPHeaders(signed))
         let connection = try await takeConnection()
         try await connection.send(.head(head))
         // A request without content is whole with its head, so no answer to it is early.

@@ -10,24 +10,27 @@
 /// It is started with `posix_spawn`, so nothing of ours runs between fork and exec. It gets a process group of its
 /// own, so that a Ctrl-C at the terminal does not reach it, default signals, and the standard file descriptors alone: a
 /// server that kept our sockets open would hold our port and our clients when we are gone.
-struct Command: Sendable {
+package struct ProgramCall: Sendable {
     var executable: String
     var arguments: [String]
+    package var environment = ["PATH": "/usr/local/bin:/usr/bin:/bin", "LC_ALL": "C", "TZ": "UTC"]
+    /// Whether it stays in our process group after all, to end with us on Ctrl-C.
+    var hearsTerminal = false
 
     /// How a program ended and what it wrote to standard output and standard error.
-    struct Outcome: Sendable {
+    package struct Outcome: Sendable {
         var status: Int32
-        var output: String
-        var succeeded: Bool { status == 0 }
+        package var output: String
+        package var succeeded: Bool { status == 0 }
     }
 
-    init(_ executable: String, _ arguments: [String]) {
+    package init(_ executable: String, _ arguments: [String]) {
         self.executable = executable
         self.arguments = arguments
     }
 
     /// Throws `StoreError.cannotStart` when the program cannot be started.
-    func run() throws(StoreError) -> Outcome {
+    package func run() throws(StoreError) -> Outcome {
         var ends: [Int32] = [-1, -1]
         guard pipe(&ends) == 0 else { throw .cannotStart("no file descriptor left (errno \(errno))") }
         let (readEnd, writeEnd) = (ends[0], ends[1])
@@ -63,7 +66,9 @@ struct Command: Sendable {
         sigemptyset(&none)
         posix_spawnattr_setsigdefault(&attributes, &all)
         posix_spawnattr_setsigmask(&attributes, &none)
-        let general = Int32(POSIX_SPAWN_SETPGROUP) | Int32(POSIX_SPAWN_SETSIGDEF) | Int32(POSIX_SPAWN_SETSIGMASK)
+        let general =
+            (hearsTerminal ? 0 : Int32(POSIX_SPAWN_SETPGROUP)) | Int32(POSIX_SPAWN_SETSIGDEF)
+            | Int32(POSIX_SPAWN_SETSIGMASK)
         #if canImport(Glibc)
             let flags = general
         #else
@@ -74,7 +79,7 @@ struct Command: Sendable {
         var process: pid_t = 0
         let arguments: [UnsafeMutablePointer<CChar>?] = ([executable] + self.arguments).map { strdup($0) } + [nil]
         defer { for argument in arguments { free(argument) } }
-        let variables = ["PATH=/usr/local/bin:/usr/bin:/bin", "LC_ALL=C", "TZ=UTC"]
+        let variables = self.environment.map { "\($0.key)=\($0.value)" }
         let environment: [UnsafeMutablePointer<CChar>?] = variables.map { strdup($0) } + [nil]
         defer { for variable in environment { free(variable) } }
         let failure = posix_spawn(&process, executable, &actions, &attributes, arguments, environment)

@@ -1,0 +1,85 @@
+/// The statements of a backup and a restore. The database may have an older schema than this build.
+public struct BackupStore: Sendable {
+    /// The advisory lock that keeps nodes from removing files.
+    static let removalLock = 6_033_415
+    /// The advisory lock that admits one backup at a time.
+    private static let backupLock = 6_033_416
+    private static let settingsStep = 18
+    private static let copiesStep = 19
+
+    private let database: Database
+    private let schema: Int
+
+    /// - Parameter database: a pool of one connection, because the locks belong to a connection.
+    public init(_ database: Database, schema: Int) {
+        self.database = database
+        self.schema = schema
+    }
+
+    /// Pauses the removal of files, because a dump may hold messages that are deleted while it is written. The pause ends with the
+    /// connection at the latest.
+    /// - Returns: false if another backup is running.
+    public func holdFiles() async throws(StoreError) -> Bool {
+        guard try await database.run(Statement(Self.begin)).first?.bool(0) == true else { return false }
+        try await database.run(Statement(Self.hold))
+        return true
+    }
+
+    /// - Returns: false if the pause ended early, with a lost connection.
+    public func releaseFiles() async throws(StoreError) -> Bool {
+        try await database.run(Statement(Self.release)).first?.bool(0) == true
+    }
+
+    /// The names of the members that have not told a node of their files yet.
+    public func peersYetToOffer(to node: UInt16) async throws(StoreError) -> [String] {
+        guard schema >= Self.copiesStep else { return [] }
+        return try await database.run(Statement(Self.silentPeers, [.int(node)])).first?.texts(0) ?? []
+    }
+
+    /// The keys of the files that a node still has to copy from others.
+    public func awaitedFiles(of node: UInt16) async throws(StoreError) -> [String] {
+        guard schema >= Self.copiesStep else { return [] }
+        return try await database.run(Statement(Self.awaited, [.int(node)])).first?.texts(0) ?? []
+    }
+
+    /// Prepares a restored database for its first node.
+    /// - Parameter configured: that node's values of shared settings. Recording them keeps its start from counting as an edit, which
+    ///   could open a closed registration.
+    public func settle(node: UInt16, configured: StoredSettings.Values) async throws(StoreError) {
+        var statements = [Statement(Self.stopNodes)]
+        if schema >= Self.settingsStep {
+            statements.append(
+                Statement(
+                    StoredSettings.Queries.remember,
+                    [.int(node), .textArray(configured.map(\.key)), .textArray(configured.map(\.value))]))
+        }
+        if schema >= Self.copiesStep { statements.append(Statement(Self.forgetCopies)) }
+        try await database.transaction(statements)
+    }
+
+    /// Gathers statistics, without which the first queries would be planned for empty tables.
+    public func analyse() async throws(StoreError) {
+        try await database.run(Statement(Self.analyse), timeout: .seconds(1_800))
+    }
+
+    private static let begin = PreparedQuery("backup.begin", "SELECT pg_try_advisory_lock(\(backupLock))")
+    private static let hold = PreparedQuery("backup.hold", "SELECT pg_advisory_lock(\(removalLock))")
+    private static let release = PreparedQuery("backup.release", "SELECT pg_advisory_unlock(\(removalLock))")
+    private static let analyse = PreparedQuery("backup.analyse", "ANALYZE")
+
+    private static let silentPeers = PreparedQuery(
+        "backup.silentPeers",
+        "SELECT ARRAY(SELECT name FROM file_peers JOIN nodes ON id = node WHERE peer = $1 AND NOT is_offered)", [.int2])
+
+    private static let awaited = PreparedQuery(
+        "backup.awaited",
+        "SELECT ARRAY(SELECT key FROM file_peers JOIN file_copies ON target = node AND source = peer WHERE node = $1)",
+        [.int2])
+
+    // Nobody dials a node that has left. A restored copy must not reach the original cluster, which would take it for a member.
+    private static let stopNodes = PreparedQuery(
+        "backup.stopNodes", "UPDATE nodes SET state = 'left' WHERE state <> 'removed'")
+
+    // Nodes that come back then offer each other all their files again.
+    private static let forgetCopies = PreparedQuery("backup.forgetCopies", "TRUNCATE file_copies, file_stores")
+}
