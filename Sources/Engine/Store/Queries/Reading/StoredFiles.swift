@@ -28,7 +28,7 @@ public struct StoredFiles: Sendable {
     }
 
     /// Gives out files that a node is to remove from the storage that it reaches, within half a minute. What it does not report as removed
-    /// is given out again.
+    /// is given out again. Nothing is given out during a backup.
     public func takeDoomed(for node: UInt16) async throws(StoreError) -> [Doomed] {
         var doomed: [Doomed] = []
         for row in try await database.run(Statement(Queries.take, [.int(Int(node)), .int(Self.pieceSize)])) {
@@ -60,6 +60,7 @@ public struct StoredFiles: Sendable {
             WITH chosen AS (
                 SELECT name, key LIKE 'images/%' AND removal = 0 AND is_picture_shown(name) AS is_shown FROM files
                 WHERE due <= now() + interval '1 hour' AND (due <= now() OR removal = 2) AND NOT ($1 = ANY (seen_to_by))
+                    AND (SELECT pg_try_advisory_xact_lock_shared(\(BackupStore.removalLock)))
                 ORDER BY due LIMIT $2 FOR UPDATE SKIP LOCKED
             ), kept AS (DELETE FROM files f USING chosen c WHERE f.name = c.name AND c.is_shown)
             UPDATE files f SET removal = 1, due = now() + interval '1 minute' FROM chosen c
