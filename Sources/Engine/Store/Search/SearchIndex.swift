@@ -1,0 +1,216 @@
+import FluxCore
+
+/// Brings the search index up to date from committed messages and log entries. Any number of nodes may do so at once.
+///
+/// Ids grow with seq and a channel commits in order (I2), so one cursor a channel misses nothing.
+public struct SearchIndex: Sendable {
+    /// The most new messages, and the most log entries, of one step.
+    private static let stepRows = 1_000
+    private static let stepChannels = 100
+
+    /// How far a channel is indexed.
+    public struct Cursor: Sendable {
+        public let channel: ChannelID
+        /// Whether the channel's history has been indexed to its end at least once.
+        public var isBuilt: Bool
+        let guild: GuildID?
+        var message: MessageID
+        var logSeq: SequenceNumber
+        var version: Int64
+    }
+
+    let database: Database
+
+    public init(_ database: Database) { self.database = database }
+
+    /// The cursors of those channels that have changes to index.
+    public func behind(among channels: [ChannelID]) async throws(StoreError) -> [Cursor] {
+        var cursors: [Cursor] = []
+        for row in try await database.run(Statement(Queries.behind, [.ids(channels)])) {
+            var cursor = Cursor(
+                channel: try row.id(0), isBuilt: try row.bool(1), guild: try row.optionalID(2),
+                message: MessageID(try row.integer(3, as: UInt64.self)), logSeq: try row.int(4), version: try row.int(5)
+            )
+            // The log was purged before it was applied, so any entry may be stale.
+            if let head = try row.optionalInt(6) {
+                try await database.run(
+                    Statement(Queries.restart, [.id(cursor.channel), .int(cursor.version), .int(head)]),
+                    timeout: .seconds(300))
+                (cursor.message, cursor.logSeq, cursor.isBuilt) = (MessageID(0), head, false)
+                cursor.version += 1
+            }
+            cursors.append(cursor)
+        }
+        return cursors
+    }
+
+    /// Indexes one bounded piece and returns the cursors that are still behind.
+    public func step(_ waiting: [Cursor]) async throws(StoreError) -> [Cursor] {
+        let taken = Array(waiting.prefix(Self.stepChannels))
+        guard !taken.isEmpty else { return [] }
+        let channels = taken.map(\.channel)
+        var piece = Piece(taken, share: Self.stepRows / taken.count)
+        // The log is read before the messages. A change in between is then applied twice, but never missed.
+        let answers = try await database.transaction([
+            Statement(Queries.log, [.ids(channels), .intArray(taken.map(\.logSeq)), .int(piece.share)]),
+            Statement(Queries.new, [.ids(channels), .ids(taken.map(\.message)), .int(piece.share)]),
+        ])
+        let changed = try piece.apply(log: answers[0])
+        try piece.apply(messages: answers[1], areNew: true)
+        if !changed.isEmpty {
+            let rows = try await database.run(
+                Statement(Queries.changed, [.ids(changed.map(\.channel)), .ids(changed.map(\.message))]))
+            try piece.apply(messages: rows, areNew: false)
+        }
+        let moved = piece.movedCursors
+        var lost = Set(channels)
+        for row in try await database.run(Self.write(moved, piece.entries)) { lost.remove(try row.id(0)) }
+        var rest = Array(waiting.dropFirst(taken.count))
+        rest += moved.filter { !lost.contains($0.channel) && piece.isFull($0.channel) }
+        if !lost.isEmpty { rest += try await behind(among: Array(lost)) }
+        return rest
+    }
+
+    private static func write(_ cursors: [Cursor], _ entries: [Key: String?]) -> Statement {
+        // In key order, so that a channel's entries lie together on disk.
+        let entries = entries.sorted { ($0.key.channel, $0.key.message) < ($1.key.channel, $1.key.message) }
+        return Statement(
+            Queries.write,
+            [
+                .ids(cursors.map(\.channel)), .ids(cursors.map(\.message)), .intArray(cursors.map(\.logSeq)),
+                .intArray(cursors.map(\.version)), .boolArray(cursors.map(\.isBuilt)), .ids(entries.map(\.key.channel)),
+                .ids(entries.map(\.key.message)), .textArray(entries.map(\.value)),
+            ])
+    }
+
+    private struct Key: Hashable {
+        let channel: ChannelID
+        let message: MessageID
+    }
+
+    /// The changes of one step.
+    private struct Piece {
+        /// The rows that each channel may contribute.
+        let share: Int
+        /// Nil removes an entry.
+        private(set) var entries: [Key: String?] = [:]
+        private var cursors: [ChannelID: Cursor] = [:]
+        private var rowCounts: [ChannelID: Int] = [:]
+
+        init(_ taken: [Cursor], share: Int) {
+            self.share = share
+            for cursor in taken { cursors[cursor.channel] = cursor }
+        }
+
+        func isFull(_ channel: ChannelID) -> Bool { rowCounts[channel, default: 0] >= share }
+
+        var movedCursors: [Cursor] {
+            cursors.values.map { cursor in
+                var moved = cursor
+                moved.version += 1
+                moved.isBuilt = cursor.isBuilt || !isFull(cursor.channel)
+                return moved
+            }
+        }
+
+        /// Returns the indexed messages that have to be read again.
+        mutating func apply(log: Rows) throws(StoreError) -> [Key] {
+            for row in log {
+                let (channel, seq) = (try row.id(0), try row.int(1))
+                guard let cursor = cursors[channel] else { continue }
+                rowCounts[channel, default: 0] += 1
+                cursors[channel]?.logSeq = max(cursor.logSeq, seq)
+                let bulk = try row.optionalBytes(3).flatMap { try? JSON.parse($0) }?["ids"]?.arrayValue ?? []
+                for case let id? in [try row.optionalID(2)] + bulk.map(\.snowflakeValue) where id <= cursor.message {
+                    entries.updateValue(nil, forKey: Key(channel: channel, message: id))
+                }
+            }
+            return Array(entries.keys)
+        }
+
+        mutating func apply(messages: Rows, areNew: Bool) throws(StoreError) {
+            for row in messages {
+                guard let cursor = cursors[try row.id(0)] else { continue }
+                let stored = try MessageColumns.read(row, guildID: cursor.guild)
+                if areNew { rowCounts[cursor.channel, default: 0] += 1 }
+                cursors[cursor.channel]?.message = max(cursor.message, stored.message.id)
+                guard !stored.isDeleted, let terms = SearchTerms.vector(of: stored.message) else { continue }
+                entries[Key(channel: cursor.channel, message: stored.message.id)] = terms
+            }
+        }
+    }
+
+    private enum Queries {
+        // A channel without a cursor starts at the head of its log: its messages are read as they stand.
+        static let behind = PreparedQuery(
+            "search.behind",
+            """
+            SELECT c.id, coalesce(s.is_built, false), c.guild_id, coalesce(s.message_id, 0),
+                coalesce(s.log_seq, greatest(logged.seq, f.seq, 0)), coalesce(s.version, 0),
+                CASE WHEN f.seq > s.log_seq THEN greatest(logged.seq, f.seq) END
+            FROM channels c \(ChannelRow.heads) LEFT JOIN search_cursors s ON s.channel_id = c.id
+            WHERE c.id = ANY ($1) AND c.deleted_at IS NULL
+                AND (newest.id > coalesce(s.message_id, 0) OR greatest(logged.seq, f.seq) > s.log_seq)
+            """, [.int8Array])
+
+        static let restart = PreparedQuery(
+            "search.restart",
+            """
+            WITH won AS (
+                UPDATE search_cursors SET message_id = 0, log_seq = $3, version = $2 + 1, is_built = false
+                WHERE channel_id = $1 AND version = $2 RETURNING 1)
+            DELETE FROM search_entries WHERE channel_id = $1 AND EXISTS (SELECT FROM won)
+            """, [.int8, .int8, .int8])
+
+        static let log = PreparedQuery(
+            "search.log",
+            """
+            SELECT l.* FROM unnest($1, $2) AS c (id, seq) CROSS JOIN LATERAL (
+                SELECT channel_id, seq,
+                    CASE WHEN kind IN (\(EventKind.messageUpdate.rawValue), \(EventKind.messageDelete.rawValue))
+                        THEN message_id END,
+                    CASE WHEN kind = \(EventKind.messageDeleteBulk.rawValue) THEN payload END
+                FROM channel_log WHERE channel_id = c.id AND seq > c.seq ORDER BY seq LIMIT $3) l
+            """, [.int8Array, .int8Array, .int4])
+
+        static let new = PreparedQuery(
+            "search.new",
+            """
+            SELECT \(MessageColumns.columns) FROM unnest($1, $2) AS c (id, last) CROSS JOIN LATERAL (
+                SELECT * FROM messages WHERE channel_id = c.id AND id > c.last ORDER BY id LIMIT $3) m
+            """, [.int8Array, .int8Array, .int4])
+
+        static let changed = PreparedQuery(
+            "search.changed",
+            """
+            SELECT \(MessageColumns.columns) FROM unnest($1, $2) AS c (id, message) CROSS JOIN LATERAL (
+                SELECT * FROM messages WHERE channel_id = c.id AND id = c.message AND deleted_seq IS NULL LIMIT 1) m
+            """, [.int8Array, .int8Array])
+
+        // Cursors are locked in the order of their ids, so two steps cannot deadlock. The last condition on them drops a step
+        // that began before the index was emptied.
+        static let write = PreparedQuery(
+            "search.write",
+            """
+            WITH won AS (
+                INSERT INTO search_cursors AS s (channel_id, message_id, log_seq, version, is_built)
+                SELECT * FROM unnest($1, $2, $3, $4, $5) AS c (id, message, seq, version, is_built)
+                WHERE c.version = 1 OR (SELECT true FROM search_cursors WHERE channel_id = c.id) ORDER BY 1
+                ON CONFLICT (channel_id) DO UPDATE SET message_id = excluded.message_id, log_seq = excluded.log_seq,
+                    version = excluded.version, is_built = excluded.is_built WHERE s.version = excluded.version - 1
+                RETURNING channel_id
+            ), entries AS (
+                SELECT * FROM unnest($6, $7, $8) AS e (channel_id, message_id, terms)
+                WHERE channel_id = ANY (ARRAY(SELECT channel_id FROM won))
+            ), removed AS (
+                DELETE FROM search_entries WHERE ctid = ANY (ARRAY(
+                    SELECT (SELECT ctid FROM search_entries WHERE channel_id = e.channel_id AND message_id = e.message_id)
+                    FROM entries e WHERE e.terms IS NULL)) AND EXISTS (SELECT FROM entries WHERE terms IS NULL)
+            ), written AS (
+                INSERT INTO search_entries SELECT channel_id, message_id, terms::tsvector FROM entries WHERE terms IS NOT NULL
+                ON CONFLICT (channel_id, message_id) DO UPDATE SET terms = excluded.terms
+            )
+            SELECT channel_id FROM won
+            """, [.int8Array, .int8Array, .int8Array, .int8Array, .boolArray, .int8Array, .int8Array, .textArray])
+    }
+}

@@ -1,0 +1,52 @@
+import FluxCore
+
+/// One search. A hit has all of the words and traits, and one of the values of each other list that is not empty.
+public struct SearchQuery: Sendable {
+    public enum Order: Sendable { case newest, oldest, relevance }
+
+    /// Words, and phrases in quotation marks.
+    public var content = ""
+    public var authors: [UserID] = []
+    public var mentions: [UserID] = []
+    public var traits: [SearchTrait] = []
+    public var isPinned: Bool?
+    /// Both bounds are exclusive.
+    public var after = MessageID(0)
+    public var before = MessageID.maximum
+    public var order = Order.newest
+    public var offset = 0
+    public var limit = 25
+
+    /// Up to this many channels are looked up one by one. For more, their guild's tag is cheaper.
+    private static let channelTagLimit = 8
+
+    public init() {}
+
+    /// The `tsquery` of the words; nil where there are none.
+    var words: String? {
+        // Phones and input methods write their own quotation marks.
+        let parts = content.split(omittingEmptySubsequences: false) { "\"“”„«»＂「」".contains($0) }
+        let phrases = parts.enumerated()
+            .flatMap { $0.isMultiple(of: 2) ? $1.split(whereSeparator: \.isWhitespace) : [$1] }
+            .map { SearchWords.split(String($0)).map { "'\($0.pair ?? $0.text)'" }.joined(separator: "<->") }
+            .filter { !$0.isEmpty }
+        return phrases.isEmpty ? nil : phrases.joined(separator: "&")
+    }
+
+    /// Whether the content has only signs that are not indexed.
+    var findsNothing: Bool { words == nil && !content.allSatisfy(\.isWhitespace) }
+
+    /// The whole `tsquery`; nil where the primary key answers the search.
+    func terms(in channels: [ChannelID], of guild: GuildID?) -> String? {
+        func either(_ tag: SearchTerms.Tag, _ ids: [Snowflake]) -> String? {
+            ids.isEmpty ? nil : "(" + ids.map { tag($0) }.joined(separator: "|") + ")"
+        }
+        let wanted =
+            [words, either(.author, authors), either(.mention, mentions)].compactMap(\.self)
+            + traits.map(SearchTerms.tag)
+        let place =
+            channels.count <= Self.channelTagLimit
+            ? either(.channel, channels) : guild.map { SearchTerms.Tag.guild($0) }
+        return wanted.isEmpty ? nil : (wanted + [place].compactMap(\.self)).joined(separator: "&")
+    }
+}

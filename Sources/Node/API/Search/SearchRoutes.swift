@@ -1,0 +1,67 @@
+import FluxCore
+import FluxRealtime
+import FluxStore
+
+/// Search in a guild or in one channel (protocol 5.11).
+public struct SearchRoutes: Sendable {
+    /// Steps of indexing that a search does itself, so that it finds a message that was sent just before.
+    private static let stepLimit = 3
+
+    private let services: Services
+    private let index: SearchIndex
+    private let search: MessageSearch
+
+    public init(services: Services, database: Database) {
+        self.services = services
+        index = SearchIndex(database)
+        search = MessageSearch(database)
+    }
+
+    public func register(in routes: RouteTable) {
+        routes.add(.get, "/guilds/{guild}/messages/search", access: .person, limit: .search) { call in
+            let (guild, query) = (try call.id("guild"), try SearchQuery(call.query))
+            let asked = try call.query.filterIDs("channel_id")
+            let readable = try await services.access(of: call.caller.userID, in: guild, channels: .all).channels
+                .filter { $0.value.contains(.readMessageHistory) && (asked.isEmpty || asked.contains($0.key)) }
+            return try await answer(query, in: Array(readable.keys), of: guild, call)
+        }
+        routes.add(.get, "/channels/{channel}/messages/search", access: .person, limit: .search) { call in
+            let (channel, query) = (try call.id("channel"), try SearchQuery(call.query))
+            // Whoever may read a page may search.
+            _ = try await services.channelReply(.history(.newest, limit: 1), on: channel, call)
+            return try await answer(query, in: [channel], of: nil, call)
+        }
+    }
+
+    private func answer(_ query: SearchQuery, in channels: [ChannelID], of guild: GuildID?, _ call: Call) async throws
+        -> Answer
+    {
+        var behind = try await index.behind(among: channels)
+        for _ in 0..<Self.stepLimit { behind = try await index.step(behind) }
+        guard behind.allSatisfy(\.isBuilt) else {
+            let notYet: JSON = [
+                "message": "Index not yet available. Try again later", "code": 110_000, "retry_after": 2,
+            ]
+            return .json(notYet, status: 202)
+        }
+        let hits = try await search.find(query, in: channels, of: guild)
+        let messages = try await boundedMap(hits.page, width: 16) { try await hit(at: $0, call) }.compactMap(\.self)
+        let body: JSON = [
+            "total_results": JSON(hits.total - hits.page.count + messages.count),
+            "messages": .array(messages.map { [$0] }), "doing_deep_historical_index": .bool(!behind.isEmpty),
+        ]
+        return .json(body)
+    }
+
+    /// Asks the channel, which knows how the message stands and whether the caller may still read it (I7).
+    private func hit(at place: Mentions.Place, _ call: Call) async throws -> JSON? {
+        do {
+            let reply = try await services.channelReply(.message(place.messageID), on: place.channelID, call)
+            var message = try JSON.parse(reply.body).objectValue
+            message?["hit"] = true
+            return message.map(JSON.object)
+        } catch let error as APIError where error.status == 403 || error.status == 404 {
+            return .none
+        }
+    }
+}
