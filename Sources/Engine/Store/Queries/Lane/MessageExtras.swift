@@ -71,7 +71,7 @@ enum MessageExtras {
         json.arrayValue?.isEmpty == false
     }
 
-    private static func encode(_ attachment: Attachment) -> JSON {
+    static func encode(_ attachment: Attachment) -> JSON {
         var object = JSONObject([
             .init(key: "id", value: JSON(attachment.id)),
             .init(key: "filename", value: .string(attachment.filename)),
@@ -85,7 +85,7 @@ enum MessageExtras {
         return .object(object)
     }
 
-    private static func attachment(_ json: JSON) -> Attachment? {
+    static func attachment(_ json: JSON) -> Attachment? {
         guard let id = json["id"]?.snowflakeValue, let filename = json["filename"]?.stringValue,
             let size = json["size"]?.intValue
         else { return nil }
