@@ -20,6 +20,7 @@ struct EdgeParts {
 
     /// Adds every feature's routes and returns their background work.
     func addFeatures() throws(CommandFailure) -> [Chore] {
+        ProxyRoute.register(in: routes, cluster: store.identity.cluster)
         var chores: [Chore] = []
         chores += try addWebhooks()
         chores += try addInteractions()

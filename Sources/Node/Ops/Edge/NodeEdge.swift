@@ -60,7 +60,8 @@ struct NodeEdge: Sendable {
             throw CommandFailure(.cannotCreate, "\(directory.file("uploads")): \(error)")
         }
         copier = FileCopier(
-            storage: storage, spool: spool, place: Self.place(configuration.storage, in: directory), logger: logger)
+            storage: storage, spool: spool, place: configuration.storage.place(dataDirectory: directory.path),
+            logger: logger)
         var services = Services(
             owners: realtime, directory: StoreDirectory(store.database), accounts: accounts, storage: storage,
             files: StoredFiles(store.database), spool: spool, multipart: shared.current(\.uploads),
@@ -133,34 +134,6 @@ struct NodeEdge: Sendable {
     static func storage(
         _ settings: NodeConfiguration.Storage, in directory: DataDirectory, group: any EventLoopGroup
     ) throws(CommandFailure) -> any ObjectStorage {
-        do {
-            switch settings.kind {
-            case .directory: return try DirectoryStorage(root: place(settings, in: directory))
-            case .s3: return try S3Storage(try s3(settings.s3), group: group)
-            }
-        } catch let failure as CommandFailure {
-            throw failure
-        } catch {
-            throw CommandFailure(.cannotCreate, "storage: \(error)")
-        }
-    }
-
-    /// The path of the directory, or the address of the bucket.
-    private static func place(_ settings: NodeConfiguration.Storage, in directory: DataDirectory) -> String {
-        switch settings.kind {
-        case .directory: settings.directory ?? directory.file("files")
-        case .s3: "\(settings.s3.endpoint ?? "")/\(settings.s3.bucket ?? "")"
-        }
-    }
-
-    private static func s3(_ settings: NodeConfiguration.Storage.S3) throws(CommandFailure) -> S3Configuration {
-        let credentials = S3Configuration.Credentials(
-            accessKeyID: settings.accessKey?.exposed ?? "", secretAccessKey: settings.secretKey?.exposed ?? "")
-        guard
-            let configuration = S3Configuration(
-                endpoint: settings.endpoint ?? "", bucket: settings.bucket ?? "", region: settings.region,
-                credentials: credentials, isPathStyle: settings.pathStyle)
-        else { throw CommandFailure(.configuration, "storage.s3.endpoint: no http:// or https:// URL") }
-        return configuration
+        try settings.open(dataDirectory: directory.path, group: group)
     }
 }
