@@ -215,14 +215,10 @@ distributed actor GuildActor: KeyedActor {
 
     /// A member's session asks for the guild. Its events are wanted from here on; the answer says as of where it is.
     distributed func open(_ request: GuildOpeningRequest) throws -> GuildOpening {
-        guard home.state?.isDeleted == false,
-            let opening = home.state?.opening(
-                for: request.userID, largeThreshold: request.largeThreshold, wantsPresences: request.wantsPresences)
-        else { throw APIError.unknownGuild }
+        let position = home.publisher.position
+        guard let opening = home.state?.opening(request, at: position) else { throw APIError.unknownGuild }
         home.watch(request.userID, on: request.node)
-        return GuildOpening(
-            position: home.publisher.position, visibility: opening.visibility, body: opening.body,
-            mentions: home.state?.mentions(for: request.userID, in: opening.visibility) ?? GuildMentions())
+        return opening
     }
 
     func watch(_ userID: UserID, on node: NodeID) { home.watch(userID, on: node) }
