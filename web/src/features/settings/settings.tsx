@@ -5,6 +5,7 @@ import { Button } from "../../ui/button";
 import { Pages } from "../../ui/pages";
 import { attempt } from "../../ui/toast";
 import { useWords } from "../../ui/words";
+import { useOffered } from "../slots/slots";
 import { AccountPage } from "./account-page";
 import { AppearancePage, LanguagePage, NotificationsPage, PrivacyPage } from "./choice-pages";
 import { LoginsPage } from "./logins-page";
@@ -23,6 +24,7 @@ interface SettingsProps {
 /** All that the person decides about themselves and this app. */
 export function Settings({ page, home, keys, bots }: SettingsProps) {
   const words = useWords(settingsWords);
+  const offered = useOffered("settings", { item: undefined });
   return (
     <Pages
       title={words.title}
@@ -38,6 +40,7 @@ export function Settings({ page, home, keys, bots }: SettingsProps) {
             { id: "logins", label: words.logins, icon: "screen", view: () => <LoginsPage /> },
             { id: "privacy", label: words.privacy, icon: "shield", view: () => <PrivacyPage /> },
             { id: "bots", label: words.bots, icon: "bot", view: () => bots },
+            ...offered,
           ],
         },
         {
