@@ -226,6 +226,12 @@ public final class Realtime: SessionService, Sendable {
         return census
     }
 
+    /// Sends an event to the open sessions of all people on this node.
+    public func tellPeople(_ kind: EventKind, _ body: JSON) {
+        let event = StreamEvent(kind: kind, body: body.encoded())
+        for loop in loops { loop.executor.eventLoop.execute { loop.sessions.tellPeople(event) } }
+    }
+
     // MARK: Stopping
 
     /// Takes no sessions and tells every client to come back elsewhere, `perSecond` of them a second on each loop. The sessions

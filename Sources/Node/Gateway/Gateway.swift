@@ -25,6 +25,8 @@ public struct GatewayConfiguration: Sendable {
     public var unsentByteLimit = 1 << 20
     /// In batch mode payloads are collected for at most this long (protocol 10.4).
     public var batchWindow = TimeAmount.milliseconds(5)
+    /// Whether connections from an address are refused.
+    public var isBanned: @Sendable (ClientAddress) -> Bool = { _ in false }
     /// The limit on a connection's payloads; asked for when it opens.
     public var payloadLimit: @Sendable () -> RateWindow.Rule = { GatewayConnectionState.Limits().payloads }
 

@@ -318,6 +318,12 @@ final class LoopSessions {
         transport?.close(ending.closeCode)
     }
 
+    func tellPeople(_ event: StreamEvent) {
+        for session in sessions.values where session.phase == .ready && !session.identity.isBot {
+            session.dispatch(event)
+        }
+    }
+
     private func remove(_ session: Session) {
         guard session.phase != .ended else { return }
         // A session whose move from another node is not settled may live on there.

@@ -166,6 +166,8 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
         switch part {
         case .head(let head):
             switch WebSocketHandshake(head) {
+            case .accept where gateway.configuration.isBanned(clientAddress(context, head)):
+                refuse(context, .forbidden)
             case .accept(let key):
                 handshake = (head, key)
                 state.head(isLast: false, at: .now())
