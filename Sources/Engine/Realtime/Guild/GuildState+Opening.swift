@@ -52,6 +52,7 @@ extension GuildState {
             }
         }
         writer.endArray()
+        writeActiveThreads(for: userID, to: &writer)
         for name in Self.emptyLists { writer.emptyListField(name) }
         writer.endObject()
         return (visibility, writer.bytes)
@@ -63,11 +64,13 @@ extension GuildState {
         let arrival = Snowflake.lowest(atMilliseconds: member.joinedAt.milliseconds)
         return GuildMentions(
             since: arrival,
-            channels: newestMentions.filter { $0.value > arrival && visibility.contains($0.key) }.map(\.key))
+            channels: newestMentions.filter {
+                $0.value > arrival && (visibility.contains($0.key) || follows(userID, thread: $0.key, in: visibility))
+            }.map(\.key))
     }
 
     private static let emptyLists: [StaticString] = [
-        "threads", "voice_states", "stage_instances", "guild_scheduled_events", "soundboard_sounds",
+        "voice_states", "stage_instances", "guild_scheduled_events", "soundboard_sounds",
     ]
 
     /// In a large guild: the member's own, and everyone with a presence if these are shown.
