@@ -25,17 +25,15 @@ import Testing
         "/voice/regions",
     ]
     private static let forModerators = [
-        "/guilds/3/webhooks", "/guilds/3/integrations", "/guilds/3/auto-moderation/rules", "/channels/5/webhooks",
+        "/guilds/3/integrations", "/guilds/3/templates",
     ]
 
     @Test func whatThereIsNoneOfIsAnEmptyList() async throws {
-        try await TestNode.run(owners: Self.owners([.manageGuild, .manageWebhooks])) { node in
+        try await TestNode.run(owners: Self.owners(.manageGuild)) { node in
             for path in Self.open + Self.forModerators {
                 let answer = try await node.client.send("GET", "/api/v10" + path, as: "bot 7")
                 #expect(answer.status == 200 && answer.text == "[]", "\(path)")
             }
-            let threads = try await node.client.send("GET", "/api/v10/guilds/3/threads/active", as: "bot 7")
-            #expect(try JSON.parse(threads.body) == ["threads": [], "members": []])
         }
     }
 

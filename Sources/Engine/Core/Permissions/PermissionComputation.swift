@@ -18,9 +18,10 @@ public enum PermissionComputation {
     ///   - guildID: also the id of the overwrite of `@everyone`.
     ///   - roles: the member's roles; asked by membership only.
     ///   - isTimedOut: whether a time-out of the member is running.
+    ///   - inThread: whether they are for a thread of the channel, where SEND_MESSAGES follows SEND_MESSAGES_IN_THREADS.
     public static func inChannel(
         base: Permissions, guildID: GuildID, memberID: UserID, hasRole: (RoleID) -> Bool, overwrites: [Overwrite],
-        isTimedOut: Bool
+        isTimedOut: Bool, inThread: Bool = false
     ) -> Permissions {
         if base.contains(.administrator) { return .all }
         var permissions = base
@@ -53,6 +54,10 @@ public enum PermissionComputation {
         }
         // ADMINISTRATOR counts in roles only: an overwrite cannot make one.
         permissions.remove(.administrator)
+        if inThread {
+            permissions.remove(.sendMessages)
+            if permissions.contains(.sendMessagesInThreads) { permissions.insert(.sendMessages) }
+        }
         return finish(permissions, isTimedOut: isTimedOut)
     }
 

@@ -1,5 +1,8 @@
 /// The state that a thread has beyond that of a channel.
 public struct ThreadDetails: Sendable, Equatable {
+    /// HAS_THREAD, the flag of a message at which a thread was started.
+    public static let starterFlag = 1 << 5
+
     public var createdAt: Timestamp
     /// The last change of `isArchived` or `idleMinutes`, or else the creation.
     public var changedAt: Timestamp

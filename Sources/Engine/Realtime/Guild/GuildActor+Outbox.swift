@@ -62,7 +62,10 @@ extension GuildActor {
     func carryOutPurge(_ entry: OutboxEntry) async {
         guard case .purge(let purge)? = GuildNotice(entry) else { return }
         do {
-            let channels = home.state?.isDeleted == false ? home.state?.orderedChannels ?? [] : []
+            let threads =
+                home.state?.threads.all.values.filter { $0.lastMessageID.map { $0.timestamp >= purge.since } ?? false }
+                ?? []
+            let channels = home.state?.isDeleted == false ? (home.state?.orderedChannels ?? []) + threads : []
             for channel in channels where channel.kind.holdsMessages {
                 do {
                     try await services.channel(channel.id)

@@ -57,7 +57,14 @@ extension GuildActor {
                 shown?.sequence ?? 0, epoch: shown?.epoch, in: channelID, guildID: guildID,
                 limit: ChannelEvents.pageLimit)
             let bodies = try await services.renderer.renderEach(page, guildID: guildID)
-            return home.succession.correction(of: channelID, shown: shown, page: page, bodies: bodies)
+            var correction = home.succession.correction(of: channelID, shown: shown, page: page, bodies: bodies)
+            // No session has a thread among its visible channels.
+            if let missed = correction?.missed, let audience = home.state?.audience(of: channelID) {
+                correction?.missed = missed.map {
+                    StreamEvent(kind: $0.kind, body: $0.body, audience: audience, intents: $0.intents, mark: $0.mark)
+                }
+            }
+            return correction
         } catch { return nil }
     }
 }

@@ -26,6 +26,7 @@ distributed actor GuildActor: KeyedActor {
         slot = address.slot
         performed = PerformedKeys(at: loop.services.clock.milliseconds)
         loop.guilds[home.guildID] = home
+        home.watchIdleThreads()
     }
 
     var services: RealtimeServices { loop.services }
@@ -56,7 +57,7 @@ distributed actor GuildActor: KeyedActor {
                 let bans = try await allBans(of: id, services)
                 services.users.remember(loaded.members.map(\.user))
                 version = loaded.version
-                owing = try await services.channelReads.withVoids(among: loaded.channels.map(\.id))
+                owing = try await services.channelReads.withVoids(among: (loaded.channels + loaded.threads).map(\.id))
                 state = GuildState(loaded, invites: invites, bans: bans)
             } else {
                 state = nil
@@ -172,7 +173,12 @@ distributed actor GuildActor: KeyedActor {
             guard home.state == nil else { throw .missingAccess }
             return try GuildState.found(home.guildID, command, planning)
         }
-        guard let plan = try home.state?.plan(command, planning) else { throw .unknownGuild }
+        guard var plan = try home.state?.plan(command, planning) else { throw .unknownGuild }
+        if command.operation.needsUpgradedCluster, services.system.hasOwner(olderThan: WireVersion(rawValue: 3)) {
+            throw APIError(status: 503, code: 0, message: "This needs an upgrade of every node of the cluster.")
+        }
+        let entries = try home.state?.auditEntries(for: plan.changes, GuildRequest(command, planning)) ?? []
+        plan.changes += entries.map(GuildChange.audited)
         return plan
     }
 
@@ -188,7 +194,7 @@ distributed actor GuildActor: KeyedActor {
     private func settle(_ plan: GuildPlan, _ notices: [OutboxEntry]) async {
         for change in plan.changes {
             switch change {
-            case .channelCreated(let channel):
+            case .channelCreated(let channel), .threadCreated(let channel):
                 services.channels.learn(channel.id, ChannelLocation(guildID: home.guildID))
             case .guildCreated(let founding):
                 for channel in founding.channels {
@@ -206,6 +212,14 @@ distributed actor GuildActor: KeyedActor {
             Task.detached { await services.hint(people) }
         }
         for entry in notices { await carryOutPurge(entry) }
+        for (channelID, errand) in plan.errands {
+            do {
+                _ = try await services.system.invoke(
+                    GuildCalls.errand, on: ChannelLocation(guildID: home.guildID).address(of: channelID), errand)
+            } catch {
+                services.logger.warning("channel \(channelID) could not finish a change of its guild: \(error)")
+            }
+        }
     }
 
     /// Returns when everybody who listens has applied what was published.

@@ -17,6 +17,9 @@ enum GuildCalls {
     /// Something waits in the outbox; answered when it has been looked at.
     static let outbox = ActorCall<GuildActor, Nothing, Nothing>(number: 12, isIdempotent: true)
 
+    /// A guild has work for one of its channels.
+    static let errand = ActorCall<ChannelActor, ChannelErrand, Nothing>(number: 80, since: WireVersion(rawValue: 3))
+
     /// Tells the actor system what each call does.
     static func register(in system: ClusterActorSystem) {
         system.register(unwatch) { guild, ended, respond in
@@ -34,6 +37,14 @@ enum GuildCalls {
         system.register(presence) { guild, presence, respond in
             guild.receive(presence.presence)
             respond(Nothing())
+        }
+        system.register(errand) { channel, errand, respond in
+            Task {
+                do {
+                    try await channel.run(errand)
+                    respond(Nothing())
+                } catch { respond.fail(error) }
+            }
         }
         system.register(outbox) { guild, _, respond in
             Task {

@@ -35,6 +35,16 @@ package enum GuildChange: Sendable, Equatable {
     case inviteUsed(code: String)
     case inviteDeleted(code: String)
 
+    case threadCreated(Channel)
+    case threadUpdated(Channel)
+    case threadDeleted(ChannelID)
+    case threadJoined(ChannelID, [UserID], at: Timestamp)
+    case threadLeft(ChannelID, UserID)
+
+    /// Made, or changed.
+    case ruleChanged(ModerationRule)
+    case ruleDeleted(ModerationRule)
+    case safetyChanged(GuildSafety)
     case audited(AuditEntry)
 }
 

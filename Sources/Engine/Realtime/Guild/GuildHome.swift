@@ -18,6 +18,9 @@ final class GuildHome: Conversation, @unchecked Sendable {
     /// Counts the changes of the guild that were committed; stored with them.
     private(set) var version: UInt64
     private(set) var watchers: GuildWatchers
+    /// Whether a look for idle threads is scheduled.
+    var isWatchingThreads = false
+    private lazy var followUps = FollowUps(of: guildID, services: loop.services)
 
     init(guildID: GuildID, epoch: Epoch, state: GuildState?, version: UInt64, loop: RealtimeLoop) {
         self.guildID = guildID
@@ -69,11 +72,20 @@ final class GuildHome: Conversation, @unchecked Sendable {
     func apply(_ plan: GuildPlan) {
         if state == nil, case .guildCreated(let founding)? = plan.changes.first { state = GuildState(founding) }
         version += 1
-        let events = state?.apply(plan.changes, at: .now()) ?? []
+        let sights = state?.threadSights(before: plan.changes, listens: watchers.contains) ?? [:]
+        var events = state?.apply(plan.changes, at: .now()) ?? []
+        events += state?.threadSyncs(since: sights) ?? []
         for event in events + plan.events { publish(event, .version(version)) }
         for change in plan.changes {
             if case .memberRemoved(let userID) = change { watchers.forget(userID) }
         }
+        watchIdleThreads()
+    }
+
+    /// Queues a command to the guild itself.
+    func followUp(_ operation: GuildOperation, by caller: Caller, body: JSON = .null) {
+        followUps.add(
+            GuildCommand(caller: caller, idempotencyKey: .random(in: 1 ... .max), operation: operation, body: body))
     }
 
     func publish(_ event: GuildEvent, _ mark: StreamMark? = nil) {
@@ -96,7 +108,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
         return try state?.checkedPermissions(of: userID, in: channelID, at: .now()) ?? []
     }
 
-    func channel(_ id: ChannelID) -> Channel? { state?.channels[id] }
+    func channel(_ id: ChannelID) -> Channel? { state?.channel(id) }
 
     func participant(_ id: UserID) -> Participant? {
         guard let user = state?.members[id]?.user else { return nil }
@@ -108,10 +120,8 @@ final class GuildHome: Conversation, @unchecked Sendable {
     func emoji(_ id: EmojiID) -> GuildEmoji? { state?.emojis[id] }
 
     func checkMaySend(_ userID: UserID) throws(APIError) {
-        let now = Timestamp.now()
         // An edit and joining a reaction need no permission that a time-out takes away.
-        guard state?.isTimedOut(userID, at: now) != true else { throw .missingPermissions }
-        guard state?.isNewcomer(userID, at: now) != true else { throw .verificationTooHigh }
+        if let refusal = state?.silence(of: userID, at: .now()) { throw refusal }
     }
 
     func publish(_ kind: EventKind, body: [UInt8], in channelID: ChannelID, _ entry: LogMark?) {
@@ -120,7 +130,8 @@ final class GuildHome: Conversation, @unchecked Sendable {
                 ChannelHead(channelID: channelID, sequence: entry.sequence, epoch: epoch), kind,
                 messageID: entry.messageID)
         }
-        publish(GuildEvent(kind, body: body, audience: .viewers(of: channelID)), mark)
+        if state?.threads[channelID] != nil { count(kind, body: body, inThread: channelID) }
+        publish(GuildEvent(kind, body: body, audience: state?.audience(of: channelID) ?? .nobody), mark)
     }
 
     func advanced(_ channelID: ChannelID, lastMessageID: MessageID?, lastSequence: SequenceNumber, epoch: Epoch) {

@@ -6,6 +6,13 @@ enum GuildLimits {
     static let children = 50
     /// Overwrites of one channel.
     static let overwrites = 400
+    /// Archived ones too, since all are held in memory.
+    static let threads = 50_000
+    static let activeThreads = 1_000
+    /// Members of one thread.
+    static let threadMembers = 1_000
+    /// Members of all threads together.
+    static let threadMemberships = 1_000_000
     static let emojis = 500
     static let invites = 1000
     static let bans = 100_000

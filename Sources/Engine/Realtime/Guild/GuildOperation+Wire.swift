@@ -16,7 +16,7 @@ extension GuildOperation: WireCodable {
         // Since version 2.
         case listEmojis, emoji, createEmoji, updateEmoji, deleteEmoji
         // Since version 3.
-        case access, record, publish
+        case access, record, publish, thread, safety
     }
 
     public func encode(to writer: inout WireWriter) {
@@ -65,6 +65,13 @@ extension GuildOperation: WireCodable {
         case .addBot(let userID, let permissions):
             userID.encode(to: &writer)
             writer.unsigned(permissions.rawValue)
+        case .thread(let operation, let id, let target):
+            writer.byte(operation.rawValue)
+            writer.value(id)
+            writer.optional(target)
+        case .safety(let operation, let rule):
+            writer.byte(operation.rawValue)
+            writer.optional(rule)
         case .access(let scope):
             writer.value(scope)
         case .publish(let kind, let needed, let channelID):
@@ -75,8 +82,7 @@ extension GuildOperation: WireCodable {
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
-        let raw = try reader.byte()
-        guard let number = Number(rawValue: raw) else { throw .unknownCase(UInt64(raw)) }
+        let number: Number = try Self.numbered(&reader)
         switch number {
         case .create: self = .create
         case .get: self = .get(withCounts: try reader.bool())
@@ -125,10 +131,18 @@ extension GuildOperation: WireCodable {
         case .deleteEmoji: self = .deleteEmoji(try reader.value())
         case .access: self = .access(try reader.value())
         case .record: self = .record
+        case .thread: self = .thread(try Self.numbered(&reader), try reader.value(), target: try reader.optional())
+        case .safety: self = .safety(try Self.numbered(&reader), rule: try reader.optional())
         case .publish:
-            guard let kind = EventKind(rawValue: try reader.byte()) else { throw .malformed("no such event") }
-            self = .publish(kind, to: Permissions(rawValue: try reader.unsigned()), in: try reader.optional())
+            self = .publish(
+                try Self.numbered(&reader), to: Permissions(rawValue: try reader.unsigned()), in: try reader.optional())
         }
+    }
+
+    private static func numbered<Case: RawRepresentable<UInt8>>(_ reader: inout WireReader) throws(WireError) -> Case {
+        let raw = try reader.byte()
+        guard let known = Case(rawValue: raw) else { throw .unknownCase(UInt64(raw)) }
+        return known
     }
 
     private var number: Number {
@@ -178,6 +192,8 @@ extension GuildOperation: WireCodable {
         case .access: .access
         case .record: .record
         case .publish: .publish
+        case .thread: .thread
+        case .safety: .safety
         }
     }
 }

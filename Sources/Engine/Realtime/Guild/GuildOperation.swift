@@ -80,6 +80,9 @@ public enum GuildOperation: Sendable, Equatable {
     case record
     /// Body: an event for the holders of permissions, in a channel or in the guild. No permission is checked.
     case publish(EventKind, to: Permissions, in: ChannelID?)
+
+    case thread(ThreadOperation, Snowflake, target: Snowflake? = nil)
+    case safety(SafetyOperation, rule: Snowflake? = nil)
 }
 
 /// One request to a guild.
@@ -100,9 +103,20 @@ extension GuildOperation: CommandOperation {
     /// The key is stored with the change (`PerformedCommand`), and a repeat gets the answer of the first try.
     public var needsKeyToRepeat: Bool { !isRead }
 
+    /// Whether it stores something that a node of wire version 2 could not load, or would not enforce.
+    var needsUpgradedCluster: Bool {
+        switch self {
+        case .thread(.start, _, _), .safety(.createRule, _), .safety(.updateSettings, _), .safety(.beginLockdown, _):
+            true
+        default: false
+        }
+    }
+
     /// Whether it never changes anything.
     var isRead: Bool {
         switch self {
+        case .thread(let operation, _, _): operation.isRead
+        case .safety(let operation, _): operation.isRead
         case .get, .summary, .listChannels, .channel, .member, .listMembers, .searchMembers, .listBans, .getBan,
             .listRoles, .listEmojis, .emoji, .invite, .listInvites, .access, .publish:
             true

@@ -14,6 +14,8 @@ package struct GuildPlan: Sendable, Equatable {
     var purge: MessagePurge?
     /// Events that tell of nothing stored. They follow those of the changes.
     var events: [GuildEvent] = []
+    /// Work for channels, once the changes are in force.
+    var errands: [ChannelID: ChannelErrand] = [:]
 
     init(changes: [GuildChange] = [], reply: CommandReply, purge: MessagePurge? = nil) {
         self.changes = changes

@@ -10,7 +10,10 @@ extension GuildState {
 
     /// Returns a member's permissions in a channel at a given time; empty for non-members and for channels that do not exist.
     mutating func permissions(of userID: UserID, in channelID: ChannelID, at now: Timestamp) -> Permissions {
-        guard let place = members.index(forKey: userID), let index = slots.index(of: channelID) else { return [] }
+        guard let index = slots.index(of: channelID) else {
+            return self.permissions(of: userID, inThread: channelID, at: now)
+        }
+        guard let place = members.index(forKey: userID) else { return [] }
         let access = accessClass(members.values[place].access)
         let permissions = access.permissions[index]
         guard members.values[place].member.isTimedOut(at: now), !access.base.contains(.administrator) else {
@@ -23,7 +26,7 @@ extension GuildState {
     package mutating func checkedPermissions(
         of userID: UserID, in channelID: ChannelID, at now: Timestamp
     ) throws(APIError) -> Permissions {
-        guard channels.index(forKey: channelID) != nil else { throw .unknownChannel }
+        guard channels.index(forKey: channelID) != nil || threads[channelID] != nil else { throw .unknownChannel }
         let permissions = permissions(of: userID, in: channelID, at: now)
         guard permissions.contains(.viewChannel) else { throw .missingAccess }
         return permissions

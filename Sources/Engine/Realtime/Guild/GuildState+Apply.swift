@@ -7,6 +7,7 @@ extension GuildState {
     package mutating func apply(_ changes: [GuildChange], at now: Timestamp) -> [GuildEvent] {
         var events: [GuildEvent] = []
         for change in changes { events += apply(change, at: now) }
+        threads.forgetViewers()
         pruneClasses()
         return events
     }
@@ -63,6 +64,17 @@ extension GuildState {
             }
             return []
         case .inviteDeleted(let code): return delete(invite: code, at: now)
+        case .threadCreated(let thread): return create(thread: thread)
+        case .threadUpdated(let thread): return update(thread: thread)
+        case .threadDeleted(let id): return delete(thread: id)
+        case .threadJoined(let id, let users, let moment): return join(thread: id, users, at: moment)
+        case .threadLeft(let id, let userID): return leave(thread: id, userID)
+        case .ruleChanged(let rule): return [apply(rule, isDeleted: false)]
+        case .ruleDeleted(let rule): return [apply(rule, isDeleted: true)]
+        case .safetyChanged(let changed):
+            // Its audit entry is its event.
+            safety = changed
+            return []
         case .audited(let entry): return [auditEvent(entry)]
         }
     }
@@ -120,6 +132,7 @@ extension GuildState {
 
     private mutating func delete(channel id: ChannelID) -> [GuildEvent] {
         guard let old = channels[id] else { return [] }
+        for thread in threads.all.values where thread.parentID == id { forget(thread: thread.id) }
         return changingAccess(of: memberIDs) { state in
             if let index = state.removeChannel(id) { state.recomputeAccess(at: index) }
             state.refreshAccess(in: old)
@@ -220,12 +233,13 @@ extension GuildState {
         guard let user = members[userID]?.user else { return [] }
         removeMember(userID)
         removeOverwrites(of: userID)
+        let departures = threads.joined[userID, default: []].sorted().flatMap { leave(thread: $0, userID) }
         return [
             GuildEvent(
                 .guildDelete, body: goneBody(), audience: .users([userID]), subject: userID,
                 control: .memberRemoved(userID)),
             userEvent(.guildMemberRemove, user),
-        ]
+        ] + departures
     }
 
     private func memberEvent(_ kind: EventKind, of userID: UserID) -> GuildEvent {

@@ -50,7 +50,7 @@ extension GuildState {
         let ban = Ban(guildID: guild.id, userID: userID, reason: request.reason, createdAt: request.now)
         let purge = seconds ?? days.map { $0 * 86_400 } ?? 0
         // Ids run ahead of the clock for minutes after a node's restart, and messages are found by theirs.
-        let newest = channels.values.compactMap(\.lastMessageID).max()
+        let newest = channelsAndThreads.compactMap(\.lastMessageID).max()
         let end = max(request.now, newest?.timestamp ?? request.now)
         return GuildPlan(
             changes: [.banAdded(ban, user: user, by: actor.userID)] + (target == nil ? [] : departure(of: userID)),

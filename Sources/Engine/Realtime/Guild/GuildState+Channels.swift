@@ -17,7 +17,7 @@ extension GuildState {
         _ id: ChannelID, _ request: GuildRequest, _ actor: GuildActing
     ) throws(APIError) -> GuildPlan {
         _ = try checkedPermissions(of: actor.userID, in: id, at: request.now)
-        return GuildPlan(reply: .ok { channels[id]?.write(to: &$0) })
+        return GuildPlan(reply: .ok { channel(id)?.write(to: &$0) })
     }
 
     func createChannel(_ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {

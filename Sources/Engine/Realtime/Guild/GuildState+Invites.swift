@@ -6,6 +6,7 @@ extension GuildState {
         _ code: String, to channelID: ChannelID, _ request: GuildRequest, _ actor: GuildActing
     ) throws(APIError) -> GuildPlan {
         let held = try checkedPermissions(of: actor.userID, in: channelID, at: request.now)
+        guard threads[channelID] == nil else { throw .wrongChannelKind }
         guard held.contains(.createInstantInvite) else { throw .missingPermissions }
         var reader = request.reader
         let invite = Invite(
@@ -46,7 +47,7 @@ extension GuildState {
         if isMember(request.callerID) {
             return GuildPlan(reply: .ok { write(invite, to: &$0, request, counts: false) })
         }
-        guard !guild.features.contains("INVITES_DISABLED") else { throw .invitesPaused }
+        guard !guild.features.contains("INVITES_DISABLED"), safety.lockdownFrom == nil else { throw .invitesPaused }
         guard let user = request.planning.users[request.callerID] else { throw .unauthorized }
         guard members.count < Guild.maximumMembers else {
             throw APIError(status: 400, code: 30031, message: "Maximum number of members reached")

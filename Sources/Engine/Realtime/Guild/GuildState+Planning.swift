@@ -30,6 +30,7 @@ extension GuildState {
         case .create: throw .missingAccess
         case .invite(let code, let withCounts): return try showInvite(code, withCounts: withCounts, request)
         case .acceptInvite(let code): return try acceptInvite(code, request)
+        case .thread(let operation, let id, let target): return try plan(operation, id, target: target, request)
         case .record:
             guard let entry = AuditEntry(json: command.body) else { throw .internalFailure }
             return GuildPlan(changes: [.audited(entry)], reply: .nothing)
@@ -42,7 +43,8 @@ extension GuildState {
         }
         let actor = try actor(of: request)
         switch command.operation {
-        case .create, .invite, .acceptInvite, .record, .publish: throw .missingAccess
+        case .create, .invite, .acceptInvite, .record, .publish, .thread: throw .missingAccess
+        case .safety(let operation, let rule): return try plan(operation, rule: rule, request, actor)
         case .access(let scope): return try showAccess(scope, request, actor)
         case .get(let withCounts): return showGuild(withCounts: withCounts)
         case .summary(let withCounts): return summary(for: actor, withCounts: withCounts)
@@ -54,6 +56,8 @@ extension GuildState {
         case .channel(let id): return try showChannel(id, request, actor)
         case .createChannel: return try createChannel(request, actor)
         case .reorderChannels: return try reorderChannels(request, actor)
+        case .updateChannel(let id) where threads[id] != nil: return try updateThread(id, request)
+        case .deleteChannel(let id) where threads[id] != nil: return try deleteThread(id, request)
         case .updateChannel(let id): return try updateChannel(id, request, actor)
         case .deleteChannel(let id): return try deleteChannel(id, request, actor)
         case .setOverwrite(let id, let target): return try setOverwrite(of: target, in: id, request, actor)

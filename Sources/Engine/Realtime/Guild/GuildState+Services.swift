@@ -11,9 +11,9 @@ extension GuildState {
         switch scope {
         case .none: break
         case .one(let id):
-            guard let channel = channels[id] else { throw .unknownChannel }
+            guard let channel = channel(id) else { throw .unknownChannel }
             (shown, ids) = (channel, [id])
-        case .all: ids = Array(channels.keys)
+        case .all: ids = Array(channels.keys) + threads.all.keys
         }
         let (userID, now) = (actor.userID, request.now)
         return GuildPlan(
@@ -21,7 +21,7 @@ extension GuildState {
                 writer.beginObject()
                 if let member = fullBody(of: userID) { writer.field("member", raw: member) }
                 writer.field("owner", actor.isOwner)
-                writer.field("silenced", isTimedOut(userID, at: now) || isNewcomer(userID, at: now))
+                writer.field("silenced", silence(of: userID, at: now) != nil)
                 writer.field("locale", guild.preferredLocale)
                 writer.field("permissions", actor.permissions)
                 if let shown {

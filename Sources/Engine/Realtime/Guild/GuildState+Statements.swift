@@ -16,7 +16,7 @@ extension GuildState {
 
         case .channelCreated(let channel): Self.insertion(of: channel, guild.id)
         case .channelUpdated(let channel): [.updateChannel(channel)] + overwriteStatements(for: channel)
-        case .channelDeleted(let id): [.deleteChannel(id, guildID: guild.id)]
+        case .channelDeleted(let id), .threadDeleted(let id): [.deleteChannel(id, guildID: guild.id)]
 
         case .roleCreated(let role): [.insertRole(role)]
         case .roleUpdated(let role): [.updateRole(role)]
@@ -28,7 +28,9 @@ extension GuildState {
 
         case .memberAdded(let member, _): [.insertMember(member)]
         case .memberUpdated(let member): [.updateMember(member)]
-        case .memberRemoved(let userID): [.deleteMember(userID, guildID: guild.id)]
+        case .memberRemoved(let userID):
+            [.deleteMember(userID, guildID: guild.id)]
+                + (threads.joined[userID].map { [Statement.deleteThreadMember(userID, of: $0.sorted())] } ?? [])
         case .userChanged: []
 
         case .banAdded(let ban, _, let moderator): [.insertBan(ban, by: moderator)]
@@ -37,6 +39,17 @@ extension GuildState {
         case .inviteCreated(let invite): [.insertInvite(invite)]
         case .inviteUsed(let code): [.useInvite(code)]
         case .inviteDeleted(let code): [.deleteInvite(code)]
+        case .threadCreated(let thread):
+            [.insertChannel(thread), .putThread(thread)]
+                + (thread.thread?.members ?? [:]).map {
+                    Statement.insertThreadMember($0.key, of: thread.id, at: $0.value)
+                }
+        case .threadUpdated(let thread): [.updateChannel(thread), .putThread(thread)]
+        case .threadJoined(let id, let users, let moment): users.map { .insertThreadMember($0, of: id, at: moment) }
+        case .threadLeft(let id, let userID): [.deleteThreadMember(userID, of: [id])]
+        case .ruleChanged(let rule): [.putRule(rule)]
+        case .ruleDeleted(let rule): [.deleteRule(rule)]
+        case .safetyChanged(let safety): [.putSafety(safety, of: guild.id)]
         case .audited(let entry): [.insertAuditEntry(entry)]
         }
     }

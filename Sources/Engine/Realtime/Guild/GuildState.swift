@@ -28,6 +28,12 @@ package struct GuildState {
 
     /// The newest message that notified anybody, of the channels that have one.
     var newestMentions: [ChannelID: MessageID] = [:]
+    var threads = ThreadTable()
+    /// The moderation rules, oldest first.
+    var filters: [RuleFilter] = []
+    var safety = GuildSafety()
+    /// When new members last wrote. Not stored.
+    var lastSends: [UserID: Timestamp] = [:]
 
     /// Numbers of the channels in sets and tables.
     var slots = ChannelSlots()
@@ -56,6 +62,9 @@ package struct GuildState {
         for invite in invites { self.invites[invite.code] = invite }
         for ban in bans { self.bans[ban.userID] = ban }
         absentTimeOuts = loaded.absentTimeOuts
+        for thread in loaded.threads { threads.insert(thread) }
+        filters = loaded.rules.map(RuleFilter.init)
+        safety = loaded.safety
     }
 
     /// The guild that a founding makes.
@@ -69,9 +78,11 @@ package struct GuildState {
 
     var id: GuildID { guild.id }
 
+    var channelsAndThreads: some Sequence<Channel> { [channels.values, threads.all.values].joined() }
+
     /// Where the channels' logs stand; of those that have one.
     package var heads: [ChannelHead] {
-        channels.values.filter { $0.lastSeq > 0 }.map { channel in
+        channelsAndThreads.lazy.filter { $0.lastSeq > 0 }.map { channel in
             ChannelHead(channelID: channel.id, sequence: channel.lastSeq, epoch: channel.epoch)
         }
     }
@@ -158,7 +169,7 @@ extension GuildState {
 
     /// Changes a channel in place where rights are not touched.
     mutating func withChannel(_ id: ChannelID, _ change: (inout Channel) -> Void) {
-        guard var channel = channels[id] else { return }
+        guard var channel = channels[id] else { return threads.modify(id, change) }
         change(&channel)
         channels[id] = channel
         bodies.forgetChannel(id)
@@ -189,6 +200,7 @@ extension GuildState {
         guard let entry = members.removeValue(forKey: userID) else { return }
         absentTimeOuts[userID] = entry.member.timedOutUntil
         botIDs.remove(userID)
+        lastSends[userID] = nil
         let place = memberIDs.place(for: userID)
         if place < memberIDs.count, memberIDs[place] == userID { memberIDs.remove(at: place) }
         setPresence(.offline(userID))
@@ -204,7 +216,11 @@ extension GuildState {
     package mutating func advance(
         _ id: ChannelID, lastMessageID: MessageID?, lastSequence: SequenceNumber, epoch: Epoch
     ) {
-        guard let index = channels.index(forKey: id) else { return }
+        guard let index = channels.index(forKey: id) else {
+            return threads.modify(id) {
+                ($0.lastMessageID, $0.lastSeq, $0.epoch) = (lastMessageID, lastSequence, epoch)
+            }
+        }
         channels.values[index].lastMessageID = lastMessageID
         channels.values[index].lastSeq = lastSequence
         channels.values[index].epoch = epoch

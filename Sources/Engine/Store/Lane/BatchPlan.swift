@@ -66,6 +66,9 @@ extension BatchPlan {
                     reactions.clear(channelID: channelID, messageID: id, emoji: nil)
                 }
                 deleting.append(position)
+                if let audit = entry.audit {
+                    control.append(Step(statement: .insertAuditEntry(audit), mutations: [position]))
+                }
                 reacting.append(position)
                 append(LoggedEntry(entry), at: position)
             case .reaction(let reaction, let entry):

@@ -61,6 +61,8 @@ public struct LogEntry: Sendable {
     public var messageID: MessageID?
     /// JSON of the event's `d`.
     public var payload: [UInt8]
+    /// Of a deletion by a moderator: stored in the same transaction.
+    public var audit: AuditEntry?
 
     public init(
         channelID: ChannelID, seq: SequenceNumber, epoch: Epoch, kind: EventKind, messageID: MessageID?,

@@ -19,7 +19,6 @@ CREATE TABLE thread_members (
     joined_at timestamptz NOT NULL,
     PRIMARY KEY (thread_id, user_id)
 );
-CREATE INDEX thread_members_user ON thread_members (user_id);
 
 CREATE TABLE audit_entries (
     guild_id bigint   NOT NULL REFERENCES guilds ON DELETE CASCADE,

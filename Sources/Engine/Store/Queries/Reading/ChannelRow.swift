@@ -8,6 +8,7 @@ enum ChannelRow {
         c.user_limit, c.recipients, c.owner_id, c.icon, c.last_pin_at, newest.id, newest.seq, newest.epoch, logged.seq,
         logged.epoch, f.last_message_id, f.seq, f.epoch
         """
+    static let count = 23
 
     /// The joins that the columns need besides `channels c`: the newest message, whose id and seq are the greatest (I2), the newest entry
     /// of the log, and the floor that the purge left. One probe of an index each.

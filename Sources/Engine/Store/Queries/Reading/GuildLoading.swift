@@ -5,6 +5,7 @@ public struct GuildLoading: Sendable {
     /// Bounds of what is read; the actor keeps a guild well below them.
     public static let roleLimit = 1_000
     public static let channelLimit = 2_000
+    public static let threadLimit = 100_000
     public static let overwriteLimit = 200_000
     public static let emojiLimit = 1_000
     public static let timeOutLimit = 100_000
@@ -26,7 +27,9 @@ public struct GuildLoading: Sendable {
             Statement(Queries.members, [.id(id), .int(Guild.maximumMembers)]),
             Statement(Queries.emojis, [.id(id), .int(Self.emojiLimit)]),
             Statement(Queries.timeOuts, [.id(id), .int(Self.timeOutLimit)]),
-            Statement(Queries.mentions, [.id(id), .int(Self.channelLimit)]),
+            Statement(Queries.mentions, [.id(id), .int(Self.channelLimit + Self.threadLimit)]),
+            Statement(ThreadRow.ofGuild, [.id(id), .int(Self.threadLimit)]), Statement(ThreadRow.members, [.id(id)]),
+            Statement(Queries.rules, [.id(id)]), Statement(Queries.safety, [.id(id)]),
         ])
         guard let row = answers[0].first else { return nil }
         var roles: [Role] = []
@@ -40,13 +43,25 @@ public struct GuildLoading: Sendable {
         for row in answers[6] { timeOuts[try row.id(0)] = try row.timestamp(1) }
         var mentions: [ChannelID: MessageID] = [:]
         for row in answers[7] { mentions[try row.id(0)] = try row.id(1) }
-        return LoadedGuild(
+        var loaded = LoadedGuild(
             guild: try GuildRow.read(row), roles: roles,
             channels: try channels(answers[2], overwrites: answers[3]), members: members, emojis: emojis,
             absentTimeOuts: timeOuts,
             inviteCount: try row.integer(.position(GuildRow.count)),
             banCount: try row.integer(.position(GuildRow.count + 1)),
             version: try row.integer(.position(GuildRow.count + 2)), newestMentions: mentions)
+        loaded.threads = try ThreadRow.read(answers[8], members: answers[9])
+        for row in answers[10] {
+            guard let json = try? JSON.parse(row.json(0)), let rule = ModerationRule(json: json) else {
+                throw .corrupt("moderation rule")
+            }
+            loaded.rules.append(rule)
+        }
+        if let row = answers[11].first {
+            guard let json = try? JSON.parse(row.json(0)) else { throw .corrupt("safety settings") }
+            loaded.safety = GuildSafety(json: json)
+        }
+        return loaded
     }
 
     /// Returns the preview that an invite shows, if the guild exists: the guild's row and the number of its members.
@@ -87,7 +102,7 @@ public struct GuildLoading: Sendable {
             "guildLoading.channels",
             """
             SELECT \(ChannelRow.columns) FROM channels c \(ChannelRow.heads)
-            WHERE c.guild_id = $1 AND c.deleted_at IS NULL ORDER BY c.id LIMIT $2
+            WHERE c.guild_id = $1 AND c.deleted_at IS NULL AND c.kind NOT IN (10, 11, 12) ORDER BY c.id LIMIT $2
             """, [.int8, .int4])
 
         static let overwrites = PreparedQuery(
@@ -122,6 +137,12 @@ public struct GuildLoading: Sendable {
                 ORDER BY m.id DESC LIMIT 1) newest
             WHERE c.guild_id = $1 AND c.deleted_at IS NULL LIMIT $2
             """, [.int8, .int4])
+
+        static let rules = PreparedQuery(
+            "guildLoading.rules", "SELECT body FROM moderation_rules WHERE guild_id = $1 ORDER BY id", [.int8])
+
+        static let safety = PreparedQuery(
+            "guildLoading.safety", "SELECT body FROM guild_safety WHERE guild_id = $1", [.int8])
 
         static let preview = PreparedQuery(
             "guildLoading.preview",

@@ -19,6 +19,11 @@ public struct LoadedGuild: Sendable, Equatable {
     public var version: UInt64
     /// The newest message that mentions anybody, of the channels that have one.
     public var newestMentions: [ChannelID: MessageID]
+    /// By id, archived ones too, each with its members and the head of its log.
+    public var threads: [Channel] = []
+    /// By id.
+    public var rules: [ModerationRule] = []
+    public var safety = GuildSafety()
 
     public init(
         guild: Guild, roles: [Role], channels: [Channel], members: [GuildMember], emojis: [GuildEmoji] = [],
@@ -38,5 +43,5 @@ public struct LoadedGuild: Sendable, Equatable {
     }
 
     /// The latest epoch of an owner that has written to one of the channels; 0 where nobody has.
-    public var newestEpoch: Epoch { channels.lazy.map(\.epoch).max() ?? 0 }
+    public var newestEpoch: Epoch { [channels, threads].joined().map(\.epoch).max() ?? 0 }
 }

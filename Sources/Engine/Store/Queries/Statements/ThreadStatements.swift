@@ -14,6 +14,16 @@ extension Statement {
             ])
     }
 
+    /// Stores only a thread's counts, which must hold up to its `lastMessageID`.
+    public static func setThreadCounts(_ channel: Channel) -> Statement {
+        Statement(
+            Queries.setCounts,
+            [
+                .id(channel.id), .id(channel.lastMessageID), .int(channel.thread?.messageCount),
+                .int(channel.thread?.totalSent),
+            ])
+    }
+
     /// Adds a member to a thread, unless they are in it.
     public static func insertThreadMember(_ userID: UserID, of threadID: ChannelID, at moment: Timestamp) -> Statement {
         Statement(Queries.insertMember, [.id(threadID), .id(userID), .timestamp(moment)])
@@ -34,6 +44,11 @@ extension Statement {
             ON CONFLICT (id) DO UPDATE SET changed_at = $3, counted_up_to = $4, message_count = $5, total_sent = $6,
                 idle_minutes = $7, archived = $8, locked = $9, invitable = $10
             """, [.int8, .timestamptz, .timestamptz, .int8, .int8, .int8, .int4, .bool, .bool, .bool])
+
+        static let setCounts = PreparedQuery(
+            "threads.setCounts",
+            "UPDATE threads SET counted_up_to = coalesce($2, 0), message_count = $3, total_sent = $4 WHERE id = $1",
+            [.int8, .int8, .int8, .int8])
 
         static let insertMember = PreparedQuery(
             "threads.insertMember",

@@ -17,6 +17,20 @@ extension ChannelActor {
             options: options, reason: command.reason)
     }
 
+    /// The entry for a moderator's deletion of one message, or of several.
+    func deletionEntry(author: UserID? = nil, count: Int = 1, _ command: ChannelCommand) throws(APIError) -> AuditEntry?
+    {
+        try auditEntry(
+            author == nil ? .messageBulkDelete : .messageDelete, target: author ?? channelID, command,
+            options: ["channel_id": JSON(channelID), "count": .string(String(count))])
+    }
+
+    func pinEntry(_ isPinned: Bool, of id: MessageID, _ command: ChannelCommand) throws(APIError) -> AuditEntry? {
+        try auditEntry(
+            isPinned ? .messagePin : .messageUnpin, target: active[id]?.message?.authorID, command,
+            options: ["channel_id": JSON(channelID), "message_id": JSON(id)])
+    }
+
     /// Sends the event of a stored entry.
     func announce(_ entry: AuditEntry?) {
         guard let entry, let home, let event = home.state?.auditEvent(entry) else { return }

@@ -1,0 +1,165 @@
+/// Compiles the common part of Rust's regular expressions, which Discord's filters use. It refuses all other syntax.
+struct PatternParser {
+    struct Failure: Error {
+        let message: String
+        init(_ message: String) { self.message = message }
+    }
+
+    typealias Program = [TextPattern.Instruction]
+
+    private static let instructionLimit = 1_000
+    private static let depthLimit = 32
+    private static let tooLarge = Failure("The pattern is too large.")
+
+    private var rest: ArraySlice<Unicode.Scalar>
+
+    static func program(of source: String) throws(Failure) -> Program {
+        var parser = PatternParser(rest: ArraySlice(source.unicodeScalars))
+        let program = try parser.alternatives(depth: 0)
+        guard parser.rest.isEmpty else { throw Failure("A ) closes no group.") }
+        return program
+    }
+
+    private mutating func skip(_ text: String) -> Bool {
+        guard rest.starts(with: text.unicodeScalars) else { return false }
+        rest.removeFirst(text.utf8.count)
+        return true
+    }
+
+    private mutating func alternatives(depth: Int) throws(Failure) -> Program {
+        guard depth <= Self.depthLimit else { throw Self.tooLarge }
+        var program = try sequence(depth: depth)
+        while skip("|") {
+            let other = try sequence(depth: depth)
+            program.insert(.fork(program.count + 2), at: 0)
+            program.append(.jump(other.count + 1))
+            program += other
+        }
+        guard program.count <= Self.instructionLimit else { throw Self.tooLarge }
+        return program
+    }
+
+    private mutating func sequence(depth: Int) throws(Failure) -> Program {
+        var program: Program = []
+        while let next = rest.first, next != "|", next != ")" {
+            var piece = try atom(depth: depth)
+            while let (least, most) = try repetition() {
+                // Laziness changes the length of a match, but not whether there is one.
+                _ = skip("?")
+                piece = try Self.repeating(piece, least: least, most: most)
+            }
+            program += piece
+        }
+        return program
+    }
+
+    private static func repeating(_ piece: Program, least: Int, most: Int?) throws(Failure) -> Program {
+        guard piece.count * (most ?? least + 1) <= instructionLimit else { throw tooLarge }
+        var program = Array(repeatElement(piece, count: least).joined())
+        guard let most else {
+            program.append(.fork(piece.count + 2))
+            return program + piece + [.jump(-piece.count - 1)]
+        }
+        for done in least..<most { program += [.fork((most - done) * (piece.count + 1))] + piece }
+        return program
+    }
+
+    private mutating func repetition() throws(Failure) -> (Int, Int?)? {
+        if skip("*") { return (0, nil) }
+        if skip("+") { return (1, nil) }
+        if skip("?") { return (0, 1) }
+        guard skip("{") else { return nil }
+        let least = number(digits: 3, radix: 10)
+        let most = skip(",") ? number(digits: 3, radix: 10) : least
+        guard let least, skip("}"), least <= most ?? least else {
+            throw Failure("A count must read {2}, {2,} or {2,5}, up to 999.")
+        }
+        return (least, most)
+    }
+
+    private mutating func number(digits: Int, radix: Int) -> Int? {
+        let text = rest.prefix(digits).prefix { Int(String($0), radix: radix) != nil }
+        rest.removeFirst(text.count)
+        return Int(String(String.UnicodeScalarView(text)), radix: radix)
+    }
+
+    private mutating func atom(depth: Int) throws(Failure) -> Program {
+        if skip("(?i)") { return [] }
+        if skip("(") {
+            guard skip("?:") || skip("?i:") || rest.first != "?" else {
+                throw Failure("Look-around, named groups and flags other than i are not supported.")
+            }
+            let inner = try alternatives(depth: depth + 1)
+            guard skip(")") else { throw Failure("A group is not closed.") }
+            return inner
+        }
+        if skip("^") || skip("\\A") { return [.atStart] }
+        if skip("$") || skip("\\z") { return [.atEnd] }
+        if skip("\\b") { return [.atWordEdge(true)] }
+        if skip("\\B") { return [.atWordEdge(false)] }
+        if skip(".") { return [.take(.init(ranges: ["\n"..."\n"], isNegated: true))] }
+        if skip("[") { return [.take(try set())] }
+        if let letter = classLetter() { return [.take(.init(classes: [letter]))] }
+        guard try repetition() == nil else { throw Failure("A repetition follows nothing.") }
+        let scalar = try literal().folded
+        return [.take(.init(ranges: [scalar...scalar]))]
+    }
+
+    private mutating func set() throws(Failure) -> TextPattern.ScalarSet {
+        var set = TextPattern.ScalarSet(isNegated: skip("^"))
+        repeat {
+            if skip("[") || skip("&&") || skip("--") || skip("~~") {
+                throw Failure("Nested classes are not supported.")
+            }
+            if let letter = classLetter() {
+                set.classes.append(letter)
+                continue
+            }
+            let low = try literal()
+            let high = rest.dropFirst().first != "]" && skip("-") ? try literal() : low
+            guard low <= high else { throw Failure("A range runs backwards.") }
+            set.ranges += Self.folded(low...high)
+        } while !skip("]")
+        return set
+    }
+
+    /// A range and the lower case of its letters, since texts are compared in lower case. An alphabet fits into 128 scalars.
+    private static func folded(_ range: ClosedRange<Unicode.Scalar>) -> [ClosedRange<Unicode.Scalar>] {
+        var ranges = [range]
+        for value in (range.lowerBound.value...range.upperBound.value).prefix(128) {
+            guard let lower = Unicode.Scalar(value)?.folded, !range.contains(lower) else { continue }
+            if let last = ranges.last, last.upperBound.value + 1 == lower.value {
+                ranges[ranges.count - 1] = last.lowerBound...lower
+            } else {
+                ranges.append(lower...lower)
+            }
+        }
+        return ranges
+    }
+
+    private mutating func classLetter() -> Unicode.Scalar? {
+        "dswDSW".unicodeScalars.first { skip("\\\($0)") }
+    }
+
+    private mutating func literal() throws(Failure) -> Unicode.Scalar {
+        let isEscaped = skip("\\")
+        guard let scalar = rest.popFirst() else { throw Failure("The pattern ends too early.") }
+        guard isEscaped else { return scalar }
+        switch scalar {
+        case "n": return "\n"
+        case "r": return "\r"
+        case "t": return "\t"
+        case "x", "u":
+            let hasBraces = skip("{")
+            guard let value = number(digits: hasBraces ? 6 : scalar == "x" ? 2 : 4, radix: 16), !hasBraces || skip("}"),
+                let named = Unicode.Scalar(value)
+            else { throw Failure("An escape names no character.") }
+            return named
+        default:
+            guard !scalar.isAlphanumeric, scalar != "<", scalar != ">" else {
+                throw Failure("\\\(scalar) is not supported.")
+            }
+            return scalar
+        }
+    }
+}

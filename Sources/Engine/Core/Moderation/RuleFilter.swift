@@ -1,0 +1,79 @@
+/// A moderation rule, compiled for matching.
+public struct RuleFilter: Sendable {
+    /// The reason why a rule applies. Both parts are nil for too many mentions.
+    public struct Match: Sendable, Equatable {
+        public var keyword: String?
+        public var content: String?
+    }
+
+    /// The steps that all rules together may spend on one message. Filters run on an event loop, which other guilds share.
+    public static let stepLimit = 2_000_000
+
+    public let rule: ModerationRule
+    private let keywords: KeywordTree
+    private let allowed: KeywordTree
+    private let patterns: [TextPattern]
+    private let domains: Set<String>
+
+    public init(_ rule: ModerationRule) {
+        self.rule = rule
+        keywords = KeywordTree(rule.keywords)
+        allowed = KeywordTree(rule.allowed)
+        patterns = rule.patterns.compactMap { try? TextPattern($0) }
+        domains = Set(rule.allowedDomains.map { $0.lowercased() })
+    }
+
+    /// Checks a text that mentions so many users and roles. The answer means nothing if `steps` has fallen below 0.
+    public func match(_ text: FoldedText, mentions: Int, steps: inout Int) -> Match? {
+        guard rule.trigger == .keyword else { return mentions > rule.mentionLimit ? Match() : nil }
+        if rule.blocksLinks, let link = text.link(outside: domains) { return Match(content: link) }
+        let reach = allowedReach(in: text, steps: &steps)
+        func counts(_ range: Range<Int>) -> Bool { reach.isEmpty || reach[range.lowerBound] < range.upperBound }
+        if let found = keywords.first(in: text, steps: &steps, where: { counts($1) }) {
+            return Match(keyword: found.keyword.text, content: text.excerpt(found.range))
+        }
+        for pattern in patterns {
+            guard let range = pattern.first(in: text, steps: &steps, where: counts) else { continue }
+            return Match(keyword: pattern.source, content: text.excerpt(range))
+        }
+        return nil
+    }
+
+    /// For each position, the furthest end of an allowed phrase that begins there or earlier. A wildcard reaches to the next space.
+    private func allowedReach(in text: FoldedText, steps: inout Int) -> [Int] {
+        guard !rule.allowed.isEmpty else { return [] }
+        var words = text.scalars.indices.map { $0..<$0 }
+        for word in text.scalars.split(whereSeparator: \.isSpace) {
+            for index in word.indices { words[index] = word.indices }
+        }
+        var reach = [Int](repeating: 0, count: words.count)
+        _ = allowed.first(in: text, steps: &steps) { keyword, range in
+            let start = keyword.isOpenAtStart ? words[range.lowerBound].lowerBound : range.lowerBound
+            let end = keyword.isOpenAtEnd ? words[range.upperBound - 1].upperBound : range.upperBound
+            reach[start] = max(reach[start], end)
+            return false
+        }
+        for index in reach.indices.dropFirst() { reach[index] = max(reach[index], reach[index - 1]) }
+        return reach
+    }
+}
+
+extension Message {
+    /// All that readers see of the message, a part on each line: content, embeds, components, poll, forwards and file names.
+    public var screenedText: String {
+        var parts = [content] + attachments.flatMap { [$0.filename, $0.description ?? ""] }
+        func gather(_ json: JSON) {
+            for element in json.arrayValue ?? [] { gather(element) }
+            for member in json.objectValue?.members ?? [] {
+                if let text = member.value.stringValue, Self.shownKeys.contains(member.key) { parts.append(text) }
+                gather(member.value)
+            }
+        }
+        for json in [embeds, components, poll ?? .null, snapshots] { gather(json) }
+        return parts.filter { !$0.isEmpty }.joined(separator: "\n")
+    }
+
+    private static let shownKeys: Set = [
+        "content", "title", "description", "name", "value", "text", "label", "placeholder", "url", "filename",
+    ]
+}

@@ -1,0 +1,27 @@
+import FluxCore
+
+/// Commands that a guild gives itself, such as a filter's time-out. They run one at a time, so that a flood of them cannot hold up a
+/// moderator's command. At most 1,000 wait; further ones are dropped.
+final class FollowUps {
+    private let queue: AsyncStream<GuildCommand>.Continuation
+
+    init(of guildID: GuildID, services: RealtimeServices) {
+        let (commands, queue) = AsyncStream.makeStream(of: GuildCommand.self, bufferingPolicy: .bufferingOldest(1_000))
+        self.queue = queue
+        Task { [weak services] in
+            for await command in commands {
+                do {
+                    _ = try await services?.guild(guildID).perform(command)
+                } catch let refusal as APIError where refusal.status < 500 {
+                    // The member, thread or rule has gone meanwhile.
+                } catch {
+                    services?.logger.warning("guild \(guildID) could not finish \(command.operation): \(error)")
+                }
+            }
+        }
+    }
+
+    deinit { queue.finish() }
+
+    func add(_ command: GuildCommand) { queue.yield(command) }
+}

@@ -1,0 +1,79 @@
+import FluxCore
+
+/// A value whose changes the audit log shows, by some keys of its object.
+protocol Audited {
+    static var auditedKeys: [String] { get }
+    var auditedObject: JSON { get }
+}
+
+extension Guild: Audited {
+    static let auditedKeys = [
+        "name", "description", "icon_hash", "splash_hash", "banner_hash", "owner_id", "afk_channel_id", "afk_timeout",
+        "system_channel_id",
+        "system_channel_flags", "rules_channel_id", "public_updates_channel_id", "verification_level",
+        "default_message_notifications",
+        "explicit_content_filter", "preferred_locale", "features",
+    ]
+    var auditedObject: JSON { .written { write(to: &$0, roles: []) } }
+}
+
+extension Channel: Audited {
+    static let auditedKeys = [
+        "name", "type", "topic", "nsfw", "parent_id", "rate_limit_per_user", "bitrate", "user_limit", "archived",
+        "locked",
+        "auto_archive_duration", "invitable",
+    ]
+    var auditedObject: JSON {
+        let object = JSON.written { write(to: &$0) }
+        let parts = [object.objectValue, object["thread_metadata"]?.objectValue]
+        return .object(JSONObject(parts.flatMap { $0?.members ?? [] }))
+    }
+}
+
+extension Overwrite: Audited {
+    static let auditedKeys = ["id", "type", "allow", "deny"]
+    var auditedObject: JSON { .written { write(to: &$0) } }
+}
+
+extension Role: Audited {
+    static let auditedKeys = ["name", "permissions", "color", "hoist", "mentionable", "icon_hash", "unicode_emoji"]
+    var auditedObject: JSON { .written { write(to: &$0) } }
+}
+
+extension GuildEmoji: Audited {
+    static let auditedKeys = ["name"]
+    var auditedObject: JSON { .written { write(to: &$0) } }
+}
+
+extension Member: Audited {
+    static let auditedKeys = ["nick", "mute", "deaf", "communication_disabled_until", "bypasses_verification"]
+    var auditedObject: JSON {
+        var object = JSON.written { write(to: &$0, user: nil) }.objectValue ?? JSONObject()
+        object["bypasses_verification"] = .bool(flags & Self.bypassesVerification != 0)
+        return .object(object)
+    }
+}
+
+extension Invite: Audited {
+    static let auditedKeys = ["code", "channel_id", "inviter_id", "uses", "max_uses", "max_age", "temporary"]
+    var auditedObject: JSON {
+        [
+            "code": .string(code), "channel_id": JSON(channelID), "inviter_id": inviterID.map { JSON($0) } ?? .null,
+            "uses": JSON(uses),
+            "max_uses": JSON(maxUses), "max_age": JSON(maxAge), "temporary": .bool(temporary),
+        ]
+    }
+}
+
+extension ModerationRule: Audited {
+    static let auditedKeys = [
+        "name", "event_type", "trigger_type", "trigger_metadata", "actions", "enabled", "exempt_roles",
+        "exempt_channels",
+    ]
+    var auditedObject: JSON { json }
+}
+
+extension GuildSafety: Audited {
+    static let auditedKeys = GuildSafety().json.objectValue?.members.map(\.key) ?? []
+    var auditedObject: JSON { json }
+}

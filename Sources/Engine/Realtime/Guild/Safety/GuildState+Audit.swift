@@ -1,0 +1,103 @@
+import FluxCore
+
+/// Derives audit entries from a plan's changes, so that no operation can forget its entry.
+extension GuildState {
+    /// An entry without its id, user and reason.
+    private struct Deed {
+        var action: AuditEntry.Action
+        var target: Snowflake?
+        var changes: [JSON] = []
+        var options = JSON.null
+    }
+
+    /// The entries to commit with a command's changes. Asked before these are applied.
+    func auditEntries(for changes: [GuildChange], _ request: GuildRequest) throws(APIError) -> [AuditEntry] {
+        let operation = request.command.operation
+        switch operation {
+        case .leave, .acceptInvite, .safety(.enforce, _), .thread(.archiveIdle, _, _), .thread(.reopen, _, _): return []
+        default: break
+        }
+        var entries: [AuditEntry] = []
+        for deed in changes.flatMap({ deeds(of: $0, operation) }) {
+            entries.append(
+                AuditEntry(
+                    id: try request.mint(), guildID: guild.id, action: deed.action, userID: request.callerID,
+                    targetID: deed.target,
+                    changes: deed.changes, options: deed.options, reason: request.reason))
+        }
+        return entries
+    }
+
+    private func deeds(of change: GuildChange, _ operation: GuildOperation) -> [Deed] {
+        switch change {
+        case .guildUpdated(let new): difference(.guildUpdate, id, guild, new)
+        case .safetyChanged(let new): difference(.guildUpdate, id, safety, new)
+        case .channelCreated(let new): difference(.channelCreate, new.id, nil, new) + overwriteDeeds(new)
+        case .channelUpdated(let new): difference(.channelUpdate, new.id, channels[new.id], new) + overwriteDeeds(new)
+        case .channelDeleted(let id): difference(.channelDelete, id, channels[id], nil)
+        case .threadCreated(let new): difference(.threadCreate, new.id, nil, new)
+        case .threadUpdated(let new): difference(.threadUpdate, new.id, threads[new.id], new)
+        case .threadDeleted(let id): difference(.threadDelete, id, threads[id], nil)
+        case .roleCreated(let new): difference(.roleCreate, new.id, nil, new)
+        case .roleUpdated(let new): difference(.roleUpdate, new.id, roles[new.id], new)
+        case .roleDeleted(let id): difference(.roleDelete, id, roles[id], nil)
+        case .rolesMoved(let positions):
+            operation == .reorderRoles ? positions.sorted { $0.key < $1.key }.map { move($0, to: $1) } : []
+        case .emojiChanged(let new):
+            difference(emojis[new.id] == nil ? .emojiCreate : .emojiUpdate, new.id, emojis[new.id], new)
+        case .emojiDeleted(let id): difference(.emojiDelete, id, emojis[id], nil)
+        case .memberAdded(_, let user): user.isBot ? [Deed(action: .botAdd, target: user.id)] : []
+        case .memberUpdated(let new):
+            difference(.memberUpdate, new.userID, members[new.userID]?.member, new) + roleDeeds(new)
+        case .memberRemoved(let id): operation == .kick(id) ? [Deed(action: .kick, target: id)] : []
+        case .banAdded(let ban, _, _): [Deed(action: .ban, target: ban.userID)]
+        case .banRemoved(let id, _): [Deed(action: .unban, target: id)]
+        case .inviteCreated(let new): difference(.inviteCreate, nil, nil, new)
+        case .inviteDeleted(let code):
+            operation == .deleteInvite(code: code) ? difference(.inviteDelete, nil, invites[code], nil) : []
+        case .ruleChanged(let new):
+            difference(operation == .safety(.createRule) ? .ruleCreate : .ruleUpdate, new.id, try? rule(new.id), new)
+        case .ruleDeleted(let old): difference(.ruleDelete, old.id, old, nil)
+        case .guildCreated, .guildDeleted, .userChanged, .inviteUsed, .threadJoined, .threadLeft, .audited: []
+        }
+    }
+
+    /// No deed if no audited field differs.
+    private func difference<Value: Audited>(
+        _ action: AuditEntry.Action, _ target: Snowflake?, _ old: Value?, _ new: Value?, options: JSON = .null
+    ) -> [Deed] {
+        let changes = AuditEntry.changes(from: old?.auditedObject, to: new?.auditedObject, keys: Value.auditedKeys)
+        return changes.isEmpty ? [] : [Deed(action: action, target: target, changes: changes, options: options)]
+    }
+
+    private func move(_ id: RoleID, to position: Int) -> Deed {
+        let change: JSON = [
+            "key": "position", "old_value": JSON(roles[id]?.position ?? 0), "new_value": JSON(position),
+        ]
+        return Deed(action: .roleUpdate, target: id, changes: [change])
+    }
+
+    private func overwriteDeeds(_ channel: Channel) -> [Deed] {
+        func byID(_ list: [Overwrite]) -> [Snowflake: Overwrite] {
+            Dictionary(list.map { ($0.id, $0) }) { first, _ in first }
+        }
+        let (old, new) = (byID(channels[channel.id]?.overwrites ?? []), byID(channel.overwrites))
+        return Set(old.keys).union(new.keys).sorted().filter { old[$0] != new[$0] }.flatMap { id in
+            var options: JSON = ["id": JSON(id), "type": "1"]
+            if let role = roles[id] { options = ["id": JSON(id), "type": "0", "role_name": .string(role.name)] }
+            let action: AuditEntry.Action =
+                old[id] == nil ? .overwriteCreate : new[id] == nil ? .overwriteDelete : .overwriteUpdate
+            return difference(action, channel.id, old[id], new[id], options: options)
+        }
+    }
+
+    private func roleDeeds(_ member: Member) -> [Deed] {
+        let (old, new) = (Set(members[member.userID]?.member.roles ?? []), Set(member.roles))
+        var changes: [JSON] = []
+        for (key, ids) in [("$add", new.subtracting(old)), ("$remove", old.subtracting(new))] where !ids.isEmpty {
+            let named = ids.sorted().map { id -> JSON in ["id": JSON(id), "name": .string(roles[id]?.name ?? "")] }
+            changes.append(["key": .string(key), "new_value": .array(named)])
+        }
+        return changes.isEmpty ? [] : [Deed(action: .memberRolesUpdate, target: member.userID, changes: changes)]
+    }
+}

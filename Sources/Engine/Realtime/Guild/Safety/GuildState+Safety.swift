@@ -1,0 +1,138 @@
+import FluxCore
+
+/// Showing and changing moderation rules, the limits for new members and the lockdown.
+extension GuildState {
+    mutating func plan(
+        _ operation: SafetyOperation, rule ruleID: Snowflake?, _ request: GuildRequest, _ actor: GuildActing
+    ) throws(APIError) -> GuildPlan {
+        switch operation {
+        case .enforce: break
+        // A raid does not wait for an administrator.
+        case .settings, .beginLockdown, .endLockdown:
+            if !actor.permissions.contains(.banMembers) { try actor.require(.manageGuild) }
+        default: try actor.require(.manageGuild)
+        }
+        var (reader, changed) = (request.reader, safety)
+        switch operation {
+        case .listRules: return GuildPlan(reply: .ok { $0.json(.array(filters.map(\.rule.json))) })
+        case .rule: return GuildPlan(reply: CommandReply(status: 200, body: try rule(ruleID).json.encoded()))
+        case .createRule:
+            let new = ModerationRule(id: try request.mint(), guildID: guild.id, creatorID: actor.userID, &reader)
+            if filters.count(where: { $0.rule.trigger == new.trigger }) >= new.trigger.limit {
+                reader.refuse(
+                    "trigger_type", code: "AUTO_MODERATION_MAX_RULES_OF_TYPE_EXCEEDED",
+                    message: "Maximum number of rules of this type reached (\(new.trigger.limit))")
+            }
+            return try store(new, over: nil, &reader, actor)
+        case .updateRule:
+            let old = try rule(ruleID)
+            var new = old
+            new.update(&reader)
+            return try store(new, over: old, &reader, actor)
+        case .deleteRule: return GuildPlan(changes: [.ruleDeleted(try rule(ruleID))], reply: .nothing)
+        case .enforce: return try enforce(rule(ruleID), on: actor.member, request)
+        case .settings: break
+        case .updateSettings: changed.update(&reader)
+        case .beginLockdown:
+            let minutes = reader.integer("joined_within_minutes", in: 0...10_080).value ?? 60
+            let from = request.now.adding(seconds: -60 * Int64(minutes))
+            // A second moderator's switch must not set anybody free.
+            changed.lockdownFrom = min(from, safety.lockdownFrom ?? from)
+        case .endLockdown: changed.lockdownFrom = nil
+        }
+        try reader.finish()
+        return GuildPlan(
+            changes: changed == safety ? [] : [.safetyChanged(changed)], reply: .ok { $0.json(changed.json) })
+    }
+
+    func rule(_ id: Snowflake?) throws(APIError) -> ModerationRule {
+        guard let filter = filters.first(where: { $0.rule.id == id }) else { throw .unknownRule }
+        return filter.rule
+    }
+
+    /// Checks only the new references, because clients send back those whose role or channel has been deleted since.
+    private mutating func store(
+        _ rule: ModerationRule, over old: ModerationRule?, _ reader: inout BodyReader, _ actor: GuildActing
+    ) throws(APIError) -> GuildPlan {
+        for (index, action) in rule.actions.enumerated() {
+            if case .timeOut = action { try actor.require(.moderateMembers) }
+            guard case .alert(let id) = action, old?.actions.contains(action) != true else { continue }
+            if channels[id]?.kind.holdsMessages != true || visibility(of: actor.userID)?.contains(id) != true {
+                reader.errors.add(
+                    ["actions", String(index), "metadata", "channel_id"], code: "CHANNEL_INVALID",
+                    message: "No such channel of the guild, or not of the right kind.")
+            }
+        }
+        if Set(rule.exemptRoles).subtracting(old?.exemptRoles ?? []).contains(where: { roles[$0] == nil }) {
+            reader.refuse("exempt_roles", code: "ROLE_INVALID", message: "No such role of the guild.")
+        }
+        if Set(rule.exemptChannels).subtracting(old?.exemptChannels ?? []).contains(where: { channel($0) == nil }) {
+            reader.refuse("exempt_channels", code: "CHANNEL_INVALID", message: "No such channel of the guild.")
+        }
+        try reader.finish()
+        return GuildPlan(changes: rule == old ? [] : [.ruleChanged(rule)], reply: .ok { $0.json(rule.json) })
+    }
+
+    /// Logs and carries out the actions of a rule. The channel has blocked the message already.
+    private mutating func enforce(_ rule: ModerationRule, on member: Member, _ request: GuildRequest) throws(APIError)
+        -> GuildPlan
+    {
+        var plan = GuildPlan(reply: .nothing)
+        let options: JSON = [
+            "auto_moderation_rule_name": .string(rule.name),
+            "auto_moderation_rule_trigger_type": .string(String(rule.trigger.rawValue)),
+            "channel_id": request.body["channel_id"] ?? .null,
+        ]
+        for action in rule.actions {
+            let logged: AuditEntry.Action
+            switch action {
+            case .block: logged = .ruleBlocked
+            case .alert(let channelID):
+                guard channels[channelID] != nil else { continue }
+                logged = .ruleAlerted
+                plan.errands[channelID] = .alert(about: member.userID, Self.alert(rule, request.body))
+            case .timeOut(let seconds):
+                logged = .ruleTimedOut
+                var changed = member
+                changed.timedOutUntil = max(
+                    request.now.adding(seconds: Int64(seconds)), member.timedOutUntil ?? request.now)
+                plan.changes.append(.memberUpdated(changed))
+            }
+            let entry = AuditEntry(
+                id: try request.mint(), guildID: guild.id, action: logged, userID: member.userID,
+                targetID: member.userID, options: options)
+            plan.changes.append(.audited(entry))
+            var body = request.body.objectValue ?? JSONObject()
+            body["action"] = action.json
+            plan.events.append(
+                GuildEvent(
+                    .autoModerationActionExecution, body: JSON.object(body).encoded(),
+                    audience: bots(holding: .manageGuild)))
+        }
+        return plan
+    }
+
+    private static func alert(_ rule: ModerationRule, _ hit: JSON) -> JSON {
+        let facts: [(String, String?)] = [
+            ("rule_name", rule.name), ("channel_id", hit["channel_id"]?.stringValue),
+            ("keyword", hit["matched_keyword"]?.stringValue),
+            ("keyword_matched_content", hit["matched_content"]?.stringValue),
+            ("flagged_message_id", hit["message_id"]?.stringValue),
+        ]
+        var fields: [JSON] = []
+        for case (let name, let value?) in facts {
+            fields.append(["name": .string(name), "value": .string(value), "inline": true])
+        }
+        return ["type": "auto_moderation_message", "description": hit["content"] ?? "", "fields": .array(fields)]
+    }
+
+    /// Applies a durable change of a rule and returns its event.
+    mutating func apply(_ rule: ModerationRule, isDeleted: Bool) -> GuildEvent {
+        let index = filters.firstIndex { $0.rule.id == rule.id }
+        if let index { filters.remove(at: index) }
+        if !isDeleted { filters.insert(RuleFilter(rule), at: index ?? filters.count) }
+        let kind: EventKind =
+            isDeleted ? .autoModerationRuleDelete : index == nil ? .autoModerationRuleCreate : .autoModerationRuleUpdate
+        return GuildEvent(kind, body: rule.json.encoded(), audience: bots(holding: .manageGuild))
+    }
+}

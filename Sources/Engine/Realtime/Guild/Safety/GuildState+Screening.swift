@@ -1,0 +1,102 @@
+import FluxCore
+
+/// Checks what members write against the lockdown, the limits for new members and the rules.
+extension GuildState {
+    /// The outcome of the rules for one text.
+    struct Verdict {
+        var hits: [(rule: ModerationRule, match: RuleFilter.Match)] = []
+        var refusal: APIError?
+    }
+
+    /// The reason why a member may write nowhere in the guild now, if there is one.
+    mutating func silence(of userID: UserID, at now: Timestamp) -> APIError? {
+        if isTimedOut(userID, at: now) { return .missingPermissions }
+        if isNewcomer(userID, at: now) { return .verificationTooHigh }
+        guard let from = safety.lockdownFrom, let joinedAt = arrival(ofUntrusted: userID), joinedAt >= from else {
+            return nil
+        }
+        return .lockedDown
+    }
+
+    /// Nil for bots, moderators and those who bypass verification. A role alone earns no trust: welcome bots give one to everybody.
+    private mutating func arrival(ofUntrusted userID: UserID) -> Timestamp? {
+        guard let member = members[userID]?.member, !botIDs.contains(userID),
+            member.flags & Member.bypassesVerification == 0,
+            permissions(of: userID).isDisjoint(with: [
+                .manageGuild, .manageMessages, .moderateMembers, .kickMembers, .banMembers,
+            ])
+        else { return nil }
+        return member.joinedAt
+    }
+
+    private mutating func isLimited(_ userID: UserID, at now: Timestamp) -> Bool {
+        guard safety.newMinutes > 0, let joinedAt = arrival(ofUntrusted: userID) else { return false }
+        return joinedAt.adding(seconds: Int64(safety.newMinutes) * 60) > now
+    }
+
+    /// Whether any message needs a look.
+    var screensMessages: Bool { safety.newMinutes > 0 || !filters.isEmpty }
+
+    mutating func beginPause(of userID: UserID, at now: @autoclosure () -> Timestamp) {
+        if safety.pauseSeconds > 0, isLimited(userID, at: now()) { lastSends[userID] = now() }
+    }
+
+    mutating func screen(_ message: Message, isNew: Bool, at now: Timestamp) -> Verdict {
+        let (userID, text) = (message.authorID, FoldedText(message.screenedText))
+        let mentions = message.mentions.count + message.mentionRoles.count
+        var verdict = verdict(on: text, mentions: mentions, by: userID, in: message.channelID)
+        guard verdict.refusal == nil, isLimited(userID, at: now) else { return verdict }
+        let forwardsFiles = message.snapshots.arrayValue?.contains {
+            $0["message"]?["attachments"]?.arrayValue?.isEmpty == false
+        }
+        if !safety.allowsLinks, text.link(outside: []) != nil {
+            verdict.refusal = .blocked("New members cannot post links yet.")
+        } else if !safety.allowsFiles, !message.attachments.isEmpty || forwardsFiles == true {
+            verdict.refusal = .blocked("New members cannot post files yet.")
+        } else if mentions > safety.mentionLimit || message.mentionEveryone {
+            verdict.refusal = .blocked("New members can mention at most \(safety.mentionLimit) people in a message.")
+        } else if isNew, let end = lastSends[userID]?.adding(seconds: Int64(safety.pauseSeconds)), end > now {
+            // The message will come again, so the rules act then.
+            return Verdict(refusal: .rateLimited(retryAfter: Double(end.microseconds - now.microseconds) / 1e6))
+        }
+        return verdict
+    }
+
+    /// Refuses the name of a thread that would be blocked as a message.
+    mutating func screen(title: String, by userID: UserID, in channelID: ChannelID, at now: Timestamp) throws(APIError)
+    {
+        let text = FoldedText(title)
+        guard verdict(on: text, mentions: 0, by: userID, in: channelID).refusal == nil,
+            safety.allowsLinks || !isLimited(userID, at: now) || text.link(outside: []) == nil
+        else { throw .titleBlocked }
+    }
+
+    private mutating func verdict(on text: FoldedText, mentions: Int, by userID: UserID, in channelID: ChannelID)
+        -> Verdict
+    {
+        var verdict = Verdict()
+        guard let held = members[userID]?.member.roles, !botIDs.contains(userID),
+            !permissions(of: userID).contains(.manageGuild)
+        else { return verdict }
+        let parentID = channel(channelID)?.parentID
+        let places = [channelID, parentID, parentID.flatMap { channels[$0]?.parentID }]
+        var steps = RuleFilter.stepLimit
+        for filter in filters where filter.rule.isEnabled {
+            let rule = filter.rule
+            guard !rule.exemptRoles.contains(where: { $0 == guild.id || held.contains($0) }),
+                !rule.exemptChannels.contains(where: { places.contains($0) })
+            else { continue }
+            let match = filter.match(text, mentions: mentions, steps: &steps)
+            guard steps >= 0 else {
+                return Verdict(
+                    hits: verdict.hits, refusal: .blocked("The message is too long for this guild's filters."))
+            }
+            guard let match else { continue }
+            verdict.hits.append((rule, match))
+            for case .block(let explanation) in rule.actions where verdict.refusal == nil {
+                verdict.refusal = .blocked(explanation)
+            }
+        }
+        return verdict
+    }
+}

@@ -1,0 +1,42 @@
+import FluxCluster
+import FluxCore
+
+/// The rules of archived and locked threads. They do nothing in other channels.
+extension ChannelActor {
+    private var isArchived: Bool { home?.state?.threads[channelID]?.thread?.isArchived == true }
+
+    /// Holds a send, and its author's later ones, until the guild has unarchived the thread. Clients thus know the thread first.
+    func waitForThread(_ send: PendingSend) -> Bool {
+        guard isArchived, let home else { return false }
+        let author = send.caller.userID
+        do throws(APIError) {
+            try home.state?.checkLock(of: channelID, for: author)
+            if send.admitted == nil {
+                try require(.sendMessages, of: send.caller)
+                try home.checkMaySend(author)
+            }
+        } catch {
+            // The usual path refuses it, or finds that it is a repeat.
+            return false
+        }
+        waitingSends[author] = []
+        Task { await self.reopen(for: send, in: home.guildID) }
+        return true
+    }
+
+    private func reopen(for send: PendingSend, in guildID: GuildID) async {
+        var failure: (any Error)?
+        let command = GuildCommand(
+            caller: send.caller, idempotencyKey: .random(in: 1 ... .max), operation: .thread(.reopen, channelID))
+        do { _ = try await services.guild(guildID).perform(command) } catch { failure = error }
+        let followers = waitingSends.removeValue(forKey: send.caller.userID) ?? []
+        if let failure { send.answer(.failure(failure as? APIError ?? .notCommitted)) } else { accept(send) }
+        for follower in followers { accept(follower) }
+    }
+
+    /// Refuses a member's change that the thread's state forbids. An archived thread allows only deletions.
+    func checkThread(allows kind: EventKind, by caller: Caller) throws(APIError) {
+        if isArchived, kind != .messageDelete, kind != .messageDeleteBulk { throw .threadArchived }
+        if isArchived || kind == .messageUpdate { try home?.state?.checkLock(of: channelID, for: caller.userID) }
+    }
+}

@@ -1,0 +1,53 @@
+import FluxCluster
+import FluxCore
+import FluxStore
+import NIOCore
+
+/// The effects of messages and of time on threads.
+extension GuildHome {
+    /// Looks for idle threads now, and then once a minute while any thread is active.
+    func watchIdleThreads() {
+        guard !isWatchingThreads, loop.guilds[guildID] === self, state?.threads.active.isEmpty == false else { return }
+        if state?.threads.idle(at: .now()).isEmpty == false { followUp(.thread(.archiveIdle, guildID), by: .nobody) }
+        isWatchingThreads = true
+        loop.executor.eventLoop.scheduleTask(in: .minutes(1)) { [weak self, weak loop] in
+            guard let self, loop != nil else { return }
+            isWatchingThreads = false
+            watchIdleThreads()
+        }
+    }
+
+    /// Keeps a thread's counts. Loading the guild counts new messages again, so only a deletion is stored.
+    func count(_ kind: EventKind, body: [UInt8], inThread id: ChannelID) {
+        let step =
+            switch kind {
+            case .messageCreate: 1
+            case .messageDelete: -1
+            case .messageDeleteBulk: -((try? JSON.parse(body))?["ids"]?.arrayValue?.count ?? 0)
+            default: 0
+            }
+        state?.threads.modify(id) { channel in
+            let count = channel.thread?.messageCount ?? 0
+            channel.thread?.messageCount = max(0, count + step)
+            channel.thread?.totalSent += max(0, step)
+        }
+        guard step < 0, let thread = state?.threads[id] else { return }
+        // If the lane is full, the thread's next change stores the counts.
+        try? loop.commit(.statements([.setThreadCounts(thread)]), slot: Slot(of: guildID), epoch: epoch) { _ in }
+    }
+
+    /// A message was shown. Its author's pause begins, and in a thread the author and those mentioned join.
+    func accepted(_ message: Message, from caller: Caller) {
+        state?.beginPause(of: caller.userID, at: .now())
+        guard let details = state?.threads[message.channelID]?.thread, state?.isMember(caller.userID) == true,
+            state?.room(in: details) != 0,
+            (message.mentions + [caller.userID]).contains(where: { details.members[$0] == nil })
+        else { return }
+        let mentioned = message.mentions.filter { details.members[$0] == nil }
+        // A reply notifies without naming. It must not bring back somebody who was removed.
+        let named = Set(ScannedMentions(scanning: message.mentioningText).users)
+        followUp(
+            .thread(.gather, message.channelID), by: caller,
+            body: .array(mentioned.filter(named.contains).map { JSON($0) }))
+    }
+}

@@ -1,0 +1,121 @@
+import FluxCore
+
+/// Who sees a thread. Sessions know only the visibility of channels. So the events of a public thread go to the viewers of its
+/// channel, and those of a private thread name their readers. Either way a loss of access holds for every later event (I7).
+extension GuildState {
+    /// How much a member sees of a channel's threads.
+    enum ThreadSight { case nothing, publicAndJoined, all }
+
+    /// A channel or a thread.
+    func channel(_ id: ChannelID) -> Channel? { channels[id] ?? threads[id] }
+
+    /// A time-out does not count, because it ends without an event.
+    mutating func sight(of userID: UserID, under parentID: ChannelID?) -> ThreadSight {
+        guard let key = members[userID]?.access, let parentID, let index = slots.index(of: parentID) else {
+            return .nothing
+        }
+        let held = accessClass(key).permissions[index]
+        return held.contains(.manageThreads) ? .all : held.contains(.viewChannel) ? .publicAndJoined : .nothing
+    }
+
+    mutating func sees(_ userID: UserID, _ thread: Channel) -> Bool {
+        switch sight(of: userID, under: thread.parentID) {
+        case .nothing: false
+        case .publicAndJoined: thread.kind != .privateThread || thread.thread?.members[userID] != nil
+        case .all: true
+        }
+    }
+
+    mutating func permissions(of userID: UserID, inThread id: ChannelID, at now: Timestamp) -> Permissions {
+        guard let thread = threads[id], sees(userID, thread), let member = members[userID]?.member,
+            let overwrites = thread.parentID.flatMap({ channels[$0]?.overwrites })
+        else { return [] }
+        return PermissionComputation.inChannel(
+            base: permissions(of: userID), guildID: guild.id, memberID: userID, hasRole: member.roles.contains,
+            overwrites: overwrites, isTimedOut: member.isTimedOut(at: now), inThread: true)
+    }
+
+    /// The readers of the events of a channel or a thread.
+    mutating func audience(of id: ChannelID) -> Audience {
+        guard let thread = threads[id], let parentID = thread.parentID else { return .viewers(of: id) }
+        guard thread.kind == .privateThread else { return .viewers(of: parentID) }
+        if let known = threads.viewers[id] { return .users(known) }
+        let moderators = threads.moderators[parentID] ?? memberIDs.filter { sight(of: $0, under: parentID) == .all }
+        let viewers = Set(presentMembers(of: thread)).union(moderators).sorted()
+        threads.moderators[parentID] = moderators
+        threads.viewers[id] = viewers
+        return .users(viewers)
+    }
+
+    /// The members of a thread who may still view its channel, by growing id.
+    mutating func presentMembers(of thread: Channel) -> [UserID] {
+        (thread.thread?.members ?? [:]).keys.sorted().filter { sees($0, thread) }
+    }
+
+    /// The active threads that a member sees, newest first.
+    mutating func activeThreads(seenBy userID: UserID) -> [Channel] {
+        threads.orderedActive.filter { sees(userID, $0) }
+    }
+
+    /// Whether a member has joined an active thread of a channel in view.
+    func follows(_ userID: UserID, thread id: ChannelID, in visibility: ChannelVisibility) -> Bool {
+        threads.active.contains(id) && threads.joined[userID]?.contains(id) == true
+            && threads[id]?.parentID.map(visibility.contains) == true
+    }
+
+    /// The sight of the listeners whom the changes may concern, for each channel with active threads.
+    mutating func threadSights(before changes: [GuildChange], listens: (UserID) -> Bool) -> [UserID: [ChannelID:
+        ThreadSight]]
+    {
+        guard !threads.active.isEmpty else { return [:] }
+        var users: Set<UserID> = []
+        var concernsAll = false
+        for change in changes {
+            switch change {
+            case .memberUpdated(let member): users.insert(member.userID)
+            case .guildUpdated(let changed): users.formUnion([guild.ownerID, changed.ownerID])
+            case .channelUpdated, .roleUpdated, .roleDeleted: concernsAll = true
+            default: break
+            }
+        }
+        let listeners = (concernsAll ? memberIDs : Array(users)).filter(listens)
+        guard !listeners.isEmpty else { return [:] }
+        var sights: [UserID: [ChannelID: ThreadSight]] = [:]
+        for parentID in Set(threads.active.compactMap { threads[$0]?.parentID }) {
+            for userID in listeners { sights[userID, default: [:]][parentID] = sight(of: userID, under: parentID) }
+        }
+        return sights
+    }
+
+    /// THREAD_LIST_SYNC for those who see other threads than before. Equal members who have joined none of them share one event.
+    mutating func threadSyncs(since sights: [UserID: [ChannelID: ThreadSight]]) -> [GuildEvent] {
+        struct View: Hashable {
+            var parents: [ChannelID: ThreadSight] = [:]
+            var member: UserID?
+        }
+        var groups: [View: [UserID]] = [:]
+        for (userID, former) in sights {
+            var view = View()
+            for (parentID, old) in former {
+                let new = sight(of: userID, under: parentID)
+                if new != old, new != .nothing { view.parents[parentID] = new }
+            }
+            guard !view.parents.isEmpty else { continue }
+            let own = threads.joined[userID, default: []].intersection(threads.active).compactMap {
+                threads[$0]?.parentID
+            }
+            if own.contains(where: view.parents.keys.contains) { view.member = userID }
+            groups[view, default: []].append(userID)
+        }
+        return groups.map { view, users in
+            let shown = activeThreads(seenBy: users[0]).filter { $0.parentID.map(view.parents.keys.contains) == true }
+            return GuildEvent(.threadListSync, audience: .users(users)) { writer in
+                writer.beginObject()
+                writer.field("guild_id", guild.id)
+                writer.field("channel_ids", view.parents.keys.sorted())
+                Self.writeList(shown, for: users[0], to: &writer)
+                writer.endObject()
+            }
+        }
+    }
+}

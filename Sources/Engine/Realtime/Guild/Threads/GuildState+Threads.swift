@@ -1,0 +1,205 @@
+import FluxCore
+
+/// Starting, changing and deleting threads, and changing their members.
+extension GuildState {
+    private static let idleMinutes = [60, 1_440, 4_320, 10_080]
+
+    mutating func plan(
+        _ operation: ThreadOperation, _ id: ChannelID, target: Snowflake?, _ request: GuildRequest
+    ) throws(APIError) -> GuildPlan {
+        let userID = target ?? request.callerID
+        switch operation {
+        case .start: return try startThread(in: id, from: target, request)
+        case .addMember: return try add(userID, to: viewed(id, request), request)
+        case .removeMember: return try remove(userID, from: viewed(id, request), request)
+        case .member: return try showThreadMember(userID, of: viewed(id, request).channel, request)
+        case .listMembers: return try listThreadMembers(of: viewed(id, request).channel, after: target, request)
+        case .listActive: return try listActiveThreads(request)
+        case .listPublic, .listPrivate, .listJoined: return try listArchived(operation, in: id, request)
+        case .reopen: return try reopen(id, request)
+        case .gather: return try gather(in: viewed(id, request), request)
+        case .archiveIdle:
+            // Distinct times, because lists of archived threads are paged by them.
+            let changes = threads.idle(at: request.now).enumerated().map { index, idle in
+                var channel = idle
+                channel.thread?.isArchived = true
+                channel.thread?.changedAt = Timestamp(microseconds: request.now.microseconds - Int64(index) * 1_000)
+                return GuildChange.threadUpdated(channel)
+            }
+            return GuildPlan(changes: changes, reply: .nothing)
+        }
+    }
+
+    /// A thread with the caller's standing in it.
+    private struct Viewed {
+        let channel: Channel
+        let details: ThreadDetails
+        let isModerator: Bool
+        let isStarter: Bool
+        let mayWrite: Bool
+
+        var mayInvite: Bool { isModerator || mayWrite && (details.isInvitable || isStarter) }
+    }
+
+    private mutating func viewed(_ id: ChannelID, _ request: GuildRequest) throws(APIError) -> Viewed {
+        let held = try checkedPermissions(of: request.callerID, in: id, at: request.now)
+        guard let channel = threads[id], let details = channel.thread else { throw .wrongChannelKind }
+        let mayWrite =
+            held.contains(.sendMessages) && !details.isLocked && silence(of: request.callerID, at: request.now) == nil
+        return Viewed(
+            channel: channel, details: details, isModerator: held.contains(.manageThreads),
+            isStarter: mayWrite && channel.ownerID == request.callerID, mayWrite: mayWrite)
+    }
+
+    private mutating func startThread(
+        in parentID: ChannelID, from messageID: MessageID?, _ request: GuildRequest
+    ) throws(APIError) -> GuildPlan {
+        let (userID, now) = (request.callerID, request.now)
+        let held = try checkedPermissions(of: userID, in: parentID, at: now)
+        guard let parent = channels[parentID], parent.kind == .text || parent.kind == .news else {
+            throw .wrongChannelKind
+        }
+        var reader = request.reader
+        var kind: ChannelKind = parent.kind == .news ? .newsThread : .publicThread
+        if messageID == nil {
+            let wanted = reader.choice("type", of: parent.kind == .news ? [10, 11] : [11, 12]).value
+            if parent.kind == .text, wanted != kind.rawValue { kind = .privateThread }
+        }
+        guard held.contains(kind == .privateThread ? .createPrivateThreads : .createPublicThreads) else {
+            throw .missingPermissions
+        }
+        if let refusal = silence(of: userID, at: now) { throw refusal }
+
+        var channel = Channel(id: ChannelID(0), kind: kind, guildID: guild.id, parentID: parentID, ownerID: userID)
+        var details = ThreadDetails(createdAt: now)
+        channel.name = reader.require("name", reader.name("name", GuildLimits.channelName)) ?? ""
+        Self.readFields(of: &channel, &details, &reader)
+        try reader.finish()
+        try screen(title: channel.name, by: userID, in: parentID, at: now)
+        if let messageID, self.channel(messageID) != nil { throw .threadExists }
+        guard threads.all.count < GuildLimits.threads else { throw .tooManyThreads }
+        try requireRoomForActiveThread()
+
+        details.members[userID] = now
+        channel.thread = details
+        if let messageID { channel.id = messageID } else { channel.id = try request.mint() }
+        var plan = GuildPlan(
+            changes: [.threadCreated(channel)], reply: .created { channel.write(to: &$0, reader: userID) })
+        if let messageID { plan.errands = [parentID: .markStarter(messageID)] }
+        return plan
+    }
+
+    private static func readFields(
+        of channel: inout Channel, _ details: inout ThreadDetails, _ reader: inout BodyReader
+    ) {
+        reader.integer("rate_limit_per_user", in: GuildLimits.slowmode).apply(to: &channel.slowmodeSeconds, default: 0)
+        reader.choice("auto_archive_duration", of: idleMinutes).apply(to: &details.idleMinutes, default: 1_440)
+        if channel.kind == .privateThread { reader.bool("invitable").apply(to: &details.isInvitable, default: true) }
+    }
+
+    private func requireRoomForActiveThread() throws(APIError) {
+        guard threads.active.count < GuildLimits.activeThreads else { throw .tooManyActiveThreads }
+    }
+
+    mutating func updateThread(_ id: ChannelID, _ request: GuildRequest) throws(APIError) -> GuildPlan {
+        let old = try viewed(id, request)
+        guard old.isModerator || old.mayWrite else { throw old.details.isLocked ? .threadLocked : .missingPermissions }
+        var (channel, details, reader) = (old.channel, old.details, request.reader)
+        channel.name = reader.name("name", GuildLimits.channelName).value ?? channel.name
+        details.isArchived = reader.bool("archived").value ?? details.isArchived
+        details.isLocked = reader.bool("locked").value ?? details.isLocked
+        Self.readFields(of: &channel, &details, &reader)
+        try reader.finish()
+
+        let isRenamed = channel.name != old.channel.name
+        let isRetimed = details.idleMinutes != old.details.idleMinutes
+        let needsModerator =
+            details.isLocked != old.details.isLocked || channel.slowmodeSeconds != old.channel.slowmodeSeconds
+        let isEdited = isRenamed || isRetimed || details.isInvitable != old.details.isInvitable
+        if !old.isModerator {
+            guard !needsModerator, old.isStarter || !(isEdited || details.isArchived) else { throw .missingPermissions }
+        }
+        if old.details.isArchived {
+            if !details.isArchived { try requireRoomForActiveThread() } else if isEdited { throw .threadArchived }
+        }
+        if isRenamed { try screen(title: channel.name, by: request.callerID, in: id, at: request.now) }
+        if isRetimed || details.isArchived != old.details.isArchived { details.changedAt = request.now }
+        channel.thread = details
+        return GuildPlan(
+            changes: channel == old.channel ? [] : [.threadUpdated(channel)],
+            reply: .ok { channel.write(to: &$0, reader: request.callerID) })
+    }
+
+    mutating func deleteThread(_ id: ChannelID, _ request: GuildRequest) throws(APIError) -> GuildPlan {
+        let thread = try viewed(id, request)
+        guard thread.isModerator else { throw .missingPermissions }
+        return GuildPlan(changes: [.threadDeleted(id)], reply: .ok { thread.channel.write(to: &$0) })
+    }
+
+    private mutating func reopen(_ id: ChannelID, _ request: GuildRequest) throws(APIError) -> GuildPlan {
+        guard var channel = threads[id] else { throw .unknownChannel }
+        guard channel.thread?.isArchived == true else { return GuildPlan(reply: .nothing) }
+        try checkLock(of: id, for: request.callerID)
+        try requireRoomForActiveThread()
+        channel.thread?.isArchived = false
+        channel.thread?.changedAt = request.now
+        return GuildPlan(changes: [.threadUpdated(channel)], reply: .nothing)
+    }
+
+    /// Refuses all but moderators in a locked thread.
+    mutating func checkLock(of id: ChannelID, for userID: UserID) throws(APIError) {
+        guard let channel = threads[id], channel.thread?.isLocked == true else { return }
+        guard sight(of: userID, under: channel.parentID) == .all else { throw .threadLocked }
+    }
+
+    // MARK: Members
+
+    /// How many more members a thread may take.
+    func room(in details: ThreadDetails) -> Int {
+        max(
+            0,
+            min(
+                GuildLimits.threadMembers - details.members.count,
+                GuildLimits.threadMemberships - threads.membershipCount))
+    }
+
+    private mutating func add(_ userID: UserID, to thread: Viewed, _ request: GuildRequest) throws(APIError)
+        -> GuildPlan
+    {
+        guard isMember(userID) else { throw .unknownMember }
+        let sight = sight(of: userID, under: thread.channel.parentID)
+        guard userID == request.callerID || thread.mayInvite || thread.mayWrite && sight == .all else {
+            throw .missingPermissions
+        }
+        guard sight != .nothing else { throw .missingAccess }
+        guard !thread.details.isArchived else { throw .threadArchived }
+        guard thread.details.members[userID] == nil else { return GuildPlan(reply: .nothing) }
+        guard room(in: thread.details) > 0 else { throw .threadFull }
+        return GuildPlan(changes: [.threadJoined(thread.channel.id, [userID], at: request.now)], reply: .nothing)
+    }
+
+    private func remove(_ userID: UserID, from thread: Viewed, _ request: GuildRequest) throws(APIError) -> GuildPlan {
+        guard
+            userID == request.callerID || thread.isModerator
+                || thread.isStarter && thread.channel.kind == .privateThread
+        else { throw .missingPermissions }
+        guard !thread.details.isArchived else { throw .threadArchived }
+        return GuildPlan(
+            changes: thread.details.members[userID] == nil ? [] : [.threadLeft(thread.channel.id, userID)],
+            reply: .nothing)
+    }
+
+    /// The author of a message joins, and so do those whom it mentions.
+    private mutating func gather(in thread: Viewed, _ request: GuildRequest) -> GuildPlan {
+        var mentioned = Set(request.body.arrayValue?.compactMap(\.snowflakeValue) ?? [])
+        mentioned.remove(request.callerID)
+        let wanted = [request.callerID] + (thread.mayInvite ? mentioned.sorted() : [])
+        let new = wanted.filter {
+            thread.details.members[$0] == nil && sight(of: $0, under: thread.channel.parentID) != .nothing
+        }
+        let joining = Array(new.prefix(room(in: thread.details)))
+        return GuildPlan(
+            changes: joining.isEmpty ? [] : [.threadJoined(thread.channel.id, joining, at: request.now)],
+            reply: .nothing)
+    }
+}

@@ -1,0 +1,72 @@
+import FluxCore
+
+/// A guild's threads, archived ones too, with their indexes.
+struct ThreadTable {
+    private(set) var all: [ChannelID: Channel] = [:]
+    private(set) var active: Set<ChannelID> = []
+    /// The threads of each member.
+    private(set) var joined: [UserID: Set<ChannelID>] = [:]
+    private(set) var membershipCount = 0
+    /// The viewers of private threads, computed when first needed and dropped at each change of the guild.
+    var viewers: [ChannelID: [UserID]] = [:]
+    /// The holders of MANAGE_THREADS by channel, kept likewise.
+    var moderators: [ChannelID: [UserID]] = [:]
+
+    subscript(id: ChannelID) -> Channel? { all[id] }
+
+    /// The active threads, newest first.
+    var orderedActive: [Channel] { active.sorted(by: >).compactMap { all[$0] } }
+
+    mutating func insert(_ channel: Channel) {
+        guard let details = channel.thread else { return }
+        all[channel.id] = channel
+        if !details.isArchived { active.insert(channel.id) }
+        for userID in details.members.keys { joined[userID, default: []].insert(channel.id) }
+        membershipCount += details.members.count
+    }
+
+    /// Takes over a thread's settings. Its head and counts stay, because messages went on while the change was committed.
+    mutating func update(_ changed: Channel) {
+        guard var details = changed.thread, let old = all[changed.id]?.thread else { return }
+        (details.messageCount, details.totalSent, details.members) = (old.messageCount, old.totalSent, old.members)
+        modify(changed.id) {
+            ($0.name, $0.slowmodeSeconds, $0.thread) = (changed.name, changed.slowmodeSeconds, details)
+        }
+        if details.isArchived { active.remove(changed.id) } else { active.insert(changed.id) }
+    }
+
+    mutating func remove(_ id: ChannelID) {
+        for userID in all[id]?.thread?.members.keys ?? [:].keys { leave(id, userID) }
+        all[id] = nil
+        active.remove(id)
+    }
+
+    mutating func join(_ id: ChannelID, _ userID: UserID, at moment: Timestamp) {
+        guard joined[userID, default: []].insert(id).inserted else { return }
+        all[id]?.thread?.members[userID] = moment
+        membershipCount += 1
+    }
+
+    mutating func leave(_ id: ChannelID, _ userID: UserID) {
+        guard joined[userID]?.remove(id) != nil else { return }
+        if joined[userID]?.isEmpty == true { joined[userID] = nil }
+        all[id]?.thread?.members[userID] = nil
+        membershipCount -= 1
+    }
+
+    /// Changes fields that no index depends on.
+    mutating func modify(_ id: ChannelID, _ change: (inout Channel) -> Void) {
+        if let index = all.index(forKey: id) { change(&all.values[index]) }
+    }
+
+    mutating func forgetViewers() { (viewers, moderators) = ([:], [:]) }
+
+    /// The active threads whose time without a message is up.
+    func idle(at now: Timestamp) -> [Channel] {
+        orderedActive.filter { channel in
+            guard let details = channel.thread else { return false }
+            let last = max(details.changedAt, channel.lastMessageID?.timestamp ?? details.changedAt)
+            return last.adding(seconds: Int64(details.idleMinutes) * 60) <= now
+        }
+    }
+}

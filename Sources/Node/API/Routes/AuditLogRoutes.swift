@@ -1,0 +1,43 @@
+import FluxCore
+import FluxStore
+
+/// The audit log. The guild checks the permission, and the entries come straight from Postgres.
+public struct AuditLogRoutes: Sendable {
+    private let services: Services
+    private let database: Database
+
+    /// Libraries need these keys, and fall back to the ids where the lists are empty.
+    private static let emptyLists: [StaticString] = [
+        "application_commands", "auto_moderation_rules", "guild_scheduled_events", "integrations", "threads",
+        "webhooks",
+    ]
+
+    public init(services: Services, database: Database) {
+        self.services = services
+        self.database = database
+    }
+
+    /// Adds the route.
+    public func register(in routes: RouteTable) {
+        routes.add(.get, "/guilds/{guild}/audit-logs", access: .user) { call in
+            let (guild, query) = (try call.id("guild"), call.query)
+            try await services.access(of: call.caller.userID, in: guild).require(.viewAuditLog)
+            let entries = try await AuditLog(database).page(
+                of: guild, by: query.snowflake("user_id"), action: query.integer("action_type", in: 0...32_767),
+                before: query.snowflake("before"), after: query.snowflake("after"),
+                limit: query.integer("limit", in: 1...100) ?? 50)
+            let named = entries.flatMap { entry in ["user_id", "target_id"].compactMap { entry[$0]?.snowflakeValue } }
+            let users = try await Users(database).batch(Array(Set(named)))
+            return .writing { writer in
+                writer.beginObject()
+                writer.field("audit_log_entries", JSON.array(entries))
+                writer.key("users")
+                writer.beginArray()
+                for id in users.keys.sorted() { users[id]?.write(to: &writer) }
+                writer.endArray()
+                for name in Self.emptyLists { writer.emptyListField(name) }
+                writer.endObject()
+            }
+        }
+    }
+}
