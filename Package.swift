@@ -139,7 +139,8 @@ let package = Package(
         .executableTarget(
             name: "flux-bench",
             dependencies: [
-                "FluxCore", "FluxSecurity", "FluxSimulation", "CZlib", nioCore, nioPosix, nioHTTP1, concurrencyHelpers,
+                "FluxCore", "FluxSecurity", "FluxSimulation", "FluxStore", "CZlib", hummingbird, logging, nioCore,
+                nioPosix, nioHTTP1, concurrencyHelpers,
                 collections,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "Histogram", package: "hdrhistogram-swift"),
