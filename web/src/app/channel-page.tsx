@@ -1,6 +1,8 @@
 import type { ReactNode } from "react";
+import { useEffect } from "react";
 import { type Channel, ChannelType, type Id } from "../core/model/types";
 import { show } from "../core/overlays";
+import { settle } from "../core/page/settled";
 import { addressOf } from "../core/places";
 import { client } from "../core/start";
 import { iconOf } from "../features/channels/kind";
@@ -19,6 +21,8 @@ import { Strips } from "./strips";
 import { appWords } from "./words";
 
 const DirectTitle = lazily(() => import("./later").then((later) => later.DirectTitle));
+const FindThread = lazily(() => import("./later").then((later) => later.FindThread));
+const ThreadNote = lazily(() => import("./later").then((later) => later.ThreadNote));
 const FirstSteps = lazily(() => import("./later").then((later) => later.FirstSteps));
 const InviteLink = lazily(() => import("./later").then((later) => later.InviteLink));
 
@@ -37,6 +41,12 @@ export function ChannelPage({ guild, channel: id, message, members }: ChannelPag
   useTitle(name);
   const back = addressOf({ at: "channel", guild });
   const isThere = channel && (channel.guild_id ?? null) === guild && channel.type !== ChannelType.category;
+  if (guild && !channel)
+    return (
+      <FindThread key={id} id={id}>
+        <NoChannel back={back} />
+      </FindThread>
+    );
   if (!isThere) return <NoChannel back={back} />;
   return (
     <>
@@ -57,8 +67,8 @@ export function ChannelPage({ guild, channel: id, message, members }: ChannelPag
           <Tool icon="members" label={words.members} aria-pressed={members.isOpen} onClick={members.toggle} />
         )}
         <button type="button" className="find" onClick={() => show({ what: "jump" })} {...tip(words.jump, "Ctrl+K")}>
-          <Icon name="search" />
-          <span>{words.search}</span>
+          <Icon name="jump" />
+          <span>{words.goTo}</span>
           <kbd>Ctrl K</kbd>
         </button>
       </header>
@@ -74,7 +84,13 @@ function GuildTitle({ channel }: { channel: Channel }) {
       <Icon name={iconOf(channel)} />
       <h1 dir="auto">{channel.name}</h1>
       <p dir="auto" title={channel.topic || undefined}>
-        {channel.topic}
+        {channel.thread_metadata ? (
+          <Part>
+            <ThreadNote thread={channel} />
+          </Part>
+        ) : (
+          channel.topic
+        )}
       </p>
     </>
   );
@@ -87,7 +103,7 @@ function Beginning({ channel }: { channel: Channel }): ReactNode {
     const found = guild ? client.store.guilds.get(guild) : undefined;
     return found !== undefined && found.owner_id === client.store.me.get()?.id && (found.member_count ?? 1) <= 1;
   }, [guild]);
-  return guild && isAlone ? (
+  return guild && isAlone && !channel.thread_metadata ? (
     <Part>
       <FirstSteps guild={guild} link={<InviteLink guild={guild} channel={channel.id} />} />
     </Part>
@@ -97,6 +113,7 @@ function Beginning({ channel }: { channel: Channel }): ReactNode {
 function NoChannel({ back }: { back: string }) {
   const words = useWords(appWords);
   useTitle(words.noChannel);
+  useEffect(() => settle(), []);
   return (
     <section className="start">
       <h1>{words.noChannel}</h1>
@@ -112,5 +129,5 @@ function titleOf(channel: Channel | undefined): string | undefined {
   if (!channel) return undefined;
   const { store } = client;
   if (channel.guild_id) return `${channel.name}, ${store.guilds.get(channel.guild_id)?.name}`;
-  return channel.name || (channel.recipients ?? []).map(({ id }) => store.nameOf(id)).join(", ");
+  return store.titleOf(channel);
 }

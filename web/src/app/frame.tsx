@@ -1,5 +1,6 @@
 import { useEffect, useState } from "react";
 import type { Id } from "../core/model/types";
+import { settled } from "../core/page/settled";
 import { addressOf, type Place } from "../core/places";
 import { remembered } from "../core/remembered";
 import { client } from "../core/start";
@@ -24,7 +25,7 @@ const DirectList = lazily(() => import("./later").then((later) => later.DirectLi
 const Welcome = lazily(() => import("./later").then((later) => later.Welcome));
 const Friends = lazily(() => import("./later").then((later) => later.Friends));
 const PersonPage = lazily(() => import("./later").then((later) => later.PersonPage));
-const Members = lazily(() => import("../features/members/members").then((room) => room.Members));
+const Members = lazily(() => settled.then(() => import("../features/members/members")).then((room) => room.Members));
 
 /** Whether the members stand beside the messages, where there is room for both. */
 const besides = remembered("members", true, (stored) => (typeof stored === "boolean" ? stored : undefined));

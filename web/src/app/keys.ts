@@ -35,7 +35,9 @@ function walk(place: Place, by: -1 | 1, unread: boolean): void {
   if (place.at !== "channel" || overlay.get()) return;
   const { store } = client;
   const all = place.guild ? store.channelsOf(place.guild) : store.directChannels();
-  const list = all.filter(({ type }) => type !== ChannelType.category);
+  const list = all
+    .filter(({ type }) => type !== ChannelType.category)
+    .flatMap((one) => [one, ...store.followedThreads(one.id)]);
   const now = list.findIndex(({ id }) => id === place.channel);
   for (let step = 1; step <= list.length; step += 1) {
     const next = list[(now + by * step + list.length * 2) % list.length];

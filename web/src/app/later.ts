@@ -10,4 +10,5 @@ export { InviteLink } from "../features/invites/invite-link";
 export { PersonPage } from "../features/profile/page";
 export { FirstSteps } from "../features/start/first-steps";
 export { Welcome } from "../features/start/welcome";
+export { FindThread, ThreadNote } from "../features/threads/page";
 export { Wanted } from "./wanted";

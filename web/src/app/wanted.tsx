@@ -1,4 +1,6 @@
+import { isThread } from "../core/model/types";
 import { hide, overlay } from "../core/overlays";
+import { client } from "../core/start";
 import { ChannelMenu } from "../features/channels/menu";
 import { NewChannel } from "../features/channels/new-channel";
 import { ConversationMenu } from "../features/direct/menu";
@@ -11,6 +13,7 @@ import { Keys } from "../features/jump/keys";
 import { MemberTools } from "../features/members/tools";
 import { PersonCard } from "../features/profile/card";
 import { StatusDialog } from "../features/profile/status";
+import { ThreadMenu } from "../features/threads/menu";
 import { useValue } from "../ui/value";
 
 /** Shows the overlay that a feature has asked for. */
@@ -20,6 +23,7 @@ export function Wanted() {
     case "guild-menu":
       return <GuildMenu {...wanted} onClose={hide} />;
     case "channel-menu":
+      if (isThread(client.store.channels.peek(wanted.id))) return <ThreadMenu {...wanted} onClose={hide} />;
       return <ChannelMenu {...wanted} onClose={hide} />;
     case "conversation-menu":
       return <ConversationMenu {...wanted} onClose={hide} />;

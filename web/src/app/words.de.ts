@@ -7,7 +7,7 @@ inGerman(appWords, {
   friends: "Freunde",
   back: "Zurück zur Liste",
   members: "Mitglieder",
-  search: "Suchen",
+  goTo: "Springe zu",
   jump: "Zu einem Kanal, einer Person, einer Gemeinschaft springen",
   offline: "Du bist offline.",
   offlineHint: "Lies weiter und schreib: Es geht von selbst hinaus, der Reihe nach.",

@@ -6,7 +6,7 @@ export const appWords = table({
   friends: "Friends",
   back: "Back to the list",
   members: "Members",
-  search: "Search",
+  goTo: "Jump to",
   jump: "Jump to a channel, a person, a community",
   offline: "You are offline.",
   offlineHint: "Read on and write: it goes out by itself, in order.",

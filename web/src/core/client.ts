@@ -21,6 +21,9 @@ export interface Limits {
   readonly text: number;
 }
 
+/** These people, those whose name begins so, those online, or all. Only the guild that was last asked for `online` sends presences. */
+export type WhichMembers = { users: readonly Id[] } | { query: string } | { online: true } | "all";
+
 /** The state and actions available to every feature. Made once, in core/start.ts, and imported from there as `client`. */
 export interface Client {
   readonly phase: Value<Phase>;
@@ -57,6 +60,6 @@ export interface Client {
   foresee(event: string, data: unknown): void;
   /** Tries the line at once: the page woke, became visible, or the person asked. */
   wake(): void;
-  /** Brings members of a large guild into `store.members`: these people, those whose name begins so, or all. */
-  loadMembers(guild: Id, which: { users: readonly Id[] } | { query: string } | "all"): Promise<void>;
+  /** Brings members of a large guild into `store.members`. */
+  loadMembers(guild: Id, which: WhichMembers): Promise<void>;
 }

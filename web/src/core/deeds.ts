@@ -1,4 +1,4 @@
-import type { GuildSettings, Id, Settings } from "./model/types";
+import type { Channel, GuildSettings, Id, NoticeChoice, Settings } from "./model/types";
 import { together } from "./reactive";
 import { client } from "./start";
 
@@ -37,13 +37,23 @@ export function saveSettings(change: Settings): Promise<void> {
   );
 }
 
-/** Changes what the person wants to hear of a guild. */
+/** Changes what the person wants to hear of a guild, or with "" of direct messages. */
 export function saveGuildSettings(guild: Id, change: Partial<GuildSettings>): Promise<void> {
   const former = client.store.guildSettings.peek(guild) ?? { guild_id: guild };
   const event = "USER_GUILD_SETTINGS_UPDATE";
   return foreseen([[event, { ...former, ...change }]], [[event, former]], () =>
-    client.api.patch(`/users/@me/guilds/${guild}/settings`, change),
+    client.api.patch(`/users/@me/guilds/${guild || "@me"}/settings`, change),
   );
+}
+
+/** Changes what the person wants to hear of a channel. Entries that say nothing are dropped, because their number is limited. */
+export function saveChannelSettings({ id, guild_id: guild = "" }: Channel, change: NoticeChoice): Promise<void> {
+  const all = client.store.guildSettings.peek(guild)?.channel_overrides ?? [];
+  const former = all.find(({ channel_id }) => channel_id === id);
+  const next = [...all.filter((one) => one !== former), { ...former, channel_id: id, ...change }];
+  return saveGuildSettings(guild, {
+    channel_overrides: next.filter((one) => one.muted || (one.message_notifications ?? 3) !== 3),
+  });
 }
 
 /** Marks channels as read, up to their last message. */

@@ -2,7 +2,7 @@ import { AccessKeeper, type Grant, type Login } from "./account/access";
 import { type Api, ApiError } from "./api/api";
 import { call, HttpApi, json } from "./api/http";
 import { uploader } from "./api/upload";
-import type { Client, Limits, Phase } from "./client";
+import type { Client, Limits, Phase, WhichMembers } from "./client";
 import { Database } from "./database/database";
 import { FollowUps } from "./follow-ups";
 import { Gateway } from "./gateway/gateway";
@@ -24,6 +24,7 @@ import { apply } from "./store/events";
 import { Memory } from "./store/memory";
 import { MissingMembers } from "./store/missing-members";
 import { snapshot, snapshotKey } from "./store/snapshot";
+import type { WirePresence } from "./store/wire";
 
 const regularly = 10_000;
 const soon = 2000;
@@ -76,7 +77,7 @@ export class FluxClient implements Client {
   });
   readonly drafts = new LocalDrafts();
 
-  readonly histories = new ChannelHistories({
+  readonly histories: ChannelHistories = new ChannelHistories({
     api: this.api,
     store: this.store,
     overlay: (channel, messages) => this.outbox.overlay(channel, messages),
@@ -84,7 +85,11 @@ export class FluxClient implements Client {
       this.#followUps.meet(channel, messages);
       for (const message of messages) this.#echo(message);
     },
-    opened: (channel) => void this.#followUps.readReceipts(channel),
+    opened: (channel) => {
+      void this.#followUps.readReceipts(channel);
+      // A new session knows no members of a large guild.
+      this.#followUps.meet(channel, this.histories.get(channel)?.messages ?? []);
+    },
   });
   readonly #missing = new MissingMembers(this.store, (guild, users) => this.#gateway.members(guild, { users }));
   readonly #followUps = new FollowUps(this.api, this.store, this.#missing);
@@ -180,7 +185,7 @@ export class FluxClient implements Client {
     this.#gateway.wake();
   }
 
-  loadMembers(guild: Id, which: { users: readonly Id[] } | { query: string } | "all"): Promise<void> {
+  loadMembers(guild: Id, which: WhichMembers): Promise<void> {
     return this.#gateway.members(guild, which);
   }
 
@@ -315,6 +320,12 @@ export class FluxClient implements Client {
       case "MESSAGE_DELETE_BULK": {
         const { channel_id, id, ids = [id] } = d as { channel_id: Id; id: Id; ids?: Id[] };
         void this.#followUps.findLast(channel_id, ids);
+        return;
+      }
+      case "PRESENCE_UPDATE": {
+        // Somebody who comes online in a large guild may not be known yet.
+        const { guild_id, user, status } = d as WirePresence;
+        if (guild_id && status !== "offline") this.#missing.need(guild_id, [user.id]);
         return;
       }
       case "TYPING_START": {

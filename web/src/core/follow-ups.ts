@@ -1,5 +1,6 @@
 import type { Api } from "./api/api";
 import type { Id, Message, Receipt } from "./model/types";
+import { isByWebhook } from "./model/types";
 import { together } from "./reactive";
 import { learn, putReceipt, stopTyping } from "./store/events";
 import type { Memory } from "./store/memory";
@@ -23,9 +24,12 @@ export class FollowUps {
 
   /** People come with their messages; who they are in the guild has to be asked for in a large one. */
   meet(channel: Id, messages: readonly Message[]): void {
-    const people = messages.filter(({ webhook_id: hook }) => !hook).map(({ author }) => author);
+    const people = messages.filter((message) => !isByWebhook(message)).map(({ author }) => author);
     together(() => {
-      for (const user of [...people, ...messages.flatMap(({ mentions }) => mentions)]) learn(this.#store, user);
+      for (const user of [...people, ...messages.flatMap(({ mentions }) => mentions)]) {
+        // Messages kept from an earlier visit may carry an old name.
+        if (!this.#store.users.peek(user.id)) learn(this.#store, user);
+      }
     });
     const guild = this.#store.channels.peek(channel)?.guild_id;
     if (guild) this.#missing.need(guild, new Set(people.map(({ id }) => id)));

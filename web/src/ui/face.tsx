@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { characters } from "../core/language/characters";
 import { uiWords } from "./ui-words";
 import { useWords } from "./words";
 
@@ -54,7 +55,7 @@ export function Crest({
 const pixels = { tiny: 64, little: 64, normal: 128, big: 256, huge: 256 };
 
 /** A picture that gives way to what lies below it when it cannot be loaded. */
-function Picture({ url }: { url: string }) {
+export function Picture({ url }: { url: string }) {
   const [broken, setBroken] = useState<string>();
   if (broken === url) return null;
   return <img src={url} alt="" draggable={false} decoding="async" onError={() => setBroken(url)} />;
@@ -65,10 +66,9 @@ function hueOf(id: string): number {
   return Number(BigInt.asUintN(32, BigInt(/^\d+$/.test(id) ? id : 0) >> 22n) % 8n);
 }
 
-const letters = new Intl.Segmenter();
-
 function firstLetter(name: string): string {
-  return [...letters.segment(name.trim())][0]?.segment.toUpperCase() ?? "";
+  const [first = ""] = /^\w\w/.test(name) ? name : characters(name.trim());
+  return first.toUpperCase();
 }
 
 /** "Kitchen Garden" is KG, "the 3 owls" is T3. */

@@ -1,5 +1,5 @@
 import { useMemo, useSyncExternalStore } from "react";
-import { Derived, sameList } from "../core/reactive";
+import { Derived, sameList, type Value } from "../core/reactive";
 
 /**
  * Returns the value that the function computes from cells, tables and other values of core; the view is drawn again when it changes. List
@@ -7,9 +7,13 @@ import { Derived, sameList } from "../core/reactive";
  */
 export function useValue<T>(compute: () => T, inputs: readonly unknown[]): T {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the caller lists them, as for useMemo
-  const value = useMemo(() => new Derived(compute, same), inputs);
-  const watch = useMemo(() => (listener: () => void) => value.watch(listener), [value]);
-  return useSyncExternalStore(watch, () => value.get());
+  const [watch, get] = useMemo(() => storeOf(new Derived(compute, same)), inputs);
+  return useSyncExternalStore(watch, get);
+}
+
+/** React does extra work after each drawing that passes it other functions than the one before. */
+export function storeOf<T>(value: Value<T>) {
+  return [(listener: () => void) => value.watch(listener), () => value.get()] as const;
 }
 
 function same<T>(a: T, b: T): boolean {

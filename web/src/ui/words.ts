@@ -1,7 +1,11 @@
-import { type Table, words } from "../core/language/words";
-import { useValue } from "./value";
+import { useSyncExternalStore } from "react";
+import { language, type Table, words } from "../core/language/words";
+import { storeOf } from "./value";
+
+const [watch, get] = storeOf(language);
 
 /** The feature's words in the person's language. */
 export function useWords<W>(table: Table<W>): W {
-  return useValue(() => words(table), [table]);
+  useSyncExternalStore(watch, get);
+  return words(table);
 }

@@ -86,6 +86,8 @@ export async function call<T>(send: typeof fetch, path: string, request: Request
 }
 
 export function json(body: unknown): RequestInit {
+  // The browser writes the type of a form itself, with its boundary.
+  if (body instanceof FormData) return { body };
   return body === undefined ? {} : { headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) };
 }
 

@@ -179,7 +179,7 @@ export class Connection {
       return { do: "send", payload: { op: Op.resume, d } };
     }
     const properties = { os: "web", browser: "Flux", device: "" };
-    const d = { token: null, properties, large_threshold: 250, presence: this.#presence };
+    const d = { token: null, properties, large_threshold: 250, lazy_members: true, presence: this.#presence };
     return { do: "send", payload: { op: Op.identify, d } };
   }
 

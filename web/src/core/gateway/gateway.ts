@@ -1,6 +1,6 @@
 import { ApiError } from "../api/api";
 import type { Access } from "../api/http";
-import type { Line } from "../client";
+import type { Line, WhichMembers } from "../client";
 import type { Id } from "../model/types";
 import { Cell, together } from "../reactive";
 import { Connection, type Deed, type Signal } from "./connection";
@@ -41,6 +41,7 @@ export class Gateway {
   #wanted = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #events: { t: string; d: unknown }[] = [];
+  #due = 0;
   #flushed = 0;
   #flush: ReturnType<typeof setTimeout> | undefined;
   /** Who waits for the answer to a payload, by its nonce. */
@@ -83,7 +84,7 @@ export class Gateway {
   }
 
   /** Asks for members of a guild; they come as events before this ends. */
-  async members(guild: Id, which: { users: readonly Id[] } | { query: string } | "all"): Promise<void> {
+  async members(guild: Id, which: WhichMembers): Promise<void> {
     const chosen = which === "all" ? { query: "", limit: 0 } : "users" in which ? { user_ids: which.users } : which;
     this.#nonces += 1;
     const nonce = `members ${this.#nonces}`;
@@ -119,10 +120,13 @@ export class Gateway {
 
   #take(signal: Signal): void {
     for (const deed of this.#connection.take(signal, Date.now())) this.#perform(deed);
-    clearTimeout(this.#timer);
     const { due } = this.#connection;
-    if (Number.isFinite(due)) {
-      this.#timer = setTimeout(() => this.#take({ is: "due" }), Math.max(0, due - Date.now()));
+    // Most events leave the time as it is.
+    if (due !== this.#due || signal.is !== "payload") {
+      this.#due = due;
+      clearTimeout(this.#timer);
+      if (Number.isFinite(due))
+        this.#timer = setTimeout(() => this.#take({ is: "due" }), Math.max(0, due - Date.now()));
     }
     this.#tellLine();
   }

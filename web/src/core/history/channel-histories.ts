@@ -4,7 +4,7 @@ import type { Id, Message } from "../model/types";
 import { Derived, together, type Value } from "../reactive";
 import { markRead } from "../store/events";
 import type { Memory } from "../store/memory";
-import { type Block, changed, emptyBlock, messageOf, mostMessages, withNewer, withOlder } from "./block";
+import { type Block, changed, emptyBlock, messageOf, mostMessages, replaced, withNewer, withOlder } from "./block";
 import { ChannelHistory } from "./channel-history";
 import { Ephemeral } from "./ephemeral";
 import type { Histories, Timeline } from "./histories";
@@ -104,6 +104,11 @@ export class ChannelHistories implements Histories {
 
   async retry(channel: Id): Promise<void> {
     await this.#histories.get(channel)?.again?.();
+  }
+
+  amend({ id, channel_id }: Message, change: Partial<Message>): void {
+    const history = this.#histories.get(channel_id);
+    if (history?.block) history.setBlock(replaced(history.block, id, (message) => ({ ...message, ...change })));
   }
 
   seen(channel: Id, message: Id): void {

@@ -27,6 +27,8 @@ export interface Histories {
   /** Goes to the newest messages, dropping the piece in between. */
   latest(channel: Id): Promise<void>;
   retry(channel: Id): Promise<void>;
+  /** Shows a change to a message before the server confirms it. */
+  amend(message: Message, change: Partial<Message>): void;
   /** The person has seen all up to this message: tells the server, at most once a second. */
   seen(channel: Id, message: Id): void;
   /** All of these channels are read, up to their last messages. */

@@ -54,7 +54,7 @@ export function reason(error: unknown): string {
   if (error.status === 429) return say.slow(Math.max(1, Math.ceil(error.retryAfter ?? 1)));
   const known = say.codes[error.code] ?? explained.map((codes) => words(codes)[error.code]).find(Boolean);
   if (known) return known;
-// A guild words the refusals of its filters itself.
+  // A guild words the refusals of its filters itself.
   if (error.code === 200000) return error.message;
   const field = Object.values(error.fields)[0];
   if (field) return field.message;

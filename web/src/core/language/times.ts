@@ -24,10 +24,18 @@ function written(time: number, options: Intl.DateTimeFormatOptions): string {
   return format.format(time);
 }
 
-/** "17:04" */
-export function clock(time: number): string {
-  return written(time, { timeStyle: "short" });
+/** Remembers the text of the last minute that was asked for: each row of a busy channel asks for the same. */
+function byMinute(options: Intl.DateTimeFormatOptions): (time: number) => string {
+  let last = { key: "", text: "" };
+  return (time) => {
+    const key = language.get() + Math.floor(time / 60_000);
+    if (key !== last.key) last = { key, text: written(time, options) };
+    return last.text;
+  };
 }
+
+/** "17:04" */
+export const clock = byMinute({ timeStyle: "short" });
 
 /** "17:04:31" */
 export function clockWithSeconds(time: number): string {
@@ -50,9 +58,7 @@ export function dateAndTime(time: number): string {
 }
 
 /** "Thursday, 17 December 2026 at 17:04" */
-export function fullDate(time: number): string {
-  return written(time, { dateStyle: "full", timeStyle: "short" });
-}
+export const fullDate = byMinute({ dateStyle: "full", timeStyle: "short" });
 
 /** "Today", "Yesterday", "Thursday, 17 December", with the year when it is another one. */
 export function day(time: number): string {

@@ -1,7 +1,7 @@
 import { table } from "../language/words";
 import type { Permission } from "./permissions";
 
-export type PermissionName = Exclude<keyof typeof Permission, "sendSpoken" | "viewAuditLog">;
+export type PermissionName = Exclude<keyof typeof Permission, "sendSpoken">;
 
 /** Permissions as people think of them, the everyday ones first. */
 export const permissionGroups: readonly {
@@ -19,6 +19,10 @@ export const permissionGroups: readonly {
       "addReactions",
       "useOtherEmoji",
       "useCommands",
+      "sendPolls",
+      "createThreads",
+      "createPrivateThreads",
+      "sendInThreads",
       "createInvites",
       "changeNickname",
     ],
@@ -30,6 +34,7 @@ export const permissionGroups: readonly {
       "mentionEveryone",
       "pinMessages",
       "bypassSlowMode",
+      "manageThreads",
       "manageMessages",
       "manageNicknames",
       "timeOutMembers",
@@ -42,7 +47,15 @@ export const permissionGroups: readonly {
   },
   {
     id: "run",
-    names: ["manageEmoji", "manageWebhooks", "manageChannels", "manageRoles", "manageGuild", "administrator"],
+    names: [
+      "viewAuditLog",
+      "manageEmoji",
+      "manageWebhooks",
+      "manageChannels",
+      "manageRoles",
+      "manageGuild",
+      "administrator",
+    ],
   },
 ];
 
@@ -56,9 +69,14 @@ export const channelPermissionNames: readonly PermissionName[] = [
   "addReactions",
   "useOtherEmoji",
   "useCommands",
+  "sendPolls",
+  "createThreads",
+  "createPrivateThreads",
+  "sendInThreads",
   "mentionEveryone",
   "pinMessages",
   "bypassSlowMode",
+  "manageThreads",
   "manageMessages",
   "createInvites",
   "connect",
@@ -99,6 +117,12 @@ export const permissionWords = table(
       addReactions: ["React with a new emoji", "Joining a reaction that is there is open to all."],
       useOtherEmoji: ["Use emoji of other communities", "The pictures that other communities have made."],
       useCommands: ["Use commands of bots", "What begins with a slash."],
+      sendPolls: ["Start polls", "Everybody who sees a poll can vote."],
+      createThreads: ["Start threads", "Everybody in the channel can read them."],
+      createPrivateThreads: ["Start private threads", "For those who are added, and for moderators."],
+      sendInThreads: ["Write in threads", "Also where they may not write in the channel."],
+      manageThreads: ["Manage threads", "Rename, lock and delete them, and read private ones."],
+      viewAuditLog: ["Read the audit log", "It lists who changed what."],
       createInvites: ["Invite people", "Make links with which others can join."],
       changeNickname: ["Change their own name here", "Only in this community."],
       connect: ["Join voice channels", "And hear who speaks there."],
@@ -140,6 +164,12 @@ export const permissionWords = table(
       addReactions: ["Mit einem neuen Emoji reagieren", "Sich einer Reaktion anschließen können alle."],
       useOtherEmoji: ["Emojis anderer Gemeinschaften benutzen", "Die Bilder, die andere Gemeinschaften gemacht haben."],
       useCommands: ["Befehle von Bots benutzen", "Was mit einem Schrägstrich beginnt."],
+      sendPolls: ["Umfragen starten", "Wer eine Umfrage sieht, kann abstimmen."],
+      createThreads: ["Threads beginnen", "Alle im Kanal können sie lesen."],
+      createPrivateThreads: ["Private Threads beginnen", "Für Hinzugefügte und die Moderation."],
+      sendInThreads: ["In Threads schreiben", "Auch wo sie im Kanal nicht schreiben dürfen."],
+      manageThreads: ["Threads verwalten", "Umbenennen, sperren, löschen und private lesen."],
+      viewAuditLog: ["Das Protokoll lesen", "Darin steht, wer was geändert hat."],
       createInvites: ["Leute einladen", "Links machen, mit denen andere beitreten können."],
       changeNickname: ["Den eigenen Namen hier ändern", "Nur in dieser Gemeinschaft."],
       connect: ["Sprachkanälen beitreten", "Und hören, wer dort spricht."],

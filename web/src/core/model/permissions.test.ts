@@ -26,7 +26,11 @@ test("the sets are those of the contract", () => {
   assert.equal(usualPermissions & directPermissions, directPermissions);
   assert.equal(
     usualPermissions ^ directPermissions,
-    Permission.createInvites | Permission.changeNickname | (1n << 38n),
+    Permission.createInvites |
+      Permission.changeNickname |
+      Permission.sendInThreads |
+      Permission.createThreads |
+      Permission.createPrivateThreads,
   );
 });
 

@@ -32,7 +32,12 @@ export const Permission = {
   manageWebhooks: bit(29),
   manageEmoji: bit(30),
   useCommands: bit(31),
+  manageThreads: bit(34),
+  createThreads: bit(35),
+  createPrivateThreads: bit(36),
+  sendInThreads: bit(38),
   timeOutMembers: bit(40),
+  sendPolls: bit(49),
   pinMessages: bit(51),
   bypassSlowMode: bit(52),
 } as const;
@@ -40,9 +45,12 @@ export const Permission = {
 const named = [...Array(39).keys(), 40, 46, 49, 50, 51, 52];
 export const allPermissions = named.reduce((all, place) => all | bit(place), 0n);
 /** The permissions of `@everyone` in a new guild. */
-export const usualPermissions = [0, 6, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 38].reduce((a, b) => a | bit(b), 0n);
+export const usualPermissions = [0, 6, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 35, 36, 38, 49].reduce(
+  (a, b) => a | bit(b),
+  0n,
+);
 /** The permissions of the people in a direct message. */
-export const directPermissions = [6, 10, 11, 14, 15, 16, 18, 20, 21, 25, 31].reduce((a, b) => a | bit(b), 0n);
+export const directPermissions = [6, 10, 11, 14, 15, 16, 18, 20, 21, 25, 31, 49].reduce((a, b) => a | bit(b), 0n);
 
 const whileTimedOut = Permission.viewChannel | Permission.readHistory;
 const needSending = Permission.sendSpoken | Permission.attachFiles | Permission.embedLinks | Permission.mentionEveryone;
@@ -58,13 +66,14 @@ export function guildPermissions(
   return base & Permission.administrator ? allPermissions : base;
 }
 
-/** Returns the permissions that remain in a channel with these overwrites. */
+/** Returns the permissions that remain in a channel with these overwrites, or in a thread of that channel. */
 export function channelPermissions(
   base: bigint,
   guild: Id,
   member: Pick<Member, "roles" | "communication_disabled_until"> & { user: { id: Id } },
   overwrites: readonly Overwrite[],
   now: number,
+  thread?: { locked: boolean },
 ): bigint {
   if (base & Permission.administrator) return allPermissions;
   const bits = (of: (overwrite: Overwrite) => boolean, which: "allow" | "deny") =>
@@ -78,6 +87,10 @@ export function channelPermissions(
   // Only a role makes an administrator.
   left &= ~Permission.administrator;
   if (!(left & Permission.viewChannel)) return 0n;
+  if (thread) {
+    const maySend = left & Permission.sendInThreads && (!thread.locked || left & Permission.manageThreads);
+    left = maySend ? left | Permission.sendMessages : left & ~Permission.sendMessages;
+  }
   if (!(left & Permission.sendMessages)) left &= ~needSending;
   return isTimedOut(member, now) ? left & whileTimedOut : left;
 }

@@ -50,7 +50,16 @@ export interface Overwrite {
   deny: Bits;
 }
 
-export const ChannelType = { text: 0, direct: 1, voice: 2, group: 3, category: 4, news: 5 } as const;
+export const ChannelType = {
+  text: 0,
+  direct: 1,
+  voice: 2,
+  group: 3,
+  category: 4,
+  news: 5,
+  thread: 11,
+  privateThread: 12,
+} as const;
 
 export interface Channel {
   id: Id;
@@ -70,6 +79,21 @@ export interface Channel {
   icon?: string | null;
   last_seq?: number;
   epoch?: number;
+  /** Only threads have it. */
+  thread_metadata?: {
+    archived: boolean;
+    locked: boolean;
+    auto_archive_duration: number;
+    archive_timestamp: string;
+    invitable?: boolean;
+  };
+  /** Present when the person has joined the thread. */
+  member?: object | undefined;
+  message_count?: number;
+}
+
+export function isThread(channel: Channel | undefined): boolean {
+  return channel?.thread_metadata !== undefined;
 }
 
 export interface Emoji {
@@ -128,7 +152,19 @@ export interface Embed {
   fields?: { name: string; value: string; inline?: boolean }[];
 }
 
-export const MessageType = { plain: 0, pin: 6, join: 7, reply: 19 } as const;
+export const MessageType = {
+  plain: 0,
+  added: 1,
+  removed: 2,
+  renamed: 4,
+  icon: 5,
+  pin: 6,
+  join: 7,
+  thread: 18,
+  reply: 19,
+  menuCommand: 23,
+  pollResult: 46,
+} as const;
 
 export interface Message {
   id: Id;
@@ -158,6 +194,16 @@ export interface Message {
   interaction?: { name: string; user: User };
   seq?: number;
   epoch?: number;
+}
+
+/** Whether a message's author is only a name and a picture. A bot's answer to a command also has a `webhook_id`, but comes from a user. */
+export function isByWebhook(message: Pick<Message, "author" | "webhook_id" | "application_id">): boolean {
+  return Boolean(message.webhook_id) && message.application_id !== message.author.id;
+}
+
+/** The text that stands for a message in a reply or a notification: its content, or its poll's question. */
+export function textOf(message: { content: string; poll?: { question: { text?: string | null } } }): string {
+  return message.content || message.poll?.question.text || "";
 }
 
 export type Status = "online" | "idle" | "dnd" | "offline";
@@ -212,14 +258,22 @@ export interface Invite {
   created_at?: string;
 }
 
-/** A person's notification settings for a guild, as `PATCH /users/@me/guilds/{guild}/settings` takes them. */
-export interface GuildSettings {
-  guild_id: Id;
+/** A person's choice of notifications for a guild, a category or a channel. */
+export interface NoticeChoice {
   muted?: boolean;
-  /** 0: all messages, 1: mentions, 2: nothing. */
+  /** Without an end, the mute lasts until it is lifted. */
+  mute_config?: { end_time: string | null } | null;
+  /** 0: all messages, 1: mentions, 2: nothing, 3: as the place around it. */
   message_notifications?: number;
+}
+
+/** A person's notification settings for a guild, as `PATCH /users/@me/guilds/{guild}/settings` takes them. */
+export interface GuildSettings extends NoticeChoice {
+  /** Null for direct messages, which the store keeps under "". */
+  guild_id: Id | null;
   suppress_everyone?: boolean;
-  channel_overrides?: { channel_id: Id; muted?: boolean; message_notifications?: number }[];
+  suppress_roles?: boolean;
+  channel_overrides?: (NoticeChoice & { channel_id: Id })[];
 }
 
 export interface Settings {

@@ -1,5 +1,6 @@
 import { words } from "../language/words";
 import type { Id, Message } from "../model/types";
+import { textOf } from "../model/types";
 import type { Memory } from "../store/memory";
 import type { LocalNotices } from "./local-notices";
 import { chime } from "./sound";
@@ -61,16 +62,17 @@ export class Speaker {
     const last = messages.at(-1) as Message;
     const channel = this.#store.channels.peek(last.channel_id);
     const guild = channel?.guild_id;
-    const name = this.#store.nameOf(last.author.id, guild);
+    const author = last.webhook_id ? last.author : this.#store.faceOf(last.author, guild);
+    const name = last.webhook_id ? author.username : this.#store.nameOf(author.id, guild);
     const address = `/channels/${guild ?? "@me"}/${last.channel_id}/${messages[0]?.id}`;
-    const { author } = last;
+    const folder = author.avatar_guild ? `/guilds/${guild}/users/${author.id}/avatars` : `/avatars/${author.id}`;
     const options: NotificationOptions = {
-      body: messages.length > 1 ? words(texts).more(messages.length) : last.content || words(texts).file,
+      body: messages.length > 1 ? words(texts).more(messages.length) : textOf(last) || words(texts).file,
       // A later one of the same channel takes the place of this one.
       tag: last.channel_id,
       data: address,
       silent: true,
-      ...(author.avatar && { icon: `/avatars/${author.id}/${author.avatar}.png` }),
+      ...(author.avatar && { icon: `${folder}/${author.avatar}.png` }),
     };
     const title = guild ? `${name} · #${channel.name}` : name;
     if (this.#notify(title, options)) return;

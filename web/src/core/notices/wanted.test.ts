@@ -59,3 +59,18 @@ test("what was read meanwhile, or slept with the page, is no news", () => {
   assert.deepEqual(stillNews(store, [message, later], 110_000), [later]);
   assert.deepEqual(stillNews(store, [message, later], 200_000), []);
 });
+
+test("a thread inherits its channel's level once it is joined, and roles can be ignored", () => {
+  const store = world();
+  const thread_metadata = { archived: false, locked: false, auto_archive_duration: 60, archive_timestamp: "" };
+  store.channels.put("12", { id: "12", type: 11, guild_id: "5", parent_id: "10", thread_metadata });
+  const channel_overrides = [
+    { channel_id: "12", message_notifications: 3 },
+    { channel_id: "10", message_notifications: 0 },
+  ];
+  store.guildSettings.put("5", { guild_id: "5", suppress_roles: true, channel_overrides });
+  const wants = (change: Partial<Message>) => isWanted(store, { ...message, channel_id: "12", ...change });
+  assert.deepEqual([wants({}), wants({ mention_roles: ["7"] }), wants({ mentions: [me] })], [false, false, true]);
+  store.channels.change("12", (thread) => ({ ...thread, member: {} }));
+  assert.equal(wants({}), true);
+});

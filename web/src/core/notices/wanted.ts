@@ -20,11 +20,16 @@ export function isWanted(store: Memory, message: Message): boolean {
   const guild = channel.guild_id;
   if (!guild) return true;
   const settings = store.guildSettings.peek(guild);
-  const own = settings?.channel_overrides?.find(({ channel_id: id }) => id === channel.id);
-  const level = own?.message_notifications ?? settings?.message_notifications ?? 1;
-  if (level !== 1) return level === 0;
-  const isForAll = message.mention_everyone && settings?.suppress_everyone === true;
-  const called = isForAll ? { ...message, mention_everyone: false } : message;
+  const chosen = [...store.choicesFor(channel), settings].map((one) => one?.message_notifications ?? 3);
+  const level = chosen.find((one) => one !== 3) ?? 1;
+  if (level === 2) return false;
+  // A thread that one has not joined notifies only by a mention.
+  if (level === 0 && (!channel.thread_metadata || channel.member)) return true;
+  const called = {
+    ...message,
+    ...(settings?.suppress_everyone && { mention_everyone: false }),
+    ...(settings?.suppress_roles && { mention_roles: [] }),
+  };
   return calls(called, me.id, store.members(guild).peek(me.id)?.roles ?? [], channel.type);
 }
 

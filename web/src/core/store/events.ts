@@ -5,6 +5,7 @@ import {
   type Channel,
   type Guild,
   type Id,
+  isByWebhook,
   type Member,
   type Message,
   type OwnUser,
@@ -86,7 +87,16 @@ const changes: Record<string, (store: Memory, d: never) => void> = {
       member_count: Math.max(1, (guild.member_count ?? 1) - 1),
     }));
   },
-  GUILD_MEMBERS_CHUNK(store, d: { guild_id: Id; members: Member[]; presences?: WirePresence[] }) {
+  GUILD_MEMBERS_CHUNK(
+    store,
+    d: { guild_id: Id; members: Member[]; presences?: WirePresence[]; chunk_index?: number; member_count?: number },
+  ) {
+    const { member_count } = d;
+    // Only the list of everybody online has a count. Whoever it leaves out has gone.
+    if (member_count !== undefined && d.chunk_index === 0) {
+      store.guilds.change(d.guild_id, (guild) => ({ ...guild, member_count }));
+      for (const [id] of store.members(d.guild_id).entries()) store.presences.delete(id);
+    }
     for (const member of d.members) putMember(store, d.guild_id, member);
     for (const presence of d.presences ?? []) putPresence(store, presence);
   },
@@ -98,6 +108,24 @@ const changes: Record<string, (store: Memory, d: never) => void> = {
     const place = d.guild_id ?? "";
     store.places.change(place, (ids) => ids.filter((id) => id !== d.id));
   },
+  THREAD_CREATE: putThread,
+  THREAD_UPDATE: putThread,
+  THREAD_DELETE(store, d: Channel) {
+    dropChannel(store, d.id);
+  },
+  THREAD_LIST_SYNC(store, d: OfGuild<{ channel_ids?: Id[]; threads: Channel[]; members: { id: Id }[] }>) {
+    const threads = d.threads.map((thread) => ({ ...thread, member: d.members.find(({ id }) => id === thread.id) }));
+    replaceThreads(store, d.channel_ids ?? store.places.peek(d.guild_id) ?? [], threads);
+  },
+  THREAD_MEMBERS_UPDATE(store, d: { id: Id; added_members?: { user_id: Id }[]; removed_member_ids?: Id[] }) {
+    const me = store.me.get()?.id ?? "";
+    const member = d.added_members?.find(({ user_id }) => user_id === me);
+    if (member || d.removed_member_ids?.includes(me)) store.channels.change(d.id, (thread) => ({ ...thread, member }));
+  },
+  THREAD_MEMBER_UPDATE(store, d: { id: Id }) {
+    store.channels.change(d.id, (thread) => ({ ...thread, member: d }));
+  },
+
   CHANNEL_PINS_UPDATE(store, d: { channel_id: Id; last_pin_timestamp: string | null }) {
     store.channels.change(d.channel_id, (channel) => ({ ...channel, last_pin_timestamp: d.last_pin_timestamp }));
   },
@@ -116,12 +144,15 @@ const changes: Record<string, (store: Memory, d: never) => void> = {
   },
 
   MESSAGE_CREATE(store, d: Message & { member?: Omit<Member, "user"> }) {
-    if (!d.webhook_id) learn(store, d.author);
+    if (!isByWebhook(d)) learn(store, d.author);
     if (isEphemeral(d)) return;
     if (d.guild_id && d.member) putMember(store, d.guild_id, { ...d.member, user: d.author });
     stopTyping(store, d.channel_id, d.author.id);
     const head = store.heads.peek(d.channel_id);
-    if (head && isAfter(d.id, head.last)) store.heads.put(d.channel_id, { ...head, last: d.id });
+    if (head && isAfter(d.id, head.last)) {
+      store.heads.put(d.channel_id, { ...head, last: d.id });
+      store.threadSizes.change(d.channel_id, (size) => size + 1);
+    }
     countMessage(store, d);
   },
 
@@ -175,6 +206,9 @@ export function apply(store: Memory, t: string, d: unknown): void {
     for (const [, table] of liveTablesOf(store)) table.on[t]?.(table, d as never);
     if (!event) return;
     const { channel_id: channel, seq, epoch } = event.d;
+    if (t.startsWith("MESSAGE_DELETE")) {
+      store.threadSizes.change(channel, (size) => Math.max(0, size - ((d as { ids?: Id[] }).ids?.length ?? 1)));
+    }
     store.heads.change(channel, (head) => (isLater({ seq, epoch }, head) ? { ...head, seq, epoch } : undefined));
   });
 }
@@ -244,6 +278,7 @@ function putGuild(store: Memory, d: GuildCreate | { id: Id; unavailable: true })
   for (const id of store.places.peek(d.id) ?? []) if (!kept.has(id)) dropChannel(store, id);
   store.places.put(d.id, [...kept]);
   for (const channel of d.channels) putChannel(store, { ...channel, guild_id: d.id });
+  replaceThreads(store, [...kept], d.threads ?? []);
   for (const member of d.members) putMember(store, d.id, member);
   for (const presence of d.presences) putPresence(store, presence);
   for (const state of d.voice_states) putVoice(store, { ...state, guild_id: d.id });
@@ -263,7 +298,7 @@ const unknownGuild: Omit<Guild, "id"> = {
 
 /** The guild without what has tables of its own. */
 function guildOnly(d: Guild & Partial<GuildCreate>): Guild {
-  const { roles, channels, members, presences, voice_states, unavailable, ...guild } = d;
+  const { roles, channels, threads, members, presences, voice_states, unavailable, ...guild } = d;
   return guild;
 }
 
@@ -275,10 +310,29 @@ function dropGuild(store: Memory, guild: Id): void {
   store.members(guild).clear();
 }
 
+/** Updates of a thread do not say whether the person has joined it, so that is kept. */
+function putThread(store: Memory, thread: Channel): void {
+  const whole = { ...store.channels.peek(thread.id), ...thread };
+  // A foreseen change names few keys, and its thread may be gone.
+  if (!whole.parent_id) return;
+  putChannel(store, whole);
+  if (thread.message_count !== undefined) store.threadSizes.put(thread.id, thread.message_count);
+}
+
+/** Makes these the only active threads of the channels. */
+function replaceThreads(store: Memory, parents: readonly Id[], threads: readonly Channel[]): void {
+  const kept = new Set(threads.map(({ id }) => id));
+  for (const { id, thread_metadata } of parents.flatMap((parent) => store.threadsOf(parent))) {
+    if (!kept.has(id) && !thread_metadata?.archived) dropChannel(store, id);
+  }
+  for (const thread of threads) putThread(store, { member: undefined, ...thread });
+}
+
 function putChannel(store: Memory, channel: Channel): void {
-  const place = channel.guild_id ?? "";
-  const ids = store.places.peek(place) ?? [];
-  if (!ids.includes(channel.id)) store.places.put(place, [...ids, channel.id]);
+  const index = channel.thread_metadata ? store.threads : store.places;
+  const place = (channel.thread_metadata ? channel.parent_id : channel.guild_id) ?? "";
+  const ids = index.peek(place) ?? [];
+  if (!ids.includes(channel.id)) index.put(place, [...ids, channel.id]);
   store.channels.put(channel.id, channel);
   for (const user of channel.recipients ?? []) learn(store, user);
   const { last_message_id: last = null, last_seq: seq = 0, epoch = 0 } = channel;
@@ -291,7 +345,18 @@ function isLater(a: Place, b: Place): boolean {
 }
 
 function dropChannel(store: Memory, id: Id): void {
-  for (const table of [store.channels, store.heads, store.readStates, store.typists, store.calling]) table.delete(id);
+  for (const thread of store.threads.peek(id) ?? []) dropChannel(store, thread);
+  store.threads.change(store.channels.peek(id)?.parent_id ?? "", (ids) => ids.filter((one) => one !== id));
+  for (const table of [
+    store.channels,
+    store.threads,
+    store.threadSizes,
+    store.heads,
+    store.readStates,
+    store.typists,
+    store.calling,
+  ])
+    table.delete(id);
 }
 
 function putRole(store: Memory, d: { guild_id: Id; role: Role }): void {

@@ -19,9 +19,9 @@ class LiveTable<V> extends Table<V> {
 export class LiveTables {
   readonly guildSettings = new LiveTable<GuildSettings>({
     READY(table, d: Ready) {
-      for (const entry of d.user_guild_settings.entries) table.put(entry.guild_id, entry);
+      for (const entry of d.user_guild_settings.entries) table.put(entry.guild_id ?? "", entry);
     },
-    USER_GUILD_SETTINGS_UPDATE: (table, d: GuildSettings) => table.put(d.guild_id, d),
+    USER_GUILD_SETTINGS_UPDATE: (table, d: GuildSettings) => table.put(d.guild_id ?? "", d),
   });
 }
 

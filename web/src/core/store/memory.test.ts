@@ -132,3 +132,61 @@ test("what is kept for the next start brings the same about", () => {
   assert.deepEqual(again.unread({ guild: "5" }), { unread: true, mentions: 1 });
   assert.deepEqual(again.heads.get("10")?.seq, 4);
 });
+
+const details = { archived: false, locked: false, auto_archive_duration: 60, archive_timestamp: "" };
+const thread = (id: string, more: Partial<Channel> = {}) =>
+  channel(id, { type: 11, parent_id: "10", message_count: 0, thread_metadata: details, ...more });
+
+test("a thread calls only those who joined it, survives a snapshot, and goes with its channel", () => {
+  const store = world();
+  apply(store, "THREAD_CREATE", thread("40"));
+  apply(store, "MESSAGE_CREATE", message("40"));
+  assert.equal(store.unread({ guild: "5" }).unread, false);
+  apply(store, "THREAD_MEMBERS_UPDATE", { id: "40", added_members: [{ user_id: "1" }] });
+  apply(store, "THREAD_UPDATE", { id: "40", name: "ropes" });
+  const next = new Memory();
+  apply(next, "READY", snapshot(store));
+  assert.deepEqual([next.unread({ guild: "5" }).unread, next.threadSizes.get("40")], [true, 1]);
+  assert.equal(next.channelsOf("5").length, world().channelsOf("5").length);
+  apply(next, "THREAD_LIST_SYNC", {
+    guild_id: "5",
+    channel_ids: ["10"],
+    threads: [thread("41")],
+    members: [{ id: "41" }],
+  });
+  assert.deepEqual(
+    next.followedThreads("10").map(({ id }) => id),
+    ["41"],
+  );
+  apply(next, "CHANNEL_DELETE", channel("10"));
+  assert.equal(next.channels.get("41"), undefined);
+});
+
+test("a thread has its channel's permissions, and its own for sending", () => {
+  const store = world();
+  const maySend = () => Boolean(store.permissions({ channel: "40" }) & Permission.sendMessages);
+  apply(store, "THREAD_CREATE", thread("40"));
+  assert.equal(maySend(), false);
+  apply(store, "GUILD_ROLE_UPDATE", { guild_id: "5", role: role("7", Permission.sendInThreads) });
+  assert.equal(maySend(), true);
+  apply(store, "THREAD_UPDATE", thread("40", { thread_metadata: { ...details, locked: true } }));
+  assert.equal(maySend(), false);
+  apply(store, "THREAD_CREATE", thread("41", { parent_id: "14" }));
+  assert.equal(store.permissions({ channel: "41" }), 0n);
+});
+
+test("a category's mute reaches its threads until it ends, and a live table is saved and emptied", () => {
+  const store = world();
+  const mute = (end_time: string) =>
+    apply(store, "USER_GUILD_SETTINGS_UPDATE", {
+      guild_id: "5",
+      channel_overrides: [{ channel_id: "20", muted: true, mute_config: { end_time } }],
+    });
+  mute("2001-01-01T00:00:00Z");
+  assert.equal(store.isMuted(thread("40")), false);
+  mute("2999-01-01T00:00:00Z");
+  apply(store, "READY", snapshot(store));
+  assert.deepEqual([store.isMuted(thread("40")), store.isMuted(channel("13"))], [true, false]);
+  apply(store, "READY", ready);
+  assert.equal(store.guildSettings.size, 0);
+});

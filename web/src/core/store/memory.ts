@@ -6,6 +6,7 @@ import {
   type Guild,
   type Id,
   type Member,
+  type NoticeChoice,
   type OwnUser,
   type Presence,
   type ReadState,
@@ -19,6 +20,7 @@ import {
 } from "../model/types";
 import { Cell, Derived, sameList, type Value } from "../reactive";
 import { LiveTables } from "./live-tables";
+import { isMuting } from "./muting";
 import type { Store } from "./store";
 import { Table } from "./table";
 
@@ -68,6 +70,9 @@ export class Memory extends LiveTables implements Store {
   readonly speakers = new Table<readonly VoiceState[]>();
   /** The channels of each guild, and under "" the direct messages. */
   readonly places = new Table<readonly Id[]>();
+  /** The known threads of each channel. */
+  readonly threads = new Table<readonly Id[]>();
+  readonly threadSizes = new Table<number>();
   /** The messages that are counted as mentions, as far as they have come since READY: one that is deleted calls nobody. */
   readonly calling = new Table<readonly Id[]>();
   /** Moves on while one is timed out somewhere: rights follow from the clock as well. */
@@ -117,6 +122,14 @@ export class Memory extends LiveTables implements Store {
     return madeOnce(this.#lists, guild, () => new Derived(() => this.#listChannels(guild), sameList)).get();
   }
 
+  threadsOf(channel: Id): readonly Channel[] {
+    return (this.threads.get(channel) ?? noId).flatMap((id) => this.channels.get(id) ?? []);
+  }
+
+  followedThreads(channel: Id): readonly Channel[] {
+    return this.threadsOf(channel).filter(({ member, thread_metadata }) => member && !thread_metadata?.archived);
+  }
+
   directChannels(): readonly Channel[] {
     return this.#direct.get();
   }
@@ -131,6 +144,11 @@ export class Memory extends LiveTables implements Store {
     const known = this.users.get(user);
     const nick = guild ? this.members(guild).get(user)?.nick : this.relationships.get(user)?.nickname;
     return nick || known?.global_name || known?.username || "?";
+  }
+
+  titleOf({ name, recipients = [] }: Channel): string {
+    // The last person in a group is its only name.
+    return name || recipients.map(({ id }) => this.nameOf(id)).join(", ") || this.nameOf(this.me.get()?.id ?? "");
   }
 
   faceOf(user: User, guild?: Id): User {
@@ -154,10 +172,15 @@ export class Memory extends LiveTables implements Store {
     return madeOnce(this.#calls, guild, () => new Derived(() => this.#countCalls(guild))).get();
   }
 
+  choicesFor({ id, parent_id: parent, guild_id: guild = "" }: Channel): readonly (NoticeChoice | undefined)[] {
+    const overrides = this.guildSettings.get(guild)?.channel_overrides;
+    return [id, parent, parent && this.channels.get(parent)?.parent_id].map((place) =>
+      overrides?.find(({ channel_id }) => channel_id === place),
+    );
+  }
+
   isMuted(channel: Channel): boolean {
-    const settings = this.guildSettings.get(channel.guild_id ?? "");
-    const own = settings?.channel_overrides?.find(({ channel_id: id }) => id === channel.id);
-    return own?.muted ?? settings?.muted ?? false;
+    return [...this.choicesFor(channel), this.guildSettings.get(channel.guild_id ?? "")].some(isMuting);
   }
 
   /** Looks whether a time-out has ended. */
@@ -187,7 +210,8 @@ export class Memory extends LiveTables implements Store {
   #countCalls(guild: Id): Calls {
     let unread = false;
     let mentions = 0;
-    for (const channel of guild ? this.channelsOf(guild) : this.directChannels()) {
+    const channels = guild ? this.channelsOf(guild) : this.directChannels();
+    for (const channel of channels.flatMap((one) => [one, ...this.followedThreads(one.id)])) {
       const calls = this.#callsIn(channel.id);
       unread ||= calls.unread && !this.isMuted(channel);
       mentions += calls.mentions;
@@ -230,7 +254,10 @@ export class Memory extends LiveTables implements Store {
     if (!self) return 0n;
     this.moment.get();
     const base = this.permissions({ guild: channel.guild_id });
-    return channelPermissions(base, channel.guild_id, self, channel.permission_overwrites ?? [], Date.now());
+    const thread = channel.thread_metadata;
+    const ruling = thread ? this.channels.get(channel.parent_id ?? "") : channel;
+    if (!ruling) return 0n;
+    return channelPermissions(base, channel.guild_id, self, ruling.permission_overwrites ?? [], Date.now(), thread);
   }
 
   #listChannels(guild: Id): readonly Channel[] {

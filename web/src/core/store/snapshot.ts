@@ -12,12 +12,14 @@ const mostMembers = 250;
 export function snapshot(store: Memory): Ready | undefined {
   const user = store.me.get();
   if (!user) return undefined;
-  const channels = (place: Id) =>
-    (store.places.peek(place) ?? []).flatMap((id) => {
+  const channels = (place: Id, index = store.places) =>
+    (index.peek(place) ?? []).flatMap((id) => {
       const channel = store.channels.peek(id);
       if (!channel) return [];
       const { last = null, seq = 0, epoch = 0 } = store.heads.peek(id) ?? {};
-      return [{ ...channel, last_message_id: last, last_seq: seq, epoch }];
+      return [
+        { ...channel, last_message_id: last, last_seq: seq, epoch, message_count: store.threadSizes.peek(id) ?? 0 },
+      ];
     });
   const users = new Map<Id, User>();
   for (const channel of channels("")) for (const { id } of channel.recipients ?? []) keep(id);
@@ -32,6 +34,7 @@ export function snapshot(store: Memory): Ready | undefined {
       ...guild,
       roles: [...store.roles(guild.id).values()],
       channels: channels(guild.id),
+      threads: (store.places.peek(guild.id) ?? []).flatMap((id) => channels(id, store.threads)),
       members: self && !members.includes(self) ? [self, ...members] : members,
       presences: [],
       voice_states: [],

@@ -3,6 +3,7 @@ import type {
   Guild,
   Id,
   Member,
+  NoticeChoice,
   OwnUser,
   Presence,
   ReadState,
@@ -29,6 +30,8 @@ export interface Store extends LiveTables {
   readonly guilds: Table<Guild>;
   /** Of guilds and direct messages alike. */
   readonly channels: Table<Channel>;
+  /** The number of messages in each thread. Kept apart from the thread, because it changes often. */
+  readonly threadSizes: Table<number>;
   /** The order of the guild rail. */
   readonly guildOrder: Value<readonly Id[]>;
   readonly relationships: Table<Relationship>;
@@ -49,6 +52,12 @@ export interface Store extends LiveTables {
 
   /** The guild's channels that one may view, as the list shows them: without a category first, then category by category. */
   channelsOf(guild: Id): readonly Channel[];
+  /** A channel's known threads: all active ones, and the archived ones that were looked at. */
+  threadsOf(channel: Id): readonly Channel[];
+  /** Its active threads that the person has joined. */
+  followedThreads(channel: Id): readonly Channel[];
+  /** The notification choices for a channel, its parent and its parent's category, in that order. */
+  choicesFor(channel: Channel): readonly (NoticeChoice | undefined)[];
   /** Direct messages, the last one written in first. */
   directChannels(): readonly Channel[];
   /** Returns the person's permissions in a channel, or in a guild outside of its channels. */
@@ -56,6 +65,8 @@ export interface Store extends LiveTables {
   /** The name and colour that a person has in a guild, or everywhere. */
   nameOf(user: Id, guild?: Id): string;
   colorOf(user: Id, guild?: Id): number;
+  /** A channel's name, or the names of the people in a conversation without one. */
+  titleOf(channel: Channel): string;
   /** The person with the name and avatar that they have in a guild, for `Face`. */
   faceOf(user: User, guild?: Id): User;
   /** Whether there is something unread, and how many messages call the person. Only what one can still view counts. */

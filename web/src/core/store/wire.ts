@@ -25,6 +25,7 @@ export interface WirePresence {
 export interface GuildCreate extends Guild {
   roles: Role[];
   channels: Channel[];
+  threads?: Channel[];
   members: Member[];
   presences: WirePresence[];
   voice_states: VoiceState[];

@@ -5,6 +5,7 @@ import type { IconName } from "../../ui/icon";
 /** The sign before a channel's name. */
 export function iconOf(channel: Channel): IconName {
   if (channel.type === ChannelType.category) return "category";
+  if (channel.thread_metadata) return channel.type === ChannelType.privateThread ? "lock" : "thread";
   if (channel.type === ChannelType.voice) return "sound";
   if (isPrivate(channel)) return "lock";
   return channel.type === ChannelType.news ? "news" : "text";

@@ -5,18 +5,25 @@ import { show, spotOf } from "../../core/overlays";
 import { channelAddress } from "../../core/places";
 import { readList, remembered } from "../../core/remembered";
 import { client } from "../../core/start";
+import { isMuting } from "../../core/store/muting";
 import { Button, Tool } from "../../ui/button";
-import { Face } from "../../ui/face";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { useOrder } from "../../ui/order";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
+import { MemberFace } from "../faces/member-face";
 import { iconOf } from "./kind";
 import { channelListWords } from "./list-words";
 
 /** The categories that are folded in this browser. */
 const folded = remembered<readonly Id[]>("folded", [], readList);
+
+const openMenu = (id: Id) => (event: MouseEvent<HTMLElement>) => {
+  event.preventDefault();
+  event.stopPropagation();
+  show({ what: "channel-menu", id, at: spotOf(event) });
+};
 
 /** The channels of a community that the person may view. `isPage`: nothing else is on the screen. */
 export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | undefined; isPage: boolean }) {
@@ -32,10 +39,6 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
     step: (id, by) =>
       import("./arrange").then(({ arrangeChannels, stepped }) => arrangeChannels(guild, stepped(list, id, by))),
   });
-  const openMenu = (id: Id) => (event: MouseEvent<HTMLElement>) => {
-    event.preventDefault();
-    show({ what: "channel-menu", id, at: spotOf(event) });
-  };
   const groups = grouped(list);
 
   return (
@@ -67,6 +70,7 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
               {channels.map((channel) => (
                 <li key={channel.id} {...(manages ? item(channel.id) : {})} onContextMenu={openMenu(channel.id)}>
                   <ChannelLink channel={channel} isOpen={open === channel.id} isFolded={isFolded} />
+                  <Threads parent={channel.id} open={open} isFolded={isFolded} />
                 </li>
               ))}
             </ul>
@@ -88,6 +92,25 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
   );
 }
 
+/** The threads below a channel: those that the person follows, and the open one. */
+function Threads({ parent, open, isFolded }: { parent: Id; open: Id | undefined; isFolded: boolean }) {
+  const { store } = client;
+  const threads = useValue(
+    () => [...new Set([...store.followedThreads(parent), ...store.threadsOf(parent).filter(({ id }) => id === open)])],
+    [parent, open],
+  );
+  if (threads.length === 0) return null;
+  return (
+    <ul className="thread-links">
+      {threads.map((thread) => (
+        <li key={thread.id} onContextMenu={openMenu(thread.id)}>
+          <ChannelLink channel={thread} isOpen={open === thread.id} isFolded={isFolded} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 interface ChannelLinkProps {
   channel: Channel;
   isOpen: boolean;
@@ -98,7 +121,7 @@ interface ChannelLinkProps {
 function ChannelLink({ channel, isOpen, isFolded }: ChannelLinkProps) {
   const words = useWords(channelListWords);
   const { unread, mentions } = useValue(() => client.store.unread({ channel: channel.id }), [channel.id]);
-  const isMuted = useValue(() => muted(channel), [channel]);
+  const isMuted = useValue(() => client.store.choicesFor(channel).some(isMuting), [channel]);
   const hasDraft = useValue(() => client.drafts.has(channel.id), [channel.id]);
   const calls = mentions > 0;
   const isNew = unread && !isMuted;
@@ -160,7 +183,7 @@ function Voice({ user: id, guild, isMute }: { user: Id; guild: Id | undefined; i
   const name = useValue(() => client.store.nameOf(id, guild), [id, guild]);
   return (
     <li>
-      {user && <Face user={user} size="tiny" />}
+      {user && <MemberFace guild={guild} user={user} size="tiny" />}
       <span dir="auto">{name}</span>
       {isMute && <Icon name="microphoneOff" />}
     </li>
@@ -183,11 +206,6 @@ function grouped(list: readonly Channel[]): Group[] {
 
 function isCategory(list: readonly Channel[], id: Id): boolean {
   return list.find((channel) => channel.id === id)?.type === ChannelType.category;
-}
-
-function muted(channel: Channel): boolean {
-  const settings = client.store.guildSettings.get(channel.guild_id ?? "");
-  return settings?.channel_overrides?.some(({ channel_id: id, muted }) => id === channel.id && muted) ?? false;
 }
 
 function fold(category: Id, isFolded: boolean): void {

@@ -1,9 +1,10 @@
-import { markRead, saveGuildSettings } from "../../core/deeds";
+import { markRead, saveChannelSettings } from "../../core/deeds";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id } from "../../core/model/types";
 import { show } from "../../core/overlays";
 import { addressOf, channelAddress } from "../../core/places";
 import { client } from "../../core/start";
+import { isMuting } from "../../core/store/muting";
 import { go } from "../../ui/address";
 import { copy } from "../../ui/copy";
 import { Ask } from "../../ui/dialog";
@@ -30,9 +31,7 @@ export function ChannelMenu({ id, at, onClose }: ChannelMenuProps) {
   const channel = useValue(() => client.store.channels.get(id), [id]);
   const guild = channel?.guild_id;
   const rights = useValue(() => client.store.permissions({ channel: id }), [id]);
-  const settings = useValue(() => client.store.guildSettings.get(guild ?? ""), [guild]);
-  const overrides = settings?.channel_overrides ?? [];
-  const isMuted = overrides.some((one) => one.channel_id === id && one.muted);
+  const isMuted = useValue(() => isMuting(channel && client.store.choicesFor(channel)[0]), [channel]);
   const manages = Boolean(rights & Permission.manageChannels);
   const arranges = useValue(
     () => Boolean(guild && client.store.permissions({ guild }) & Permission.manageChannels),
@@ -43,11 +42,7 @@ export function ChannelMenu({ id, at, onClose }: ChannelMenuProps) {
   const isCategory = channel.type === ChannelType.category;
   const move = (by: -1 | 1) => arrangeChannels(guild, stepped(client.store.channelsOf(guild), id, by));
 
-  const mute = () => {
-    const others = overrides.filter((one) => one.channel_id !== id);
-    const own = { ...overrides.find((one) => one.channel_id === id), channel_id: id, muted: !isMuted };
-    return saveGuildSettings(guild, { channel_overrides: [...others, own] });
-  };
+  const mute = () => saveChannelSettings(channel, { muted: !isMuted, mute_config: null });
   return (
     <Menu
       label={words.menuOf(channel.name ?? "")}

@@ -21,7 +21,11 @@ export function whyBarred(id: Id): string | undefined {
   const member = store.members(guild).get(me.id);
   const until = member?.communication_disabled_until;
   if (member && until && isTimedOut(member, Date.now())) return say.timedOut(dateAndTime(Date.parse(until)));
-  return store.permissions({ channel: id }) & Permission.sendMessages ? undefined : say.mayNot;
+  return store.permissions({ channel: id }) & Permission.sendMessages
+    ? undefined
+    : channel.thread_metadata?.locked
+      ? say.locked
+      : say.mayNot;
 }
 
 const freeOfSlowMode = Permission.bypassSlowMode | Permission.manageMessages | Permission.manageChannels;

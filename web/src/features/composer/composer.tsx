@@ -1,4 +1,4 @@
-import { type KeyboardEvent, type Ref, useImperativeHandle, useMemo, useRef, useState } from "react";
+import { type KeyboardEvent, memo, type Ref, useImperativeHandle, useMemo, useRef, useState } from "react";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
 import type { Draft, DraftFile } from "../../core/outbox/outbox";
@@ -40,11 +40,11 @@ const nothing: Draft = { content: "", files: [] };
 const nearLimit = 200;
 
 /** Where one writes. What stands in it is the channel's draft: text, files and what it answers to. */
-export function Composer(props: ComposerProps) {
+export const Composer = memo(function Composer(props: ComposerProps) {
   const barred = useValue(() => whyBarred(props.channel), [props.channel]);
   if (barred) return <p className="barred">{barred}</p>;
   return <Writing {...props} />;
-}
+});
 
 function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
   const words = useWords(composerWords);
@@ -236,7 +236,8 @@ export function answerTo(channel: Id, reply: Draft["reply"]): void {
 
 function Answering({ channel, reply }: { channel: Id; reply: NonNullable<Draft["reply"]> }) {
   const words = useWords(composerWords);
-  const { author, guild_id: guild } = reply.message;
+  const { author } = reply.message;
+  const guild = client.store.channels.peek(channel)?.guild_id;
   const name = useValue(() => client.store.nameOf(author.id, guild), [author.id, guild]);
   const isOwn = useValue(() => client.store.me.get()?.id === author.id, [author.id]);
   return (

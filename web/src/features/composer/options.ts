@@ -38,7 +38,7 @@ function called(query: string, people: Nameable["people"], roles: Nameable["role
   const options: Option[] = fitting(people, query, most).map(({ key, names, user, shown }) => ({
     key,
     names,
-    user,
+    user: client.store.faceOf(user, client.store.channels.get(channel)?.guild_id),
     sent: `<@${key}>`,
     title: shown,
     detail: `@${user.username}`,

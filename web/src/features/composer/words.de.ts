@@ -24,6 +24,7 @@ inGerman(composerWords, {
   notify: "Benachrichtigen",
   slow: (seconds: number) => `Langsam-Modus: eine Nachricht in ${span(seconds, "de")}`,
   slowWait: (seconds: number) => `Langsam-Modus: Du kannst in ${span(seconds, "de")} wieder schreiben`,
+  locked: "Dieser Thread ist gesperrt.",
   mayNot: "Du darfst hier lesen, aber nicht schreiben.",
   timedOut: (time: string) => `Du darfst bis ${time} nicht schreiben.`,
   blocked: "Du hast diese Person blockiert. Wenn du ihr schreiben möchtest, hebe das auf.",

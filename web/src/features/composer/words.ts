@@ -23,6 +23,7 @@ export const composerWords = table({
   notify: "Notify them",
   slow: (seconds: number) => `Slow mode: one message in ${span(seconds, "en")}`,
   slowWait: (seconds: number) => `Slow mode: you can write again in ${span(seconds, "en")}`,
+  locked: "This thread is locked.",
   mayNot: "You may read here, but not write.",
   timedOut: (time: string) => `You may not write until ${time}.`,
   blocked: "You have blocked this person. Unblock them to write.",

@@ -3,13 +3,17 @@ import { type Channel, ChannelType, type Id } from "../../core/model/types";
 import { show, spotOf } from "../../core/overlays";
 import { addressOf, channelAddress } from "../../core/places";
 import { client } from "../../core/start";
+import { isMuting } from "../../core/store/muting";
 import { Tool } from "../../ui/button";
 import { Face } from "../../ui/face";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
+import { open as openDialog } from "../../ui/over";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { nameOf } from "./people";
+import { ChooseFriends } from "./choose-friends";
+import { Group } from "./group-face";
+import { groupWords } from "./group-words";
 import { directWords } from "./words";
 
 const friendsAddress = addressOf({ at: "friends" });
@@ -17,6 +21,7 @@ const friendsAddress = addressOf({ at: "friends" });
 /** Friends, and conversations outside of communities: the last one written in first. */
 export function DirectList({ open, isPage }: { open: Id | "friends" | undefined; isPage: boolean }) {
   const words = useWords(directWords);
+  const { make } = useWords(groupWords);
   const channels = useValue(() => client.store.directChannels(), []);
   const asked = useValue(() => [...client.store.relationships.values()].filter(({ type }) => type === 3).length, []);
   const openMenu = (id: Id) => (event: MouseEvent<HTMLElement>) => {
@@ -27,6 +32,12 @@ export function DirectList({ open, isPage }: { open: Id | "friends" | undefined;
     <>
       <header>
         {isPage ? <h1>{words.messages}</h1> : <h2>{words.messages}</h2>}
+        <Tool
+          className="group-new"
+          icon="personAdd"
+          label={make}
+          onClick={() => openDialog((close) => <ChooseFriends onClose={close} />)}
+        />
         <Tool icon="add" label={words.write} onClick={() => show({ what: "jump" })} />
       </header>
       <nav className="channels" aria-label={words.conversations}>
@@ -65,15 +76,17 @@ export function DirectList({ open, isPage }: { open: Id | "friends" | undefined;
 function Conversation({ channel, isOpen }: { channel: Channel; isOpen: boolean }) {
   const words = useWords(directWords);
   const { unread, mentions } = useValue(() => client.store.unread({ channel: channel.id }), [channel.id]);
-  const name = useValue(() => nameOf(channel), [channel]);
+  const name = useValue(() => client.store.titleOf(channel), [channel]);
   const peer = channel.type === ChannelType.direct ? channel.recipients?.[0] : undefined;
   const user = useValue(() => client.store.users.get(peer?.id ?? "") ?? peer, [peer]);
   const presence = useValue(() => client.store.presences.get(peer?.id ?? ""), [peer?.id]);
+  const hasDraft = useValue(() => client.drafts.has(channel.id), [channel.id]) && !isOpen;
+  const isMuted = useValue(() => client.store.choicesFor(channel).some(isMuting), [channel]);
   const below = peer ? presence?.text : words.people((channel.recipients?.length ?? 0) + 1);
   return (
     <Link
       to={channelAddress(channel)}
-      className={`person ${unread ? "unread" : ""}`}
+      className={`person ${unread && !isMuted ? "unread" : ""}`}
       aria-current={isOpen ? "page" : undefined}
       draggable={false}
     >
@@ -82,6 +95,10 @@ function Conversation({ channel, isOpen }: { channel: Channel; isOpen: boolean }
         <span dir="auto">{name}</span>
         {below && <small dir="auto">{below}</small>}
       </span>
+      {hasDraft && <Icon name="edit" />}
+      {hasDraft && <span className="hidden">, {words.draft}</span>}
+      {isMuted && <Icon name="bellOff" />}
+      {isMuted && <span className="hidden">, {words.muted}</span>}
       {unread && <span className="hidden">, {mentions > 0 ? words.mentions(mentions) : words.unread}</span>}
       {mentions > 0 && (
         <span className="count" aria-hidden="true">
@@ -89,16 +106,5 @@ function Conversation({ channel, isOpen }: { channel: Channel; isOpen: boolean }
         </span>
       )}
     </Link>
-  );
-}
-
-/** The face of a group: that of its first member, before a second one. */
-export function Group({ channel }: { channel: Channel }) {
-  const [first, second] = channel.recipients ?? [];
-  return (
-    <span className="group-face" aria-hidden="true">
-      {second && <Face user={second} size="tiny" />}
-      {first && <Face user={first} size="tiny" />}
-    </span>
   );
 }

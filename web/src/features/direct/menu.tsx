@@ -3,20 +3,27 @@ import { ChannelType, type Id } from "../../core/model/types";
 import { addressOf, channelAddress } from "../../core/places";
 import { client } from "../../core/start";
 import { address, go } from "../../ui/address";
+import { Ask } from "../../ui/dialog";
 import type { Anchor } from "../../ui/float";
 import { Menu } from "../../ui/menu";
+import { open } from "../../ui/over";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { nameOf } from "./people";
+import { useOffered } from "../slots/slots";
+import { groupWords } from "./group-words";
+import { groupItems } from "./tools";
 import { directWords } from "./words";
 
 /** The menu of a conversation. */
 export function ConversationMenu({ id, at, onClose }: { id: Id; at: Anchor; onClose(): void }) {
   const words = useWords(directWords);
   const channel = useValue(() => client.store.channels.get(id), [id]);
+  const { leave, leaveHint } = useWords(groupWords);
+  const offered = useOffered("channel-menu", { channel: id, guild: undefined });
   if (!channel) return null;
   const peer = channel.type === ChannelType.direct ? channel.recipients?.[0] : undefined;
+  const isGroup = channel.type === ChannelType.group;
   const close = async () => {
     if (address.get().startsWith(channelAddress(channel))) go(addressOf({ at: "channel", guild: null }));
     await client.api.delete(`/channels/${channel.id}`);
@@ -24,7 +31,7 @@ export function ConversationMenu({ id, at, onClose }: { id: Id; at: Anchor; onCl
   };
   return (
     <Menu
-      label={words.menuOf(nameOf(channel))}
+      label={words.menuOf(client.store.titleOf(channel))}
       at={at}
       onClose={onClose}
       items={[
@@ -34,8 +41,28 @@ export function ConversationMenu({ id, at, onClose }: { id: Id; at: Anchor; onCl
           icon: "person",
           run: () => go(addressOf({ at: "person", user: peer.id })),
         },
+        ...(isGroup ? groupItems(channel) : []),
+        ...offered,
         "line",
-        { label: words.close, icon: "close", run: () => attempt(words.notClosed, close) },
+        isGroup
+          ? {
+              label: leave,
+              icon: "leave",
+              hard: true,
+              run: () =>
+                open((done) => (
+                  <Ask
+                    title={`${leave}?`}
+                    answer={leave}
+                    hard
+                    onAnswer={() => attempt(words.notClosed, close)}
+                    onClose={done}
+                  >
+                    <p>{leaveHint}</p>
+                  </Ask>
+                )),
+            }
+          : { label: words.close, icon: "close", run: () => attempt(words.notClosed, close) },
       ]}
     />
   );

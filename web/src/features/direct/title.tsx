@@ -3,12 +3,12 @@ import { show } from "../../core/overlays";
 import { client } from "../../core/start";
 import { Face } from "../../ui/face";
 import { useValue } from "../../ui/value";
-import { Group } from "./list";
-import { nameOf } from "./people";
+import { Group } from "./group-face";
+import { MenuTool, openGroup } from "./tools";
 
 /** Who a conversation is with, above its messages. */
 export function DirectTitle({ channel }: { channel: Channel }) {
-  const name = useValue(() => nameOf(channel), [channel]);
+  const name = useValue(() => client.store.titleOf(channel), [channel]);
   const peer = channel.type === ChannelType.direct ? channel.recipients?.[0] : undefined;
   const user = useValue(() => client.store.users.get(peer?.id ?? "") ?? peer, [peer]);
   const presence = useValue(() => client.store.presences.get(peer?.id ?? ""), [peer?.id]);
@@ -16,8 +16,13 @@ export function DirectTitle({ channel }: { channel: Channel }) {
     return (
       <>
         <Group channel={channel} />
-        <h1 dir="auto">{name}</h1>
-        <p />
+        <h1 dir="auto">
+          <button type="button" onClick={() => openGroup(channel.id)}>
+            {name}
+          </button>
+        </h1>
+        <p dir="auto">{channel.name && client.store.titleOf({ ...channel, name: null })}</p>
+        <MenuTool channel={channel} />
       </>
     );
   }
@@ -30,6 +35,7 @@ export function DirectTitle({ channel }: { channel: Channel }) {
         </button>
       </h1>
       <p dir="auto">{presence?.text}</p>
+      <MenuTool channel={channel} />
     </>
   );
 }

@@ -1,3 +1,4 @@
+import { folded } from "./forms";
 /** An emoji of Unicode. `short` are the names that people type between colons; the first is the usual one. */
 export interface Entry {
   readonly char: string;
@@ -70,25 +71,6 @@ function rankOf({ short, words }: Entry, asked: readonly string[]): number {
   if (short.some((name) => name.startsWith(whole))) return 3;
   if (asked.every((part) => words.some((word) => word.startsWith(part)))) return 2;
   return asked.every((part) => part.length > 2 && words.some((word) => word.includes(part))) ? 1 : 0;
-}
-
-/** Words in small letters without accents: whoever types "gruss" or "gruß" finds both. */
-export function folded(text: string): readonly string[] {
-  return text
-    .normalize("NFD")
-    .replace(/\p{M}/gu, "")
-    .toLowerCase()
-    .replaceAll("ß", "ss")
-    .split(/[^\p{L}\p{N}+]+/u)
-    .filter(Boolean);
-}
-
-/** Skin tones, from light to dark; the first is none. */
-export const tones = ["", "\u{1f3fb}", "\u{1f3fc}", "\u{1f3fd}", "\u{1f3fe}", "\u{1f3ff}"] as const;
-
-/** The emoji with a skin tone, if it can have one. */
-export function toned({ char, hasTones }: Pick<Entry, "char" | "hasTones">, tone: string): string {
-  return hasTones && tone ? char.replace(/(\p{Emoji_Modifier_Base})\ufe0f?/gu, `$1${tone}`) : char;
 }
 
 function bare(char: string): string {

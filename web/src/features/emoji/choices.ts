@@ -2,7 +2,8 @@ import { language } from "../../core/language/words";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
-import { type Book, type Entry, folded, toned } from "./book";
+import type { Book, Entry } from "./book";
+import { folded, toned } from "./forms";
 
 /** An emoji as the picker shows it. `emoji`: the character, or `name:id` for one that a community has made. */
 export interface Shown {

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import lines from "emoji-names";
-import { Book, toned } from "./book";
+import { Book } from "./book";
+import { toned } from "./forms";
 import { counted, ranked } from "./often";
 
 const book = new Book(lines);

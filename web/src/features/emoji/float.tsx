@@ -1,9 +1,10 @@
 import type { Id } from "../../core/model/types";
-import { type Anchor, Float } from "../../ui/float";
+import type { Anchor } from "../../ui/float";
 import { lazily, Part } from "../../ui/part";
 import { useWords } from "../../ui/words";
 import { emojiWords } from "./words";
 
+const Float = lazily(() => import("../../ui/float").then((view) => view.Float));
 const Picker = lazily(() => import("./picker").then((view) => view.EmojiPicker));
 
 interface EmojiFloatProps {
@@ -19,10 +20,12 @@ interface EmojiFloatProps {
 export function EmojiFloat({ at, onClose, ...picker }: EmojiFloatProps) {
   const words = useWords(emojiWords);
   return (
-    <Float label={words.emoji} at={at} side="end" onClose={onClose}>
-      <Part waiting={<div className="emoji" aria-busy="true" />}>
-        <Picker {...picker} onClose={onClose} />
-      </Part>
-    </Float>
+    <Part>
+      <Float label={words.emoji} at={at} side="end" onClose={onClose}>
+        <Part waiting={<div className="emoji" aria-busy="true" />}>
+          <Picker {...picker} onClose={onClose} />
+        </Part>
+      </Float>
+    </Part>
   );
 }

@@ -1,5 +1,5 @@
 import { Cell } from "../../core/reactive";
-import { Book } from "./book";
+import type { Book } from "./book";
 
 /** The names of all emoji, once they are loaded. */
 export const book = new Cell<Book | undefined>(undefined);
@@ -7,8 +7,7 @@ let asked: Promise<Book> | undefined;
 
 /** Loads the names when they are first needed; after a failure, anew. */
 export function loadBook(): Promise<Book> {
-  asked ??= import("emoji-names").then(({ default: lines }) => {
-    const loaded = new Book(lines);
+  asked ??= import("./emoji-names").then(({ all: loaded }) => {
     book.set(loaded);
     return loaded;
   });

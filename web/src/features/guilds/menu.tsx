@@ -4,6 +4,7 @@ import type { Guild, Id } from "../../core/model/types";
 import { show } from "../../core/overlays";
 import { addressOf } from "../../core/places";
 import { client } from "../../core/start";
+import { isMuting } from "../../core/store/muting";
 import { go } from "../../ui/address";
 import { Ask } from "../../ui/dialog";
 import type { Anchor } from "../../ui/float";
@@ -39,7 +40,7 @@ export function GuildMenu({ id, at, side = "beside", onClose }: GuildMenuProps) 
   const words = useWords(guildWords);
   const guild = useValue(() => client.store.guilds.get(id), [id]);
   const rights = useValue(() => client.store.permissions({ guild: id }), [id]);
-  const isMuted = useValue(() => client.store.guildSettings.get(id)?.muted ?? false, [id]);
+  const isMuted = useValue(() => isMuting(client.store.guildSettings.get(id)), [id]);
   const isOwner = useValue(() => client.store.me.get()?.id === guild?.owner_id, [guild?.owner_id]);
   const order = useValue(() => client.store.guildOrder.get(), []);
   const offered = useOffered("guild-menu", { guild: id });
@@ -48,7 +49,13 @@ export function GuildMenu({ id, at, side = "beside", onClose }: GuildMenuProps) 
   const [up, down] = [stepped(order, id, -1), stepped(order, id, 1)];
 
   const manages = (any: bigint) => Boolean(rights & any);
-  const read = () => markRead(client.store.channelsOf(id).map((channel) => channel.id));
+  const read = () =>
+    markRead(
+      client.store
+        .channelsOf(id)
+        .flatMap((one) => [one, ...client.store.followedThreads(one.id)])
+        .map((channel) => channel.id),
+    );
   return (
     <Menu
       label={guild.name}
@@ -82,7 +89,7 @@ export function GuildMenu({ id, at, side = "beside", onClose }: GuildMenuProps) 
           label: words.mute,
           icon: "bellOff",
           checked: isMuted,
-          run: () => attempt(words.notMuted, () => saveGuildSettings(id, { muted: !isMuted })),
+          run: () => attempt(words.notMuted, () => saveGuildSettings(id, { muted: !isMuted, mute_config: null })),
         },
         ...offered,
         "line",

@@ -35,7 +35,7 @@ export function targets(typed: string, now: number, isWanted?: (target: Target) 
 
   for (const guild of store.guilds.values()) {
     add({ kind: "guild", key: guild.id, name: guild.name, near: "", match: none, guild }, [guild.name]);
-    for (const channel of store.channelsOf(guild.id)) {
+    for (const channel of store.channelsOf(guild.id).flatMap((one) => [one, ...store.threadsOf(one.id)])) {
       if (channel.type === ChannelType.category) continue;
       const calls = store.unread({ channel: channel.id }).mentions > 0;
       const name = channel.name ?? "";
@@ -47,7 +47,7 @@ export function targets(typed: string, now: number, isWanted?: (target: Target) 
   for (const channel of store.directChannels()) {
     const peer = channel.type === ChannelType.direct ? channel.recipients?.[0] : undefined;
     if (peer) talksWith.add(peer.id);
-    const name = channel.name || (channel.recipients ?? []).map(({ id }) => store.nameOf(id)).join(", ");
+    const name = store.titleOf(channel);
     const names = [name, ...(channel.recipients ?? []).map(({ username }) => username)];
     const calls = store.unread({ channel: channel.id }).mentions > 0;
     const near = peer ? `@${peer.username}` : "";

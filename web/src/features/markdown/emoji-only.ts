@@ -1,10 +1,10 @@
+import { characters } from "../../core/language/characters";
 import type { Block } from "./tokens";
 
 /** One emoji, its skin tone and what joins it to the next one. */
 const emoji =
   /^(?![©®™])(?:\p{Regional_Indicator}{2}|[#*0-9]\ufe0f?\u20e3|[\p{Emoji_Presentation}\p{Extended_Pictographic}][\ufe0f\u{1f3fb}-\u{1f3ff}\u{e0020}-\u{e007f}]*(?:\u200d\p{Extended_Pictographic}[\ufe0f\u{1f3fb}-\u{1f3ff}]*)*)$/u;
 const mostBig = 27;
-const characters = new Intl.Segmenter();
 
 /** Whether a text is only a few emoji: then they are shown big. */
 export function areEmoji(all: readonly Block[]): boolean {
@@ -13,9 +13,9 @@ export function areEmoji(all: readonly Block[]): boolean {
   let count = 0;
   for (const token of only.inside) {
     if (token.type === "emoji") count += 1;
-    else if (token.type !== "text" || token.text.length > mostBig * 16) return false;
+    else if (token.type !== "text" || token.text.length > mostBig * 16 || /[a-z]/i.test(token.text)) return false;
     else {
-      for (const { segment } of characters.segment(token.text)) {
+      for (const segment of characters(token.text)) {
         if (emoji.test(segment)) count += 1;
         else if (segment.trim() !== "") return false;
       }

@@ -1,14 +1,15 @@
 import { useCallback, useEffect, useState } from "react";
+import { hear } from "../../core/hear";
 import type { Guild, Id, Member } from "../../core/model/types";
 import { show } from "../../core/overlays";
 import { client } from "../../core/start";
 import { Tool } from "../../ui/button";
-import { Face } from "../../ui/face";
 import { Icon } from "../../ui/icon";
 import { Rows } from "../../ui/rows";
 import { tinted } from "../../ui/tint";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
+import { MemberFace } from "../faces/member-face";
 import { byName, grouped, type Line, viewersOf } from "./groups";
 import { askedOf, askOn } from "./offline";
 import { memberWords } from "./words";
@@ -31,6 +32,13 @@ export function Members({ guild, channel, onClose }: MembersProps) {
   const count = useValue(() => client.store.guilds.get(guild)?.member_count ?? 0, [guild]);
   const isLarge = useValue(() => isPartly(guild), [guild]);
 
+  useEffect(() => {
+    if (!isLarge) return;
+    // It fails only without a line, and the next session asks again.
+    const ask = () => client.loadMembers(guild, { online: true }).catch(() => {});
+    ask();
+    return hear({ READY: ask, RESUMED: ask });
+  }, [guild, isLarge]);
   useEffect(() => {
     if (!query || !isLarge) return;
     const timer = setTimeout(() => client.loadMembers(guild, { query }).catch(() => {}), 250);
@@ -142,11 +150,7 @@ function Person({ guild, member }: { guild: Id; member: Member }) {
       className={`person ${status === "offline" ? "off" : ""}`}
       onClick={(event) => show({ what: "person", user: id, guild, at: event.currentTarget })}
     >
-      <Face
-        user={member.avatar ? { ...member.user, avatar: member.avatar } : member.user}
-        size="little"
-        status={status}
-      />
+      <MemberFace guild={guild} user={member.user} size="little" status={status} />
       <span>
         <span className="person-name">
           <span dir="auto" {...tinted(color)}>

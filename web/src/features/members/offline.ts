@@ -1,3 +1,4 @@
+import { hear } from "../../core/hear";
 import type { Id, Member } from "../../core/model/types";
 import { Cell } from "../../core/reactive";
 import { client } from "../../core/start";
@@ -11,6 +12,13 @@ export interface Asked {
 const page = 200;
 const asked = new Map<Id, Cell<Asked>>();
 const running = new Set<Id>();
+
+// A new session empties the store.
+hear({
+  READY() {
+    for (const cell of asked.values()) cell.set({ ids: [], isDone: false });
+  },
+});
 
 export function askedOf(guild: Id): Cell<Asked> {
   let cell = asked.get(guild);

@@ -15,7 +15,7 @@ import { attempt } from "../../ui/toast";
 import { useWords } from "../../ui/words";
 import { EmojiFloat } from "../emoji/float";
 import { useOffered } from "../slots/slots";
-import { isSpoken, useRights } from "./rights";
+import { isText, useRights } from "./rights";
 import { type Room, useRoom } from "./room";
 import { ToDay } from "./to-day";
 import { messageWords } from "./words";
@@ -53,11 +53,11 @@ export function Actions({ message, isOwn, at, onClose }: ActionsProps) {
             onClick={(event) => react(event.currentTarget)}
           />
         )}
-        {isOwn && <Tool icon="edit" label={say.edit} onClick={() => room.edit(message)} />}
+        {isOwn && isText(message) && <Tool icon="edit" label={say.edit} onClick={() => room.edit(message)} />}
         {rights.write && !isOwn && (
           <Tool icon="answer" label={say.answer} shortcut="R" onClick={() => room.answer(message)} />
         )}
-        {isSpoken(message) && (
+        {isText(message) && (
           <Tool icon="passOn" label={say.forward} shortcut="F" onClick={() => show({ what: "forward", message })} />
         )}
         <Tool
@@ -100,13 +100,13 @@ function MessageMenu({
   const items: MenuItems = [
     rights.write && { label: say.answer, icon: "answer", shortcut: "R", run: () => room.answer(message) },
     rights.react && { label: say.react, icon: "emoji", shortcut: "E", run: onReact },
-    isSpoken(message) && {
+    isText(message) && {
       label: say.forward,
       icon: "passOn",
       shortcut: "F",
       run: () => show({ what: "forward", message }),
     },
-    isOwn && { label: say.edit, icon: "edit", shortcut: "↑", run: () => room.edit(message) },
+    isOwn && isText(message) && { label: say.edit, icon: "edit", shortcut: "↑", run: () => room.edit(message) },
     rights.pin && { label: message.pinned ? say.unpin : say.pin, icon: "pin", run: () => pin(message) },
     "line",
     message.content !== "" && { label: say.copyText, icon: "copy", run: () => copy(message.content, say.copied) },
@@ -124,9 +124,15 @@ function MessageMenu({
 function pin(message: Message): void {
   const say = words(messageWords);
   const path = `/channels/${message.channel_id}/messages/pins/${message.id}`;
-  attempt(message.pinned ? say.notUnpinned : say.notPinned, () =>
-    message.pinned ? client.api.delete(path) : client.api.put(path),
-  );
+  attempt(message.pinned ? say.notUnpinned : say.notPinned, async () => {
+    client.histories.amend(message, { pinned: !message.pinned });
+    try {
+      await (message.pinned ? client.api.delete(path) : client.api.put(path));
+    } catch (error) {
+      client.histories.amend(message, { pinned: message.pinned });
+      throw error;
+    }
+  });
 }
 
 /** Sets the read state to just before the message. */

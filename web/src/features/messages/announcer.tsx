@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from "react";
 import { words } from "../../core/language/words";
 import type { Id, Message } from "../../core/model/types";
+import { textOf } from "../../core/model/types";
 import { brief } from "../markdown/brief";
 import { namesIn } from "../markdown/names";
 import { authorName } from "./person";
@@ -25,7 +26,7 @@ export function Announcer({ messages, guild, me }: { messages: readonly Message[
     setTimeout(() => {
       const message = waiting.current ?? last;
       waiting.current = undefined;
-      const text = brief(message.content, namesIn(guild)) || words(messageWords).filesOnly;
+      const text = brief(textOf(message), namesIn(guild)) || words(messageWords).filesOnly;
       setSaid(words(messageWords).said(authorName(message, guild), text));
     }, pause);
   }, [last, isNews, guild]);

@@ -1,4 +1,5 @@
 import type { Message } from "../../core/model/types";
+import { textOf } from "../../core/model/types";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { brief } from "../markdown/brief";
@@ -13,7 +14,7 @@ export function Answered({ message }: { message: Message }) {
   const words = useWords(messageWords);
   const answered = message.referenced_message;
   const name = useValue(() => answered && authorName(answered, room.guild), [answered, room.guild]);
-  const text = useValue(() => answered && brief(answered.content, namesIn(room.guild)), [answered, room.guild]);
+  const text = useValue(() => answered && brief(textOf(answered), namesIn(room.guild)), [answered, room.guild]);
   if (!answered) return <p className="reply">{words.gone}</p>;
   return (
     <button type="button" className="reply" title={words.toAnswered} onClick={() => room.jumpTo(answered.id)}>

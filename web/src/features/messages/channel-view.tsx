@@ -17,12 +17,13 @@ import { answerTo, Composer } from "../composer/composer";
 import { Slow } from "../composer/slow";
 import type { TextBoxHandle } from "../composer/text-box";
 import { EmojiFloat } from "../emoji/float";
+import { Slot } from "../slots/slots";
 import { Announcer } from "./announcer";
 import { Day } from "./day";
 import { MessageView } from "./message";
 import { PendingView, takeBack } from "./pending";
 import { firstAfter } from "./reading";
-import { isSpoken, useRights } from "./rights";
+import { isText, useRights } from "./rights";
 import { type Room, RoomContext } from "./room";
 import { joint, type Row } from "./rows";
 import { receiptsAt, Seen } from "./seen";
@@ -118,15 +119,21 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
     [channel, guild, visit],
   );
 
-  const editLast = () => {
-    const last = rows.findLast(
-      (row) => ("pending" in row && !row.pending.forward) || ("message" in row && isOwn(row.message, me)),
+  // These keep their identity, so that new messages do not draw the composer again.
+  const shown = useRef(rows);
+  shown.current = rows;
+  const goToEnd = useCallback(() => visit.goToEnd(), [visit]);
+  const editLast = useCallback(() => {
+    const last = shown.current.findLast(
+      (row) =>
+        ("pending" in row && !row.pending.forward) ||
+        ("message" in row && isText(row.message) && isOwn(row.message, me)),
     );
     if (!last) return;
     if ("pending" in last && takeBack(last.pending)) return;
     visit.list?.focus(last.key);
     setEditing({ key: last.key, text: undefined });
-  };
+  }, [visit, me]);
   const key = (event: KeyboardEvent) => {
     const { target } = event;
     if (!(target instanceof HTMLElement) || !target.dataset.message) return;
@@ -136,7 +143,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
     const chosen = messages.find((one) => one.id === target.dataset.message && !isEphemeral(one));
     if (chosen && event.key === "r" && rights.write) room.answer(chosen);
     else if (chosen && event.key === "e" && rights.react) setReacting({ message: chosen, at: target });
-    else if (chosen && event.key === "f" && isSpoken(chosen)) show({ what: "forward", message: chosen });
+    else if (chosen && event.key === "f" && isText(chosen)) show({ what: "forward", message: chosen });
     else return;
     event.preventDefault();
   };
@@ -173,6 +180,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
           ) : (
             <Beginning name={name} isDirect={!guild}>
               {isEmpty && beginning}
+              <Slot name="beginning" props={{ channel, guild }} />
             </Beginning>
           )}
           {"message" in row && receipts.has(row.message.id) && (
@@ -181,7 +189,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
         </>
       );
     },
-    [rows, me, firstNew, target, editing, receipts, name, guild, isEmpty, beginning],
+    [rows, me, firstNew, target, editing, receipts, name, channel, guild, isEmpty, beginning],
   );
 
   return (
@@ -214,7 +222,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
         ref={composer}
         channel={channel}
         name={guild ? `#${name}` : name}
-        onSent={() => visit.goToEnd()}
+        onSent={goToEnd}
         onEditLast={editLast}
       />
       <div className="below">
@@ -246,7 +254,7 @@ const keyOf = (row: Row) => row.key;
 
 function nameOf(id: Id): string {
   const channel = client.store.channels.get(id);
-  return channel?.name || (channel?.recipients ?? []).map(({ id }) => client.store.nameOf(id)).join(", ");
+  return channel ? client.store.titleOf(channel) : "";
 }
 
 /** Whoever begins to type, wherever the focus is, writes into the field. */

@@ -1,10 +1,12 @@
 import { memo, type ReactNode, useId, useState } from "react";
 import { isEphemeral } from "../../core/history/ephemeral";
 import { clock, fullDate } from "../../core/language/times";
-import { type Id, type Message, MessageType } from "../../core/model/types";
+import { words } from "../../core/language/words";
+import { type Id, isByWebhook, type Message, MessageType } from "../../core/model/types";
 import { show } from "../../core/overlays";
 import { client } from "../../core/start";
 import { Face } from "../../ui/face";
+import { Icon } from "../../ui/icon";
 import { lazily, Part } from "../../ui/part";
 import { tinted } from "../../ui/tint";
 import { useValue } from "../../ui/value";
@@ -48,7 +50,7 @@ export const MessageView = memo(function MessageView(props: MessageViewProps) {
   const [hasFocus, setFocus] = useState(false);
   const { at, close, press } = usePress();
   const calls = useValue(() => isCalledBy(message, room.guild), [message, room.guild]);
-  const isOwn = me === message.author.id && !message.webhook_id;
+  const isOwn = me === message.author.id && !isByWebhook(message);
   const wasSaid = isSpoken(message);
   const goesOn = props.goesOn && wasSaid;
   const names = ["message", goesOn && "next", calls && "calls", isTarget && "target", !wasSaid && "system"];
@@ -72,6 +74,11 @@ export const MessageView = memo(function MessageView(props: MessageViewProps) {
       <Part of={message.edited_timestamp ?? ""}>
         {wasSaid ? <Spoken {...props} id={id} goesOn={goesOn} /> : <SystemLine message={message} id={id} />}
       </Part>
+      {message.pinned && (
+        <span className="pin-mark" role="img" aria-label={words(messageWords).isPinned}>
+          <Icon name="pin" />
+        </span>
+      )}
       {(isOver || hasFocus || at) && !props.isEdited && !isEphemeral(message) && (
         <Part>
           <Actions message={message} isOwn={isOwn} at={at} onClose={close} />
@@ -102,8 +109,8 @@ function Spoken({ message, id, goesOn, isEdited, editText }: MessageViewProps & 
         <p className="reply">
           <span>
             {words.used(
-              message.interaction.user.global_name || message.interaction.user.username,
-              message.interaction.name,
+              authorName({ author: message.interaction.user }, room.guild),
+              (message.type === MessageType.menuCommand ? "" : "/") + message.interaction.name,
             )}
           </span>
         </p>
@@ -115,8 +122,8 @@ function Spoken({ message, id, goesOn, isEdited, editText }: MessageViewProps & 
         ) : (
           <div className="who">
             <Author message={message} id={id} />
-            {(message.author.bot || message.webhook_id) && (
-              <span className="tag">{message.webhook_id && !message.application_id ? words.webhook : words.bot}</span>
+            {(message.author.bot || isByWebhook(message)) && (
+              <span className="tag">{isByWebhook(message) ? words.webhook : words.bot}</span>
             )}
             <Time id={id} time={time} />
           </div>
@@ -135,8 +142,8 @@ function Spoken({ message, id, goesOn, isEdited, editText }: MessageViewProps & 
             )
           )}
           {message.message_snapshots && <Forwarded message={message} />}
-          <Attachments files={message.attachments} />
-          <Embeds embeds={message.embeds} />
+          {message.attachments.length > 0 && <Attachments files={message.attachments} />}
+          {message.embeds.length > 0 && <Embeds embeds={message.embeds} />}
         </div>
         <Slot name="message" props={{ message, guild: room.guild }} />
         {isEphemeral(message) && (
@@ -175,9 +182,9 @@ function Edited({ time }: { time: number }): ReactNode {
 function AuthorFace({ message }: { message: Message }) {
   const room = useRoom();
   const words = useWords(messageWords);
-  const face = useValue(() => authorFace(message, room.guild), [message.author, message.webhook_id, room.guild]);
-  const name = useValue(() => authorName(message, room.guild), [message.author, message.webhook_id, room.guild]);
-  if (message.webhook_id) return <Face user={face} />;
+  const face = useValue(() => authorFace(message, room.guild), [message, room.guild]);
+  const name = useValue(() => authorName(message, room.guild), [message, room.guild]);
+  if (isByWebhook(message)) return <Face user={face} />;
   return (
     // Who reads by keyboard has the name beside it, which does the same.
     <button
@@ -194,20 +201,20 @@ function AuthorFace({ message }: { message: Message }) {
 
 function Author({ message, id, isHidden = false }: { message: Message; id: string; isHidden?: boolean }) {
   const room = useRoom();
-  const name = useValue(() => authorName(message, room.guild), [message.author, message.webhook_id, room.guild]);
+  const name = useValue(() => authorName(message, room.guild), [message, room.guild]);
   const color = useValue(
-    () => (message.webhook_id ? 0 : client.store.colorOf(message.author.id, room.guild)),
-    [message.author.id, message.webhook_id, room.guild],
+    () => (isByWebhook(message) ? 0 : client.store.colorOf(message.author.id, room.guild)),
+    [message, room.guild],
   );
   if (isHidden) {
     return (
-      <span className="hidden" id={`${id}who`}>
+      <span hidden id={`${id}who`}>
         {name}
       </span>
     );
   }
   const { className = "", style } = tinted(color);
-  if (message.webhook_id) {
+  if (isByWebhook(message)) {
     return (
       <b id={`${id}who`} dir="auto">
         {name}

@@ -4,11 +4,11 @@ import { clock, clockWithSeconds } from "../../core/language/times";
 import type { Id, Message } from "../../core/model/types";
 import type { Draft, Pending } from "../../core/outbox/outbox";
 import { client } from "../../core/start";
-import { Face } from "../../ui/face";
 import { lazily, Part } from "../../ui/part";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
+import { MemberFace } from "../faces/member-face";
 import { brief } from "../markdown/brief";
 import { Markdown } from "../markdown/markdown";
 import { namesIn } from "../markdown/names";
@@ -38,7 +38,7 @@ export const PendingView = memo(function PendingView({ pending, goesOn }: { pend
       aria-describedby={`${id}text`}
     >
       {pending.reply && <Answered reply={pending.reply} />}
-      {goesOn ? time : me && <Face user={me} />}
+      {goesOn ? time : me && <MemberFace guild={room.guild} user={me} />}
       <div>
         <div className={goesOn ? "hidden" : "who"}>
           <b id={`${id}who`}>{name}</b>

@@ -1,4 +1,5 @@
 import type { Id, Message, User } from "../../core/model/types";
+import { isByWebhook } from "../../core/model/types";
 import { client } from "../../core/start";
 
 /**
@@ -6,18 +7,19 @@ import { client } from "../../core/start";
  * a view.
  */
 export function authorName(
-  { author, webhook_id: webhook }: Pick<Message, "author" | "webhook_id">,
+  message: Pick<Message, "author" | "webhook_id" | "application_id">,
   guild: Id | undefined,
 ): string {
+  const { author } = message;
   const own = author.global_name || author.username;
-  if (webhook || !client.store.users.get(author.id)) return own;
+  if (isByWebhook(message) || !client.store.users.get(author.id)) return own;
   return client.store.nameOf(author.id, guild);
 }
 
 /** The face that the author has there. */
 export function authorFace(
-  { author, webhook_id: webhook }: Pick<Message, "author" | "webhook_id">,
+  message: Pick<Message, "author" | "webhook_id" | "application_id">,
   guild: Id | undefined,
 ): User {
-  return webhook ? author : client.store.faceOf(author, guild);
+  return isByWebhook(message) ? message.author : client.store.faceOf(message.author, guild);
 }

@@ -1,9 +1,9 @@
 import type { Id, Message } from "../../core/model/types";
 import { Dialog } from "../../ui/dialog";
-import { Face } from "../../ui/face";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { Glyph } from "../emoji/glyph";
+import { MemberFace } from "../faces/member-face";
 import { keyOf, nameOf, reactors } from "./reactions";
 import { messageWords } from "./words";
 
@@ -22,7 +22,7 @@ export function Reactors({ message, guild, onClose }: { message: Message; guild:
       <ul className="reactors">
         {all.map(({ user, emoji }) => (
           <li key={`${user.id} ${emoji}`}>
-            <Face user={user} size="little" />
+            <MemberFace guild={guild} user={user} size="little" />
             <span dir="auto">{nameOf(user.id, user.username, guild)}</span>
             <Glyph emoji={emoji} />
           </li>

@@ -5,7 +5,12 @@ import { useValue } from "../../ui/value";
 
 /** Whether somebody has said it: the other messages tell what was done in the channel. */
 export function isSpoken({ type }: Message): boolean {
-  return type === MessageType.plain || type === MessageType.reply || type >= 20;
+  return type === MessageType.plain || type === MessageType.reply || (type >= 20 && type !== MessageType.pollResult);
+}
+
+/** Whether a message can be forwarded, and edited by its author. A poll cannot: its votes belong to its question. */
+export function isText(message: Message): boolean {
+  return isSpoken(message) && !("poll" in message);
 }
 
 /** The person's rights in a channel. */

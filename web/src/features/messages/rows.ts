@@ -61,7 +61,7 @@ function writing(row: Row, me: string): { author: string; time: number; isPlain:
   const { author, timestamp, type, webhook_id: webhook, interaction } = row.message;
   return {
     // A webhook speaks with many faces.
-    author: webhook ? `${author.id} ${author.username}` : author.id,
+    author: webhook ? `${author.id} ${author.username} ${author.avatar}` : author.id,
     time: Date.parse(timestamp),
     isPlain: type === MessageType.plain && !interaction,
   };
@@ -98,5 +98,5 @@ export function joint(before: Row | undefined, row: Row, me: string): Joint {
 function isSpoken(row: Row | undefined): boolean {
   if (!row || !("message" in row)) return row !== undefined;
   const { type } = row.message;
-  return type === MessageType.plain || type === MessageType.reply || type >= 20;
+  return type === MessageType.plain || type === MessageType.reply || (type >= 20 && type !== MessageType.pollResult);
 }

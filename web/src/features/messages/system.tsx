@@ -1,8 +1,10 @@
 import { clock, fullDate } from "../../core/language/times";
-import { type Message, MessageType } from "../../core/model/types";
+import { words } from "../../core/language/words";
+import { type Id, type Message, MessageType } from "../../core/model/types";
 import { Icon } from "../../ui/icon";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
+import { Slot } from "../slots/slots";
 import { authorName } from "./person";
 import { useRoom } from "./room";
 import { messageWords } from "./words";
@@ -10,12 +12,10 @@ import { messageWords } from "./words";
 /** A line for a channel event that nobody wrote, such as a join or a pin. */
 export function SystemLine({ message, id }: { message: Message; id: string }) {
   const room = useRoom();
-  const words = useWords(messageWords);
-  const name = useValue(() => authorName(message, room.guild), [message.author, room.guild]);
+  const say = useWords(messageWords);
+  const text = useValue(() => sentence(message, room.guild), [message, room.guild]);
   const time = Date.parse(message.timestamp);
   const pinned = message.type === MessageType.pin ? message.message_reference?.message_id : undefined;
-  const say =
-    message.type === MessageType.join ? words.joined : message.type === MessageType.pin ? words.pinned : words.changed;
   return (
     <>
       <Icon
@@ -23,11 +23,13 @@ export function SystemLine({ message, id }: { message: Message; id: string }) {
       />
       <p>
         <span id={`${id}who`} dir="auto">
-          {say(name)}
+          <Slot name="notice" props={{ message, guild: room.guild }}>
+            {text}
+          </Slot>
         </span>
         {pinned && (
           <button type="button" className="link" onClick={() => room.jumpTo(pinned)}>
-            {words.toPinned}
+            {say.toPinned}
           </button>
         )}
         <time id={`${id}time`} dateTime={message.timestamp} title={fullDate(time)}>
@@ -35,6 +37,24 @@ export function SystemLine({ message, id }: { message: Message; id: string }) {
         </time>
         <span className="hidden" id={`${id}text`} />
       </p>
+      <Slot name="message" props={{ message, guild: room.guild }} />
     </>
   );
+}
+
+function sentence(message: Message, guild: Id | undefined): string {
+  const say = words(messageWords);
+  const name = authorName(message, guild);
+  const [author = message.author] = message.mentions;
+  const other = authorName({ author }, guild);
+  const sentences: Record<number, string> = {
+    [MessageType.added]: say.added(name, other),
+    [MessageType.removed]: author.id === message.author.id ? say.left(name) : say.removed(name, other),
+    [MessageType.renamed]: message.content && say.renamed(name, message.content),
+    [MessageType.icon]: say.newIcon(name),
+    [MessageType.pin]: say.pinned(name),
+    [MessageType.join]: say.joined(name),
+    [MessageType.thread]: say.startedThread(name),
+  };
+  return sentences[message.type] || say.changed(name);
 }

@@ -1,7 +1,6 @@
 import { useState } from "react";
 import type { Id } from "../../core/model/types";
 import { Tool } from "../../ui/button";
-import { Float } from "../../ui/float";
 import { lazily, Part } from "../../ui/part";
 import { useWords } from "../../ui/words";
 import { pinWords } from "./words";
@@ -22,11 +21,9 @@ export function PinsButton({ channel }: { channel: Id }) {
         onClick={(event) => setAt(at ? undefined : event.currentTarget)}
       />
       {at && (
-        <Float className="pins" label={words.pinned} at={at} side="end" onClose={close}>
-          <Part waiting={words.loading}>
-            <Pins channel={channel} onClose={close} />
-          </Part>
-        </Float>
+        <Part>
+          <Pins channel={channel} at={at} onClose={close} />
+        </Part>
       )}
     </>
   );

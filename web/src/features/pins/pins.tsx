@@ -1,9 +1,11 @@
 import { reason } from "../../core/language/reasons";
 import { shortDate } from "../../core/language/times";
 import type { Id, Message } from "../../core/model/types";
+import { textOf } from "../../core/model/types";
 import { channelAddress } from "../../core/places";
 import { client } from "../../core/start";
 import { Face } from "../../ui/face";
+import { Float } from "../../ui/float";
 import { Link } from "../../ui/link";
 import { useQuery } from "../../ui/query";
 import { useValue } from "../../ui/value";
@@ -18,21 +20,22 @@ interface Page {
 }
 
 /** The messages that were pinned, the last one first. */
-export function Pins({ channel: id, onClose }: { channel: Id; onClose(): void }) {
+export function Pins({ channel: id, at, onClose }: { channel: Id; at: Element; onClose(): void }) {
   const words = useWords(pinWords);
   const channel = useValue(() => client.store.channels.get(id), [id]);
   // When something is pinned or unpinned, the question is another one.
   const { data, error } = useQuery(`pins/${id}/${channel?.last_pin_timestamp}`, (signal) =>
     client.api.get<Page>(`/channels/${id}/messages/pins`, {}, signal),
   );
+  const pins = useValue(() => current(data?.items.map(({ message }) => message) ?? [], id), [data, id]);
   if (!channel) return null;
   return (
-    <>
+    <Float className="pins" label={words.pinned} at={at} side="end" onClose={onClose}>
       <h2>{words.pinned}</h2>
       {!data && <p>{error ? reason(error) : words.loading}</p>}
-      {data?.items.length === 0 && <p>{words.none}</p>}
+      {data && pins.length === 0 && <p>{words.none}</p>}
       <ul>
-        {data?.items.map(({ message }) => (
+        {pins.map((message) => (
           <li key={message.id}>
             <Pin message={message} guild={channel.guild_id} />
             <Link className="button quiet" to={channelAddress(channel, message.id)} onClick={onClose}>
@@ -41,8 +44,18 @@ export function Pins({ channel: id, onClose }: { channel: Id; onClose(): void })
           </li>
         ))}
       </ul>
-    </>
+    </Float>
   );
+}
+
+/** The server's list, corrected by the loaded messages, which already show the person's own pins and later edits. */
+function current(listed: readonly Message[], channel: Id): Message[] {
+  const loaded = client.histories.get(channel)?.messages ?? [];
+  const fresh = loaded.filter((one) => one.pinned && !listed.some(({ id }) => id === one.id)).reverse();
+  return [
+    ...fresh,
+    ...listed.map((one) => loaded.find(({ id }) => id === one.id) ?? one).filter(({ pinned }) => pinned),
+  ];
 }
 
 function Pin({ message, guild }: { message: Message; guild: Id | undefined }) {
@@ -55,7 +68,7 @@ function Pin({ message, guild }: { message: Message; guild: Id | undefined }) {
         <b dir="auto">{name}</b>
         <time dateTime={message.timestamp}>{shortDate(Date.parse(message.timestamp))}</time>
       </p>
-      {message.content && <Markdown text={message.content} guild={guild} />}
+      {textOf(message) && <Markdown text={textOf(message)} guild={guild} />}
       <Attachments files={message.attachments} />
     </>
   );

@@ -4,11 +4,11 @@ import { timeOf } from "../../core/model/ids";
 import type { Id } from "../../core/model/types";
 import { addressOf } from "../../core/places";
 import { client } from "../../core/start";
-import { Face } from "../../ui/face";
 import { type Anchor, Float } from "../../ui/float";
 import { Link } from "../../ui/link";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
+import { MemberFace } from "../faces/member-face";
 import { Markdown } from "../markdown/markdown";
 import { Slot } from "../slots/slots";
 import { Banner } from "./banner";
@@ -40,7 +40,7 @@ export function PersonCard({ user: id, guild, at, tools, onClose }: PersonCardPr
       <Banner user={user} banner={data?.user_profile.banner} color={data?.user_profile.accent_color} />
       <div className="body">
         <div className="profile-top">
-          <Face user={user} size="big" status={presence?.status ?? "offline"} />
+          <MemberFace guild={guild} user={user} size="big" status={presence?.status ?? "offline"} />
           {tools}
         </div>
         <div>

@@ -16,12 +16,16 @@ interface InChannel {
 export interface Slots {
   /** Below a message's text, files and embeds. */
   message: { message: Message; guild: Id | undefined };
+  /** In the place of a system message's sentence. */
+  notice: Slots["message"];
   /** Above the field. A `keydown` listener on `field`, or a `submit` listener on its form, takes the event with `preventDefault`. */
   composer: InChannel & { text: string; setText(text: string): void; field: HTMLTextAreaElement; onSent(): void };
   /** Beside the emoji button. */
   "composer-tool": InChannel;
   /** Among the buttons above a channel. */
   header: InChannel;
+  /** Above a channel's first message. */
+  beginning: InChannel;
   /** A line above the messages. */
   strip: object;
   /** At the end of a person's card. */

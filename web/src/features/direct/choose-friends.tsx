@@ -1,0 +1,78 @@
+import { useState } from "react";
+import { type Channel, type Id, RelationshipType } from "../../core/model/types";
+import { addressOf } from "../../core/places";
+import { client } from "../../core/start";
+import { Button } from "../../ui/button";
+import { Dialog } from "../../ui/dialog";
+import { Face } from "../../ui/face";
+import { Field } from "../../ui/field";
+import { Link } from "../../ui/link";
+import { useValue } from "../../ui/value";
+import { useWords } from "../../ui/words";
+import { mostPeople, setRecipient, startGroup } from "./group-deeds";
+import { groupWords } from "./group-words";
+
+/** Chooses friends to add to a group, or for a new one. */
+export function ChooseFriends({ group, onClose }: { group?: Channel; onClose(): void }) {
+  const words = useWords(groupWords);
+  const [query, setQuery] = useState("");
+  const [chosen, setChosen] = useState<readonly Id[]>([]);
+  const [isBusy, setBusy] = useState(false);
+  const present = group?.recipients ?? [];
+  const friends = useValue(
+    () =>
+      [...client.store.relationships.values()]
+        .filter(({ id, type }) => type === RelationshipType.friend && !present.some((one) => one.id === id))
+        .map(({ user }) => ({ user, name: client.store.nameOf(user.id) }))
+        .sort((a, b) => a.name.localeCompare(b.name)),
+    [group],
+  );
+  const shown = friends.filter(
+    ({ user, name }) =>
+      chosen.includes(user.id) || `${name} ${user.username}`.toLowerCase().includes(query.toLowerCase()),
+  );
+  const room = mostPeople - 1 - present.length - chosen.length;
+  const title = group ? words.add : words.make;
+  const submit = async () => {
+    const users = friends.map(({ user }) => user).filter(({ id }) => chosen.includes(id));
+    setBusy(true);
+    if (group) for (const user of users) void setRecipient(group.id, user, true);
+    if (group || (await startGroup(users))) onClose();
+    setBusy(false);
+  };
+  return (
+    <Dialog title={title} onSubmit={submit} onClose={onClose}>
+      <Field label={words.find} hint={words.room(room)} value={query} onChange={setQuery} data-autofocus />
+      {shown.length === 0 ? (
+        <p>
+          {words.noFriends}{" "}
+          <Link to={addressOf({ at: "friends" })} onClick={onClose}>
+            {words.toFriends}
+          </Link>
+        </p>
+      ) : (
+        <div className="options group-friends">
+          {shown.map(({ user, name }) => (
+            <label key={user.id} className="option">
+              <Face user={user} size="little" />
+              <span dir="auto">{name}</span>
+              <input
+                type="checkbox"
+                checked={chosen.includes(user.id)}
+                disabled={room === 0 && !chosen.includes(user.id)}
+                onChange={({ target }) =>
+                  setChosen(target.checked ? [...chosen, user.id] : chosen.filter((id) => id !== user.id))
+                }
+              />
+            </label>
+          ))}
+        </div>
+      )}
+      <div className="answers">
+        <Button submit busy={isBusy} disabled={chosen.length < (group ? 1 : 2)}>
+          {title}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,5 @@
+import lines from "emoji-names";
+import { Book } from "./book";
+
+/** Every emoji of Unicode. `loadBook` loads this file. */
+export const all = new Book(lines);

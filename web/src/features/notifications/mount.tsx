@@ -1,0 +1,17 @@
+import { words } from "../../core/language/words";
+import { open } from "../../ui/over";
+import { lazily } from "../../ui/part";
+import { offer } from "../slots/slots";
+import { notificationWords } from "./words";
+
+const Notifications = lazily(() => import("./notifications").then((room) => room.Notifications));
+
+for (const menu of ["guild-menu", "channel-menu"] as const) {
+  offer(menu, (place) => [
+    {
+      label: words(notificationWords).title,
+      icon: "bell",
+      run: () => open((close) => <Notifications {...place} onClose={close} />),
+    },
+  ]);
+}

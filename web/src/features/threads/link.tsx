@@ -1,0 +1,41 @@
+import { ago } from "../../core/language/times";
+import { timeOf } from "../../core/model/ids";
+import { type Channel, ChannelType, type Message } from "../../core/model/types";
+import { channelAddress } from "../../core/places";
+import { client } from "../../core/start";
+import { Icon } from "../../ui/icon";
+import { Link } from "../../ui/link";
+import { useValue } from "../../ui/value";
+import { useWords } from "../../ui/words";
+import { threadAt } from "./deeds";
+import { threadWords } from "./words";
+
+/** A link to a thread, with its size and the time of its last message. */
+export function ThreadLink({ thread, onClick }: { thread: Channel; onClick?: () => void }) {
+  const words = useWords(threadWords);
+  const { id } = thread;
+  const size = useValue(() => client.store.threadSizes.get(id), [id]) ?? thread.message_count ?? 0;
+  const last = useValue(() => client.store.lastMessage(id), [id]) ?? thread.last_message_id;
+  const when = useValue(() => last && ago(timeOf(last)), [last]);
+  return (
+    <Link className="thread-link" to={channelAddress(thread)} onClick={() => onClick?.()}>
+      <Icon name={thread.type === ChannelType.privateThread ? "lock" : "thread"} />
+      <b dir="auto">{thread.name}</b>
+      <small>{[words.messages(size), when].filter(Boolean).join(" · ")}</small>
+    </Link>
+  );
+}
+
+/** The thread of a message. An archived one is not in the store and is asked for; a deleted one shows nothing. */
+export function ThreadBelow({ message }: { message: Message }) {
+  const id = threadAt(message) ?? "";
+  const thread = useValue(() => {
+    const known = client.store.channels.get(id);
+    if (known) return known;
+    const { data, error } = client.queries.answer(`thread/${id}`, (signal) =>
+      client.api.get<Channel>(`/channels/${id}`, {}, signal),
+    );
+    return error ? undefined : data;
+  }, [id]);
+  return thread ? <ThreadLink thread={thread} /> : null;
+}
