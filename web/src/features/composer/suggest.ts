@@ -1,4 +1,4 @@
-import { folded } from "../emoji/book";
+import { folded } from "../emoji/forms";
 
 /** The name being typed at the caret. */
 export interface Asked {
