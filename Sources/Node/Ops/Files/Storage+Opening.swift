@@ -6,7 +6,9 @@ extension NodeConfiguration.Storage {
     func open(dataDirectory: String, group: any EventLoopGroup) throws(CommandFailure) -> any ObjectStorage {
         do {
             switch kind {
-            case .directory: return try DirectoryStorage(root: place(dataDirectory: dataDirectory))
+            case .directory:
+                return try DirectoryStorage(
+                    root: place(dataDirectory: dataDirectory), reserve: DiskReserve(bytes: keepFreeBytes))
             case .s3: return try S3Storage(try bucket(), group: group)
             }
         } catch let failure as CommandFailure {
