@@ -2,25 +2,28 @@
 in a directory of its own, and ends with `Cluster.stop`."""
 import json, os, shutil, signal, socket, subprocess, sys, tempfile, time
 import urllib.request
+from collections.abc import Callable, Sequence
 from pathlib import Path
+from typing import TextIO, TypeVar
 
 ROOT = Path(__file__).resolve().parent.parent
+Value = TypeVar("Value")
 
 
-def binary(name):
+def binary(name: str) -> str:
     path = ROOT / ".build" / "release" / name
     if not path.exists():
         sys.exit(f"{path} is not there: swift build -c release")
     return str(path)
 
 
-def free_port():
+def free_port() -> int:
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
         return probe.getsockname()[1]
 
 
-def wait_for(what, condition, seconds=60):
+def wait_for(what: str, condition: Callable[[], Value | None], seconds: float = 60) -> Value:
     end = time.monotonic() + seconds
     while time.monotonic() < end:
         if result := condition():
@@ -29,29 +32,45 @@ def wait_for(what, condition, seconds=60):
     raise SystemExit(f"waited {seconds} s for {what}")
 
 
+def processor_seconds(processes: Sequence[int]) -> float:
+    """The processor time of these processes and of all their descendants."""
+    rows = {}
+    for path in Path("/proc").glob("[0-9]*/stat"):
+        try:
+            fields = path.read_text().rpartition(")")[2].split()
+        except OSError:
+            continue
+        rows[int(path.parent.name)] = int(fields[1]), sum(map(int, fields[11:15]))
+
+    def ticks(process: int) -> int:
+        return rows[process][1] + sum(ticks(child) for child, (parent, _) in rows.items() if parent == process)
+
+    return sum(map(ticks, processes)) / os.sysconf("SC_CLK_TCK")
+
+
 class Node:
     """One `flux` process and the ports that it keeps."""
 
-    def __init__(self, cluster, number):
+    def __init__(self, cluster: "Cluster", number: int) -> None:
         self.cluster, self.name = cluster, f"node{number}"
         self.data = cluster.home / self.name
         self.client, self.link, self.admin = free_port(), free_port(), free_port()
-        self.process = None
+        self.process: subprocess.Popen[bytes]
         self.program = cluster.program
 
     @property
-    def url(self):
+    def url(self) -> str:
         return f"{'https' if self.cluster.certificate else 'http'}://127.0.0.1:{self.client}"
 
     @property
-    def admin_url(self):
+    def admin_url(self) -> str:
         return f"http://127.0.0.1:{self.admin}"
 
-    def start(self):
+    def start(self) -> None:
         self.launch()
         wait_for(f"{self.name} to be ready", self.is_ready)
 
-    def launch(self):
+    def launch(self) -> None:
         options = ["--data-dir", self.data, "--name", self.name, "--listen", f"127.0.0.1:{self.client}",
                    "--cluster-listen", f"127.0.0.1:{self.link}", "--admin-listen", self.admin_url[7:],
                    "--set", f"storage.directory={self.cluster.home}/files", *self.cluster.options]
@@ -67,38 +86,38 @@ class Node:
         self.process = subprocess.Popen([self.program, *map(str, command)], stdout=self.log, stderr=self.log)
 
     @property
-    def log(self):
+    def log(self) -> TextIO:
         return open(self.cluster.home / f"{self.name}.log", "a")
 
-    def get(self, path):
+    def get(self, path: str) -> str | None:
         try:
             with urllib.request.urlopen(self.admin_url + path, timeout=2) as answer:
                 return answer.read().decode()
         except OSError:
             return None
 
-    def is_ready(self):
+    def is_ready(self) -> bool:
         if self.process.poll() is not None:
             raise SystemExit(f"{self.name} ended with {self.process.returncode}, see {self.cluster.home}/{self.name}.log")
         return self.get("/readyz") is not None
 
-    def end(self, how):
+    def end(self, how: int) -> int:
         self.process.send_signal(how)
         return self.process.wait(60)
 
 
 class Cluster:
     # Where the logs of the nodes are kept; nowhere if None.
-    logs = None
+    logs: str | None = None
     # The directory for the data; the system's temporary one if None.
-    place = None
+    place: str | None = None
 
-    def __init__(self, count, options=("--rate-limits", "off"), tls=False, program=None):
+    def __init__(self, count: int, options: Sequence[str] = ("--rate-limits", "off"), tls: bool = False, program: str | None = None) -> None:
         self.program = program or binary("flux")
         self.home = Path(tempfile.mkdtemp(prefix="flux-measure-", dir=self.place))
         self.home.chmod(0o755)
-        self.nodes = []
-        self.people = None
+        self.nodes: list[Node] = []
+        self.people: str | None = None
         self.certificate = self.make_certificate() if tls else None
         self.options = list(options)
         if tls:
@@ -106,38 +125,40 @@ class Cluster:
         self.postgres = subprocess.Popen(
             [self.program, "postgres", "run", "--data-dir", str(self.home / "postgres"), "--port", str(free_port())],
             stdout=subprocess.PIPE, stderr=open(self.home / "postgres.log", "a"), text=True)
-        self.database = self.postgres.stdout.readline().strip()
+        assert self.postgres.stdout
+        self.database: str = self.postgres.stdout.readline().strip()
         for number in range(1, count + 1):
             node = Node(self, number)
             node.start()
             self.nodes.append(node)
-        self.wait_until_whole()
+        if self.nodes:
+            self.wait_until_whole()
 
-    def make_certificate(self):
+    def make_certificate(self) -> Path:
         path = self.home / "certificate.pem"
         subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes",
                         "-days", "2", "-subj", "/CN=localhost", "-addext", "subjectAltName=IP:127.0.0.1",
                         "-keyout", str(self.home / "key.pem"), "-out", str(path)], check=True, capture_output=True)
         return path
 
-    def slots(self):
+    def slots(self) -> dict[str, int]:
         running = [node for node in self.nodes if node.process.poll() is None]
         listed = subprocess.run([self.program, "node", "ls", "--json", "--admin", running[0].admin_url],
                                 capture_output=True, text=True).stdout
         rows = json.loads(listed or "{}")
         return {row["name"]: row["slots"] for row in (rows["nodes"] if isinstance(rows, dict) and rows else rows)}
 
-    def wait_until_whole(self, names=None):
+    def wait_until_whole(self, names: list[str] | None = None) -> None:
         names = names or [node.name for node in self.nodes]
 
-        def whole():
+        def whole() -> bool:
             slots = self.slots()
             owned = [slots.get(name, 0) for name in names]
             return all(owned) and sum(owned) == 1024
 
         wait_for("the slots to be owned", whole, 120)
 
-    def provision(self, users, guilds, members, channels=1):
+    def provision(self, users: int, guilds: int, members: int, channels: int = 1) -> str:
         """Makes people, or finds those of an earlier call again and gives them new tokens."""
         path, new = self.home / "people.jsonl", self.home / "people.new"
         subprocess.run([self.program, "admin", "provision", "--admin", self.nodes[0].admin_url, "--users", str(users),
@@ -146,12 +167,12 @@ class Cluster:
         new.replace(path)
         return str(path)
 
-    def kill_postgres(self):
+    def kill_postgres(self) -> None:
         """Kills the server; `flux postgres run` starts it again."""
         lines = (self.home / "postgres/postgres/data/postmaster.pid").read_text().split()
         os.kill(int(lines[0]), signal.SIGKILL)
 
-    def stop(self):
+    def stop(self) -> None:
         for node in self.nodes:
             if node.process.poll() is None:
                 node.process.kill()

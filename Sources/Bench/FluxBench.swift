@@ -5,5 +5,9 @@ import ArgumentParser
 @main struct FluxBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "flux-bench", abstract: "Load, faults and proofs for Flux.",
-        subcommands: [FanoutCommand.self, RoomsCommand.self, ChaosCommand.self, SimulateCommand.self])
+        subcommands: [
+            FanoutCommand.self, RoomsCommand.self, DirectCommand.self, IdleCommand.self, StormCommand.self,
+            HistoryCommand.self, RESTCommand.self, MixedCommand.self, ChaosCommand.self, SimulateCommand.self,
+            BareCommand.self,
+        ])
 }

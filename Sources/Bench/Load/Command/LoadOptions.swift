@@ -46,6 +46,9 @@ struct LoadOptions: ParsableArguments {
         help: "A server process whose processor time is held against the deliveries: PID[:NAME].")
     var processes: [String] = []
 
+    @Flag(help: "Count the processor time of those processes' children too, as Postgres needs.")
+    var children = false
+
     @Option(help: "Event loops of the generator.")
     var loops = min(2, ProcessInfo.processInfo.activeProcessorCount)
 
@@ -66,6 +69,9 @@ struct LoadOptions: ParsableArguments {
     @Flag(help: "Print one JSON object instead of a table.")
     var json = false
 
+    @Option(help: "Also write a page with plots of latency and throughput to this file.", completion: .file())
+    var html: String?
+
     func validate() throws {
         guard duration > 0, warmUp >= 0, drain >= 0 else { throw ValidationError("times have to be positive") }
         guard (1...64).contains(loops) else { throw ValidationError("--loops: 1 to 64") }
@@ -78,7 +84,14 @@ struct LoadOptions: ParsableArguments {
         }
     }
 
-    func servers() throws -> [ServerProcess] { try processes.map { try ServerProcess($0) } }
+    func servers() throws -> [ServerProcess] {
+        try processes.map {
+            var server = try ServerProcess($0)
+            server.hasChildren = children
+            guard server.megabytes != nil else { throw RunFailure("--pid \(server.id): there is no such process") }
+            return server
+        }
+    }
 
     /// The people of the file, without those that are left out.
     func roster() throws -> Roster {

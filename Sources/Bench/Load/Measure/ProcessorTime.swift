@@ -5,14 +5,28 @@ enum ProcessorTime {
     private static let ticksPerSecond = Double(max(1, sysconf(Int32(_SC_CLK_TCK))))
 
     /// Seconds that a process and all its threads have used, in user and kernel mode; nil if there is no such process.
-    static func seconds(of process: Int32) -> Double? {
+    static func seconds(of process: Int32, withChildren: Bool = false) -> Double? {
+        guard withChildren else { return status(of: process)?.seconds }
+        let ids = ((try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []).compactMap { Int32($0) }
+        let children = Dictionary(grouping: ids.compactMap(status), by: \.parent)
+        func sum(_ process: Status) -> Double {
+            process.seconds + process.endedChildren + (children[process.id] ?? []).map(sum).reduce(0, +)
+        }
+        return status(of: process).map(sum)
+    }
+
+    private typealias Status = (id: Int32, parent: Int32, seconds: Double, endedChildren: Double)
+
+    private static func status(of process: Int32) -> Status? {
         guard let stat = try? String(contentsOfFile: "/proc/\(process)/stat", encoding: .utf8),
             let name = stat.lastIndex(of: ")")
         else { return nil }
-        // Behind the name the fields begin with the third, the state; user and kernel time are the 14th and 15th.
+        // Behind the name the fields begin with the third, the state; user and kernel time are the 14th and 15th,
+        // those of ended children the next two.
         let fields = stat[stat.index(after: name)...].split(separator: " ")
-        guard fields.count > 12, let user = Double(fields[11]), let kernel = Double(fields[12]) else { return nil }
-        return (user + kernel) / ticksPerSecond
+        let times = fields.dropFirst(11).prefix(4).compactMap { Double($0) }.map { $0 / ticksPerSecond }
+        guard times.count == 4, let parent = Int32(fields[1]) else { return nil }
+        return (process, parent, times[0] + times[1], times[2] + times[3])
     }
 
     /// Seconds that this process has used.

@@ -1,7 +1,11 @@
+import Foundation
+
 /// A process whose processor time is held against the deliveries, as `--pid PID[:NAME]` says it.
 struct ServerProcess: Sendable, Equatable {
     let id: Int32
     let name: String
+    /// Whether its descendants' processor time counts too.
+    var hasChildren = false
 
     init(_ argument: String) throws(RunFailure) {
         let parts = argument.split(separator: ":", maxSplits: 1)
@@ -10,6 +14,12 @@ struct ServerProcess: Sendable, Equatable {
         }
         self.id = id
         name = parts.count > 1 ? String(parts[1]) : "pid \(id)"
+    }
+
+    /// Resident megabytes of the process itself; nil if it is gone.
+    var megabytes: Double? {
+        let fields = try? String(contentsOfFile: "/proc/\(id)/statm", encoding: .utf8).split(separator: " ")
+        return fields?.dropFirst().first.flatMap { Double($0) }.map { $0 * Double(getpagesize()) / 1_048_576 }
     }
 }
 
@@ -24,6 +34,14 @@ struct ProcessorSample: Sendable {
     static func take(_ servers: [ServerProcess]) -> ProcessorSample {
         ProcessorSample(
             at: Clock.now, own: ProcessorTime.own(), machine: ProcessorTime.machine(),
-            servers: servers.map { ProcessorTime.seconds(of: $0.id) })
+            servers: servers.map { ProcessorTime.seconds(of: $0.id, withChildren: $0.hasChildren) })
+    }
+
+    func seconds(since first: ProcessorSample) -> Double { Double(at - first.at) / 1e9 }
+
+    /// Processor seconds of all servers; nil without any, or if one is gone.
+    func serverSeconds(since first: ProcessorSample) -> Double? {
+        guard !servers.isEmpty, !(servers + first.servers).contains(nil) else { return nil }
+        return servers.compactMap(\.self).reduce(0, +) - first.servers.compactMap(\.self).reduce(0, +)
     }
 }

@@ -15,6 +15,17 @@ struct LoadReport {
     /// Of a load with clients that behave badly.
     var hostile: HostileTally?
 
+    var figures: [Figure] = []
+    var trace = Trace()
+    /// Of a load with requests other than audited sends.
+    var requests: Latency?
+
+    /// Every distribution that was measured, by name.
+    var latencies: [(name: String, latency: Latency)] {
+        steps.map { ("deliveries at \(Int($0.rate)) msg/s", $0.measurement.delivery) }
+            + (requests.map { [("requests", $0)] } ?? [])
+    }
+
     var isClean: Bool { verdict.violations.isEmpty }
 
     func write(asJSON: Bool) {
@@ -22,11 +33,12 @@ struct LoadReport {
         FileHandle.standardOutput.write(Data((text + "\n").utf8))
     }
 
-    private var table: String {
+    var table: String {
         var lines = [
             "\(command): \(plan.title), \(settings.targets.count) node(s), sends over \(settings.route.rawValue)"
         ]
-        lines.append(StepTable.text(steps, servers: servers))
+        if !steps.isEmpty { lines.append(StepTable.text(steps, servers: servers)) }
+        if !figures.isEmpty { lines.append(Format.table(figures.map(\.row))) }
         for step in steps {
             if let warning = step.bottleneck(loops: settings.loops) {
                 lines.append(
@@ -36,13 +48,15 @@ struct LoadReport {
         if !recoveries.isEmpty { lines.append(Recovery.table(recoveries)) }
         if let hostile { lines.append(hostile.text) }
         let counters = verdict.counters
-        lines.append(
-            "connections lost \(counters.lostConnections), sessions resumed \(counters.resumptions), begun anew "
-                + "\(counters.lostSessions); requests failed \(counters.failures), sends repeated \(counters.repeats); events "
-                + "taken back \(verdict.retractions + verdict.rolledBack)")
-        lines.append(
-            "audit: \(verdict.messages) messages in \(plan.channels.count) channels, \(counters.acknowledgements) acknowledged, "
-                + "\(verdict.repeats) repeats answered alike, \(verdict.voids) empty numbers")
+        if !plan.people.isEmpty {
+            lines.append(
+                "connections lost \(counters.lostConnections), sessions resumed \(counters.resumptions), begun anew "
+                    + "\(counters.lostSessions); requests failed \(counters.failures), sends repeated \(counters.repeats); events "
+                    + "taken back \(verdict.retractions + verdict.rolledBack)")
+            lines.append(
+                "audit: \(verdict.messages) messages in \(plan.channels.count) channels, \(counters.acknowledgements) acknowledged, "
+                    + "\(verdict.repeats) repeats answered alike, \(verdict.voids) empty numbers")
+        }
         if isClean {
             lines.append("No violation.")
         } else {
@@ -65,6 +79,8 @@ struct LoadReport {
             "via": .string(settings.route.rawValue), "batch": .bool(settings.isBatched),
             "size": JSON(settings.textSize),
             "steps": .array(steps.map { StepTable.json($0, servers: servers, loops: settings.loops) }),
+            "figures": .object(
+                JSONObject(figures.map { JSONObject.Member(key: $0.name, value: .number(.double($0.value))) })),
             "recoveries": .array(recoveries.map(\.json)), "hostile": hostile?.json ?? .null,
             "counters": StepTable.json(verdict.counters),
             "audit": [

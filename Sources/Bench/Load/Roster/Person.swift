@@ -4,7 +4,7 @@ struct Person: Sendable, Equatable {
     let name: String
     /// Ends after a while; a new one may take its place.
     var token: String
-    /// The text channels of their guilds.
-    let channels: [UInt64]
+    /// The text channels of their guilds, and DMs that a run has opened.
+    var channels: [UInt64]
     var guilds: [UInt64] = []
 }

@@ -3,6 +3,8 @@ struct LoadCounters: Sendable {
     /// Sends that were due.
     var sends = 0
     var acknowledgements = 0
+    /// Answered requests of a ``RequestLoad``.
+    var requests = 0
     /// Requests that failed: error answers (a 503 counts), and requests whose connection ended before the answer.
     var failures = 0
     /// Sends that were made once more under the same nonce.
@@ -28,7 +30,8 @@ struct LoadCounters: Sendable {
     {
         var result = LoadCounters()
         let members: [WritableKeyPath<LoadCounters, Int>] = [
-            \.sends, \.acknowledgements, \.failures, \.repeats, \.repeatsAnswered, \.deliveries, \.dispatches,
+            \.sends, \.acknowledgements, \.requests, \.failures, \.repeats, \.repeatsAnswered, \.deliveries,
+            \.dispatches,
             \.parsedBodies, \.lostConnections, \.resumptions, \.lostSessions,
         ]
         for member in members { result[keyPath: member] = operation(left[keyPath: member], right[keyPath: member]) }

@@ -66,6 +66,9 @@ final class GatewayConnection: ChannelInboundHandler {
         context.close(promise: nil)
     }
 
+    /// Closes the connection without a word.
+    func breakOff() { context?.close(promise: nil) }
+
     // MARK: Reading
 
     func handlerAdded(context: ChannelHandlerContext) { self.context = context }

@@ -151,6 +151,14 @@ final class LoadSession {
         }
     }
 
+    /// Breaks the connection off, as a network does, and comes back. - Parameter isAnew: with IDENTIFY and not with RESUME.
+    func cut(isAnew: Bool) {
+        guard isLive else { return }
+        if isAnew { machine.forgetSession() }
+        connection.take()?.breakOff()
+        perform(machine.leave(jitter: loop.jitter))
+    }
+
     private func drop() {
         opened()
         let old = connection

@@ -120,6 +120,9 @@ struct SessionMachine {
         }
     }
 
+    /// The next connection begins a new session, as after the reload of a page.
+    mutating func forgetSession() { hasSession = false }
+
     /// The run is over.
     mutating func end() { state = .ended("the run is over") }
 

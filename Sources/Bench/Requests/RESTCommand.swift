@@ -1,0 +1,29 @@
+import ArgumentParser
+import FluxCore
+
+/// `flux-bench rest`: messages created by REST, as fast as the server answers.
+struct RESTCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "rest", abstract: "Messages created by REST, as fast as the server answers.",
+        discussion: """
+            Nobody listens, and only the statuses are checked. `rooms --via rest` audits such sends at a fixed rate.
+            """)
+
+    @OptionGroup var load: LoadOptions
+
+    @Option(help: "Requests that are under way at a time.")
+    var width = 64
+
+    func validate() throws {
+        guard (1...4_096).contains(width) else { throw ValidationError("--width: 1 to 4096") }
+    }
+
+    func run() async throws {
+        try await LoadCommand.guarding {
+            let people = try LoadPlan.everybody(try load.roster(), sessions: load.sessions).people
+            let body: JSON = ["content": .string(String(repeating: "x", count: load.size))]
+            try await RequestLoad(width: width) { people[$1 % people.count].request("messages", body) }.measure(
+                "rest", load)
+        }
+    }
+}

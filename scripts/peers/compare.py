@@ -1,0 +1,115 @@
+"""One room, one sender, frames of about 1,000 bytes. The rate rises until a server misses a message or its p99 passes 100 ms."""
+import argparse
+import math
+import re
+import statistics
+import subprocess
+import sys
+import tempfile
+from contextlib import ExitStack
+from pathlib import Path
+from typing import NamedTuple
+
+from nodes import ROOT, processor_seconds
+from servers import PROGRAMS, SERVERS, Room
+
+RATES = [10, 50, 200, 500, 800, 1000, 1200, 1400, 1600, 1800, 2000, 2300, 2600, 3000, 3500, 4000]
+SHOWN = [50, 200, 500]
+YARDSTICK = "uWebSockets"
+COLOURS = ["#2563c9", "#7aa5ea", "#c2410c", "#555555", "#15803d", "#9333ea"]
+
+
+class Step(NamedTuple):
+    microseconds: float
+    p50: float
+    p99: float
+
+
+class Result(NamedTuple):
+    # By rate; those at which everything arrived.
+    steps: dict[int, Step]
+    highest: float
+
+
+def step(room: Room, rate: int, seconds: int) -> Step | None:
+    descriptors = [line.socket.fileno() for line in room.lines]
+    before = processor_seconds(room.processes)
+    output = subprocess.check_output([PROGRAMS / "meter", *map(str, [rate, seconds, *descriptors])], input=room.message, pass_fds=descriptors)
+    expected, delivered, p50, p99 = map(float, output.split())
+    return Step((processor_seconds(room.processes) - before) * 1e6 / delivered, p50, p99) if delivered == expected else None
+
+
+def measure(name: str, size: int, seconds: int) -> Result:
+    steps, highest = {}, 0
+    with ExitStack() as stack:
+        room = SERVERS[name](stack, Path(stack.enter_context(tempfile.TemporaryDirectory())), size)
+        step(room, 5, 1)
+        for rate in RATES:
+            result = step(room, rate, seconds)
+            print(f"{name} at {rate} msg/s: {result or 'fell behind'}", file=sys.stderr)
+            if result:
+                steps[rate] = result
+            if not result or result.p99 >= 100 and rate >= SHOWN[-1]:
+                break
+            highest = rate if result.p99 < 100 else highest
+    return Result(steps, highest * size / 1e6)
+
+
+def median(rounds: list[Result]) -> Result:
+    steps = {rate: [one.steps[rate] for one in rounds if rate in one.steps] for rate in RATES}
+    return Result({rate: Step(*map(statistics.median, zip(*seen))) for rate, seen in steps.items() if 2 * len(seen) > len(rounds)},
+                  statistics.median(one.highest for one in rounds))
+
+
+def table(results: dict[str, Result]) -> str:
+    def cell(value: float, other: float) -> str:
+        return f"{value:.3g}" + (f" ({value / other:.2f}×)" if other else "")
+
+    base = results.get(YARDSTICK, Result({}, 0))
+    rows = [["server", *(f"CPU µs a delivery at {rate} msg/s" for rate in SHOWN), f"p50 / p99 in ms at {SHOWN[-1]} msg/s",
+             "most deliveries a second, in millions"], ["---"] * (len(SHOWN) + 3)]
+    for name, (steps, highest) in results.items():
+        costs = [cell(steps[rate].microseconds, base.steps.get(rate, Step(0, 0, 0)).microseconds) if rate in steps else "falls behind"
+                 for rate in SHOWN]
+        last = steps.get(SHOWN[-1])
+        rows.append([name, *costs, f"{last.p50:.0f} / {last.p99:.0f}" if last else "", cell(highest, base.highest)])
+    return "".join(f"| {' | '.join(row)} |\n" for row in rows)
+
+
+def plot(results: dict[str, Result]) -> str:
+    def across(rate: float) -> int:
+        return round(60 + 180 * math.log10(rate / 10))
+
+    def up(microseconds: float) -> int:
+        return round(270 - 100 * math.log10(microseconds))
+
+    parts = ["<rect width='680' height='370' fill='#fff'/><text x='60' y='22'>CPU for one delivery, by messages a second (lower is better)</text>"]
+    parts += [f"<path d='M60 {up(cost)}h470' stroke='#ddd'/><text x='8' y='{up(cost) + 4}'>{cost} µs</text>" for cost in (0.3, 1, 3, 10, 30, 100)]
+    parts += [f"<text x='{across(rate)}' y='350' text-anchor='middle'>{rate}</text>" for rate in (10, 50, 200, 500, 1000, 3000)]
+    for index, (name, result) in enumerate(results.items()):
+        points = [(across(rate), up(one.microseconds)) for rate, one in result.steps.items() if one.microseconds > 0]
+        parts += [f"<polyline points='{' '.join(f'{x},{y}' for x, y in points)}' fill='none' stroke='{COLOURS[index]}' stroke-width='2'/>",
+                  *(f"<circle cx='{x}' cy='{y}' r='3' fill='{COLOURS[index]}'/>" for x, y in points),
+                  f"<text x='550' y='{70 + 20 * index}' fill='{COLOURS[index]}'>{name}</text>"]
+    return "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 680 370' font-family='sans-serif' font-size='13'>\n" + "\n".join(parts) + "\n</svg>\n"
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(prog="scripts/bench-peers", description=__doc__)
+    parser.add_argument("--only", nargs="+", choices=SERVERS, default=list(SERVERS))
+    parser.add_argument("--receivers", type=int, default=1000)
+    parser.add_argument("--seconds", type=int, default=2, choices=range(1, 4), help="of each step; the meter sends no heartbeats")
+    parser.add_argument("--rounds", type=int, default=3, help="the servers take turns, and the median counts")
+    parser.add_argument("--write", action="store_true", help="put the table and the plot into docs/benchmarks.md")
+    options = parser.parse_args()
+    rounds = [{name: measure(name, options.receivers, options.seconds) for name in options.only} for _ in range(options.rounds)]
+    results = {name: median([one[name] for one in rounds]) for name in options.only}
+    print(table(results))
+    if options.write:
+        (ROOT / "docs/peers.svg").write_text(plot(results))
+        page = ROOT / "docs/benchmarks.md"
+        page.write_text(re.sub(r"^\| server \|.*\n(\|.*\n)*", table(results), page.read_text(), count=1, flags=re.M))
+
+
+if __name__ == "__main__":
+    main()
