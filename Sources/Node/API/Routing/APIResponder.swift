@@ -22,6 +22,8 @@ public struct APIResponder: Sendable {
         public var bodyLimit: @Sendable () -> Int
         /// The web client, which answers at the addresses that match no route; nil leaves them 404.
         public var webClient: WebClient?
+        /// Whether requests from an address are refused.
+        public var isBanned: @Sendable (ClientAddress) -> Bool = { _ in false }
         /// Where request failures are logged.
         public var logger: Logger
 
@@ -73,7 +75,9 @@ public struct APIResponder: Sendable {
         let address = configuration.trustedProxies.client(
             of: peer, forwardedFor: head.headerFields[values: .forwardedFor])
         var response: Response
-        if head.method == .options {
+        if configuration.isBanned(address) {
+            response = Answer.refusal(.addressBanned).response()
+        } else if head.method == .options {
             response = Response(status: .noContent, headers: [.allow: Self.methods.joined(separator: ", ")])
             response.headers[.contentLength] = nil
         } else {
