@@ -84,6 +84,7 @@ extension ChannelActor {
         if edit.poll != nil, let poll = Poll(changed.poll), !schedule(poll, of: changed.id) {
             throw APIError.notCommitted
         }
+        if !edit.changesFlagsOnly { try home?.screen(changed, isNew: false) }
         try await store(changed, in: entry, by: right)
         return changed
     }
@@ -198,8 +199,10 @@ extension ChannelActor {
             guard isAuthor || permissions.contains(.manageMessages) else {
                 throw channel.isDirect ? APIError.notInDirectMessage : APIError.missingPermissions
             }
+            let audit = isAuthor ? nil : try channel.deletionEntry(author: message.authorID, command)
             try await channel.remove(
-                message, in: entry, by: WriteRight(caller: command.caller, needed: isAuthor ? [] : .manageMessages))
+                message, in: entry,
+                by: WriteRight(caller: command.caller, needed: isAuthor ? [] : .manageMessages, audit: audit))
         }
         return .nothing
     }
@@ -246,7 +249,9 @@ extension ChannelActor {
             return .nothing
         }
         try await record(
-            .messageDeleteBulk, about: nil, by: WriteRight(caller: command.caller, needed: .manageMessages),
+            .messageDeleteBulk, about: nil,
+            by: WriteRight(
+                caller: command.caller, needed: .manageMessages, audit: deletionEntry(count: deleted.count, command)),
             makeBody: { self.body.messageDeleteBulk(deleted, sequence: $0) },
             makeChange: { .deleteMessages(deleted, self.channelID, $0) },
             messages: transitions(found, deleted),

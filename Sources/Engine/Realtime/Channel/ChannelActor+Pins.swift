@@ -88,8 +88,11 @@ extension ChannelActor {
         if pinned { try await announcePin(of: id, command) }
         let now = Timestamp.now()
         let last = pinned ? now : try await newestPin(without: id)
+        let audit = try pinEntry(pinned, of: id, command)
         try await commitLastPin(
-            last, after: pinned ? .pin(id, channelID: channelID, at: now) : .unpin(id, channelID: channelID))
+            last, after: pinned ? .pin(id, channelID: channelID, at: now) : .unpin(id, channelID: channelID),
+            audit: audit)
+        announce(audit)
         tellPins()
     }
 
@@ -109,8 +112,11 @@ extension ChannelActor {
         do { return try await services.pins.newest(in: channelID, without: gone) } catch { throw .notCommitted }
     }
 
-    private func commitLastPin(_ moment: Timestamp?, after change: Statement? = nil) async throws {
-        let statements = [change, .setLastPin(moment, channelID: channelID)].compactMap(\.self)
+    private func commitLastPin(_ moment: Timestamp?, after change: Statement? = nil, audit: AuditEntry? = nil)
+        async throws
+    {
+        let statements = [change, audit.map(Statement.insertAuditEntry), .setLastPin(moment, channelID: channelID)]
+            .compactMap(\.self)
         try await loop.commit(.statements(statements), slot: slot, epoch: state.epoch).get()
         state.lastPinAt = moment
         conversation.pinned(channelID, at: moment)

@@ -13,7 +13,7 @@ extension ChannelActor {
         channel.lastPinAt = state.lastPinAt
         let others = channel.recipients.filter { $0 != command.caller.userID }
             .compactMap { conversation.participant($0)?.user }
-        return .ok { writer in channel.write(to: &writer, recipients: others) }
+        return .ok { writer in channel.write(to: &writer, recipients: others, reader: command.caller.userID) }
     }
 
     func typing(_ command: ChannelCommand) async throws -> CommandReply {

@@ -50,7 +50,7 @@ extension ChannelActor {
             waitingSends[send.caller.userID]?.append(send)
             return
         }
-        if waitForAdmission(send) { return }
+        if waitForAdmission(send) || waitForThread(send) { return }
         do {
             try decide(send, reference: nil)
         } catch {
@@ -116,11 +116,13 @@ extension ChannelActor {
         if let poll = Poll(composed.message.poll), !schedule(poll, of: composed.message.id) {
             throw APIError.notCommitted
         }
+        try home?.screen(composed.message, isNew: true)
         do throws(CommitRefusal) {
             try show(
                 composed.message, by: author, mentions: composed.mentions, referenced: composed.referenced,
                 nonce: nonce, key: key, answers: [send.answer])
             slowmode.began(caller.userID, seconds: pause, at: services.clock.milliseconds)
+            home?.accepted(composed.message, from: caller)
         } catch .laneIsFull {
             waitForRoom(counted)
         } catch {

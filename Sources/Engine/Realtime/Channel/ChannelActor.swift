@@ -130,6 +130,8 @@ distributed actor ChannelActor: KeyedActor {
         var needed: Permissions = []
         /// Of these at least one, where some are named.
         var oneOf: Permissions = []
+        /// The entry that a deletion leaves in the audit log.
+        var audit: AuditEntry?
     }
 
     /// Asks for a right anew. An operation that has waited, for Postgres or for a commit, may have been overtaken by a kick or
@@ -208,12 +210,16 @@ distributed actor ChannelActor: KeyedActor {
             guard await loop.roomForCommit(slot) else { throw APIError.notCommitted }
         }
         guard !isOver else { throw SlotLoss.notBegun }
-        if let right { try check(right) }
+        if let right {
+            try check(right)
+            try checkThread(allows: kind, by: right.caller)
+        }
         let reactions = reactions()
         let sequence = state.takeSequence()
         let payload = makeBody(sequence)
-        let entry = LogEntry(
+        var entry = LogEntry(
             channelID: channelID, seq: sequence, epoch: state.epoch, kind: kind, messageID: messageID, payload: payload)
+        entry.audit = right?.audit
         let fate = LoopConfined<CheckedContinuation<LaneOutcome.Result, Never>?>(nil)
         let early = LoopConfined<LaneOutcome.Result?>(nil)
         do throws(CommitRefusal) {
@@ -244,6 +250,7 @@ distributed actor ChannelActor: KeyedActor {
             if let result = early.value { continuation.resume(returning: result) } else { fate.value = continuation }
         }
         try result.get()
+        announce(right?.audit)
     }
 
     /// A message before and after a change.
