@@ -171,3 +171,8 @@ package struct ChannelState {
 
     package mutating func abandonWaiters() -> [() -> Void] { settlement.abandon() }
 }
+
+extension ChannelState {
+    /// An imported author was claimed.
+    mutating func replaceAuthor(_ former: UserID, with author: UserID) { tail.replaceAuthor(former, with: author) }
+}

@@ -42,6 +42,10 @@ package struct MessageTail {
         if let index = index(of: message.id) { messages[index] = message }
     }
 
+    mutating func replaceAuthor(_ former: UserID, with author: UserID) {
+        for index in messages.indices where messages[index].authorID == former { messages[index].authorID = author }
+    }
+
     /// Puts a message back at its place, if the tail reaches back so far.
     package mutating func restore(_ message: Message) {
         guard index(of: message.id) == nil else { return replace(message) }
