@@ -258,7 +258,7 @@ public struct LeaseDatabase: Sendable {
         guard let lease = self.lease(of: slot) else { return .free }
         guard lease.node != taker.id || lease.incarnation != taker.incarnation else { return nil }
         if member(lease.node)?.incarnation != lease.incarnation { return .over }
-        if consented[slot] == lease.epoch { return .consented }
+        if consented[slot] == lease.epoch, now - watchesSince >= Self.longestGap { return .consented }
         if isCondemned(lease, votes) { return .voted }
         return mayLive(lease.node, watchesSince: watchesSince, at: now) ? nil : .expired
     }

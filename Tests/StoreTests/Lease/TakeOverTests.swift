@@ -171,14 +171,17 @@ import Testing
             let cluster = try await LeaseCluster(database, nodes: 2)
             let (owner, taker) = (cluster.nodes[0], cluster.nodes[1])
             let held = try await cluster.leases.takeOver(slots(0...1), for: owner).mapValues(\.epoch)
-            let stale = held.mapValues { $0 - 1 }
-            #expect(try await cluster.leases.takeOver(slots(0...1), for: taker, consented: stale).isEmpty)
-            let taken = try await cluster.leases.takeOver(slots(0...1), for: taker, consented: held)
-            #expect(taken.values.allSatisfy { $0 == .init(epoch: 2, reason: .consented) })
-            #expect(taken.count == 2)
+            // By the patient measure the taker has only just reached Postgres, as after an outage for all.
+            #expect(try await cluster.leases.takeOver(slots(0...1), for: taker, consented: held).isEmpty)
+            try await Task.sleep(for: .milliseconds(40))
+            let stale = try await cluster.impatient.takeOver(
+                slots(0...0), for: taker, consented: held.mapValues { $0 - 1 })
+            #expect(stale.values.map(\.reason) == [.expired])
+            let taken = try await cluster.impatient.takeOver(slots(0...1), for: taker, consented: held)
+            #expect(Array(taken.values) == [.init(epoch: 2, reason: .consented)])
             // A node does not take slots again that it already owns.
             let own = taken.mapValues(\.epoch)
-            #expect(try await cluster.leases.takeOver(slots(0...1), for: taker, consented: own).isEmpty)
+            #expect(try await cluster.impatient.takeOver(slots(0...1), for: taker, consented: own).isEmpty)
         }
     }
 

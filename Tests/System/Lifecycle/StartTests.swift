@@ -23,7 +23,8 @@ import Testing
     }
 
     @Test func aPostgresThatDoesNotAnswerIsReported() async throws {
-        let port = try FreePort.take()
+        // Such a port looks like the SQLSTATE of a wrong password.
+        let port = try #require((28_000..<29_000).first(where: FreePort.isFree))
         let refused = try await Self.run(["--database-url", "postgres://flux:secret@127.0.0.1:\(port)/flux"])
         #expect(refused.ending == .exit(69))
         #expect(!refused.errors.contains("secret"), "the password was logged")

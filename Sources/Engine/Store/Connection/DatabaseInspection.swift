@@ -147,7 +147,10 @@ public struct DatabaseInspection: Sendable {
             case PGRES_POLLING_READING: events = POLLIN
             case PGRES_POLLING_WRITING: events = POLLOUT
             case PGRES_POLLING_FAILED:
-                let words = String(cString: PQerrorMessage(handle)).split(whereSeparator: \.isWhitespace)
+                // The state ends its line. Elsewhere five digits are a port.
+                let words = String(cString: PQerrorMessage(handle)).split(separator: "\n").compactMap {
+                    $0.split(separator: " ").last
+                }
                 return words.last { $0.utf8.count == 5 && $0.allSatisfy { $0.isNumber || $0.isUppercase } }.map(
                     String.init)
             default: return nil

@@ -43,6 +43,8 @@ extension LeaseStore {
     /// its last heartbeat, Postgres's start, and the taker's own return. In the count a member lives until its heartbeats
     /// have stopped in this sense; as a voter only while its heartbeat is young.
     ///
+    /// A consent does not count right after the taker's own return. Postgres was away for both, and the owner is about to return too.
+    ///
     /// Throws `.fenced` when a newer incarnation of this node runs.
     public func takeOver(
         _ slots: some Collection<Slot> & Sendable, for identity: NodeRun, consented: [Slot: Epoch] = [:]
@@ -142,7 +144,8 @@ extension LeaseStore {
             SELECT clock_timestamp() AS now, $4 * interval '1 millisecond' AS expiry,
                 $5 * interval '1 millisecond' AS gap),
         taker AS MATERIALIZED (
-            SELECT greatest(unbroken_since, pg_postmaster_start_time()) AS watches_since
+            SELECT greatest(unbroken_since, pg_postmaster_start_time()) AS watches_since,
+                now - greatest(unbroken_since, pg_postmaster_start_time()) >= least(gap, expiry) AS is_settled
             FROM nodes, clock
             WHERE id = $2 AND incarnation = $3 AND state IN ('active', 'draining') AND now - heartbeat_at <= gap),
         members AS MATERIALIZED (
@@ -161,7 +164,7 @@ extension LeaseStore {
                 WHEN lease.slot <> ALL ($8) THEN NULL
                 WHEN owner.id IS NULL THEN 'over'
                 WHEN (lease.node, lease.incarnation) = ($2, $3) THEN NULL
-                WHEN EXISTS (
+                WHEN taker.is_settled AND EXISTS (
                     SELECT FROM unnest($6, $7) AS consent (slot, epoch)
                     WHERE consent.slot = lease.slot AND consent.epoch = lease.epoch) THEN 'consented'
                 WHEN EXISTS (

@@ -1,4 +1,5 @@
 import DequeModule
+import FluxSecurity
 import Logging
 import NIOCore
 import NIOHTTP1
@@ -123,6 +124,11 @@ final class HTTP2Handler: ChannelInboundHandler {
         case .refused(let status):
             session.respond(to: id, status: status)
             session.finish(id)
+        case .webSocket(let head)
+        where port.gateway.configuration.isBanned(
+            port.configuration.trustedProxies.client(
+                of: ClientAddress(context.remoteAddress), forwardedFor: head.headers["x-forwarded-for"])):
+            open(id, .refused(status: 403), context)
         case .webSocket(let head):
             guard !isLeaving, tunnels.count < Self.tunnelLimit,
                 let handler = port.gateway.makeHandler(

@@ -60,6 +60,8 @@ struct NodeDatabase: Sendable {
     private static func connect(_ url: String, logger: Logger) async throws(CommandFailure) -> Database {
         var settings = DatabaseConfiguration(url: url, applicationName: "flux/control", connections: 1)
         settings.callTimeout = patience
+        // After an outage, a node that returns much later than the others loses its slots to them.
+        settings.longestBackoff = .milliseconds(250)
         do throws(StoreError) {
             // Problems with the database are reported before anything is created in it.
             try await DatabaseInspection(url: url, logger: logger).run()
