@@ -56,6 +56,11 @@ public struct BodyReader: Sendable {
         object[key] != nil
     }
 
+    /// A member of any type.
+    mutating func json(_ key: String) -> BodyField<JSON> {
+        read(key) { value, _ in value }
+    }
+
     /// Whether this member is a text of nothing but white space.
     func isBlank(_ key: String) -> Bool {
         object[key]?.stringValue?.withoutSpaceAround.isEmpty == true
