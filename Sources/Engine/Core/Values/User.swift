@@ -21,6 +21,8 @@ public struct User: Sendable, Equatable {
     public var email: String?
     public var locale: String
     public var createdAt: Timestamp
+    /// Whether a login needs a code besides the password.
+    public var hasSecondFactor = false
 
     public init(
         id: UserID, username: String, discriminator: String? = nil, globalName: String? = nil, avatar: String? = nil,
@@ -54,7 +56,7 @@ public struct User: Sendable, Equatable {
     public func writeOwn(to writer: inout JSONWriter) {
         writer.beginObject()
         writePublicFields(to: &writer)
-        writer.field("mfa_enabled", false)
+        writer.field("mfa_enabled", hasSecondFactor)
         writer.field("flags", publicFlags)
         writer.field("locale", locale)
         writer.field("verified", true)

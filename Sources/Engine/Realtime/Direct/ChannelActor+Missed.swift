@@ -20,6 +20,8 @@ extension ChannelActor {
         let head = question.head
         let page = try await page(after: head.sequence, epoch: head.epoch, limit: ChannelEvents.pageLimit)
         let bodies = try await services.renderer.renderEach(page, guildID: nil)
+        // The page may hold what was written after the recipient had to leave (I7).
+        guard direct.participant(question.recipientID) != nil else { throw APIError.unknownChannel }
         return DirectCorrection(
             of: channelID, page: page, bodies: bodies, epoch: state.epoch,
             opening: direct.announcement(for: question.recipientID))

@@ -101,6 +101,14 @@ package struct ConversationLogs {
     /// Before the first event: a conversation as it is stored.
     package mutating func begin(_ channel: Channel) { place(DirectHead(channel), of: channel.id, isFinal: true) }
 
+    /// The user has left a group.
+    mutating func forget(_ channelID: ChannelID) {
+        place(DirectHead(), of: channelID, isFinal: true)
+        logs[channelID] = nil
+        unheard[channelID] = nil
+        recent.removeAll { $0.channelID == channelID }
+    }
+
     /// Restores how far the former owner has shown each conversation. Call it after every `begin` and before the first event.
     ///
     /// Its listeners go on from there. A message that was committed while the user changed hands is stored but was never shown, so

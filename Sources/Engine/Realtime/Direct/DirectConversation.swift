@@ -8,7 +8,9 @@ import struct NIOCore.TimeAmount
 /// their User actors. Confined to the loop of its channel.
 final class DirectConversation: Conversation {
     private var value: Channel
-    private let people: [UserID: User]
+    private var people: [UserID: User]
+    /// Changes of a group are decided one after the other.
+    let turns = TurnQueue()
     private unowned let loop: RealtimeLoop
     /// Whether one of two recipients has blocked the other.
     private(set) var isBlocked: Bool
@@ -54,6 +56,14 @@ final class DirectConversation: Conversation {
     func peer(of userID: UserID) -> UserID? {
         guard value.kind == .directMessage, value.recipients.contains(userID) else { return nil }
         return value.recipients.first { $0 != userID }
+    }
+
+    /// Takes over a committed change of a group. The log may have gone on meanwhile, so its head stays.
+    func regroup(_ group: Channel, people: [UserID: User]) {
+        (value.recipients, value.ownerID) = (group.recipients, group.ownerID)
+        (value.name, value.icon) = (group.name, group.icon)
+        self.people = people
+        announcements = [:]
     }
 
     func setBlocked(_ blocked: Bool) { isBlocked = blocked }
@@ -108,6 +118,7 @@ final class DirectConversation: Conversation {
         let confined = LoopConfined<() -> Void> { [weak self] in
             guard let self else { return }
             behind.remove(recipient)
+            guard value.recipients.contains(recipient) else { return }
             let head = ChannelHead(channelID: value.id, sequence: value.lastSeq, epoch: value.epoch)
             call(UserCalls.directHead, head, of: recipient) { conversation, isDone in
                 if !isDone { conversation.remind(recipient) }

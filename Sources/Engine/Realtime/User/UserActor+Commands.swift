@@ -13,6 +13,7 @@ extension UserActor {
         switch command.operation {
         case .get: return .ok { user.writeOwn(to: &$0) }
         case .updateProfile: return try await updateProfile(command)
+        case .secondFactorChanged: return try await readSecondFactor()
         case .delete: return try await deleteAccount(command)
         case .listDirectMessages: return try await listDirectMessages()
         case .openDirectMessage: return try await openDirectMessage(command)

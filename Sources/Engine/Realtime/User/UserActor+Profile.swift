@@ -45,6 +45,15 @@ extension UserActor {
         } catch is StoreError { throw APIError.notCommitted }
     }
 
+    /// Shows the user's sessions whether a second factor is stored.
+    func readSecondFactor() async throws -> CommandReply {
+        guard await turns.enter() else { throw APIError.notCommitted }
+        defer { turns.leave() }
+        guard let stored = try? await services.userReads.find(userID) else { throw APIError.notCommitted }
+        showProfile(stored)
+        return .nothing
+    }
+
     func showProfile(_ changed: User, shown: Shown = .all) {
         user = changed
         services.users.remember([user])

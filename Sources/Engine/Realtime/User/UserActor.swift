@@ -28,6 +28,8 @@ distributed actor UserActor: KeyedActor {
     var directs: [ChannelID: Channel]
     /// DMs that the user has open.
     var openDirects: Set<ChannelID> { didSet { ownDigest = nil } }
+    /// The groups that the user has left last. Events from before may still be on their way.
+    var leftGroups: [ChannelID] = []
     /// How far the conversations were shown.
     var conversations: ConversationLogs
     /// When the conversations are compared with what is stored, if that is due.

@@ -9,7 +9,7 @@ enum UserNotice: WireCodable, Equatable {
     /// The user has become a member of the guild, or is one no more: which of the two stands in the guild's own rows, which
     /// were written with the notice. So notices that overtake one another do no harm.
     case membership(GuildID)
-    /// Somebody has begun a group conversation with the user in it.
+    /// A group DM that the user is or was in has begun or changed. Its own row says how it stands.
     case conversation(ChannelID)
 
     /// Reads the payload of an outbox entry; nil for one that is none of ours.

@@ -43,6 +43,8 @@ public enum UserOperation: Sendable, Equatable {
     case publish(EventKind)
     /// Answered with a `UserReach`.
     case reach
+    /// The edge has switched the second factor on or off.
+    case secondFactorChanged
 }
 
 /// One request of somebody to their own account. The actor's key is the caller's id.
@@ -60,7 +62,7 @@ extension UserOperation: CommandOperation {
     var isRecorded: Bool {
         switch self {
         case .get, .listRelationships, .listDirectMessages, .receipts, .settings, .note, .acknowledge,
-            .acknowledgeMany, .publish, .reach:
+            .acknowledgeMany, .publish, .reach, .secondFactorChanged:
             false
         case .updateProfile, .delete, .requestFriend, .setRelationship, .removeRelationship, .updateRelationship,
             .openDirectMessage, .closeDirectMessage, .updateSettings, .updateGuildSettings, .setNote:
@@ -101,6 +103,7 @@ extension UserOperation: WireCodable {
             put(20, since: WireVersion(rawValue: 3))
             writer.byte(kind.rawValue)
         case .reach: put(21, since: WireVersion(rawValue: 3))
+        case .secondFactorChanged: put(22, since: WireVersion(rawValue: 3))
         }
     }
 
@@ -127,6 +130,7 @@ extension UserOperation: WireCodable {
         case 19: self = .delete
         case 20: self = .publish(try reader.eventKind())
         case 21: self = .reach
+        case 22: self = .secondFactorChanged
         case let other: throw .unknownCase(UInt64(other))
         }
     }

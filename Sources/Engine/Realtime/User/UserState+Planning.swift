@@ -48,7 +48,7 @@ extension UserState {
         case .setNote(let id): return try setNote(about: id, command.body, planning)
 
         case .get, .updateProfile, .delete, .listDirectMessages, .openDirectMessage, .closeDirectMessage, .publish,
-            .reach:
+            .reach, .secondFactorChanged:
             throw .notFound
         }
     }

@@ -80,6 +80,9 @@ package struct UserState: Sendable {
 
     // MARK: Applying
 
+    /// Forgets a mark whose row was deleted.
+    mutating func forgetReadMark(in channelID: ChannelID) { readMarks[channelID] = nil }
+
     /// Makes durable changes the state.
     package mutating func apply(_ changes: [UserChange]) -> UserOutcome {
         var outcome = UserOutcome()

@@ -6,26 +6,39 @@ public enum HMAC {
     ///
     /// Compare a received code with ``ConstantTime/equal(_:_:)``, never with `==`.
     public static func sha256(key: some Collection<UInt8>, message: some Collection<UInt8>) -> [UInt8] {
+        code(EVP_sha256(), key: key, message: message)
+    }
+
+    /// The HMAC-SHA-1 of `message`: 20 bytes. Only for TOTP, where authenticator apps expect it.
+    static func sha1(key: some Collection<UInt8>, message: some Collection<UInt8>) -> [UInt8] {
+        code(EVP_sha1(), key: key, message: message)
+    }
+
+    private static func code(_ digest: OpaquePointer?, key: some Collection<UInt8>, message: some Collection<UInt8>)
+        -> [UInt8]
+    {
         withContiguousBytes(of: key) { key in
             withContiguousBytes(of: message) { message in
-                authenticate(key: key, message: message)
+                authenticate(digest, key: key, message: message)
             }
         }
     }
 
     private static func authenticate(
-        key: UnsafeBufferPointer<UInt8>, message: UnsafeBufferPointer<UInt8>
+        _ digest: OpaquePointer?, key: UnsafeBufferPointer<UInt8>, message: UnsafeBufferPointer<UInt8>
     ) -> [UInt8] {
-        [UInt8](unsafeUninitializedCapacity: Digest.sha256ByteCount) { output, count in
+        // OpenSSL writes exactly the digest's size.
+        let size = Int(EVP_MD_get_size(digest))
+        return [UInt8](unsafeUninitializedCapacity: size) { output, count in
             // OpenSSL takes a null key for "the key of the last call", so an empty key needs an address of its own.
             var placeholder: UInt8 = 0
             let done = withUnsafePointer(to: &placeholder) { empty in
                 COpenSSL.HMAC(
-                    EVP_sha256(), key.baseAddress ?? empty, Int32(clamping: key.count),
+                    digest, key.baseAddress ?? empty, Int32(clamping: key.count),
                     message.baseAddress, message.count, output.baseAddress, nil)
             }
-            precondition(done != nil, "OpenSSL offers no HMAC-SHA-256")
-            count = Digest.sha256ByteCount
+            precondition(done != nil, "OpenSSL offers no such HMAC")
+            count = size
         }
     }
 }

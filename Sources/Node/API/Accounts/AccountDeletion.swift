@@ -22,19 +22,16 @@ struct AccountDeletion: Sendable {
     }
 
     func register(in routes: RouteTable) {
-        let admitGuess = routes.admission(to: .login)
+        let confirm = system.accounts.confirmation(in: routes)
         routes.add(.post, "/users/@me/delete", access: .person) { call in
-            var form = FormReader(try await call.json())
-            let password = form.required("password") { text, _ in text }
-            try form.check()
-            try await admitGuess(call)
-            try await system.accounts.confirm(password, of: call.caller.userID)
-            return try await delete(call)
+            try await confirm(call, call.json())
+            try await delete(call.caller.userID)
+            return .noContent
         }
     }
 
-    private func delete(_ call: Call) async throws -> Answer {
-        let userID = try call.caller.userID
+    /// Deletes a person's account and their bots. 400/40011 while they own a guild.
+    func delete(_ userID: UserID) async throws {
         let guilds = try await memberships.guilds(of: userID, limit: Memberships.pageLimit)
         guard !guilds.contains(where: { $0.ownerID == userID }) else { throw Self.ownsGuilds }
         // Nobody else could take care of a bot. Before the account, so that who is told of a failure can try again.
@@ -42,8 +39,10 @@ struct AccountDeletion: Sendable {
             try await applications.delete(entry.application.id, for: userID)
         }
         let logins = try await system.logins.current(of: userID).map(\.id)
-        let answer = try await services.perform(.delete, call)
+        _ = try await services.owners.perform(
+            UserCommand(
+                caller: Caller(userID: userID, isBot: false), idempotencyKey: .random(in: 1 ... .max),
+                operation: .delete))
         system.logins.haveEnded(logins)
-        return answer
     }
 }

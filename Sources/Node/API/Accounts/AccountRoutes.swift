@@ -1,5 +1,6 @@
 import FluxCore
 import FluxRealtime
+import FluxStore
 import HTTPTypes
 
 /// Registration, login, refresh and logout (protocol 5.1 and 10.1), and the end of an account.
@@ -10,20 +11,22 @@ public struct AccountRoutes: Sendable {
     private let system: AccountSystem
     private let owners: any Owners
     private let directory: any Directory
-    private let cookies: SessionCookies
-    private let isRegistrationOpen: @Sendable () -> Bool
+    private let gate: RegistrationGate
+    private let provider: OpenIDProvider?
+    private let mail: AccountMail?
     private let deletion: AccountDeletion
 
-    /// - Parameter isRegistrationOpen: whether anybody may make an account; else registering is answered 403.
+    /// Without a gate, anybody may register. Without a provider or mail, their routes answer 404.
     public init(
-        system: AccountSystem, services: Services,
-        isRegistrationOpen: @autoclosure @escaping @Sendable () -> Bool = true
+        system: AccountSystem, services: Services, gate: RegistrationGate? = nil, provider: OpenIDProvider? = nil,
+        mail: AccountMail? = nil
     ) {
         self.system = system
-        self.isRegistrationOpen = isRegistrationOpen
+        self.gate = gate ?? RegistrationGate(system.database) { .open }
+        self.provider = provider
+        self.mail = mail
         owners = services.owners
         directory = services.directory
-        cookies = SessionCookies(isSecure: system.origin.isSecure)
         deletion = AccountDeletion(system: system, services: services)
     }
 
@@ -35,25 +38,65 @@ public struct AccountRoutes: Sendable {
         routes.add(.post, "/auth/logout", access: .person) { try await logOut($0) }
         routes.add(.get, "/auth/sessions", access: .person) { try await sessions($0) }
         routes.add(.post, "/auth/sessions/logout", access: .person) { try await endSessions($0) }
+        routes.add(.get, "/auth/methods", access: .anyone) { _ in methods() }
+        routes.add(.get, "/users/@me/security", access: .person) { try await security($0) }
         deletion.register(in: routes)
+        SecondFactorRoutes(system: system, owners: owners).register(in: routes)
+        AccountArchive(system: system).register(in: routes)
+        OpenIDRoutes(system: system, configured: provider).register(in: routes)
+        MailRoutes(system: system, configured: mail).register(in: routes)
+    }
+
+    private func methods() -> Answer {
+        .writing { writer in
+            writer.beginObject()
+            writer.field("registration", gate.mode.rawValue)
+            writer.field("email", mail != nil)
+            writer.field("oidc", provider?.settings.name)
+            writer.endObject()
+        }
+    }
+
+    private func security(_ call: Call) async throws -> Answer {
+        let summary = try await system.methods.summary(of: call.caller.userID)
+        return .writing { writer in
+            writer.beginObject()
+            writer.field("has_password", summary.hasPassword)
+            writer.field("mfa_enabled", summary.recoveryCodes != nil)
+            writer.field("backup_codes_left", summary.recoveryCodes ?? 0)
+            writer.field("email_verified", summary.isEmailVerified)
+            writer.field("oidc_linked", summary.identities.contains { $0.issuer == provider?.settings.issuer })
+            writer.endObject()
+        }
     }
 
     private func register(_ call: Call) async throws -> Answer {
-        try refuseForeignOrigin(call)
-        guard isRegistrationOpen() else {
-            throw APIError(status: 403, code: 0, message: "This server takes no new accounts.")
-        }
+        try system.refuseForeignOrigin(call)
         let form = try RegistrationForm(await call.json())
-        let grant = try await system.accounts.register(form, clientInfo: call.request.headers[.userAgent])
-        if let invite = form.invite { await accept(invite, grant, call) }
-        return answer(grant, status: 201, withTokens: form.returnsToken, withCookies: true)
+        let user = try await create(form)
+        let answer = try await system.logIn(user, call, status: 201, withTokens: form.returnsToken)
+        if let invite = form.invite { await accept(invite, by: user, call) }
+        if user.email != nil { mail?.enqueue(.verification(user)) }
+        return answer
+    }
+
+    private func create(_ form: RegistrationForm) async throws -> User {
+        guard let ticket = form.providerTicket, let settings = provider?.settings else {
+            return try await gate.admit(invite: form.invite) { try await system.accounts.create(form) }
+        }
+        // Spent afterwards, so that a taken name costs no second visit to the provider.
+        let subject = try await system.tickets.read(ticket, .registerIdentity, spending: false).holder
+        let identity = ProviderIdentity(issuer: settings.issuer, subject: subject)
+        let create = { try await system.accounts.create(form, identity: identity) }
+        let user = try await settings.admitsAll ? create() : gate.admit(invite: form.invite, create)
+        _ = try? await system.tickets.read(ticket, .registerIdentity, spending: true)
+        return user
     }
 
     private func logIn(_ call: Call) async throws -> Answer {
-        try refuseForeignOrigin(call)
+        try system.refuseForeignOrigin(call)
         let form = try LoginForm(await call.json())
-        let grant = try await system.logins.logIn(form, clientInfo: call.request.headers[.userAgent])
-        return answer(grant, status: 200, withTokens: form.returnsToken, withCookies: true)
+        return try await system.passFirstFactor(system.logins.identify(form), call, withTokens: form.returnsToken)
     }
 
     private func refresh(_ call: Call) async throws -> Answer {
@@ -63,13 +106,14 @@ public struct AccountRoutes: Sendable {
                     ["refresh_token"], code: "STRING_TYPE_CONVERT",
                     message: "Could not interpret \"refresh_token\" as string.")
             }
-            return answer(try await system.logins.refresh(text), status: 200, withTokens: true, withCookies: false)
+            return system.answer(
+                try await system.logins.refresh(text), status: 200, withTokens: true, withCookies: false)
         }
         guard let text = SessionCookies.refreshToken(in: call.request.headers) else { throw APIError.unauthorized }
-        try refuseForeignOrigin(call)
+        try system.refuseForeignOrigin(call)
         do {
             let grant = try await system.logins.refresh(text)
-            return answer(grant, status: 200, withTokens: false, withCookies: true)
+            return system.answer(grant, status: 200, withTokens: false, withCookies: true)
         } catch let error as APIError where error.status == 401 {
             return forgetting(.refusal(error))
         }
@@ -92,6 +136,9 @@ public struct AccountRoutes: Sendable {
                 writer.field("id", login.id)
                 writer.field("last_used_at", login.lastUsedAt)
                 writer.field("client_info", login.clientInfo)
+                writer.field("created_at", login.createdAt)
+                writer.field("address", login.address)
+                writer.field("current", login.id == call.credential?.loginID)
                 writer.endObject()
             }
             writer.endArray()
@@ -110,11 +157,11 @@ public struct AccountRoutes: Sendable {
     }
 
     /// Joins the guild that a new account was invited to. The account stands in any case, and the invite can be used again.
-    private func accept(_ code: String, _ grant: SessionGrant, _ call: Call) async {
+    private func accept(_ code: String, by user: User, _ call: Call) async {
         do {
             guard let guild = try await directory.guild(ofInvite: code) else { throw APIError.unknownInvite }
             let command = GuildCommand(
-                caller: Caller(userID: grant.user.id, isBot: false), idempotencyKey: .random(in: 1 ... .max),
+                caller: Caller(userID: user.id, isBot: false), idempotencyKey: .random(in: 1 ... .max),
                 operation: .acceptInvite(code: code))
             _ = try await owners.perform(command, on: guild)
         } catch {
@@ -122,25 +169,9 @@ public struct AccountRoutes: Sendable {
         }
     }
 
-    private func refuseForeignOrigin(_ call: Call) throws(APIError) {
-        guard system.origin.allowsWrite(call.request.head) else { throw .crossOrigin }
-    }
-
-    private func answer(_ grant: SessionGrant, status: Int, withTokens: Bool, withCookies: Bool) -> Answer {
-        var answer = Answer.writing { grant.write(to: &$0, withTokens: withTokens) }
-        answer.status = status
-        // Neither a browser nor a proxy may keep what logs somebody in.
-        answer.headers[.cacheControl] = "no-store"
-        if withCookies {
-            let fields = cookies.setting(accessToken: grant.accessToken, refreshToken: grant.refreshToken)
-            for field in fields { answer.headers.append(field) }
-        }
-        return answer
-    }
-
     private func forgetting(_ answer: Answer) -> Answer {
         var answer = answer
-        for field in cookies.clearing() { answer.headers.append(field) }
+        for field in system.cookies.clearing() { answer.headers.append(field) }
         return answer
     }
 }

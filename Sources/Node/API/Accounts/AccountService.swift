@@ -5,6 +5,11 @@ import Logging
 
 /// Makes accounts of people (protocol 5.1), and changes their passwords.
 public struct AccountService: Sendable {
+    /// For how long a login through the provider confirms changes of an account without a password.
+    private static let freshSeconds: Int64 = 600
+
+    private let methods: SignInMethods
+    private let tickets: AccountTickets
     private let users: Users
     private let accounts: Accounts
     private let hasher: PasswordHasher
@@ -16,6 +21,8 @@ public struct AccountService: Sendable {
         database: Database, hasher: PasswordHasher, logins: LoginService,
         mintID: @escaping @Sendable () throws -> Snowflake, now: @escaping @Sendable () -> Timestamp
     ) {
+        methods = SignInMethods(database)
+        tickets = AccountTickets(database)
         users = Users(database)
         accounts = Accounts(database)
         self.hasher = hasher
@@ -24,27 +31,35 @@ public struct AccountService: Sendable {
         self.now = now
     }
 
-    /// Makes an account and logs it in. 400/50035 for a name or an address that somebody has.
-    func register(_ form: RegistrationForm, clientInfo: String?) async throws -> SessionGrant {
+    /// Makes an account, with the form's password or with an identity. 400/50035 for a name or an address that somebody has.
+    func create(_ form: RegistrationForm, identity: ProviderIdentity? = nil) async throws -> User {
         // Asked first, so that names that are taken cost no hash. The unique index decides between two at once.
         guard try await users.person(named: form.username) == nil else { throw Self.taken("username") }
-        let hash: String
-        do throws(PasswordHasher.Failure) { hash = try await hasher.hash(form.password) } catch { throw error.refusal }
+        guard form.providerTicket == nil || identity != nil else { throw APIError.badTicket }
         let user = User(
             id: try mintID(), username: form.username, globalName: form.globalName, email: form.email, createdAt: now())
         do {
-            try await accounts.register(user, passwordHash: hash)
+            if let identity {
+                try await methods.register(user, with: identity)
+            } else {
+                try await accounts.register(user, passwordHash: hash(form.password))
+            }
+        } catch StoreError.constraint("identities_pkey", _) {
+            throw APIError.identityTaken
         } catch StoreError.constraint("users_username_key", _) {
             throw Self.taken("username")
         } catch StoreError.constraint("users_email_key", _) {
             throw Self.taken("email")
         }
-        return try await logins.begin(for: user, clientInfo: clientInfo)
+        return user
     }
 
     /// Makes sure that who is logged in as somebody knows their password. 400/50035 if not.
-    func confirm(_ password: String, of userID: UserID) async throws {
-        guard let hash = try await accounts.passwordHash(of: userID) else { throw APIError.unauthorized }
+    /// An account without a password needs a fresh login instead.
+    func confirm(_ password: String, of caller: Credential) async throws {
+        guard let hash = try await accounts.passwordHash(of: caller.userID) else {
+            return try await requireFreshLogin(of: caller)
+        }
         let isRight: Bool
         do throws(PasswordHasher.Failure) {
             isRight =
@@ -60,9 +75,8 @@ public struct AccountService: Sendable {
 
     /// Gives a person another password and ends their logins but for `loginID`: whoever knew the old one is out.
     func changePassword(to password: String, of userID: UserID, keeping loginID: LoginID?) async throws {
-        let hash: String
-        do throws(PasswordHasher.Failure) { hash = try await hasher.hash(password) } catch { throw error.refusal }
-        try await accounts.setPassword(hash: hash, of: userID, at: now())
+        try await accounts.setPassword(hash: hash(password), of: userID, at: now())
+        try await tickets.revoke(of: userID)
         while true {
             let others = try await logins.current(of: userID).map(\.id).filter { $0 != loginID }
             if others.isEmpty { return }
@@ -70,9 +84,33 @@ public struct AccountService: Sendable {
         }
     }
 
+    private func requireFreshLogin(of caller: Credential) async throws {
+        guard try await !methods.summary(of: caller.userID).identities.isEmpty else { throw APIError.unauthorized }
+        let login = try await logins.current(of: caller.userID).first { $0.id == caller.loginID }
+        guard let login, now() < login.createdAt.adding(seconds: Self.freshSeconds) else {
+            throw APIError.form(["password"], code: "LOGIN_TOO_OLD", message: "Log in again to confirm this.")
+        }
+    }
+
+    private func hash(_ password: String) async throws(APIError) -> String {
+        do { return try await hasher.hash(password) } catch { throw error.refusal }
+    }
+
     private static func taken(_ field: String) -> APIError {
         field == "username"
             ? .form([field], code: "USERNAME_ALREADY_TAKEN", message: "Username is already taken.")
             : .form([field], code: "EMAIL_ALREADY_REGISTERED", message: "Email is already registered.")
+    }
+}
+
+extension AccountService {
+    /// Makes the check of a body's `password`. Each check counts as a sign-in of its address.
+    func confirmation(in routes: RouteTable) -> @Sendable (Call, JSON) async throws -> Void {
+        let admitGuess = routes.admission(to: .login)
+        return { call, body in
+            let password = try FormReader.only("password", of: body)
+            try await admitGuess(call)
+            try await confirm(password, of: call.caller)
+        }
     }
 }

@@ -49,6 +49,11 @@ public struct AccountSystem: Sendable {
         self.now = now
     }
 
+    var tickets: Tickets { Tickets(database) }
+    var methods: SignInMethods { SignInMethods(database) }
+    var secondFactor: SecondFactorService { SecondFactorService(system: self) }
+    var cookies: SessionCookies { SessionCookies(isSecure: origin.isSecure) }
+
     /// Reads signing keys and ended logins; makes the cluster's first key where there is none.
     public func refresh() async throws {
         try await tokens.refresh()

@@ -13,8 +13,16 @@ struct FormReader {
         self.body = body
     }
 
+    /// The one string that a body must have.
+    static func only(_ name: String, of body: JSON) throws(APIError) -> String {
+        var reader = FormReader(body)
+        let text = reader.required(name)
+        try reader.check()
+        return text
+    }
+
     /// A string that must be there. Where it is not, the value is empty and means nothing, because ``check()`` throws.
-    mutating func required(_ name: String, _ read: (String, Complain) -> String) -> String {
+    mutating func required(_ name: String, _ read: (String, Complain) -> String = { text, _ in text }) -> String {
         guard let value = body[name], !value.isNull else {
             errors.add([name], code: "BASE_TYPE_REQUIRED", message: "This field is required")
             return ""

@@ -33,8 +33,8 @@ public struct LoginService: Sendable {
         self.now = now
     }
 
-    /// Logs in by name or address. 401 for an unknown user as for a wrong password, after the same work.
-    func logIn(_ form: LoginForm, clientInfo: String?) async throws -> SessionGrant {
+    /// Finds who logs in, by name or address. 401 for an unknown user as for a wrong password, after the same work.
+    func identify(_ form: LoginForm) async throws -> User {
         let isPossible = form.password.utf8.count <= LoginForm.passwordByteLimit
         let password = isPossible ? form.password : ""
         let found = try await accounts.credentials(login: form.login)
@@ -53,19 +53,25 @@ public struct LoginService: Sendable {
         if hasher.needsRehash(found.passwordHash), let hash = try? await hasher.hash(password) {
             try await accounts.setPassword(hash: hash, of: found.user.id, at: now())
         }
-        return try await begin(for: found.user, clientInfo: clientInfo)
+        return found.user
     }
 
     /// Begins a login of somebody who has proven who they are.
-    func begin(for user: User, clientInfo: String?) async throws -> SessionGrant {
+    func begin(for user: User, clientInfo: String?, address: ClientAddress? = nil) async throws -> SessionGrant {
         let loginID = try mintID()
         let moment = now()
         let refreshToken = RefreshToken.mint()
         let accessToken = try tokens.issue(userID: user.id, loginID: loginID)
-        try await logins.begin(
-            loginID, userID: user.id, tokenHash: refreshToken.hash,
-            expiresAt: moment.adding(seconds: RefreshToken.lifetimeSeconds), at: moment,
-            clientInfo: String((clientInfo ?? "").unicodeScalars.prefix(Self.clientInfoLimit)))
+        do {
+            try await logins.begin(
+                loginID, userID: user.id, tokenHash: refreshToken.hash,
+                expiresAt: moment.adding(seconds: RefreshToken.lifetimeSeconds), at: moment,
+                clientInfo: String((clientInfo ?? "").unicodeScalars.prefix(Self.clientInfoLimit)),
+                address: address?.description)
+        } catch {
+            if case .constraint("account_locked", _) = error { throw APIError.accountLocked }
+            throw error
+        }
         return SessionGrant(
             user: user, loginID: loginID, accessToken: accessToken, refreshToken: refreshToken.text)
     }

@@ -4,7 +4,10 @@ import FluxCore
 struct RegistrationForm: Sendable {
     /// Lower case.
     let username: String
+    /// Empty with a `providerTicket`.
     let password: String
+    /// Proves an identity at the OpenID provider, which takes the place of a password.
+    let providerTicket: String?
     let email: String?
     let globalName: String?
     let invite: String?
@@ -13,7 +16,8 @@ struct RegistrationForm: Sendable {
     init(_ body: JSON) throws(APIError) {
         var reader = FormReader(body)
         username = reader.required("username", Self.readUsername)
-        password = reader.required("password", Self.readPassword)
+        providerTicket = reader.optional("oidc_ticket") { text, _ in text }
+        password = providerTicket == nil ? reader.required("password", Self.readPassword) : ""
         email = reader.optional("email", Self.readEmail)
         globalName = reader.optional("global_name") { (text: String, complain: FormReader.Complain) in
             let name = text.withoutSpaceAround

@@ -31,6 +31,14 @@ public struct SessionCookies: Sendable {
     /// The refresh token that a request carries.
     static func refreshToken(in fields: HTTPFields) -> String? { value(of: refreshName, in: fields) }
 
+    /// The field that ties a sign-in at the OpenID provider to this browser, for ten minutes. Nil ends that.
+    func providerFlow(_ value: String?) -> HTTPField {
+        let seconds = value == nil ? 0 : 600
+        return field("flux_oidc=\(value ?? ""); Path=/api; Max-Age=\(seconds); HttpOnly; SameSite=Strict")
+    }
+
+    static func providerFlow(in fields: HTTPFields) -> String? { value(of: "flux_oidc", in: fields) }
+
     private func access(_ value: String, lifetimeSeconds: Int64) -> HTTPField {
         field("\(Self.accessName)=\(value); Path=/; Max-Age=\(lifetimeSeconds); HttpOnly; SameSite=Lax")
     }

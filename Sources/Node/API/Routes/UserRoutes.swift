@@ -56,7 +56,7 @@ struct UserRoutes {
         }
         if let password = form.password {
             try await admitGuess(call)
-            try await accounts.confirm(password, of: caller.userID)
+            try await accounts.confirm(password, of: caller)
         }
         // Nobody else gets to see passwords.
         var profile = body.objectValue ?? JSONObject()

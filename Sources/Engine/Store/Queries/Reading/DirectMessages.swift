@@ -100,8 +100,9 @@ public struct DirectMessages: Sendable {
             """
             SELECT \(ChannelRow.columns), \(isOpen) AS is_open FROM dm_members d
                 CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = d.channel_id OFFSET 0) c \(ChannelRow.heads)
-            WHERE d.user_id = wanted.id AND ($2 OR \(isOpen)) AND c.deleted_at IS NULL ORDER BY d.channel_id
-                LIMIT $3
+            WHERE d.user_id = wanted.id AND ($2 OR \(isOpen)) AND c.deleted_at IS NULL
+                AND (c.kind <> \(ChannelKind.groupDirectMessage.rawValue) OR wanted.id = ANY (c.recipients))
+            ORDER BY d.channel_id LIMIT $3
             """)
 
         static let receipts = PreparedQuery(

@@ -8,6 +8,8 @@ public struct Login: Sendable, Equatable {
     public var lastUsedAt: Timestamp
     /// The client's description of itself.
     public var clientInfo: String
+    /// The IP address from which it began.
+    public var address: String?
 }
 
 /// Logins and their families of refresh tokens (protocol 10.1). Tokens come and lie here as hashes only.
@@ -34,10 +36,10 @@ public struct Logins: Sendable {
     /// Begins a login with its first refresh token.
     public func begin(
         _ loginID: LoginID, userID: UserID, tokenHash: [UInt8], expiresAt: Timestamp, at now: Timestamp,
-        clientInfo: String
+        clientInfo: String, address: String? = nil
     ) async throws(StoreError) {
         _ = try await database.transaction([
-            Statement(Queries.begin, [.id(loginID), .id(userID), .timestamp(now), .text(clientInfo)]),
+            Statement(Queries.begin, [.id(loginID), .id(userID), .timestamp(now), .text(clientInfo), .text(address)]),
             Statement(
                 Queries.issue, [.bytes(tokenHash), .id(loginID), .timestamp(now), .timestamp(expiresAt)]),
         ])
@@ -86,7 +88,7 @@ public struct Logins: Sendable {
                 Login(
                     id: try row.id(0), userID: userID, createdAt: try row.timestamp(1),
                     lastUsedAt: try row.timestamp(2),
-                    clientInfo: try row.text(3)))
+                    clientInfo: try row.text(3), address: try row.optionalText(4)))
         }
         return logins
     }
@@ -105,8 +107,9 @@ public struct Logins: Sendable {
         static let begin = PreparedQuery(
             "logins.begin",
             """
-            INSERT INTO logins (id, user_id, created_at, last_used_at, client_info) VALUES ($1, $2, $3, $3, $4)
-            """, [.int8, .int8, .timestamptz, .text])
+            INSERT INTO logins (id, user_id, created_at, last_used_at, client_info, address)
+            VALUES ($1, $2, $3, $3, $4, $5)
+            """, [.int8, .int8, .timestamptz, .text, .text])
 
         static let issue = PreparedQuery(
             "logins.issue",
@@ -151,7 +154,7 @@ public struct Logins: Sendable {
         static let current = PreparedQuery(
             "logins.current",
             """
-            SELECT id, created_at, last_used_at, client_info FROM logins WHERE user_id = $1 AND ended_at IS NULL
+            SELECT id, created_at, last_used_at, client_info, address FROM logins WHERE user_id = $1 AND ended_at IS NULL
             ORDER BY last_used_at DESC LIMIT 100
             """, [.int8])
 

@@ -11,6 +11,11 @@ extension Statement {
         """
         WITH passwords AS (DELETE FROM passwords WHERE user_id = $1),
             logins AS (UPDATE logins SET ended_at = now() WHERE user_id = $1 AND ended_at IS NULL),
+            factor AS (DELETE FROM second_factors WHERE user_id = $1),
+            factor_flag AS (UPDATE users SET mfa_enabled = false WHERE id = $1),
+            identities AS (DELETE FROM identities WHERE user_id = $1),
+            email AS (DELETE FROM verified_emails WHERE user_id = $1),
+            tickets AS (DELETE FROM account_tickets WHERE holder = $1::text),
             relationships AS (DELETE FROM relationships WHERE user_id = $1),
             settings AS (DELETE FROM user_settings WHERE user_id = $1),
             read_states AS (DELETE FROM read_states WHERE user_id = $1),

@@ -1,0 +1,68 @@
+import FluxCluster
+import FluxCore
+import FluxStore
+
+/// A group DM decides who is in it. Its recipients' actors learn of each change through the outbox (I11).
+extension ChannelActor {
+    func changeGroup(_ operation: GroupOperation, _ command: ChannelCommand) async throws -> CommandReply {
+        guard let direct = conversation as? DirectConversation else {
+            _ = try permissions(of: command.caller)
+            throw APIError.wrongChannelKind
+        }
+        guard await direct.turns.enter() else { throw APIError.notCommitted }
+        defer { direct.turns.leave() }
+        do { return try await change(direct, operation, command) } catch is StoreError { throw APIError.notCommitted }
+    }
+
+    private func change(
+        _ direct: DirectConversation, _ operation: GroupOperation, _ command: ChannelCommand
+    ) async throws -> CommandReply {
+        let (callerID, key) = (command.caller.userID, command.idempotencyKey)
+        if key != 0, let earlier = try await services.performedCommands.find(key, of: channelID) {
+            return earlier.reply
+        }
+        var isFriend = false
+        if case .add(let id) = operation {
+            // Both sides, because one may not have heard of a block yet.
+            let own = try await services.relationships.find(of: callerID, with: id)
+            let other = try await services.relationships.find(of: id, with: callerID)
+            isFriend = own?.kind == .friend && (other?.kind == .friend || other?.kind == .outgoing)
+        }
+        guard let former = direct.channel(channelID), let author = direct.participant(callerID) else {
+            throw APIError.missingAccess
+        }
+        let change = try GroupChange(operation, command.body, of: former, by: callerID, isFriend: isFriend)
+        let group = change.group
+        let concerned = Set(former.recipients + group.recipients).sorted()
+        let people = try await services.users.users(concerned)
+        let others = group.recipients.filter { $0 != callerID }.compactMap { people[$0] }
+        let reply = CommandReply.ok { group.write(to: &$0, recipients: others) }
+        guard group != former else {
+            try await commitNothing()
+            return reply
+        }
+        try await commit(group, telling: concerned, PerformedCommand(key, of: channelID, answered: reply))
+        direct.regroup(group, people: people)
+        // First, so that a newcomer has the channel before the message that tells of them.
+        await services.hint(concerned.map { .user($0) })
+        let mentions = change.subjectID.flatMap { people[$0] }.map { [$0] } ?? []
+        for kind in change.notices {
+            // The change stands, with or without its notice.
+            try? await postNotice(kind, by: author, mentions: mentions, idempotencyKey: 0) {
+                if kind == .channelNameChanged { $0.content = group.name }
+            }
+        }
+        return reply
+    }
+
+    private func commit(_ group: Channel, telling userIDs: [UserID], _ record: PerformedCommand?) async throws {
+        var notices: [OutboxEntry] = []
+        for id in userIDs {
+            notices.append(
+                UserNotice.conversation(channelID).entry(id: try services.identifiers.next(), to: id, at: .now()))
+        }
+        var statements: [Statement] = [.updateGroup(group), .insertOutbox(notices)]
+        if let record { statements.append(.insertPerformedCommand(record)) }
+        try await loop.commit(.statements(statements), slot: slot, epoch: state.epoch).get()
+    }
+}

@@ -1,0 +1,119 @@
+import FluxCore
+
+/// A person as an OpenID provider knows them.
+public struct ProviderIdentity: Sendable, Equatable {
+    public let issuer: String
+    public let subject: String
+
+    public init(issuer: String, subject: String) {
+        self.issuer = issuer
+        self.subject = subject
+    }
+}
+
+/// The ways into an account besides its password: provider identities and a verified address.
+public struct SignInMethods: Sendable {
+    /// The methods of one person.
+    public struct Summary: Sendable {
+        public let hasPassword: Bool
+        /// The count of unused ones; nil without a second factor.
+        public let recoveryCodes: Int64?
+        public let isEmailVerified: Bool
+        public let identities: [ProviderIdentity]
+    }
+
+    private let database: Database
+
+    public init(_ database: Database) { self.database = database }
+
+    /// All empty for an unknown user.
+    public func summary(of userID: UserID) async throws(StoreError) -> Summary {
+        let answers = try await database.transaction(
+            [Queries.summary, Queries.identities].map { Statement($0, [.id(userID)]) })
+        guard let row = answers[0].first else { throw .corrupt("a summary without its row") }
+        var identities: [ProviderIdentity] = []
+        for row in answers[1] { identities.append(ProviderIdentity(issuer: try row.text(0), subject: try row.text(1))) }
+        return Summary(
+            hasPassword: try row.bool(0), recoveryCodes: try row.optionalInt(1), isEmailVerified: try row.bool(2),
+            identities: identities)
+    }
+
+    /// The account that the identity leads to.
+    public func user(with identity: ProviderIdentity) async throws(StoreError) -> User? {
+        try UserRow.readAll(
+            await database.run(Statement(Queries.byIdentity, [.text(identity.issuer), .text(identity.subject)]))
+        ).first
+    }
+
+    /// Makes an account without a password. Fails like `Accounts.register` and like `link`.
+    public func register(_ user: User, with identity: ProviderIdentity) async throws(StoreError) {
+        _ = try await database.transaction([.insertUser(user), Self.linking(identity, to: user.id)])
+    }
+
+    /// Replaces the person's identity at that provider. Somebody else's identity violates `identities_pkey`.
+    public func link(_ identity: ProviderIdentity, to userID: UserID) async throws(StoreError) {
+        try await database.run(Self.linking(identity, to: userID))
+    }
+
+    /// Removes all of the person's identities.
+    public func unlink(_ userID: UserID) async throws(StoreError) {
+        try await database.run(Statement(Queries.unlink, [.id(userID)]))
+    }
+
+    /// Notes that the person reads mail at this address.
+    public func verify(email: String, of userID: UserID) async throws(StoreError) {
+        try await database.run(Statement(Queries.verify, [.id(userID), .text(email)]))
+    }
+
+    /// The person with this name or address, if their address is verified.
+    public func verifiedUser(login: String) async throws(StoreError) -> User? {
+        try UserRow.readAll(await database.run(Statement(Queries.verified, [.text(login.lowercased())]))).first
+    }
+
+    private static func linking(_ identity: ProviderIdentity, to userID: UserID) -> Statement {
+        Statement(Queries.link, [.text(identity.issuer), .text(identity.subject), .id(userID)])
+    }
+
+    private enum Queries {
+        private static let verifiedUsers = "users u JOIN verified_emails v ON v.user_id = u.id AND v.email = u.email"
+
+        static let summary = PreparedQuery(
+            "signIn.summary",
+            """
+            SELECT EXISTS (SELECT FROM passwords WHERE user_id = $1),
+                (SELECT cardinality(recovery_codes) FROM second_factors WHERE user_id = $1),
+                EXISTS (SELECT FROM \(verifiedUsers) WHERE u.id = $1)
+            """, [.int8])
+
+        static let identities = PreparedQuery(
+            "signIn.identities", "SELECT issuer, subject FROM identities WHERE user_id = $1", [.int8])
+
+        static let byIdentity = PreparedQuery(
+            "signIn.byIdentity",
+            """
+            SELECT \(UserRow.columns) FROM identities i JOIN users u ON u.id = i.user_id
+            WHERE i.issuer = $1 AND i.subject = $2
+            """, [.text, .text])
+
+        static let link = PreparedQuery(
+            "signIn.link",
+            """
+            INSERT INTO identities (issuer, subject, user_id) VALUES ($1, $2, $3)
+            ON CONFLICT (user_id, issuer) DO UPDATE SET subject = $2
+            """, [.text, .text, .int8])
+
+        static let unlink = PreparedQuery("signIn.unlink", "DELETE FROM identities WHERE user_id = $1", [.int8])
+
+        static let verify = PreparedQuery(
+            "signIn.verify",
+            "INSERT INTO verified_emails (user_id, email) VALUES ($1, $2) ON CONFLICT (user_id) DO UPDATE SET email = $2",
+            [.int8, .text])
+
+        static let verified = PreparedQuery(
+            "signIn.verified",
+            """
+            SELECT \(UserRow.columns) FROM \(verifiedUsers)
+            WHERE u.username = $1 AND NOT u.is_bot OR lower(u.email) = $1 AND u.email IS NOT NULL LIMIT 1
+            """, [.text])
+    }
+}

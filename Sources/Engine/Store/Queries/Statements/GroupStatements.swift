@@ -1,0 +1,31 @@
+import FluxCore
+
+extension Statement {
+    /// A group DM's new name, icon, owner and recipients. Without recipients it is deleted; `Maintenance` removes its messages.
+    public static func updateGroup(_ group: Channel) -> Statement {
+        Statement(
+            updateGroupQuery,
+            [.id(group.id), .text(group.name), .text(group.icon), .id(group.ownerID), .ids(group.recipients)])
+    }
+
+    /// Removes a person's own rows about a group that they have left.
+    public static func forgetGroup(_ channelID: ChannelID, userID: UserID) -> Statement {
+        Statement(forgetGroupQuery, [.id(userID), .id(channelID)])
+    }
+
+    private static let updateGroupQuery = PreparedQuery(
+        "groups.update",
+        """
+        UPDATE channels SET name = $2, icon = $3, owner_id = $4, recipients = $5,
+            deleted_at = CASE WHEN cardinality($5) = 0 THEN now() END
+        WHERE id = $1
+        """, [.int8, .text, .text, .int8, .int8Array])
+
+    private static let forgetGroupQuery = PreparedQuery(
+        "groups.forget",
+        """
+        WITH receipt AS (DELETE FROM receipts WHERE user_id = $1 AND channel_id = $2),
+            mark AS (DELETE FROM read_states WHERE user_id = $1 AND channel_id = $2)
+        DELETE FROM dm_members WHERE user_id = $1 AND channel_id = $2
+        """, [.int8, .int8])
+}

@@ -1,0 +1,139 @@
+import FluxCore
+import FluxStore
+import Hummingbird
+import NIOCore
+
+/// A person's own data as one JSON document. It is written while it is downloaded, so the server keeps no copy.
+struct AccountArchive {
+    let system: AccountSystem
+
+    func register(in routes: RouteTable) {
+        let confirm = system.accounts.confirmation(in: routes)
+        routes.add(.post, "/users/@me/archive", access: .person) { call in
+            try await confirm(call, call.json())
+            let ticket = try await system.tickets.issue(.archive, to: call.caller.userID.description)
+            return .secret(["url": .string("/api/v10/users/@me/archive/\(ticket)")])
+        }
+        routes.add(.get, "/users/@me/archive/{code}", access: .person) { call in
+            let ticket = try call.text("code")
+            let user = try await system.tickets.user(of: ticket, .archive, spending: false)
+            guard try user.id == call.caller.userID else { throw APIError.badTicket }
+            let head = try await head(of: user.id)
+            if call.request.method == .get { try await system.tickets.user(of: ticket, .archive, spending: true) }
+            return Answer(
+                status: 200,
+                headers: [
+                    .contentType: "application/json", .cacheControl: "no-store",
+                    .contentDisposition: "attachment; filename=\"flux-\(user.id).json\"",
+                ], body: body(head, user))
+        }
+    }
+
+    /// The document up to the opening of its list of messages.
+    private func head(of userID: UserID) async throws -> [UInt8] {
+        guard let loaded = try await UserLoading(system.database).load(userID) else { throw APIError.unknownUser }
+        var writer = JSONWriter()
+        writer.beginObject()
+        writer.field("version", 1)
+        writer.field("created_at", system.now())
+        writer.key("user")
+        loaded.user.writeOwn(to: &writer)
+        writer.field("settings", raw: loaded.settings ?? Array("{}".utf8))
+        writer.field("entries", Self.entries(of: loaded))
+        try await writeTies(of: loaded, to: &writer)
+        writer.objects("logins", try await system.logins.current(of: userID)) { login, writer in
+            writer.field("created_at", login.createdAt)
+            writer.field("last_used_at", login.lastUsedAt)
+            writer.field("client_info", login.clientInfo)
+            writer.field("address", login.address)
+        }
+        writer.objects("identities", try await system.methods.summary(of: userID).identities) { identity, writer in
+            writer.field("issuer", identity.issuer)
+            writer.field("subject", identity.subject)
+        }
+        writer.key("messages")
+        writer.beginArray()
+        return writer.bytes
+    }
+
+    private static func entries(of loaded: LoadedUser) -> JSON {
+        var tables = JSONObject()
+        for table in PersonalTable.all {
+            let members = (loaded.entries[table] ?? [:]).sorted { $0.key < $1.key }.map { id, bytes in
+                let json = table.isJSON ? try? JSON.parse(bytes) : Optional<JSON>.none
+                return JSONObject.Member(
+                    key: id.description, value: json ?? .string(String(decoding: bytes, as: UTF8.self)))
+            }
+            tables[table.name] = .object(JSONObject(members))
+        }
+        return .object(tables)
+    }
+
+    private func writeTies(of loaded: LoadedUser, to writer: inout JSONWriter) async throws {
+        let (database, userID) = (system.database, loaded.user.id)
+        // Only the standing ones: the others would tell who has blocked the person.
+        let relationships = loaded.relationships.filter { $0.kind != nil }
+        let channels = loaded.directMessages.map(\.channel)
+        let people = try await Users(database).batch(relationships.map(\.peerID) + channels.flatMap(\.recipients))
+        writer.objects("relationships", relationships) { side, writer in
+            writer.field("id", side.peerID)
+            writer.field("username", people[side.peerID]?.username)
+            writer.field("type", side.kind?.rawValue)
+            writer.field("nickname", side.nickname)
+            writer.field("since", side.since)
+        }
+        writer.key("private_channels")
+        writer.beginArray()
+        for channel in channels {
+            channel.write(to: &writer, recipients: channel.recipients.filter { $0 != userID }.compactMap { people[$0] })
+        }
+        writer.endArray()
+        let guilds = try await Memberships(database).guilds(of: userID, limit: Memberships.pageLimit)
+        writer.objects("guilds", guilds) { guild, writer in
+            writer.field("id", guild.id)
+            writer.field("name", guild.name)
+            writer.field("owner", guild.ownerID == userID)
+        }
+    }
+
+    /// A failure breaks the connection, so a partial archive never looks whole.
+    private func body(_ head: [UInt8], _ user: User) -> ResponseBody {
+        ResponseBody { output in
+            try await output.write(ByteBuffer(bytes: head))
+            var messages = AuthoredMessages(system.database, authorID: user.id)
+            var separator = ""
+            while let page = try await messages.next() {
+                let people = try await Users(system.database).batch(Array(Set(page.flatMap(\.mentions))))
+                // White space keeps a proxy waiting while nothing is found.
+                var buffer = ByteBuffer(string: " ")
+                for message in page {
+                    var writer = JSONWriter()
+                    message.write(
+                        to: &writer, author: user, mentions: message.mentions.compactMap { people[$0] },
+                        mediaBase: system.origin.text)
+                    buffer.writeString(separator + "\n")
+                    buffer.writeBytes(writer.bytes)
+                    separator = ","
+                }
+                try await output.write(buffer)
+            }
+            try await output.write(ByteBuffer(string: "]}\n"))
+            try await output.finish(nil)
+        }
+    }
+}
+
+extension JSONWriter {
+    fileprivate mutating func objects<Item>(
+        _ name: StaticString, _ items: [Item], _ fields: (Item, inout JSONWriter) -> Void
+    ) {
+        key(name)
+        beginArray()
+        for item in items {
+            beginObject()
+            fields(item, &self)
+            endObject()
+        }
+        endArray()
+    }
+}

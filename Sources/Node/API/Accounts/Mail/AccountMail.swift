@@ -1,0 +1,86 @@
+import FluxCore
+import FluxStore
+
+/// Mails the links that verify an address and reset a password. Run ``deliver()`` as long as the node lives.
+public struct AccountMail: Sendable {
+    /// A mail that no request waits for. It is lost if the node stops; the person then asks again.
+    enum Job: Sendable {
+        case verification(User)
+        /// The account is looked up later, so that the request's duration does not tell whether there is one.
+        case reset(login: String)
+    }
+
+    private let system: AccountSystem
+    private let server: MailServer
+    private let queue = AsyncStream.makeStream(of: Job.self, bufferingPolicy: .bufferingOldest(256))
+
+    public init(system: AccountSystem, server: MailServer) {
+        self.system = system
+        self.server = server
+    }
+
+    /// False if the queue is full.
+    @discardableResult
+    func enqueue(_ job: Job) -> Bool {
+        if case .enqueued = queue.continuation.yield(job) { true } else { false }
+    }
+
+    /// Sends the queued mails one by one, until its task is cancelled.
+    @Sendable public func deliver() async {
+        for await job in queue.stream where !Task.isCancelled {
+            do {
+                switch job {
+                case .verification(let user): try await send(.verifyEmail, to: user)
+                case .reset(let login):
+                    guard let user = try await system.methods.verifiedUser(login: login) else { continue }
+                    try await send(.resetPassword, to: user)
+                }
+            } catch { system.logger.info("a queued mail was dropped: \(error)") }
+        }
+    }
+
+    /// Throws 400 without a usable address, 429 within a minute of the last such mail, and 424 if the server does not take it.
+    func send(_ purpose: AccountTickets.Purpose, to user: User) async throws {
+        guard let recipient = user.email.flatMap(Mailbox.init) else {
+            throw APIError.form(
+                ["email"], code: "EMAIL_TYPE_INVALID_EMAIL", message: "Mail needs an address of plain ASCII characters."
+            )
+        }
+        let ticket = try await system.tickets.issue(purpose, to: user.id.description, email: user.email)
+        let isReset = purpose == .resetPassword
+        // Behind the #, the ticket reaches no proxy's log.
+        let link = "\(system.origin.text)/login/\(isReset ? "reset" : "verify")#\(ticket)"
+        let words = Self.words(isReset: isReset, isGerman: user.locale.hasPrefix("de"), name: user.username)
+        do {
+            try await server.send(
+                Letter(recipient: recipient, subject: words.subject, text: "\(words.text)\n\n\(link)\n"))
+        } catch {
+            system.logger.warning("a mail was not sent: \(error)")
+            throw APIError(status: 424, code: 0, message: "The mail server did not take the mail.")
+        }
+    }
+
+    private static func words(isReset: Bool, isGerman: Bool, name: String) -> (subject: String, text: String) {
+        let otherwise =
+            isGerman ? "Warst du das nicht, ignoriere diese Mail." : "If this was not you, ignore this mail."
+        return switch (isReset, isGerman) {
+        case (true, false):
+            ("Reset your password", "This link sets a new password for @\(name). It works for an hour.\n\(otherwise)")
+        case (true, true):
+            (
+                "Setze dein Passwort zurück",
+                "Dieser Link setzt ein neues Passwort für @\(name). Er gilt eine Stunde.\n\(otherwise)"
+            )
+        case (false, false):
+            (
+                "Confirm your e-mail address",
+                "This link confirms the address of @\(name). It works for a day.\n\(otherwise)"
+            )
+        case (false, true):
+            (
+                "Bestätige deine E-Mail-Adresse",
+                "Dieser Link bestätigt die Adresse von @\(name). Er gilt einen Tag.\n\(otherwise)"
+            )
+        }
+    }
+}

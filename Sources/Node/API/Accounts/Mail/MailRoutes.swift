@@ -1,0 +1,46 @@
+import FluxCore
+import FluxStore
+
+/// Verifying an address, and resetting a password through a verified one.
+struct MailRoutes {
+    let system: AccountSystem
+    let configured: AccountMail?
+
+    private var mail: AccountMail {
+        get throws(APIError) {
+            guard let configured else { throw APIError(status: 404, code: 0, message: "This server sends no mail.") }
+            return configured
+        }
+    }
+
+    func register(in routes: RouteTable) {
+        routes.add(.post, "/auth/verify/resend", access: .person) { call in
+            guard let user = try await Users(system.database).find(call.caller.userID) else {
+                throw APIError.unauthorized
+            }
+            try await mail.send(.verifyEmail, to: user)
+            return .noContent
+        }
+        routes.add(.post, "/auth/verify", access: .anyone, limit: .login) { call in
+            let token = try FormReader.only("token", of: await call.json())
+            // It grants nothing, so it may be opened twice: by a mail scanner and by the person.
+            let user = try await system.tickets.user(of: token, .verifyEmail, spending: false)
+            if let email = user.email { try await system.methods.verify(email: email, of: user.id) }
+            return .noContent
+        }
+        routes.add(.post, "/auth/forgot", access: .anyone, limit: .login) { call in
+            let login = try FormReader.only("login", of: await call.json(limit: 4 << 10))
+            guard try mail.enqueue(.reset(login: login)) else { throw APIError.rateLimited(retryAfter: 60) }
+            return .noContent
+        }
+        routes.add(.post, "/auth/reset", access: .anyone, limit: .login) { call in
+            var form = FormReader(try await call.json())
+            let (token, password) = (form.required("token"), form.required("password", RegistrationForm.readPassword))
+            try form.check()
+            let user = try await system.tickets.user(of: token, .resetPassword, spending: true)
+            // It logs nobody in: the second factor is still asked for.
+            try await system.accounts.changePassword(to: password, of: user.id, keeping: nil)
+            return .noContent
+        }
+    }
+}

@@ -1,0 +1,91 @@
+import FluxCore
+import FluxRealtime
+import FluxSecurity
+import FluxStore
+
+/// Signing in through the OpenID provider, and linking an account to it.
+///
+/// An identity is never matched by e-mail address, because a provider may let people choose theirs.
+struct OpenIDRoutes {
+    let system: AccountSystem
+    let configured: OpenIDProvider?
+
+    func register(in routes: RouteTable) {
+        let confirm = system.accounts.confirmation(in: routes)
+        routes.add(.post, "/auth/oidc/start", access: .anyone, limit: .login) { call in
+            try system.refuseForeignOrigin(call)
+            return try await start(.signIn())
+        }
+        routes.add(.post, "/auth/oidc/finish", access: .anyone, limit: .login) { call in
+            try system.refuseForeignOrigin(call)
+            var answer = try await finish(call)
+            answer.headers.append(system.cookies.providerFlow(nil))
+            return answer
+        }
+        routes.add(.post, "/users/@me/oidc/link", access: .person) { call in
+            try await confirm(call, call.json())
+            return try await start(
+                .link(ticket: system.tickets.issue(.linkIdentity, to: call.caller.userID.description)))
+        }
+        routes.add(.post, "/users/@me/oidc/unlink", access: .person) { call in
+            try await confirm(call, call.json())
+            guard try await system.methods.summary(of: call.caller.userID).hasPassword else { throw APIError.lastWayIn }
+            try await system.methods.unlink(call.caller.userID)
+            return .noContent
+        }
+    }
+
+    private func start(_ flow: OpenIDFlow) async throws -> Answer {
+        var answer = Answer.secret(["url": .string(try await ask { try await $0.authorizationURL(for: flow) })])
+        answer.headers.append(system.cookies.providerFlow(flow.cookie))
+        return answer
+    }
+
+    private func finish(_ call: Call) async throws -> Answer {
+        var form = FormReader(try await call.json(limit: 16 << 10))
+        let (code, state, returnsToken) = (form.required("code"), form.required("state"), form.flag("return_token"))
+        try form.check()
+        guard let flow = SessionCookies.providerFlow(in: call.request.headers).map(OpenIDFlow.init),
+            ConstantTime.equal(flow.state.utf8, state.utf8)
+        else { throw APIError.badTicket }
+        let (issuer, token) = try await ask {
+            ($0.settings.issuer, try await $0.redeem(code, of: flow, at: system.now()))
+        }
+        let identity = ProviderIdentity(issuer: issuer, subject: token.subject)
+        if let ticket = flow.linkTicket { return try await link(identity, ticket: ticket) }
+        if let user = try await system.methods.user(with: identity) {
+            guard user.isDeleted else { return try await system.passFirstFactor(user, call, withTokens: returnsToken) }
+            // An older node deletes an account without its identities.
+            try await system.methods.unlink(user.id)
+        }
+        let ticket = try await system.tickets.issue(.registerIdentity, to: token.subject)
+        return .secret(["oidc_ticket": .string(ticket), "name": .string(token.name)])
+    }
+
+    private func link(_ identity: ProviderIdentity, ticket: String) async throws -> Answer {
+        let user = try await system.tickets.user(of: ticket, .linkIdentity, spending: true)
+        do {
+            try await system.methods.link(identity, to: user.id)
+        } catch {
+            if case .constraint("identities_pkey", _) = error { throw APIError.identityTaken }
+            throw error
+        }
+        return .secret(["linked": true])
+    }
+
+    private func ask<Value>(_ question: (OpenIDProvider) async throws -> Value) async throws -> Value {
+        guard let configured else { throw APIError.noProvider }
+        do { return try await question(configured) } catch let failure as OpenIDFailure {
+            system.logger.warning("a sign-in at the OpenID provider failed: \(failure)")
+            throw APIError.providerFailed
+        }
+    }
+}
+
+extension APIError {
+    static let noProvider = APIError(status: 404, code: 0, message: "This server has no sign-in provider.")
+    static let providerFailed = APIError(
+        status: 424, code: 0, message: "The sign-in provider refused or did not answer. Start again.")
+    static let identityTaken = APIError(status: 409, code: 0, message: "This identity belongs to another account.")
+    static let lastWayIn = APIError(status: 409, code: 0, message: "Set a password first, or you could not log in.")
+}

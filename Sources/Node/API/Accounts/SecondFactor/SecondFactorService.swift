@@ -1,0 +1,80 @@
+import FluxCore
+import FluxRealtime
+import FluxSecurity
+import FluxStore
+
+/// A person's second factor: the codes of an authenticator app, and ten recovery codes for when it is lost.
+struct SecondFactorService: Sendable {
+    let system: AccountSystem
+
+    private var store: SecondFactors { SecondFactors(system.database) }
+
+    /// Switches it on, if `code` shows that the app has the secret. Returns the recovery codes.
+    func add(secret: String, code: String, of userID: UserID, owners: any Owners) async throws -> [String] {
+        guard let generator = OneTimePassword(base32: secret) else { throw APIError.badSecondFactorSecret }
+        guard let step = generator.step(of: Self.plain(code), at: system.now()) else { throw APIError.wrongCode }
+        let codes = Self.drawRecoveryCodes()
+        guard try await store.add(secret: generator.secret, step: step, codes: codes.map(Self.hash), of: userID) else {
+            throw APIError.hasSecondFactor
+        }
+        await announce(to: userID, owners)
+        return codes
+    }
+
+    /// Switches it off without asking for a code.
+    func remove(of userID: UserID, owners: any Owners) async throws {
+        try await store.remove(of: userID)
+        await announce(to: userID, owners)
+    }
+
+    /// Replaces all recovery codes.
+    func renewRecoveryCodes(of userID: UserID) async throws -> [String] {
+        let codes = Self.drawRecoveryCodes()
+        try await store.replace(codes: codes.map(Self.hash), of: userID)
+        return codes
+    }
+
+    /// Accepts a code of either sort, once. Throws 400/60008 for a wrong one, and 429 after too many.
+    func spend(_ code: String, of userID: UserID) async throws {
+        guard let secret = try await store.beginTry(of: userID) else {
+            guard try await system.methods.summary(of: userID).recoveryCodes != nil else {
+                throw APIError.noSecondFactor
+            }
+            throw APIError.rateLimited(retryAfter: Double(SecondFactors.pauseSeconds))
+        }
+        let isGood =
+            if let step = OneTimePassword(secret: secret).step(of: Self.plain(code), at: system.now()) {
+                try await store.spend(step: step, of: userID)
+            } else {
+                try await store.spend(code: Self.hash(code), of: userID)
+            }
+        guard isGood else { throw APIError.wrongCode }
+    }
+
+    /// A failure here must not cost the person their recovery codes. Logins read the store, not the actor.
+    private func announce(to userID: UserID, _ owners: any Owners) async {
+        do {
+            _ = try await owners.perform(
+                UserCommand(caller: Caller(userID: userID, isBot: false), operation: .secondFactorChanged))
+        } catch { system.logger.warning("user \(userID) was not told of their second factor: \(error)") }
+    }
+
+    private static func drawRecoveryCodes() -> [String] {
+        (0..<10).map { _ in (0..<4).map { _ in Hexadecimal.encode(SecureRandom.bytes(2)) }.joined(separator: "-") }
+    }
+
+    /// People type codes with the spaces and dashes that they see.
+    private static func plain(_ code: String) -> String {
+        String(decoding: code.utf8.prefix(64), as: UTF8.self).lowercased().filter { !$0.isWhitespace && $0 != "-" }
+    }
+
+    private static func hash(_ code: String) -> [UInt8] { Digest.sha256(plain(code).utf8) }
+}
+
+extension APIError {
+    static let hasSecondFactor = APIError(status: 400, code: 60001, message: "Two-factor authentication is already on.")
+    static let noSecondFactor = APIError(status: 400, code: 60002, message: "Two-factor authentication is off.")
+    static let badSecondFactorSecret = APIError(
+        status: 400, code: 60005, message: "The secret must be 26 to 64 characters of base 32.")
+    static let wrongCode = APIError(status: 400, code: 60008, message: "Invalid two-factor code")
+}
