@@ -38,6 +38,8 @@ public enum MetricCatalog {
             "flux_lane_resolutions_total", .counter, "Times that a batch's fate was read after a lost answer."),
         MetricDefinition("flux_live_to_final_seconds", .histogram, "Time from a message's broadcast to its commit."),
         MetricDefinition("flux_postgres_connections_lost_total", .counter, "Connections to Postgres that broke."),
+        MetricDefinition("flux_pushes_total", .counter, "Tries to push a notification, by outcome."),
+        MetricDefinition("flux_file_room_bytes", .gauge, "Disk space that uploads may still take, beside the reserve."),
         MetricDefinition("flux_actor_activations_total", .counter, "Guilds, channels and users brought into memory."),
         MetricDefinition("flux_actor_activation_failures_total", .counter, "Of them, those that failed."),
         MetricDefinition("flux_actor_passivations_total", .counter, "Idle actors let go."),
