@@ -18,6 +18,8 @@ public enum MetricCatalog {
         MetricDefinition("flux_gateway_full_sockets_total", .counter, "Writes that a full socket cut short."),
         MetricDefinition(
             "flux_gateway_slow_consumers_total", .counter, "Connections closed because their client did not read."),
+        MetricDefinition(
+            "flux_search_lag_seconds", .gauge, "How far the search index may be behind. Take the maximum of all nodes."),
         MetricDefinition("flux_lane_rows", .gauge, "Changes that wait for their commit, by lane."),
         MetricDefinition("flux_lane_bytes", .gauge, "Bytes of the changes that wait, by lane."),
         MetricDefinition("flux_lane_oldest_seconds", .gauge, "Age of the oldest change that waits, by lane."),
