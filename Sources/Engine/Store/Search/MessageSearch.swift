@@ -35,13 +35,18 @@ public struct MessageSearch: Sendable {
         return hits
     }
 
-    // The best plan depends on the words, and a bitmap that outgrows work_mem checks whole pages.
-    private static let settings = PreparedQuery(
+    // The best plan depends on the words and on the size of the tables. A bitmap that outgrows work_mem checks whole pages.
+    static let settings = PreparedQuery(
         "search.settings",
         """
         SELECT set_config('plan_cache_mode', 'force_custom_plan', true), set_config('work_mem', '64MB', true),
             set_config('jit', 'off', true), set_config('enable_seqscan', 'off', true)
         """)
+
+    /// Hides the primary key from the planner unless it narrows the search. With stale statistics the planner would read whole channels.
+    private static func key(_ column: String) -> String {
+        "CASE WHEN $2 IS NULL OR $5 OR $3 > 0 THEN \(column) ELSE \(column) + 0 END"
+    }
 
     // Pins are not indexed: a pin's row is written after its log entry, so the index could miss it.
     private static let find = PreparedQuery(
@@ -51,7 +56,8 @@ public struct MessageSearch: Sendable {
             WHERE $5 IS NOT NULL
         ), hits AS MATERIALIZED (
             SELECT channel_id, message_id, ts_rank(terms, $6::tsquery, 1) AS rank FROM search_entries
-            WHERE channel_id = ANY ($1) AND ($2 IS NULL OR terms @@ $2::tsquery) AND message_id > $3 AND message_id < $4
+            WHERE \(key("channel_id")) = ANY ($1) AND ($2 IS NULL OR terms @@ $2::tsquery)
+                AND \(key("message_id")) > $3 AND \(key("message_id")) < $4
                 AND ($5 IS NOT TRUE OR message_id = ANY ((SELECT ids FROM pins)::bigint[]))
                 AND ($5 IS NOT FALSE OR message_id NOT IN (SELECT unnest(ids) FROM pins))
         )

@@ -64,7 +64,10 @@ public struct SearchIndex: Sendable {
         }
         let moved = piece.movedCursors
         var lost = Set(channels)
-        for row in try await database.run(Self.write(moved, piece.entries)) { lost.remove(try row.id(0)) }
+        let written = try await database.transaction([
+            Statement(MessageSearch.settings), Self.write(moved, piece.entries),
+        ])
+        for row in written[1] { lost.remove(try row.id(0)) }
         var rest = Array(waiting.dropFirst(taken.count))
         rest += moved.filter { !lost.contains($0.channel) && piece.isFull($0.channel) }
         if !lost.isEmpty { rest += try await behind(among: Array(lost)) }

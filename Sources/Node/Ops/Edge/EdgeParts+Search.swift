@@ -1,4 +1,5 @@
 import FluxAPI
+import FluxRealtime
 import FluxStore
 
 extension EdgeParts {
@@ -11,12 +12,20 @@ extension EdgeParts {
         let database: Database
         do { database = try Database(configuration: settings, logger: logger) } catch { throw CommandFailure(error) }
         SearchRoutes(services: services, database: database).register(in: routes)
-        let (node, logger) = (store.identity.node.rawValue, logger)
+        ClaimRoutes(services: services, database: store.database).register(in: routes)
+        let (node, realtime, logger) = (store.identity.node.rawValue, engine.realtime, logger)
         return [
+            {
+                await Rounds.run(every: .seconds(1), orWarn: "a confirmed claim cannot be carried out", logger) {
+                    while let move = try await AuthorMove.next(for: node, in: database) {
+                        try await realtime.carryOut(move)
+                    }
+                }
+            },
             {
                 await SearchSweep.run(SearchIndex(database), node: node, logger: logger)
                 await database.close()
-            }
+            },
         ]
     }
 }

@@ -30,7 +30,11 @@ public struct ChannelPast: Sendable {
     private var last = (seq: SequenceNumber(0), id: MessageID(0))
     private var lastPinAt: Timestamp?
 
-    public init(of channelID: ChannelID) { self.channelID = channelID }
+    /// - Parameter newest: the last message that an interrupted writer has stored.
+    public init(of channelID: ChannelID, after newest: Message? = nil) {
+        self.channelID = channelID
+        if let newest { last = (newest.seq, newest.id) }
+    }
 
     /// The statements that write the next messages.
     /// - Parameter messages: of this channel, by growing ids.

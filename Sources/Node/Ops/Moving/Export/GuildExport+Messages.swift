@@ -1,0 +1,113 @@
+import FluxCore
+import FluxStore
+
+/// Messages as DiscordChatExporter writes them with `--media --markdown false`. The member `flux` holds the rest.
+extension GuildExport {
+    func exported(_ past: PastMessage) async throws -> JSON {
+        let message = past.message
+        var json = JSONObject()
+        json["id"] = JSON(message.id)
+        json["type"] = ExportFormat.word(for: message.kind.rawValue, in: ExportFormat.messageKinds)
+        json["timestamp"] = .string(message.createdAt.iso8601)
+        json["timestampEdited"] = Self.text(message.editedAt?.iso8601)
+        json["callEndedTimestamp"] = .null
+        json["isPinned"] = .bool(past.pinnedAt != nil)
+        json["content"] = .string(message.content)
+        json["author"] = try await author(of: message)
+        json["attachments"] = try await files(of: message)
+        json["embeds"] = Self.embeds(try await media.addressing(message.embeds))
+        json["stickers"] = []
+        json["reactions"] = .array(past.reactions.map(exported))
+        json["mentions"] = .array(message.mentions.compactMap { people[$0] })
+        json["reference"] = message.reference.map(Self.exported)
+        if let snapshot = message.snapshots.arrayValue?.first?["message"] {
+            json["forwardedMessage"] = Self.forwarded(try await media.addressing(snapshot))
+        }
+        json["inlineEmojis"] = .array(Self.customEmojis(in: message.content).map(exported))
+        json["flux"] = try await ownFields(of: past)
+        return .object(json)
+    }
+
+    func exported(_ emoji: Emoji) -> JSON {
+        [
+            "id": .string(emoji.id?.description ?? ""), "name": .string(emoji.name), "code": .string(emoji.name),
+            "isAnimated": .bool(emoji.animated), "imageUrl": .string(emoji.id.flatMap { emojiPictures[$0] } ?? ""),
+        ]
+    }
+
+    private func ownFields(of past: PastMessage) async throws -> JSON {
+        let message = past.message
+        var own = JSONObject()
+        own["flags"] = JSON(message.flags & MessageLimits.senderFlags)
+        own["pinnedAt"] = past.pinnedAt.map { .string($0.iso8601) }
+        if message.face != nil { own["isWebhook"] = true }
+        if message.tts { own["tts"] = true }
+        if message.mentionEveryone { own["mentionsEveryone"] = true }
+        if !message.mentionRoles.isEmpty { own["mentionedRoles"] = .array(message.mentionRoles.map { JSON($0) }) }
+        if message.components != [] { own["components"] = try await media.addressing(message.components) }
+        own["poll"] = message.poll
+        if let poll = Poll(message.poll), !poll.isClosed {
+            let tallies = try await Polls(database).tallies(of: [message.id], in: message.channelID, viewer: UserID(0))
+            own["poll"] = poll.closed(with: tallies[message.id] ?? PollTally(), at: .now())
+        }
+        return .object(own)
+    }
+
+    private func author(of message: Message) async throws -> JSON {
+        if message.face == nil, let known = people[message.authorID] { return known }
+        return try await person(
+            message.face?.user(message.authorID) ?? User(id: message.authorID, username: "deleted_user"))
+    }
+
+    private func files(of message: Message) async throws -> JSON {
+        let inside = message.filesInside
+        var files: [JSON] = []
+        for file in message.attachments where !inside.contains(file.id) {
+            let address = try await media.file(file.id, named: file.filename, in: message.channelID)
+            files.append(
+                .present([
+                    "id": JSON(file.id), "url": .string(address), "fileName": .string(file.filename),
+                    "fileSizeBytes": JSON(Int(file.size)), "description": file.description.map(JSON.string),
+                ]))
+        }
+        return .array(files)
+    }
+
+    private func exported(_ reaction: ReactionSet) -> JSON {
+        let users = reaction.userIDs.compactMap { people[$0] }
+            .map { JSON.object($0.keeping("id", "name", "discriminator", "nickname", "color", "isBot", "avatarUrl")) }
+        return ["emoji": exported(reaction.emoji), "count": JSON(reaction.userIDs.count), "users": .array(users)]
+    }
+
+    private static func exported(_ reference: MessageReference) -> JSON {
+        [
+            "type": reference.kind == .forward ? "Forward" : "Default", "messageId": JSON(reference.messageID),
+            "channelId": JSON(reference.channelID), "guildId": text(reference.guildID?.description),
+        ]
+    }
+
+    private static func embeds(_ stored: JSON?) -> JSON {
+        .array((stored?.arrayValue ?? []).map(ExportFormat.exportedEmbed))
+    }
+
+    private static func forwarded(_ snapshot: JSON) -> JSON {
+        let files = snapshot.elements("attachments").map { file in
+            JSON.present([
+                "id": file["id"], "url": file["url"], "fileName": file["filename"], "fileSizeBytes": file["size"],
+                "description": file["description"],
+            ])
+        }
+        return .present([
+            "timestamp": snapshot["timestamp"], "timestampEdited": snapshot["edited_timestamp"],
+            "content": snapshot["content"],
+            "attachments": .array(files), "embeds": embeds(snapshot["embeds"]), "stickers": [],
+        ])
+    }
+
+    private static func customEmojis(in text: String) -> [Emoji] {
+        var seen: Set<EmojiID?> = [nil]
+        return text.split(separator: "<", omittingEmptySubsequences: false).dropFirst()
+            .filter { $0.hasPrefix(":") || $0.hasPrefix("a:") }
+            .compactMap { Emoji(pathSegment: String($0.prefix { $0 != ">" })) }.filter { seen.insert($0.id).inserted }
+    }
+}

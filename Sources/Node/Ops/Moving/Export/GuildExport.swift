@@ -1,0 +1,131 @@
+import FluxCore
+import FluxStore
+import Foundation
+
+/// Writes one file a channel, page by page, and a layout file with everything that the format has no place for.
+final class GuildExport {
+    let loaded: LoadedGuild
+    let database: Database
+    let media: ExportedMedia
+    /// In their exported form.
+    private(set) var people: [UserID: JSON] = [:]
+    private(set) var emojiPictures: [EmojiID: String] = [:]
+    private var count = 0
+
+    init(_ loaded: LoadedGuild, database: Database, media: ExportedMedia) {
+        self.loaded = loaded
+        self.database = database
+        self.media = media
+    }
+
+    private var channels: [Channel] { loaded.channels + loaded.threads }
+
+    /// Returns the number of messages.
+    func run() async throws -> Int {
+        for emoji in loaded.emojis { emojiPictures[emoji.id] = try await media.emoji(emoji) }
+        var listed = loaded.members.map(\.user.id)
+        for (author, isClaimed) in try await ImportedAuthors(of: loaded.guild.id, in: database).all() {
+            people[author.user.id] = try await person(
+                author.user, name: author.name, roles: isClaimed ? [] : author.roles)
+            if !isClaimed { listed.append(author.user.id) }
+        }
+        for entry in loaded.members {
+            var user = entry.user
+            (user.globalName, user.avatar) = (entry.member.nick ?? user.globalName, entry.member.avatar ?? user.avatar)
+            people[user.id] = try await person(user, roles: entry.member.roles)
+        }
+        try await writeLayout(people: Set(listed).sorted().compactMap { people[$0] })
+        let names = Dictionary(loaded.channels.map { ($0.id, $0.name) }) { first, _ in first }
+        for channel in channels where channel.kind.holdsMessages {
+            try await write(channel, parent: channel.parentID.flatMap { names[$0] })
+        }
+        return count
+    }
+
+    func person(_ user: User, name: String? = nil, roles ids: [RoleID] = []) async throws -> JSON {
+        let roles = loaded.roles.filter { ids.contains($0.id) }.sorted { $0.position > $1.position }
+        let listed = roles.map { role -> JSON in
+            [
+                "id": JSON(role.id), "name": .string(role.name),
+                "color": ExportFormat.hex(role.color == 0 ? nil : role.color),
+                "position": JSON(role.position),
+            ]
+        }
+        let avatar = try await media.image(user.avatar)
+        return [
+            "id": JSON(user.id), "name": .string(name ?? user.username), "discriminator": "0000",
+            "nickname": .string(user.globalName ?? user.username),
+            "color": ExportFormat.hex(roles.first { $0.color != 0 }?.color),
+            "isBot": .bool(user.isBot), "roles": .array(listed), "avatarUrl": avatar.isNull ? "" : avatar,
+        ]
+    }
+
+    private func writeLayout(people: [JSON]) async throws {
+        var (guild, roles) = (loaded.guild, loaded.roles)
+        for picture in [\Guild.icon, \.splash, \.banner] {
+            guild[keyPath: picture] = try await media.image(guild[keyPath: picture]).stringValue
+        }
+        for index in roles.indices { roles[index].icon = try await media.image(roles[index].icon).stringValue }
+        var layout = try JSON.capturing { guild.write(to: &$0, roles: roles) }.objectValue ?? JSONObject()
+        layout["version"] = JSON(ExportFormat.layoutVersion)
+        layout["channels"] = .array(try channels.map { channel in try JSON.capturing { channel.write(to: &$0) } })
+        layout["emojis"] = .array(
+            loaded.emojis.map { exported(Emoji(id: $0.id, name: $0.name, animated: $0.animated)) })
+        layout["people"] = .array(people)
+        let file = try media.create(ExportFormat.layoutFile)
+        try file.write(contentsOf: JSON.object(layout).encoded())
+        try file.close()
+    }
+
+    private func write(_ channel: Channel, parent: String?) async throws {
+        let title = [loaded.guild.name, parent, channel.name].compactMap(\.self).map {
+            ExportedMedia.safe($0, bytes: 70)
+        }
+        let file = try media.create("\(title.joined(separator: " - ")) [\(channel.id)].json")
+        var text = Array(try await head(of: channel, parent: parent).encoded().dropLast())
+        text += ",\"messages\":[".utf8
+        let (reading, before) = (PastReading(database), count)
+        var page = try await reading.page(of: channel, after: MessageID(0))
+        while let last = page.last?.message.id {
+            try await meetPeople(of: page)
+            for message in page {
+                text += (count == before ? "\n" : ",\n").utf8
+                text += try await exported(message).encoded()
+                count += 1
+                media.report.progress("writing: \(count) messages")
+            }
+            try file.write(contentsOf: text)
+            text = []
+            page = try await reading.page(of: channel, after: last)
+        }
+        text += "\n],\"messageCount\":\(count - before)}\n".utf8
+        try file.write(contentsOf: text)
+        try file.close()
+    }
+
+    private func head(of channel: Channel, parent: String?) async throws -> JSON {
+        let icon = try await media.image(loaded.guild.icon).stringValue ?? ""
+        let guild: JSON = ["id": JSON(loaded.guild.id), "name": .string(loaded.guild.name), "iconUrl": .string(icon)]
+        let place: JSON = [
+            "id": JSON(channel.id),
+            "type": ExportFormat.word(for: channel.kind.rawValue, in: ExportFormat.channelKinds),
+            "categoryId": Self.text(channel.parentID?.description), "category": Self.text(parent),
+            "name": .string(channel.name),
+            "topic": Self.text(channel.topic),
+        ]
+        return [
+            "guild": guild, "channel": place, "dateRange": ["after": .null, "before": .null],
+            "exportedAt": .string(Timestamp.now().iso8601),
+        ]
+    }
+
+    /// Loads those who have left the guild.
+    private func meetPeople(of page: [PastMessage]) async throws {
+        let named = page.flatMap { [$0.message.authorID] + $0.message.mentions + $0.reactions.flatMap(\.userIDs) }
+        for user in try await Users(database).batch(Set(named).filter { people[$0] == .none }).values {
+            people[user.id] = try await person(user)
+        }
+    }
+
+    static func text(_ text: String?) -> JSON { text.map(JSON.string) ?? .null }
+}

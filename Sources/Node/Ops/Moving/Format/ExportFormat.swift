@@ -1,0 +1,114 @@
+import FluxCore
+
+/// The words of DiscordChatExporter's JSON. It writes a number for each kind that it has no word for.
+enum ExportFormat {
+    /// The file with the settings, roles and members of a Flux guild. Tools that read `*.json` pass it over.
+    static let layoutFile = "guild.flux"
+    static let layoutVersion = 1
+
+    static let messageKinds = [
+        "Default": 0, "RecipientAdd": 1, "RecipientRemove": 2, "Call": 3, "ChannelNameChange": 4,
+        "ChannelIconChange": 5,
+        "ChannelPinnedMessage": 6, "GuildMemberJoin": 7, "ThreadCreated": 18, "Reply": 19,
+    ]
+
+    static let channelKinds = [
+        "GuildTextChat": 0, "DirectTextChat": 1, "GuildVoiceChat": 2, "DirectGroupTextChat": 3, "GuildCategory": 4,
+        "GuildNews": 5, "GuildNewsThread": 10, "GuildPublicThread": 11, "GuildPrivateThread": 12,
+    ]
+
+    static func number(of word: JSON?, in kinds: [String: Int]) -> Int? {
+        word?.stringValue.flatMap { kinds[$0] ?? Int($0) } ?? word?.intValue
+    }
+
+    static func word(for number: Int, in kinds: [String: Int]) -> JSON {
+        .string(kinds.first { $0.value == number }?.key ?? String(number))
+    }
+
+    /// Reads `#RRGGBB`.
+    static func color(_ json: JSON?) -> Int? {
+        json?.stringValue.flatMap { UInt32($0.dropFirst(), radix: 16) }.map { Int($0 & 0xFF_FFFF) }
+    }
+
+    static func hex(_ color: Int?) -> JSON {
+        color.map { .string("#" + String($0 | 1 << 24, radix: 16, uppercase: true).dropFirst()) } ?? .null
+    }
+
+    /// An embed as the API takes it.
+    static func importedEmbed(_ embed: JSON) -> JSON {
+        var result = embed.renaming(["iconUrl": "icon_url", "isInline": "inline"])
+            .keeping("title", "url", "timestamp", "description", "author", "thumbnail", "image", "footer", "fields")
+        result["color"] = color(embed["color"]).map { JSON($0) }
+        return .object(result)
+    }
+
+    static func exportedEmbed(_ embed: JSON) -> JSON {
+        var result = embed.renaming(["icon_url": "iconUrl", "inline": "isInline"])
+            .keeping("title", "url", "timestamp", "description", "author", "thumbnail", "image", "footer", "fields")
+        let defaults: KeyValuePairs<String, JSON> = [
+            "title": "", "url": .null, "timestamp": .null, "description": "", "fields": [], "inlineEmojis": [],
+        ]
+        for (key, value) in defaults where result[key] == .none { result[key] = value }
+        result["images"] = .array([embed["image"]].compactMap(\.self))
+        result["color"] = embed["color"].map { hex($0.intValue) }
+        return .object(result)
+    }
+}
+
+extension JSON {
+    /// The elements under a key; none where old exports lack it.
+    func elements(_ key: String) -> [JSON] { self[key]?.arrayValue ?? [] }
+
+    func moment(_ key: String) -> Timestamp? { self[key]?.stringValue.flatMap { Timestamp(iso8601: $0) } }
+
+    /// The visible text under a key, cut to a number of Unicode scalar values.
+    func label(_ key: String, limit: Int = 100) -> String? {
+        guard let text = self[key]?.stringValue, !text.isInvisible else { return nil }
+        return String(text.withoutSpaceAround.unicodeScalars.prefix(limit))
+    }
+
+    /// An object without the members that have no value.
+    static func present(_ members: KeyValuePairs<String, JSON?>) -> JSON {
+        .object(JSONObject(members.compactMap { key, value in value.map { JSONObject.Member(key: key, value: $0) } }))
+    }
+
+    /// The value that `write` writes.
+    static func capturing(_ write: (inout JSONWriter) -> Void) throws -> JSON {
+        var writer = JSONWriter()
+        write(&writer)
+        return try parse(writer.bytes)
+    }
+
+    func keeping(_ keys: String...) -> JSONObject {
+        JSONObject((objectValue?.members ?? []).filter { keys.contains($0.key) })
+    }
+
+    fileprivate func renaming(_ names: [String: String]) -> JSON {
+        switch self {
+        case .array(let elements): .array(elements.map { $0.renaming(names) })
+        case .object(let object):
+            .object(
+                JSONObject(object.members.map { .init(key: names[$0.key] ?? $0.key, value: $0.value.renaming(names)) }))
+        default: self
+        }
+    }
+
+    /// Changes every address inside. A picture whose address becomes nil is left out.
+    func changingAddresses(_ change: (String) async throws -> String?) async rethrows -> JSON {
+        if var elements = arrayValue {
+            for index in elements.indices { elements[index] = try await elements[index].changingAddresses(change) }
+            return .array(elements)
+        }
+        guard var object = objectValue else { return self }
+        for member in object.members {
+            if let address = member.value.stringValue, ["url", "icon_url", "proxy_url"].contains(member.key) {
+                object[member.key] = try await change(address).map(JSON.string)
+            } else {
+                let value = try await member.value.changingAddresses(change)
+                let isLost = ["image", "thumbnail"].contains(member.key) && value["url"] == .none
+                object[member.key] = isLost ? .none : value
+            }
+        }
+        return .object(object)
+    }
+}

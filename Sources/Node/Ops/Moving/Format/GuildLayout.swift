@@ -1,0 +1,164 @@
+import FluxCore
+
+/// A guild without its messages and people. Pictures are still addresses in the export.
+struct GuildLayout {
+    /// The bounds that a guild's actor keeps.
+    static let limits = (channels: 500, threads: 50_000, activeThreads: 1_000, roles: 250, emojis: 500)
+
+    var guild: Guild
+    var roles: [RoleID: Role]
+    var channels: [ChannelID: Channel] = [:]
+
+    init(id: GuildID, name: String) {
+        guild = Guild(id: id, name: name, ownerID: id)
+        roles = [id: Role(id: id, guildID: id, name: "@everyone", permissions: .everyoneDefault)]
+    }
+
+    /// Adds the `channel` of an exported file, and a parent for it where that has no file.
+    mutating func add(_ head: JSON, id: ChannelID) {
+        let kind = ExportFormat.number(of: head["type"], in: ExportFormat.channelKinds).flatMap(ChannelKind.init)
+        var channel = Channel(
+            id: id, kind: kind.flatMap { $0.isOfGuild && $0.holdsMessages ? $0 : nil } ?? .text, guildID: guild.id,
+            name: head.label("name") ?? "\(id)", topic: head.label("topic", limit: 1_024),
+            parentID: head["categoryId"]?.snowflakeValue)
+        if channel.kind.isThread {
+            channel.thread = ThreadDetails(createdAt: id.timestamp)
+            channel.thread?.isArchived = true
+        }
+        channels[id] = channel
+        guard let parent = channel.parentID, channels[parent] == nil else { return }
+        channels[parent] = Channel(
+            id: parent, kind: channel.kind.isThread ? .text : .category, guildID: guild.id,
+            name: head.label("category") ?? "\(parent)")
+    }
+
+    /// Adds a role of an exported author. The export has no permissions.
+    mutating func add(role json: JSON) -> RoleID? {
+        guard let id = json["id"]?.snowflakeValue, id != guild.id else { return nil }
+        if roles[id] == nil {
+            roles[id] = Role(
+                id: id, guildID: guild.id, name: json.label("name") ?? "\(id)", permissions: [],
+                color: ExportFormat.color(json["color"]) ?? 0,
+                position: min(max(1, json["position"]?.intValue ?? 1), 1_000))
+        }
+        return id
+    }
+
+    /// Makes the parts fit together, as a guild's actor expects. Returns the reason if they cannot.
+    mutating func settle() -> String? {
+        for channel in channels.values {
+            let parent = channel.parentID.flatMap { channels[$0] }?.kind
+            if channel.kind.isThread {
+                guard parent == .text || parent == .news else { return "thread \(channel.id) is in no text channel" }
+            } else if parent != .category || channel.kind == .category {
+                channels[channel.id]?.parentID = nil
+            }
+        }
+        let threads = channels.values.compactMap(\.thread)
+        let counts = [
+            ("channels", channels.count - threads.count, Self.limits.channels),
+            ("roles", roles.count, Self.limits.roles),
+            ("threads", threads.count, Self.limits.threads),
+            ("active threads", threads.count { !$0.isArchived }, Self.limits.activeThreads),
+        ]
+        return counts.first { $1 > $2 }.map { "it has \($1) \($0), and a guild may have \($2); leave some files out" }
+    }
+}
+
+// MARK: The layout file, whose objects have the fields of the API
+
+extension GuildLayout {
+    private static let number = 0...Int(Int32.max)
+
+    /// Takes settings, roles and channels from the file. Throws the fields that are wrong.
+    mutating func apply(_ file: JSON) throws(APIError) {
+        var reader = BodyReader(file)
+        _ = reader.require("version", reader.choice("version", of: [ExportFormat.layoutVersion]))
+        readSettings(&reader)
+        let listed = reader.parts("roles", count: 0...Self.limits.roles, role).value ?? []
+        for case let role? in listed { roles[role.id] = role }
+        let places =
+            reader.parts("channels", count: 0...Self.limits.channels + Self.limits.threads, channel).value ?? []
+        for case let channel? in places { channels[channel.id] = channel }
+        let special: KeyValuePairs<String, WritableKeyPath<Guild, ChannelID?>> = [
+            "afk_channel_id": \.afkChannelID, "system_channel_id": \.systemChannelID,
+            "rules_channel_id": \.rulesChannelID,
+            "public_updates_channel_id": \.publicUpdatesChannelID,
+        ]
+        for (key, path) in special { guild[keyPath: path] = reader.snowflake(key).value.flatMap { channels[$0]?.id } }
+        try reader.finish()
+    }
+
+    private mutating func readSettings(_ reader: inout BodyReader) {
+        guild.name = reader.name("name", 1...100).value ?? guild.name
+        guild.description = reader.string("description", length: 0...300).value
+        guild.preferredLocale = reader.string("preferred_locale", length: 1...35).value ?? guild.preferredLocale
+        guild.icon = reader.string("icon", length: 1...4_096).value
+        guild.splash = reader.string("splash", length: 1...4_096).value
+        guild.banner = reader.string("banner", length: 1...4_096).value
+        guild.afkTimeout = reader.integer("afk_timeout", in: 0...3_600).value ?? guild.afkTimeout
+        guild.systemChannelFlags = reader.integer("system_channel_flags", in: Self.number).value ?? 0
+        guild.verificationLevel = reader.integer("verification_level", in: 0...4).value ?? 0
+        guild.defaultMessageNotifications = reader.integer("default_message_notifications", in: 0...1).value ?? 0
+        guild.explicitContentFilter = reader.integer("explicit_content_filter", in: 0...2).value ?? 0
+    }
+
+    private func role(_ reader: inout BodyReader) -> Role? {
+        guard let id = reader.require("id", reader.snowflake("id")),
+            let name = reader.require("name", reader.name("name", 1...100))
+        else { return nil }
+        var role = Role(
+            id: id, guildID: guild.id, name: name, permissions: reader.permissions("permissions").value ?? [],
+            color: reader.integer("color", in: 0...0xFF_FFFF).value ?? 0,
+            position: reader.integer("position", in: Self.number).value ?? 0,
+            hoist: reader.bool("hoist").value ?? false,
+            mentionable: reader.bool("mentionable").value ?? false)
+        role.icon = reader.string("icon", length: 1...4_096).value
+        role.unicodeEmoji = reader.string("unicode_emoji", length: 0...100).value
+        var colors = BodyReader(reader.object("colors").value ?? [:], path: ["roles", "\(id)", "colors"])
+        role.secondaryColor = colors.integer("secondary_color", in: 0...0xFF_FFFF).value
+        role.tertiaryColor = colors.integer("tertiary_color", in: 0...0xFF_FFFF).value
+        reader.merge(colors)
+        return role
+    }
+
+    private func channel(_ reader: inout BodyReader) -> Channel? {
+        let kinds = ChannelKind.allCases.filter(\.isOfGuild).map(\.rawValue)
+        guard let id = reader.require("id", reader.snowflake("id")),
+            let name = reader.require("name", reader.name("name", 1...100)),
+            let kind = reader.require("type", reader.choice("type", of: kinds)).flatMap(ChannelKind.init)
+        else { return nil }
+        var channel = Channel(id: id, kind: kind, guildID: guild.id, name: name)
+        channel.position = reader.integer("position", in: Self.number).value ?? 0
+        channel.topic = reader.string("topic", length: 0...1_024).value
+        channel.parentID = reader.snowflake("parent_id").value
+        channel.nsfw = reader.bool("nsfw").value ?? false
+        channel.slowmodeSeconds = reader.integer("rate_limit_per_user", in: 0...21_600).value ?? 0
+        channel.bitrate = reader.integer("bitrate", in: 8_000...384_000).value ?? channel.bitrate
+        channel.userLimit = reader.integer("user_limit", in: 0...99).value ?? 0
+        channel.overwrites =
+            reader.parts("permission_overwrites", count: 0...400, Self.overwrite).value?.compactMap(\.self) ?? []
+        guard kind.isThread else { return channel }
+        channel.ownerID = reader.snowflake("owner_id").value
+        var details = BodyReader(
+            reader.object("thread_metadata").value ?? [:], path: ["channels", "\(id)", "thread_metadata"])
+        var thread = ThreadDetails(createdAt: details.timestamp("create_timestamp").value ?? id.timestamp)
+        thread.changedAt = details.timestamp("archive_timestamp").value ?? thread.createdAt
+        thread.idleMinutes = details.choice("auto_archive_duration", of: [60, 1_440, 4_320, 10_080]).value ?? 1_440
+        thread.isArchived = details.bool("archived").value ?? true
+        thread.isLocked = details.bool("locked").value ?? false
+        thread.isInvitable = details.bool("invitable").value ?? true
+        reader.merge(details)
+        channel.thread = thread
+        return channel
+    }
+
+    private static func overwrite(_ reader: inout BodyReader) -> Overwrite? {
+        guard let id = reader.require("id", reader.snowflake("id")),
+            let kind = reader.require("type", reader.choice("type", of: [0, 1]))
+        else { return nil }
+        return Overwrite(
+            id: id, kind: kind == 0 ? .role : .member, allow: reader.permissions("allow").value ?? [],
+            deny: reader.permissions("deny").value ?? [])
+    }
+}

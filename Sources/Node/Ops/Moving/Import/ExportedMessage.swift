@@ -1,0 +1,57 @@
+import FluxCore
+
+/// A message of an export that has passed the checks without which it cannot be stored.
+struct ExportedMessage {
+    /// Unicode scalar values of a text. Mentions that became names make it longer than Discord's 4,000.
+    static let contentLimit = 16_000
+
+    let json: JSON
+    let id: MessageID
+    let author: JSON
+    let authorID: UserID
+    /// Nil for a kind that Flux does not have.
+    let kind: MessageKind?
+    let content: String
+    let file: String
+    let line: Int
+
+    /// Throws the fields that are wrong.
+    init(_ json: JSON, file: String, line: Int, now: Timestamp) throws(APIError) {
+        var reader = BodyReader(json)
+        id = reader.require("id", reader.snowflake("id")) ?? MessageID(0)
+        // A channel's next ids have to be greater. Those of a node run up to five minutes ahead.
+        if id.timestamp > now.adding(seconds: 600) {
+            reader.refuse("id", code: "", message: "Its time is in the future.")
+        }
+        content = reader.string("content", length: 0...Self.contentLimit).value ?? ""
+        author = json["author"] ?? .null
+        authorID = author["id"]?.snowflakeValue ?? UserID(0)
+        if authorID == UserID(0) { reader.refuse("author.id", code: "", message: "Value is not a snowflake.") }
+        for key in ["attachments", "embeds", "stickers", "reactions"] { _ = reader.list(key, count: 0...100) }
+        for key in ["mentions", "inlineEmojis"] { _ = reader.list(key, count: 0...4_000) }
+        kind = ExportFormat.number(of: json["type"] ?? "Default", in: ExportFormat.messageKinds).flatMap(
+            MessageKind.init)
+        if kind == nil, content.isEmpty, json.elements("embeds").isEmpty, json.elements("attachments").isEmpty {
+            reader.refuse("type", code: "", message: "Flux has no notice of kind \(json.label("type") ?? "?").")
+        }
+        try reader.finish()
+        (self.json, self.file, self.line) = (json, file, line)
+    }
+
+    /// The fields that only `flux export` writes.
+    var own: JSON? { json["flux"] }
+
+    /// On Discord only webhooks are bots without a discriminator.
+    var isOfWebhook: Bool {
+        own.map { $0["isWebhook"] == true } ?? (author["isBot"] == true && author["discriminator"] == "0000")
+    }
+}
+
+extension Emoji {
+    /// Reads an emoji of an export.
+    init?(exported json: JSON?) {
+        guard let json, let name = json["name"]?.stringValue else { return nil }
+        self.init(pathSegment: json["id"]?.snowflakeValue.map { "\(name):\($0)" } ?? name)
+        animated = id != nil && json["isAnimated"] == true
+    }
+}

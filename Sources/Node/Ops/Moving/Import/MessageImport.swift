@@ -1,0 +1,232 @@
+import FluxCore
+import FluxStore
+
+/// Makes the stored form of one exported message, and stores its files.
+final class MessageImport {
+    /// Reactions with one emoji whose people the export does not name.
+    private static let namelessLimit = 10_000
+    private static let threadFlag = 1 << 5
+
+    private let source: ExportedMessage
+    private let layout: GuildLayout
+    private let media: ImportedMedia
+    private var message: Message
+    /// The files in embeds and components, by their address in the export.
+    private var inner: [(address: String, file: Attachment)] = []
+    /// To be run after the message is written.
+    private(set) var statements: [Statement] = []
+
+    init(_ source: ExportedMessage, in channel: ChannelID, of layout: GuildLayout, media: ImportedMedia) {
+        self.source = source
+        self.layout = layout
+        self.media = media
+        message = Message(
+            id: source.id, channelID: channel, guildID: layout.guild.id, authorID: source.authorID,
+            kind: source.kind ?? .plain,
+            editedAt: source.json.moment("timestampEdited"), seq: 0, epoch: 0)
+    }
+
+    /// - Parameter channelNames: restores the mentions of channels.
+    func run(channelNames: ExportedText) async throws -> PastMessage {
+        let json = source.json
+        readReference()
+        var seen: Set<UserID> = []
+        message.mentions = json.elements("mentions").compactMap { $0["id"]?.snowflakeValue }.filter {
+            seen.insert($0).inserted
+        }
+        if let own = source.own { try await read(own) } else { message.content = text(channelNames) }
+        let (files, links) = try await files(of: json)
+        message.content = ([message.content].filter { !$0.isEmpty } + links).joined(separator: "\n")
+        message.embeds = try await embeds(of: json)
+        let shown = FileAddress.files(inner.map(\.file), shownIn: message.embeds, message.components)
+        message.attachments = files + inner.map(\.file).filter { shown.contains($0.id) }
+        if let forwarded = json["forwardedMessage"], !forwarded.isNull { try await read(forwarded: forwarded) }
+        if layout.channels[message.id]?.parentID == message.channelID { message.flags |= Self.threadFlag }
+        if source.isOfWebhook { try await readWebhook() }
+        if message.kind.isSentByPeople, message.isEmpty { note("empty message: the export has no text for it") }
+        if let time = json.moment("timestamp"), abs(time.seconds - message.createdAt.seconds) > 60 {
+            note("timestamp replaced: the id says \(message.createdAt.iso8601)")
+        }
+        let pinnedAt = json["isPinned"] == true ? source.own?.moment("pinnedAt") ?? message.createdAt : nil
+        return PastMessage(message, reactions: reactions(), pinnedAt: pinnedAt)
+    }
+
+    private func note(_ text: String) { media.report.problem(media.place(of: source), text) }
+
+    private func text(_ channelNames: ExportedText) -> String {
+        // The exporter writes an English sentence in place of a notice's content.
+        switch message.kind {
+        case .threadCreated: return message.reference.flatMap { layout.channels[$0.channelID] }?.name ?? ""
+        case .channelNameChanged: return String(source.content.trimmingPrefix("Changed the channel name: "))
+        default: guard message.kind.isSentByPeople else { return "" }
+        }
+        var words = ExportedText()
+        for person in source.json.elements("mentions") {
+            guard let id = person["id"]?.snowflakeValue, let name = person.label("nickname") ?? person.label("name")
+            else { continue }
+            words.add("@\(name)", as: "<@\(id)>")
+        }
+        for json in source.json.elements("inlineEmojis") {
+            // Without its picture an emoji reads better as a word.
+            guard let emoji = Emoji(exported: json), emoji.id != nil,
+                media.folder.locate(json["imageUrl"]?.stringValue ?? "", from: source.file) != nil
+            else { continue }
+            words.add(":\(emoji.name):", as: "<\(emoji.animated ? "a" : ""):\(emoji.key)>")
+        }
+        return channelNames.restore(words.restore(source.content))
+    }
+
+    private func readReference() {
+        let json = source.json["reference"] ?? .null
+        let channel = json["channelId"]?.snowflakeValue ?? message.channelID
+        guard let target = json["messageId"]?.snowflakeValue ?? (message.kind == .threadCreated ? channel : nil) else {
+            if message.kind == .reply { message.kind = .plain }
+            return
+        }
+        message.reference = MessageReference(
+            kind: json["type"] == "Forward" ? .forward : .reply, channelID: channel, messageID: target,
+            guildID: json["guildId"]?.snowflakeValue)
+    }
+
+    private func readWebhook() async throws {
+        let name = source.author.label("name", limit: 80) ?? "Webhook"
+        let avatar = try await media.image(.init(source.author["avatarUrl"]?.stringValue, in: source.file), of: name)
+        (message.webhookID, message.face) = (source.authorID, WebhookFace(name: name, avatar: avatar))
+    }
+
+    private func read(_ own: JSON) async throws {
+        message.content = source.content
+        message.flags = (own["flags"]?.intValue ?? 0) & MessageLimits.senderFlags
+        message.tts = own["tts"] == true
+        message.mentionEveryone = own["mentionsEveryone"] == true
+        message.mentionRoles = own.elements("mentionedRoles").prefix(GuildLayout.limits.roles).compactMap(
+            \.snowflakeValue)
+        message.components = .array(try await checked("components", own.elements("components"), \.components))
+        if let poll = own["poll"] { read(poll: poll) }
+    }
+
+    /// A poll comes with its counts but without its voters, so it is closed.
+    private func read(poll json: JSON) {
+        do {
+            guard let poll = Poll(try MessageDraft(json: ["poll": json]).poll?.json(sentAt: .now())) else { return }
+            let counted = json["results"]?.elements("answer_counts") ?? []
+            let counts = poll.answerIDs.map { id in counted.first { $0["id"]?.intValue == id }?["count"]?.intValue ?? 0
+            }
+            message.poll = poll.closed(with: PollTally(counts: counts), at: json.moment("expiry") ?? .now())
+        } catch {
+            note("part left out: \(error.fieldsAndReasons)")
+        }
+    }
+
+    private func read(forwarded json: JSON) async throws {
+        inner = []
+        let (files, links) = try await files(of: json)
+        let text = String((json["content"]?.stringValue ?? "").unicodeScalars.prefix(ExportedMessage.contentLimit))
+        let listed = try files.map { file in
+            try JSON.capturing { file.write(to: &$0, base: "", channelID: message.channelID) }
+        }
+        let snapshot: JSON = [
+            "type": 0, "content": .string(([text] + links).joined(separator: "\n")),
+            "embeds": try await embeds(of: json),
+            "attachments": stored(.array(listed)),
+            "timestamp": .string((json.moment("timestamp") ?? message.createdAt).iso8601),
+            "edited_timestamp": json.moment("timestampEdited").map { .string($0.iso8601) } ?? .null, "flags": 0,
+            "mentions": [], "mention_roles": [], "components": [],
+        ]
+        message.snapshots = [["message": snapshot]]
+        message.flags |= MessageLimits.snapshotFlag
+        let kept = files + inner.map(\.file)
+        if !kept.isEmpty { statements.append(ImportRun.leaveToForwards(kept.map(\.id))) }
+    }
+
+    /// Stores attachments and stickers. One that is missing leaves its address or its name for the text.
+    private func files(of json: JSON) async throws -> (files: [Attachment], links: [String]) {
+        var (files, links) = ([Attachment](), [String]())
+        for entry in (json.elements("attachments") + json.elements("stickers")).prefix(200) {
+            let address = (entry["url"] ?? entry["sourceUrl"])?.stringValue ?? ""
+            let name = FileName.clean(entry["fileName"]?.stringValue ?? address)
+            let description = (entry["description"] ?? entry["name"])?.stringValue
+            if let file = try await media.file(
+                address, named: name, description: description, of: source, in: message.channelID)
+            {
+                files.append(file)
+            } else {
+                links.append(
+                    ExportFolder.isOnWeb(address) && address.utf8.count <= MessageLimits.address ? address : "[\(name)]"
+                )
+            }
+        }
+        return (files, links)
+    }
+
+    private func embeds(of json: JSON) async throws -> JSON {
+        var embeds: [JSON] = []
+        for embed in json.elements("embeds").prefix(100) {
+            // The exporter folds the embeds of a gallery into one.
+            let gallery = embed.elements("images").dropFirst().prefix(MessageLimits.embeds - 1).map {
+                ["image": $0] as JSON
+            }
+            embeds += try await checked("embeds", [ExportFormat.importedEmbed(embed)] + gallery, \.embeds)
+        }
+        if message.kind == .pollResult, let fields = embeds.first?["fields"] {
+            return [["type": "poll_result", "fields": fields]]
+        }
+        if embeds.count > MessageLimits.embeds {
+            note("embeds left out: a message has at most \(MessageLimits.embeds)")
+        }
+        return .array(Array(embeds.prefix(MessageLimits.embeds)))
+    }
+
+    /// Checks embeds or components like those of a sender. During the check each file has its number for a name.
+    private func checked(_ key: String, _ parts: [JSON], _ field: KeyPath<MessageEdit, JSON?>) async throws -> [JSON] {
+        guard !parts.isEmpty else { return [] }
+        let scheme = "attachment://"
+        let numbered = try await JSON.array(parts).changingAddresses { address in
+            ExportFolder.isOnWeb(address) ? address : try await number(of: address).map { "\(scheme)\($0)" }
+        }
+        do {
+            let edit = try MessageEdit(json: [key: numbered], messageFlags: message.flags)
+            let addressed = await (edit[keyPath: field] ?? []).changingAddresses { address in
+                Int(address.trimmingPrefix(scheme)).map { inner[$0].file.url(base: "", channelID: message.channelID) }
+                    ?? address
+            }
+            return stored(addressed).arrayValue ?? []
+        } catch {
+            note("part left out: \(error.fieldsAndReasons)")
+            return []
+        }
+    }
+
+    private func number(of address: String) async throws -> Int? {
+        if let known = inner.firstIndex(where: { $0.address == address }) { return known }
+        guard !address.isEmpty, inner.count < 200,
+            let file = try await media.file(address, named: FileName.clean(address), of: source, in: message.channelID)
+        else { return nil }
+        inner.append((address, file))
+        return inner.count - 1
+    }
+
+    private func stored(_ json: JSON) -> JSON {
+        FileAddress.resolve(json, among: [], of: message.channelID, mediaBase: "")
+    }
+
+    private func reactions() -> [ReactionSet] {
+        var sets: [ReactionSet] = []
+        for json in source.json.elements("reactions") {
+            guard let emoji = Emoji(exported: json["emoji"]) else {
+                note("reaction left out: emoji.name is not an emoji")
+                continue
+            }
+            var users = Set(json.elements("users").compactMap { $0["id"]?.snowflakeValue })
+            // Old exports have only the count. Small ids keep it, and belong to nobody.
+            let count = min(json["count"]?.intValue ?? 0, Self.namelessLimit)
+            for number in 0..<max(0, count) where users.count < count { users.insert(UserID(UInt64(number + 1))) }
+            if let same = sets.firstIndex(where: { $0.emoji.key == emoji.key }) {
+                sets[same].userIDs = users.union(sets[same].userIDs).sorted()
+            } else {
+                sets.append(ReactionSet(emoji: emoji, userIDs: users.sorted()))
+            }
+        }
+        return sets
+    }
+}
