@@ -101,6 +101,7 @@ distributed actor ChannelActor: KeyedActor {
             try await events(after: after, limit: limit, epoch: epoch, command)
         case .pins(let before, let limit, let legacy):
             try await pins(before: before, limit: limit, legacy: legacy, command)
+        case .changeGroup(let change): try await changeGroup(change, command)
         case .pin(let id): try await setPinned(true, id, command)
         case .unpin(let id): try await setPinned(false, id, command)
         case .onBehalf(let sender, let operation): try await act(as: sender, operation, command)

@@ -88,6 +88,9 @@ extension ChannelOperation: WireCodable {
             writer.optional(before)
             writer.signed(limit)
             writer.bool(legacy)
+        case .changeGroup(let change):
+            writer.byte(40)
+            writer.value(change)
         case .pin(let id):
             writer.byte(14)
             id.encode(to: &writer)
@@ -152,6 +155,7 @@ extension ChannelOperation: WireCodable {
                 limit: try reader.signed())
         case 20: self = .closePoll(try reader.value())
         case 21: self = .expunge(try reader.value(), file: try reader.optional())
+        case 40: self = .changeGroup(try reader.value())
         case let other: throw .unknownCase(UInt64(other))
         }
     }

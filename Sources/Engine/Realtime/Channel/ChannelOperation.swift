@@ -32,6 +32,7 @@ public enum ChannelOperation: Sendable, Equatable {
     case pins(before: Timestamp?, limit: Int, legacy: Bool)
     case pin(MessageID)
     case unpin(MessageID)
+    case changeGroup(GroupOperation)
 
     /// Reads the events after a number that the caller holds; `epoch` is that number's.
     case events(after: SequenceNumber, limit: Int, epoch: Epoch?)
@@ -56,6 +57,7 @@ extension ChannelOperation: CommandOperation {
         switch self {
         // The channel knows a message by its key, also the one that tells of a pin.
         case .send, .pin, .onBehalf: true
+        case .changeGroup: true
         case .get, .history, .message, .listReactions, .pins, .events, .voters: false
         // These set a state. The edge knows a message that is gone by its tombstone (`Realtime.perform`).
         case .edit, .addReaction, .removeReaction, .clearReactions, .unpin, .delete, .bulkDelete, .typing: false
