@@ -135,14 +135,14 @@ import Testing
             #expect(try await owned.node.send(.patch, path, owned.owner, wrong).complaint("name") != nil)
         }
         #expect(try await owned.node.post("/applications", [:], owned.owner).complaint("name") == "BASE_TYPE_REQUIRED")
-        for (url, isTaken) in [("https://bot.example", false), (nil, true), ("", true)] as [(JSON, Bool)] {
+        for (url, isTaken) in [("no address", false), (nil, true), ("", true)] as [(JSON, Bool)] {
             let answer = try await owned.node.send(.patch, path, owned.owner, ["interactions_endpoint_url": url])
             #expect((answer.status == 200) == isTaken)
         }
     }
 
     /// Libraries ask for the commands of their bot when they connect, and write an empty list where it has none.
-    @Test func aBotHasNoCommandsYet() async throws {
+    @Test func aNewBotHasNoCommands() async throws {
         let owned = try await Owned()
         let bot = Self.bot(try await owned.token())
         for path in ["/applications/\(owned.id)/commands", "/applications/\(owned.id)/guilds/42/commands"] {
@@ -153,9 +153,6 @@ import Testing
                 }
                 let cleared = try await owned.node.send(.put, path, caller, [])
                 #expect(cleared.status == 200 && cleared.json == [])
-                let command: JSON = ["name": "ping", "description": "Pong"]
-                #expect(try await owned.node.send(.put, path, caller, [command]).code == 50035)
-                #expect(try await owned.node.post(path, command, caller).complaint("name") != nil)
                 #expect(try await owned.node.get(path + "/5", caller).code == 10063)
                 #expect(try await owned.node.send(.delete, path + "/5", caller).code == 10063)
             }

@@ -1,27 +1,8 @@
 /// Reads the components of a message (protocol 5.5): buttons and menus in rows, and with `IS_COMPONENTS_V2` texts, pictures and
 /// containers. What is left has the types that libraries parse, defaults included.
 struct ComponentForm {
-    /// The `type` of the wire. Those that only dialogs have are not among them.
-    private enum Kind: Int {
-        case row = 1
-        case button = 2
-        case stringMenu = 3
-        case userMenu = 5
-        case roleMenu = 6
-        case mentionableMenu = 7
-        case channelMenu = 8
-        case section = 9
-        case text = 10
-        case thumbnail = 11
-        case gallery = 12
-        case file = 13
-        case separator = 14
-        case container = 17
-
-        static let menus: [Kind] = [.stringMenu, .userMenu, .roleMenu, .mentionableMenu, .channelMenu]
-        static let inContainers: [Kind] = [.row, .section, .text, .gallery, .file, .separator]
-    }
-
+    /// Whether it reads a modal, whose rows hold text inputs and whose menus may be required.
+    var isModal = false
     private var count = 0
     /// Unicode scalar values of all texts.
     private var characters = 0
@@ -32,7 +13,7 @@ struct ComponentForm {
     /// - Parameter isLayout: whether the message has `IS_COMPONENTS_V2`.
     static func list(from reader: inout BodyReader, isLayout: Bool) -> JSON? {
         var form = ComponentForm()
-        let kinds: [Kind] = isLayout ? Kind.inContainers + [.container] : [.row]
+        let kinds: [ComponentKind] = isLayout ? ComponentKind.inContainers + [.container] : [.row]
         let count = isLayout ? MessageLimits.components : MessageLimits.rows
         let field = reader.parts("components", count: 0...count) { form.read(kinds, &$0) }
         guard field.isPresent else { return nil }
@@ -53,7 +34,8 @@ struct ComponentForm {
     static func text(of components: JSON) -> String {
         var texts: [String] = []
         func visit(_ component: JSON) {
-            if component["type"]?.intValue == Kind.text.rawValue, let text = component["content"]?.stringValue {
+            if component["type"]?.intValue == ComponentKind.text.rawValue, let text = component["content"]?.stringValue
+            {
                 texts.append(text)
             }
             for child in component["components"]?.arrayValue ?? [] { visit(child) }
@@ -64,20 +46,27 @@ struct ComponentForm {
 
     // MARK: Reading
 
-    private mutating func read(_ kinds: [Kind], _ reader: inout BodyReader) -> JSON {
+    mutating func read(_ kinds: [ComponentKind], _ reader: inout BodyReader) -> JSON {
         count += 1
         let type = reader.require("type", reader.choice("type", of: kinds.map(\.rawValue)))
-        guard let kind = type.flatMap(Kind.init(rawValue:)) else { return .null }
+        guard let kind = type.flatMap(ComponentKind.init(rawValue:)) else { return .null }
         var component = JSONObject()
         component["type"] = JSON(kind.rawValue)
         component["id"] = JSON(id(&reader))
         for (key, value) in members(of: kind, &reader) { component[key] = value }
+        if isModal, ComponentKind.inputs.contains(kind), kind != .checkbox {
+            component["required"] = .bool(reader.bool("required").value ?? true)
+        }
         return .object(component)
     }
 
-    private mutating func members(of kind: Kind, _ reader: inout BodyReader) -> KeyValuePairs<String, JSON?> {
+    private mutating func members(of kind: ComponentKind, _ reader: inout BodyReader) -> KeyValuePairs<String, JSON?> {
         switch kind {
-        case .row: return ["components": row(&reader)]
+        case .row: return ["components": isModal ? children(1...1, [.textInput], &reader) : row(&reader)]
+        case .label: return label(&reader)
+        case .textInput: return textInput(&reader)
+        case .upload, .radioGroup, .checkboxGroup: return choice(kind, &reader)
+        case .checkbox: return ["custom_id": requiredCustomID(&reader), "default": flag("default", &reader)]
         case .button: return button(&reader)
         case .stringMenu, .userMenu, .roleMenu, .mentionableMenu, .channelMenu: return menu(kind, &reader)
         case .section:
@@ -102,15 +91,15 @@ struct ComponentForm {
             ]
         case .container:
             return [
-                "components": children(1...MessageLimits.components, Kind.inContainers, &reader),
+                "components": children(1...MessageLimits.components, ComponentKind.inContainers, &reader),
                 "accent_color": reader.integer("accent_color", in: 0...0xFF_FFFF).value.map { JSON($0) },
                 "spoiler": flag("spoiler", &reader),
             ]
         }
     }
 
-    private mutating func children(
-        _ count: ClosedRange<Int>, _ kinds: [Kind], _ reader: inout BodyReader
+    mutating func children(
+        _ count: ClosedRange<Int>, _ kinds: [ComponentKind], _ reader: inout BodyReader
     ) -> JSON? {
         let children = reader.parts("components", count: count) { read(kinds, &$0) }
         return reader.require("components", children).map(JSON.array)
@@ -118,9 +107,9 @@ struct ComponentForm {
 
     /// Up to five buttons, or one menu.
     private mutating func row(_ reader: inout BodyReader) -> JSON? {
-        let children = children(1...5, [.button] + Kind.menus, &reader)
+        let children = children(1...5, [.button] + ComponentKind.menus, &reader)
         let list = children?.arrayValue ?? []
-        if list.count > 1, list.contains(where: { $0["type"]?.intValue != Kind.button.rawValue }) {
+        if list.count > 1, list.contains(where: { $0["type"]?.intValue != ComponentKind.button.rawValue }) {
             reader.refuse(
                 "components", code: "COMPONENT_LAYOUT_WIDTH_EXCEEDED",
                 message: "The specified component exceeds the maximum width")
@@ -151,12 +140,11 @@ struct ComponentForm {
         ]
     }
 
-    private mutating func menu(_ kind: Kind, _ reader: inout BodyReader) -> KeyValuePairs<String, JSON?> {
-        let customID = customID(&reader)
-        _ = reader.require("custom_id", BodyField<JSON>.absent)
+    private mutating func menu(_ kind: ComponentKind, _ reader: inout BodyReader) -> KeyValuePairs<String, JSON?> {
+        let customID = requiredCustomID(&reader)
         let options = kind == .stringMenu ? reader.require("options", options(&reader)) : nil
         let chosen = kind == .stringMenu ? nil : defaults(&reader).value
-        let channels = kind == .channelMenu ? channelKinds(&reader) : nil
+        let channels = kind == .channelMenu ? reader.channelKinds() : nil
         let fewest = reader.integer("min_values", in: 0...25).value ?? 1
         let most = reader.integer("max_values", in: 1...25).value ?? 1
         if fewest > most {
@@ -169,8 +157,8 @@ struct ComponentForm {
         ]
     }
 
-    private func options(_ reader: inout BodyReader) -> BodyField<[JSON]> {
-        reader.parts("options", count: 1...25) { option in
+    func options(_ reader: inout BodyReader, count: ClosedRange<Int> = 1...25) -> BodyField<[JSON]> {
+        reader.parts("options", count: count) { option in
             JSON(members: [
                 "label": option.require("label", option.text("label", length: 1...100)).map(JSON.string),
                 "value": option.require("value", option.text("value", length: 1...100)).map(JSON.string),
@@ -194,15 +182,6 @@ struct ComponentForm {
         }
     }
 
-    private func channelKinds(_ reader: inout BodyReader) -> JSON? {
-        guard let kinds = reader.list("channel_types", count: 0...25).value else { return nil }
-        guard kinds.allSatisfy({ (0...255).contains($0.intValue ?? -1) }) else {
-            reader.refuse("channel_types", code: "BASE_TYPE_CHOICES", message: "These are no types of channels.")
-            return nil
-        }
-        return .array(kinds.map { JSON($0.intValue ?? 0) })
-    }
-
     // MARK: Parts
 
     private func picture(_ reader: inout BodyReader) -> KeyValuePairs<String, JSON?> {
@@ -219,7 +198,7 @@ struct ComponentForm {
         return reader.require(key, media)
     }
 
-    private func flag(_ key: String, _ reader: inout BodyReader) -> JSON {
+    func flag(_ key: String, _ reader: inout BodyReader) -> JSON {
         .bool(reader.bool(key).value ?? false)
     }
 
@@ -234,6 +213,11 @@ struct ComponentForm {
         return .string(id)
     }
 
+    mutating func requiredCustomID(_ reader: inout BodyReader) -> JSON? {
+        _ = reader.require("custom_id", BodyField<JSON>.absent)
+        return customID(&reader)
+    }
+
     // MARK: Numbers
 
     /// The number that the sender gave to the component; 0 where it is for `numbered` to give one.
@@ -246,7 +230,7 @@ struct ComponentForm {
     }
 
     /// Gives a number to each component that has none.
-    private func numbered(_ components: JSON) -> JSON {
+    func numbered(_ components: JSON) -> JSON {
         var next = 1
         func number(_ component: JSON) -> JSON {
             guard case .object(var object) = component else { return component }
@@ -257,6 +241,7 @@ struct ComponentForm {
             }
             object["components"] = object["components"]?.arrayValue.map { .array($0.map(number)) }
             object["accessory"] = object["accessory"].map(number)
+            object["component"] = object["component"].map(number)
             return .object(object)
         }
         return .array((components.arrayValue ?? []).map(number))
@@ -264,6 +249,16 @@ struct ComponentForm {
 }
 
 extension BodyReader {
+    /// The types of channels that a menu or an option offers.
+    mutating func channelKinds() -> JSON? {
+        guard let kinds = list("channel_types", count: 0...25).value else { return nil }
+        guard kinds.allSatisfy({ (0...255).contains($0.intValue ?? -1) }) else {
+            refuse("channel_types", code: "BASE_TYPE_CHOICES", message: "These are no types of channels.")
+            return nil
+        }
+        return .array(kinds.map { JSON($0.intValue ?? 0) })
+    }
+
     /// An emoji in a button or a menu: a custom one by its id, or one of Unicode by itself.
     mutating func emoji(_ key: String) -> BodyField<JSON> {
         part(key) { emoji in

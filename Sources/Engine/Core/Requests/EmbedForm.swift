@@ -77,7 +77,7 @@ struct EmbedForm {
 
 extension JSON {
     /// An object of those members that have a value.
-    init(members: KeyValuePairs<String, JSON?>) {
+    public init(members: KeyValuePairs<String, JSON?>) {
         self = .object(
             JSONObject(members.compactMap { key, value in value.map { JSONObject.Member(key: key, value: $0) } }))
     }

@@ -10,6 +10,8 @@ public struct Application: Sendable, Equatable {
     public var isPublic: Bool
     /// Hexadecimal of the public key with which interactions are signed.
     public var verifyKey: String
+    /// The private half of `verifyKey`, which is never written to a client. Nil for an application that an older node made.
+    public var signingKey: [UInt8]?
     public var interactionsEndpointURL: String?
     public var createdAt: Timestamp
 

@@ -1,56 +1,58 @@
 import FluxCore
-import HTTPTypes
+import FluxStore
 
-/// Application commands, of which there are none yet (protocol 5.10). Libraries ask for them when they connect, and write an empty
-/// list where a bot has none of its own.
-extension ApplicationRoutes {
-    func registerCommands(in routes: RouteTable) {
+/// The routes by which a bot, or its owner, registers commands (protocol 5.10).
+struct ApplicationCommandRoutes: Sendable {
+    let applications: ApplicationService
+    let commands: ApplicationCommands
+    let services: Services
+
+    func register(in routes: RouteTable) {
         for path in ["/applications/{application}/commands", "/applications/{application}/guilds/{guild}/commands"] {
             routes.add(.get, path, access: .user) { call in
-                try await requireOwn(call)
-                return .json([] as JSON)
+                .json(JSON.array(try await list(call).map(\.json)))
             }
             routes.add(.put, path, access: .user) { call in
-                try await requireOwn(call)
-                guard let commands = try await call.json().arrayValue else {
-                    throw APIError.form(
-                        [], code: "LIST_TYPE_CONVERT", message: "Only iterables may be used in a ListType")
+                let entries = try CommandDefinition.list(await call.json()).map {
+                    (definition: $0, fresh: try services.owners.mintID())
                 }
-                guard commands.isEmpty else { throw Self.noCommands }
-                return .json([] as JSON)
+                return .json(JSON.array(try await apply(.replace(entries), call).map(\.json)))
             }
             routes.add(.post, path, access: .user) { call in
-                try await requireOwn(call)
-                throw Self.noCommands
+                let fresh = try services.owners.mintID()
+                let command = try await apply(.put(CommandDefinition(body: call.json()), fresh: fresh), call).last
+                return try answer(command, status: command?.id == fresh ? 201 : 200)
             }
-            for method in [.get, .patch, .delete] as [HTTPRequest.Method] {
-                routes.add(method, path + "/{command}", access: .user) { call in
-                    try await requireOwn(call)
-                    throw APIError.unknownCommand
-                }
+            routes.add(.get, path + "/{command}", access: .user) { call in
+                let id = try call.id("command")
+                return try answer(await list(call).first { $0.id == id })
             }
-        }
-        for (path, answer) in [
-            ("guilds/{guild}/commands/permissions", []), ("emojis", ["items": []]), ("role-connections/metadata", []),
-            ("entitlements", []), ("skus", []),
-        ] as [(String, JSON)] {
-            routes.add(.get, "/applications/{application}/\(path)", access: .user) { call in
-                try await requireOwn(call)
-                return .json(answer)
+            routes.add(.patch, path + "/{command}", access: .user) { call in
+                try answer(
+                    await apply(.edit(call.id("command"), body: call.json(), fresh: services.owners.mintID()), call)
+                        .last)
+            }
+            routes.add(.delete, path + "/{command}", access: .user) { call in
+                _ = try await apply(.delete(call.id("command")), call)
+                return .noContent
             }
         }
     }
 
-    private static let noCommands = APIError.form(
-        ["name"], code: "APPLICATION_COMMANDS_UNAVAILABLE", message: "This server has no application commands yet.")
+    private func list(_ call: Call) async throws -> [ApplicationCommand] {
+        try await commands.list(of: applications.own(call), in: guild(call))
+    }
 
-    /// The bot of the application and its owner may ask.
-    private func requireOwn(_ call: Call) async throws {
-        let (id, caller) = (try call.id("application"), try call.caller)
-        if caller.isBot {
-            guard id == caller.userID else { throw APIError.missingAccess }
-        } else {
-            _ = try await applications.find(id, for: caller.userID)
-        }
+    private func apply(_ change: CommandSet.Change, _ call: Call) async throws -> [ApplicationCommand] {
+        try await commands.apply(change, of: applications.own(call), in: guild(call))
+    }
+
+    private func guild(_ call: Call) throws -> GuildID? {
+        call.context.parameters.has("guild") ? try call.id("guild") : nil
+    }
+
+    private func answer(_ command: ApplicationCommand?, status: Int = 200) throws -> Answer {
+        guard let command else { throw APIError.unknownCommand }
+        return .json(command.json, status: status)
     }
 }

@@ -12,9 +12,11 @@ struct ApplicationForm: Sendable {
     let name: String?
     /// At most 400 characters.
     let description: String?
-    let isPublic: Bool?
+    var isPublic: Bool?
     /// The hash of an image that has been stored.
     let icon: Icon
+    /// The address that gets the interactions. Null or an empty text sends them over the gateway again.
+    let endpoint: BodyField<String>
 
     init(_ body: JSON) throws(APIError) {
         var reader = FormReader(body)
@@ -35,12 +37,17 @@ struct ApplicationForm: Sendable {
         let flag = reader.flag("bot_public")
         isPublic = isPublicIsThere ? flag : nil
         icon = body["icon"].map { .set($0.stringValue) } ?? .keep
-        // Its owner would wait for interactions that never come.
-        _ = reader.optional("interactions_endpoint_url") { text, complain in
-            if !text.isEmpty {
-                complain("APPLICATION_INTERACTIONS_UNAVAILABLE", "This server has no interactions yet.")
+        let address = reader.optional("interactions_endpoint_url") { text, complain in
+            if !text.isEmpty, text.utf8.count > MessageLimits.address || WebAddress(text) == nil {
+                complain(
+                    "URL_TYPE_INVALID_URL", "Must be an http or https URL of at most \(MessageLimits.address) bytes.")
             }
             return text
+        }
+        if let address, !address.isEmpty {
+            endpoint = .value(address)
+        } else {
+            endpoint = body["interactions_endpoint_url"] == .none ? .absent : .null
         }
         try reader.check()
     }

@@ -5,10 +5,15 @@ import HTTPTypes
 
 /// Applications, their bots, and how a bot comes into a guild (protocol 5.8).
 public struct ApplicationRoutes: Sendable {
-    let applications: ApplicationService
+    private let applications: ApplicationService
+    private let commands: ApplicationCommands
+    private let endpoints: InteractionEndpoints
     private let services: Services
 
-    public init(database: Database, system: AccountSystem, services: Services) {
+    public init(database: Database, system: AccountSystem, services: Services, outgoing: OutgoingHTTP = OutgoingHTTP())
+    {
+        commands = ApplicationCommands(database)
+        endpoints = InteractionEndpoints(outgoing: outgoing)
         applications = ApplicationService(
             database: database, system: system, owners: services.owners, directory: services.directory)
         self.services = services
@@ -36,9 +41,20 @@ public struct ApplicationRoutes: Sendable {
                 return Answer.writing { entry.write(to: &$0) }
             }
         }
+        routes.add(.patch, "/applications/@me", access: .bot, limit: .applicationCreate) { call in
+            let own = try await applications.find(ofBot: call.caller.userID).application
+            var form = try await form(call)
+            // Only the owner decides who may install the bot.
+            form.isPublic = nil
+            let entry = try await applications.update(own.id, for: own.ownerID, form, endpoints: endpoints)
+            return Answer.writing { entry.write(to: &$0) }
+        }
         registerOne(in: routes)
         registerBot(in: routes)
-        registerCommands(in: routes)
+        registerAbsent(in: routes)
+        ApplicationCommandRoutes(applications: applications, commands: commands, services: services).register(
+            in: routes)
+        CommandAccessRoutes(applications: applications, commands: commands, services: services).register(in: routes)
         routes.add(.get, "/oauth2/authorize", access: .person) { try await describeAuthorization($0) }
         routes.add(.post, "/oauth2/authorize", access: .person, limit: .guildChange) { try await authorize($0) }
     }
@@ -51,12 +67,25 @@ public struct ApplicationRoutes: Sendable {
         }
         routes.add(.patch, path, access: .person) { call in
             let entry = try await applications.update(
-                call.id("application"), for: call.caller.userID, form(call))
+                call.id("application"), for: call.caller.userID, form(call), endpoints: endpoints)
             return Answer.writing { entry.write(to: &$0) }
         }
         routes.add(.delete, path, access: .person) { call in
             try await applications.delete(call.id("application"), for: call.caller.userID)
             return .noContent
+        }
+    }
+
+    /// Libraries ask for these lists, of which Flux has no entries.
+    private func registerAbsent(in routes: RouteTable) {
+        let lists: [(String, JSON)] = [
+            ("emojis", ["items": []]), ("role-connections/metadata", []), ("entitlements", []), ("skus", []),
+        ]
+        for (path, answer) in lists {
+            routes.add(.get, "/applications/{application}/\(path)", access: .user) { call in
+                _ = try await applications.own(call)
+                return .json(answer)
+            }
         }
     }
 

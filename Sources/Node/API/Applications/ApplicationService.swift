@@ -44,13 +44,17 @@ public struct ApplicationService: Sendable {
                 ["name"], code: "APPLICATION_LIMIT", message: "You have \(Applications.pageLimit) applications already."
             )
         }
+        guard form.endpoint.value == nil else {
+            throw InteractionEndpoints.refusal("Set it afterwards: the endpoint needs the application's verify_key.")
+        }
         let id = try owners.mintID()
         let moment = system.now()
         // Interactions by HTTP are signed with a key of the application's own.
-        let verifyKey = try Ed25519PrivateKey.generate().publicKey.rawRepresentation
-        let application = Application(
+        let key = try Ed25519PrivateKey.generate()
+        var application = Application(
             id: id, name: name, description: form.description ?? "", ownerID: ownerID, isPublic: form.isPublic ?? true,
-            verifyKey: Hexadecimal.encode(verifyKey), createdAt: moment)
+            verifyKey: Hexadecimal.encode(key.publicKey.rawRepresentation), createdAt: moment)
+        application.signingKey = key.rawRepresentation
         let bot = User(id: id, username: name, isBot: true, createdAt: moment)
         try await applications.create(application, bot: bot)
         return Entry(application: application, owner: try await owner(ownerID), bot: bot, guildCount: 0)
@@ -65,7 +69,7 @@ public struct ApplicationService: Sendable {
         for application in found {
             entries.append(
                 Entry(
-                    application: application, owner: owner, bot: known[application.id],
+                    application: try await withKeys(application), owner: owner, bot: known[application.id],
                     guildCount: try await applications.guildCount(of: application.id)))
         }
         return entries
@@ -79,7 +83,7 @@ public struct ApplicationService: Sendable {
     /// The application of a bot, for the bot itself.
     func find(ofBot botID: UserID) async throws -> Entry {
         guard let application = try await applications.find(botID) else { throw APIError.unknownApplication }
-        return try await entry(of: application)
+        return try await entry(of: withKeys(application))
     }
 
     /// Any application, for a person who is asked to let its bot in.
@@ -90,8 +94,15 @@ public struct ApplicationService: Sendable {
     }
 
     /// Changes what the form names.
-    func update(_ id: ApplicationID, for ownerID: UserID, _ form: ApplicationForm) async throws -> Entry {
+    func update(_ id: ApplicationID, for ownerID: UserID, _ form: ApplicationForm, endpoints: InteractionEndpoints)
+        async throws -> Entry
+    {
         var application = try await owned(id, by: ownerID)
+        let former = application.interactionsEndpointURL
+        form.endpoint.apply(to: &application.interactionsEndpointURL)
+        if let address = form.endpoint.value, address != former {
+            try await endpoints.verify(application, pingID: owners.mintID())
+        }
         if let name = form.name { application.name = name }
         if let description = form.description { application.description = description }
         if let isPublic = form.isPublic { application.isPublic = isPublic }
@@ -151,10 +162,28 @@ public struct ApplicationService: Sendable {
         _ = try await owners.perform(command, on: guild)
     }
 
+    /// The id of the application in a call's path, if the caller is its bot or its owner.
+    func own(_ call: Call) async throws -> ApplicationID {
+        let (id, caller) = (try call.id("application"), try call.caller)
+        guard caller.isBot else { return try await owned(id, by: caller.userID).id }
+        guard id == caller.userID else { throw APIError.missingAccess }
+        return id
+    }
+
     private func owned(_ id: ApplicationID, by ownerID: UserID) async throws -> Application {
         guard let application = try await applications.find(id) else { throw APIError.unknownApplication }
         guard application.ownerID == ownerID else { throw APIError.missingAccess }
-        return application
+        return try await withKeys(application)
+    }
+
+    /// Older nodes keep no private key. Their applications get a new pair before the owner or the bot sees the public one.
+    private func withKeys(_ application: Application) async throws -> Application {
+        guard application.signingKey == nil else { return application }
+        let key = try Ed25519PrivateKey.generate()
+        try await applications.setKeys(
+            signing: key.rawRepresentation, verify: Hexadecimal.encode(key.publicKey.rawRepresentation),
+            of: application.id)
+        return try await applications.find(application.id) ?? application
     }
 
     private func entry(of application: Application) async throws -> Entry {

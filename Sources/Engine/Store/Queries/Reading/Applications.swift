@@ -14,13 +14,22 @@ public struct Applications: Sendable {
     public func create(_ application: Application, bot: User) async throws(StoreError) {
         _ = try await database.transaction([
             .insertUser(bot),
-            Statement(Queries.insert, Self.parameters(application) + [.timestamp(application.createdAt)]),
+            Statement(
+                Queries.insert,
+                Self.parameters(application) + [
+                    .timestamp(application.createdAt), application.signingKey.map(SQLValue.bytes) ?? .null,
+                ]),
         ])
     }
 
     /// The application's new state.
     public func update(_ application: Application) async throws(StoreError) {
         try await database.run(Statement(Queries.update, Self.parameters(application)))
+    }
+
+    /// Gives an application a pair of keys, unless it has one.
+    public func setKeys(signing: [UInt8], verify: String, of id: ApplicationID) async throws(StoreError) {
+        try await database.run(Statement(Queries.setKeys, [.id(id), .bytes(signing), .text(verify)]))
     }
 
     /// Removes an application and its token. Its bot user stays, because messages name it.
@@ -68,21 +77,24 @@ public struct Applications: Sendable {
     }
 
     private static func read(_ row: Row) throws(StoreError) -> Application {
-        Application(
+        var application = Application(
             id: try row.id(0), name: try row.text(3), description: try row.text(4), icon: try row.optionalText(5),
             ownerID: try row.id(1), isPublic: try row.bool(2), verifyKey: try row.text(6),
             interactionsEndpointURL: try row.optionalText(7), createdAt: try row.timestamp(8))
+        application.signingKey = try row.optionalBytes(9)
+        return application
     }
 
     enum Queries {
         static let columns = """
-            id, owner_id, bot_public, name, description, icon, verify_key, interactions_endpoint_url, created_at
+            id, owner_id, bot_public, name, description, icon, verify_key, interactions_endpoint_url, created_at, signing_key
             """
         static let types: [SQLType] = [.int8, .int8, .bool, .text, .text, .text, .text, .text]
 
         static let insert = PreparedQuery(
             "applications.insert",
-            "INSERT INTO applications (\(columns)) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)", types + [.timestamptz])
+            "INSERT INTO applications (\(columns)) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)",
+            types + [.timestamptz, .bytea])
 
         static let update = PreparedQuery(
             "applications.update",
@@ -91,6 +103,11 @@ public struct Applications: Sendable {
                 verify_key = $7, interactions_endpoint_url = $8
             WHERE id = $1
             """, types)
+
+        static let setKeys = PreparedQuery(
+            "applications.setKeys",
+            "UPDATE applications SET signing_key = $2, verify_key = $3 WHERE id = $1 AND signing_key IS NULL",
+            [.int8, .bytea, .text])
 
         static let delete = PreparedQuery(
             "applications.delete",

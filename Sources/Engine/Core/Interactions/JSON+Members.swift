@@ -1,0 +1,16 @@
+extension JSON {
+    /// The object with the members of `other` put over its own. Each of those costs a pass over the object.
+    public func overlaid(with other: JSON) -> JSON {
+        var object = objectValue ?? JSONObject()
+        for member in other.objectValue?.members ?? [] { object[member.key] = member.value }
+        return .object(object)
+    }
+
+    /// The object with only these members.
+    public func keeping(_ keys: [String]) -> JSON {
+        .object(JSONObject(keys.compactMap { key in self[key].map { JSONObject.Member(key: key, value: $0) } }))
+    }
+
+    /// The elements of a member; none if it is no array.
+    public func elements(_ key: String) -> [JSON] { self[key]?.arrayValue ?? [] }
+}

@@ -1,0 +1,93 @@
+import FluxCore
+import FluxRealtime
+import FluxStore
+
+/// The commands that a person can use, and a guild's rules about them (protocol 5.10).
+struct CommandAccessRoutes: Sendable {
+    let applications: ApplicationService
+    let commands: ApplicationCommands
+    let services: Services
+
+    func register(in routes: RouteTable) {
+        routes.add(.get, "/guilds/{guild}/application-command-index", access: .person) { call in
+            let guild = try call.id("guild")
+            _ = try await services.access(of: call.caller.userID, in: guild)
+            return try await index(commands.offered(in: guild).filter { $0.isOffered(inGuilds: true) })
+        }
+        routes.add(.get, "/channels/{channel}/application-command-index", access: .person) { call in
+            try await index(usable(at: InteractionPlace(call.id("channel"), for: call.caller.userID, services)))
+        }
+        let path = "/applications/{application}/guilds/{guild}/commands"
+        routes.add(.get, path + "/permissions", access: .user) { call in
+            .json(JSON.array(try await permissions(call).values.sorted { $0.id < $1.id }.map(\.json)))
+        }
+        routes.add(.get, path + "/{command}/permissions", access: .user) { call in
+            guard let found = try await permissions(call)[call.id("command")] else {
+                throw APIError(status: 404, code: 10066, message: "Unknown application command permissions")
+            }
+            return .json(found.json)
+        }
+        routes.add(.put, path + "/{command}/permissions", access: .person, limit: .guildChange) { call in
+            .json(try await setPermissions(call).json)
+        }
+    }
+
+    private func usable(at place: InteractionPlace) async throws -> [ApplicationCommand] {
+        if let guild = place.guildID {
+            let offered = try await commands.offered(in: guild)
+            let rules = offered.isEmpty ? [:] : try await commands.permissions(in: guild)
+            return offered.filter { place.allows($0, rules: rules) }
+        }
+        guard let partner = place.partnerID else { return [] }
+        return try await commands.list(of: partner, in: nil).filter { place.allows($0, rules: [:]) }
+    }
+
+    private func index(_ commands: [ApplicationCommand]) async throws -> Answer {
+        let bots = try await boundedMap(Set(commands.map(\.applicationID)).sorted(), width: 4) {
+            try await services.directory.user($0)
+        }
+        let applications = bots.compactMap(\.self).map { bot -> JSON in
+            ["id": JSON(bot.id), "name": .string(bot.username), "bot": JSON.written { bot.write(to: &$0) }]
+        }
+        return .json(["applications": .array(applications), "application_commands": .array(commands.map(\.json))])
+    }
+
+    /// The bot, its owner and the guild's managers may read the rules.
+    private func permissions(_ call: Call) async throws -> [Snowflake: CommandPermissions] {
+        let guild = try call.id("guild")
+        do {
+            _ = try await applications.own(call)
+        } catch let error as APIError where error == .missingAccess {
+            try await services.access(of: call.caller.userID, in: guild).require(.manageGuild)
+        }
+        return try await commands.permissions(in: guild, of: call.id("application"))
+    }
+
+    private func setPermissions(_ call: Call) async throws -> CommandPermissions {
+        let (application, guild, id) = (try call.id("application"), try call.id("guild"), try call.id("command"))
+        let access = try await services.access(of: call.caller.userID, in: guild)
+        try access.require([.manageGuild, .manageRoles])
+        let rules = try CommandPermissions.rules(in: await call.json())
+        guard try await services.access(of: application, in: guild).member["user"]?["bot"] == true else {
+            throw APIError.unknownApplication
+        }
+        let former = try await commands.permissions(in: guild, of: application)
+        if id != application {
+            guard let command = try await commands.find(id), command.applicationID == application,
+                command.guildID ?? guild == guild
+            else { throw APIError.unknownCommand }
+            // Otherwise a manager could grant themselves a command that is meant for administrators.
+            let manager = CommandUser(
+                id: try call.caller.userID, roles: access.roles, permissions: access.permissions, channel: nil)
+            guard manager.mayUse(command, rules: former) else { throw APIError.missingPermissions }
+        }
+        let permissions = CommandPermissions(id: id, applicationID: application, guildID: guild, rules: rules)
+        let entry = try services.auditEntry(
+            .commandPermissionUpdate, target: id, in: guild, call, changes: permissions.auditChanges(from: former[id]),
+            options: ["application_id": JSON(application)])
+        try await commands.set(permissions, noting: entry)
+        try await services.record(entry)
+        _ = try await services.publish(.applicationCommandPermissionsUpdate, permissions.json, to: application)
+        return permissions
+    }
+}

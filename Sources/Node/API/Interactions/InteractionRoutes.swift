@@ -1,0 +1,184 @@
+import FluxCore
+import FluxRealtime
+import FluxStore
+import HTTPTypes
+import Hummingbird
+import NIOCore
+
+/// `POST /interactions`: checks a person's use of a command, a component or a modal, and delivers it to the bot (protocol 8).
+public struct InteractionRoutes: Sendable {
+    private let applications: Applications
+    private let commands: ApplicationCommands
+    private let interactions: Interactions
+    private let answers: InteractionAnswers
+    private let endpoints: InteractionEndpoints
+    private let services: Services
+    private let limits: RateLimitGate
+    private let publicOrigin: String
+
+    public init(
+        database: Database, services: Services, outgoing: OutgoingHTTP, limits: RateLimitGate, publicOrigin: String
+    ) {
+        applications = Applications(database)
+        commands = ApplicationCommands(database)
+        interactions = Interactions(database)
+        answers = InteractionAnswers(database: database, services: services)
+        endpoints = InteractionEndpoints(outgoing: outgoing)
+        self.services = services
+        self.limits = limits
+        self.publicOrigin = publicOrigin
+    }
+
+    /// Adds the route.
+    public func register(in routes: RouteTable) {
+        routes.add(.post, "/interactions", access: .person) { try await begin($0) }
+    }
+
+    private func begin(_ call: Call) async throws -> Answer {
+        var form: MultipartForm?
+        if call.contentType == "multipart/form-data" {
+            form = try await MultipartForm.read(call.request, limits: services.multipart(), spool: services.spool)
+        }
+        let request = try InteractionRequest(form == nil ? await call.json() : form?.payload ?? .null)
+        let place = try await InteractionPlace(request.channelID, for: call.caller.userID, services)
+        // Autocomplete is outside the channel's rate limit, so it must not store files.
+        let uploads = request.kind == .autocomplete ? [] : form?.files ?? []
+        guard place.access?.isSilenced != true, uploads.isEmpty || place.permissions.contains(.attachFiles) else {
+            throw APIError.missingPermissions
+        }
+        if request.kind != .autocomplete,
+            case .refused(let refusal) = await limits.admit(
+                bucket: .messageCreate, credential: call.credential, address: call.context.clientAddress,
+                major: request.channelID.rawValue, at: Double(Timestamp.now().milliseconds) / 1_000)
+        {
+            return refusal
+        }
+        guard let application = try await applications.find(request.applicationID) else {
+            throw APIError.unknownApplication
+        }
+        if !uploads.isEmpty { try await services.attachments.checkQuota(of: place.userID, adding: uploads) }
+        let files = try await services.attachments.keep(uploads, describedBy: request.data, in: request.channelID)
+        let token = InteractionToken()
+        let interaction: Interaction
+        let event: JSON
+        do {
+            (interaction, event) = try await compose(request, at: place, files: files, token: token)
+        } catch {
+            await services.attachments.discard(files.map(\.attachment), in: request.channelID)
+            throw error
+        }
+        guard try await interactions.insert(interaction, tokenHash: token.hash) else { return .noContent }
+        await answers.tell(.interactionCreate, of: interaction)
+        if try await !deliver(event, of: interaction, to: application, call.context) {
+            try await answers.fail(interaction)
+        }
+        return .noContent
+    }
+
+    /// Checks the request, and makes the interaction and the bot's INTERACTION_CREATE.
+    private func compose(
+        _ request: InteractionRequest, at place: InteractionPlace, files: [AttachmentStore.KeptFile],
+        token: InteractionToken
+    ) async throws -> (Interaction, JSON) {
+        guard let account = try await services.directory.user(place.userID) else { throw APIError.unauthorized }
+        let user = JSON.written { account.write(to: &$0) }
+        let surroundings = try await place.description(for: request.applicationID, user: user)
+        var interaction = Interaction(
+            id: try services.owners.mintID(), kind: request.kind, applicationID: request.applicationID,
+            userID: place.userID,
+            channelID: place.channelID)
+        interaction.guildID = place.guildID
+        interaction.nonce = request.nonce
+        var input = InteractionInput(
+            files: Dictionary(files.map { ($0.index, $0.attachment.id) }) { first, _ in first })
+        let (message, opener) = try await read(request, at: place, into: &input, &interaction)
+        let attachments = files.map { file in
+            JSON.written { file.attachment.write(to: &$0, base: publicOrigin, channelID: place.channelID) }
+                .overlaid(with: ["ephemeral": true])
+        }
+        let resolved = try await ReferenceResolver.resolve(input.references, at: place, files: attachments)
+        interaction.isPrivate = interaction.commandID != nil && !place.mayWrite
+        interaction.describe(input, by: user, resolved: resolved, opener: opener)
+        let data = input.references.isEmpty ? input.data : input.data.overlaid(with: ["resolved": resolved])
+        let details = JSON(members: [
+            "application_id": JSON(request.applicationID), "channel_id": JSON(place.channelID),
+            "token": .string(token.text),
+            "version": 1, "data": data, "message": message, "locale": .string(request.locale ?? account.locale),
+            "entitlements": .array([]), "attachment_size_limit": JSON(services.multipart().fileBytes),
+        ])
+        let identity = interaction.metadata.keeping(["id", "type", "authorizing_integration_owners"])
+        return (interaction, surroundings.overlaid(with: identity).overlaid(with: details))
+    }
+
+    /// Checks the input against its command, message or modal. Returns the message and the interaction that it came from, if any.
+    private func read(
+        _ request: InteractionRequest, at place: InteractionPlace, into input: inout InteractionInput,
+        _ interaction: inout Interaction
+    ) async throws -> (message: JSON?, opener: Interaction?) {
+        let messages = answers.messages(of: interaction)
+        switch request.kind {
+        case .command, .autocomplete:
+            let command = try await usableCommand(request.subjectID, of: request.applicationID, at: place)
+            try input.read(request.data, for: command, isAutocomplete: request.kind == .autocomplete)
+            interaction.commandID = command.id
+            interaction.focusedType = input.focusedType
+            return (.none, nil)
+        case .component:
+            let message = try await messages.find(request.subjectID)
+            try input.read(request.data, forMessage: message)
+            interaction.sourceID = request.subjectID
+            return (message, nil)
+        case .modal:
+            guard let opener = try await interactions.find(withModal: request.subjectID), let modal = opener.modal,
+                (opener.userID, opener.applicationID, opener.channelID) == (
+                    place.userID, request.applicationID, place.channelID
+                )
+            else { throw APIError.unknownInteraction }
+            // The person may have lost the command while its modal was open.
+            if let id = opener.commandID {
+                interaction.commandID = try await usableCommand(id, of: request.applicationID, at: place).id
+            }
+            try input.read(request.data, forModal: modal)
+            interaction.sourceID = opener.sourceID
+            guard let source = opener.sourceID else { return (.none, opener) }
+            return (try await unlessHidden { try await messages.find(source) }, opener)
+        }
+    }
+
+    private func usableCommand(_ id: Snowflake, of application: ApplicationID, at place: InteractionPlace) async throws
+        -> ApplicationCommand
+    {
+        guard let command = try await commands.find(id), command.applicationID == application else {
+            throw APIError.unknownCommand
+        }
+        var rules: [Snowflake: CommandPermissions] = [:]
+        if let guild = place.guildID { rules = try await commands.permissions(in: guild, of: application) }
+        guard place.allows(command, rules: rules) else { throw APIError.missingPermissions }
+        return command
+    }
+
+    /// Returns false if no answer will come: the bot has no session, or its endpoint failed.
+    private func deliver(
+        _ event: JSON, of interaction: Interaction, to application: FluxCore.Application, _ context: FluxRequestContext
+    ) async throws -> Bool {
+        guard application.interactionsEndpointURL != nil else {
+            return try await services.publish(.interactionCreate, event, to: application.id).hasSessions
+        }
+        do {
+            let response = try await endpoints.post(event, to: application)
+            guard (200..<300).contains(response.status) else { throw OutgoingError.failed("status \(response.status)") }
+            // Otherwise the bot answers by the callback's route.
+            guard response.status == 200, !response.body.isEmpty else { return true }
+            var head = HTTPRequest(method: .post, scheme: nil, authority: nil, path: "/")
+            head.headerFields[.contentType] = response.headers.first(name: "content-type")
+            let callback = Request(head: head, body: RequestBody(buffer: ByteBuffer(bytes: response.body)))
+            _ = try await answers.takeCallback(
+                Call(request: callback, context: context, credential: nil), of: interaction)
+            return true
+        } catch {
+            context.logger.info(
+                "a bot's endpoint failed", metadata: ["application": "\(application.id)", "error": "\(error)"])
+            return false
+        }
+    }
+}

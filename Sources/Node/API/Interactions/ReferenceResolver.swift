@@ -1,0 +1,69 @@
+import FluxCore
+import FluxRealtime
+
+/// Looks up the ids in a person's input for the interaction's `resolved`. It finds only things that the person may see.
+struct ReferenceResolver {
+    private let place: InteractionPlace
+    private let files: [JSON]
+    private var roles: [JSON]?
+    private var resolved = JSONObject()
+
+    /// - Parameter files: the attachment objects of the uploads.
+    static func resolve(_ references: [InteractionInput.Reference], at place: InteractionPlace, files: [JSON])
+        async throws -> JSON
+    {
+        var resolver = ReferenceResolver(place: place, files: files)
+        for reference in references {
+            guard try await unlessHidden({ try await resolver.add(reference.id, as: reference.kind) }) == true else {
+                throw APIError.invalidInput(reference.path, "It does not exist, or cannot be chosen here.")
+            }
+        }
+        return .object(resolver.resolved)
+    }
+
+    /// Returns whether it was found.
+    private mutating func add(_ id: Snowflake, as kind: InteractionInput.Reference.Kind) async throws -> Bool {
+        let (place, services) = (place, place.services)
+        let caller = Caller(userID: place.userID, isBot: false)
+        switch kind {
+        case .user:
+            if let guild = place.guildID,
+                let access = try await unlessHidden({
+                    try await services.access(of: id, in: guild, channels: .one(place.channelID))
+                })
+            {
+                let member = InteractionPlace.granting(access.channels[place.channelID] ?? [], access.member)
+                return put(member, id, in: "members") && put(member["user"], id, in: "users")
+            }
+            guard let user = try await services.directory.user(id) else { return false }
+            return put(JSON.written { user.write(to: &$0) }, id, in: "users")
+        case .role:
+            if roles == nil, let guild = place.guildID {
+                let reply = try await services.owners.perform(
+                    GuildCommand(caller: caller, operation: .listRoles), on: guild)
+                roles = try JSON.parse(reply.body).arrayValue
+            }
+            return put(roles?.first { $0["id"] == JSON(id) }, id, in: "roles")
+        case .mentionable:
+            if try await add(id, as: .role) { return true }
+            return try await add(id, as: .user)
+        case .channel(let types):
+            guard let guild = place.guildID else { return false }
+            let access = try await services.access(of: place.userID, in: guild, channels: .one(id))
+            guard let held = access.channels[id], let channel = access.channel,
+                types.isEmpty || types.contains(channel["type"] ?? .null)
+            else { return false }
+            return put(InteractionPlace.granting(held, channel), id, in: "channels")
+        case .message:
+            return put(try await services.read(.message(id), in: place.channelID, as: caller), id, in: "messages")
+        case .attachment:
+            return put(files.first { $0["id"] == JSON(id) }, id, in: "attachments")
+        }
+    }
+
+    private mutating func put(_ object: JSON?, _ id: Snowflake, in table: String) -> Bool {
+        guard let object else { return false }
+        resolved[table] = (resolved[table] ?? [:]).overlaid(with: [id.description: object])
+        return true
+    }
+}
