@@ -2,6 +2,7 @@ import FluxCore
 import Foundation
 import HTTPTypes
 import Hummingbird
+import NIOConcurrencyHelpers
 import NIOHTTP1
 
 /// The routes of the API, each with who may call it and how often.
@@ -20,6 +21,8 @@ public final class RouteTable {
     private let limits: RateLimitGate
     /// The first segments of all routes, and that of the gateway: no address of the web client begins so.
     private var roots: Set<Substring> = ["api", "gateway"]
+    /// Who may call each route of the API, by method and path.
+    private var registered: [String: Access] = [:]
 
     /// Makes an empty table.
     public init(authenticator: any Authenticator, limits: RateLimitGate) {
@@ -34,6 +37,7 @@ public final class RouteTable {
         _ method: HTTPRequest.Method, _ path: String, access: Access, limit: RateLimitBucket? = nil,
         handler: @escaping Handler
     ) {
+        registered["\(method) \(path)"] = access
         let authenticator = authenticator
         let limits = limits
         router.on(RouterPath("/api" + path), method: method) { request, context in
@@ -71,9 +75,19 @@ public final class RouteTable {
         }
     }
 
-    /// The finished routes, ready to answer. Nothing may be added afterwards.
+    /// The finished routes and their OpenAPI document, ready to answer. Nothing may be added afterwards.
     public func makeResponder(configuration: APIResponder.Configuration) -> APIResponder {
-        APIResponder(routes: router.buildResponder(), roots: roots, configuration: configuration)
+        registered["GET /openapi.json"] = .anyone
+        // Built at the first request, because most nodes are never asked for it.
+        let document = NIOLockedValueBox<Answer?>(nil)
+        add(.get, "/openapi.json", access: .anyone) { [registered] _ in
+            document.withLockedValue { built in
+                let answer = built ?? .json(OpenAPIDocument.encode(routes: registered))
+                built = answer
+                return answer
+            }
+        }
+        return APIResponder(routes: router.buildResponder(), roots: roots, configuration: configuration)
     }
 
     private static func credential(

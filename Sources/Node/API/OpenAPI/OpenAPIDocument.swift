@@ -1,0 +1,119 @@
+import FluxCore
+
+/// Joins the route table and the routes' descriptions into an OpenAPI 3.1 document.
+///
+/// A route without a description has no `summary`, and a description without a route has no `security`. A test refuses both.
+struct OpenAPIDocument {
+    private var operations: [String: JSONObject] = [:]
+    private var definitions: [String: JSON] = [:]
+
+    /// Captured segments are ids, except these.
+    private static let segments: [String: Schema] = ["token": .text, "code": .string(1, 32)]
+
+    /// - Parameter routes: who may call each route, by method and path.
+    static func encode(routes: [String: Access]) -> [UInt8] {
+        var document = OpenAPIDocument()
+        for (tag, descriptions) in RouteDescription.subjects {
+            for description in descriptions { document.add(description, tag: tag) }
+        }
+        for (route, access) in routes {
+            document.operations[route, default: JSONObject()]["security"] = security(access)
+        }
+        return document.finish().encoded()
+    }
+
+    private static func security(_ access: Access) -> JSON {
+        let schemes: [String] =
+            switch access {
+            case .anyone: []
+            case .user: ["person", "cookie", "bot"]
+            case .person: ["person", "cookie"]
+            case .bot: ["bot"]
+            }
+        return .array(schemes.map { [$0: []] })
+    }
+
+    private mutating func add(_ description: RouteDescription, tag: String) {
+        var operation = JSONObject()
+        let words = description.summary.lowercased().replacing("'", with: "").split { !$0.isLetter && !$0.isNumber }
+        operation["operationId"] = .string(words.filter { !["a", "an", "the"].contains($0) }.joined(separator: "_"))
+        operation["summary"] = .string(description.summary)
+        operation["tags"] = [.string(tag)]
+        let captured = description.route.split(separator: "/").filter { $0.hasPrefix("{") }.map { segment -> JSON in
+            let name = String(segment.dropFirst().dropLast())
+            let schema = description.path[name] ?? Self.segments[name] ?? .id
+            return ["name": .string(name), "in": "path", "required": true, "schema": use(schema)]
+        }
+        operation["parameters"] = .array(
+            captured + parameters(description.query, in: "query") + parameters(description.headers, in: "header"))
+        if let body = description.body {
+            var content = JSONObject()
+            content["application/json"] = ["schema": use(body)]
+            if description.takesFiles {
+                content["multipart/form-data"] = ["schema": use(["payload_json?": body, "files[0]?": .bytes])]
+            }
+            operation["requestBody"] = ["required": true, "content": .object(content)]
+        }
+        var responses = JSONObject()
+        for (status, schema) in description.answers.sorted(by: { $0.key < $1.key }) {
+            responses[String(status)] = response("Success", schema, as: description.mediaType)
+        }
+        for (status, name) in [("429", "RateLimited"), ("4XX", "Refused"), ("5XX", "Unavailable")] {
+            responses[status] = ["$ref": .string("#/components/responses/\(name)")]
+        }
+        operation["responses"] = .object(responses)
+        operations[description.route] = operation
+    }
+
+    private mutating func parameters(_ schema: Schema, in place: JSON) -> [JSON] {
+        let object = use(schema)
+        let required = object["required"]?.arrayValue ?? []
+        return (object["properties"]?.objectValue?.members ?? []).map { member in
+            let name = JSON.string(member.key)
+            return ["name": name, "in": place, "required": .bool(required.contains(name)), "schema": member.value]
+        }
+    }
+
+    private mutating func response(_ meaning: JSON, _ schema: Schema?, as mediaType: String = "application/json")
+        -> JSON
+    {
+        guard let schema else { return ["description": meaning] }
+        return ["description": meaning, "content": [mediaType: ["schema": use(schema)]]]
+    }
+
+    /// Returns a schema's JSON, and adds the schemas that it names to the components.
+    private mutating func use(_ schema: Schema) -> JSON {
+        definitions.merge(schema.definitions) { first, _ in first }
+        return schema.json
+    }
+
+    private mutating func finish() -> JSON {
+        var paths: [String: [String: JSON]] = [:]
+        for (route, operation) in operations {
+            paths[String(route.drop { $0 != "/" }), default: [:]][route.prefix { $0 != " " }.lowercased()] = .object(
+                operation)
+        }
+        let responses: JSON = [
+            "RateLimited": response("Try again after retry_after seconds.", .rateLimited),
+            "Refused": response(
+                "The request was refused. With code 50035, errors names each field and its reason.", .error),
+            "Unavailable": response(
+                "The server cannot do it at present. With code 130000, nothing was stored.", .error),
+        ]
+        let schemes: JSON = [
+            "person": ["type": "http", "scheme": "bearer", "bearerFormat": "JWT"],
+            "cookie": ["type": "apiKey", "in": "cookie", "name": "flux_access"],
+            "bot": ["type": "apiKey", "in": "header", "name": "Authorization", "description": "`Bot TOKEN`"],
+        ]
+        return [
+            "openapi": "3.1.0", "info": ["title": "Flux", "version": "10"], "servers": [["url": "/api/v10"]],
+            "paths": Self.sorted(paths.mapValues(Self.sorted)),
+            "components": ["schemas": Self.sorted(definitions), "responses": responses, "securitySchemes": schemes],
+        ]
+    }
+
+    /// Sorted keys, so that all nodes serve the same bytes.
+    private static func sorted(_ members: [String: JSON]) -> JSON {
+        .object(JSONObject(members.sorted { $0.key < $1.key }.map { JSONObject.Member(key: $0.key, value: $0.value) }))
+    }
+}

@@ -1,0 +1,115 @@
+import FluxCore
+
+extension Schema {
+    static let auditEntry = named(
+        "AuditEntry",
+        [
+            "id": .id, "action_type": .integer, "user_id": .nullable(.id), "target_id": .nullable(.id),
+            "changes?": .list(["key": .text]), "options?": .object, "reason?": .nullable(.text),
+        ])
+    static let ruleAction = named(
+        "RuleAction",
+        [
+            "type": .range(1, 3),
+            "metadata?": [
+                "custom_message?": .string(0, 150), "channel_id?": .id, "duration_seconds?": .range(1, 2_419_200),
+            ],
+        ])
+    static let ruleTrigger = named(
+        "RuleTrigger",
+        [
+            "keyword_filter?": .list(.string(1, 60), 0, 1000), "allow_list?": .list(.string(1, 60), 0, 100),
+            "regex_patterns?": .list(.string(1, 260), 0, 10), "block_links?": .bool,
+            "allowed_domains?": .list(.string(1, 253), 0, 100), "mention_total_limit?": .range(0, 50),
+        ])
+    static let ruleEdit = named(
+        "RuleEdit",
+        [
+            "name?": .string(1, 100), "enabled?": .bool, "exempt_roles?": .list(.id, 0, 20),
+            "exempt_channels?": .list(.id, 0, 50), "actions?": .list(.ruleAction, 1, 3),
+            "trigger_metadata?": .ruleTrigger,
+        ])
+    static let newRule = named(
+        "NewRule",
+        .all(
+            .ruleEdit,
+            ["name": .text, "event_type": .choice(1), "trigger_type": .choice(1, 5), "actions": .list(.ruleAction)]))
+    static let rule = named("Rule", .all(.newRule, ["id": .id, "guild_id": .id, "creator_id": .id]))
+    static let newMemberLimits = named(
+        "NewMemberLimits",
+        [
+            "new_member_minutes?": .range(0, 43200), "new_member_links?": .bool, "new_member_files?": .bool,
+            "new_member_mentions?": .range(0, 100), "new_member_pause?": .range(0, 3600),
+        ])
+    static let safety = named("Safety", .all(.newMemberLimits, ["lockdown_from": .nullable(.time)]))
+    static let reportQueue: Schema = .choice("guild", "server")
+    static let reportState: Schema = .choice("open", "resolved", "dismissed")
+    static let newReport = named(
+        "NewReport",
+        [
+            "category": .choice("spam", "harassment", "illegal", "other"), "comment?": .string(0, 1000),
+            "queue?": .reportQueue,
+        ])
+    static let reportEdit = named(
+        "ReportEdit", ["state?": .reportState, "note?": .string(0, 1000), "escalate?": .bool])
+    static let report = named(
+        "Report",
+        .all(
+            .newReport,
+            [
+                "id": .id, "state": .reportState, "reporter_id": .nullable(.id), "reporter_name": .nullable(.text),
+                "guild_id": .nullable(.id), "guild_name": .nullable(.text), "channel_id": .nullable(.id),
+                "message_id": .nullable(.id), "message": .nullable(.object), "note": .nullable(.text),
+                "handler_id": .nullable(.id), "handler_name": .nullable(.text), "handled_at": .nullable(.time),
+            ]))
+    static let importedAuthor = named(
+        "ImportedAuthor", ["user": .user, "name": .text, "roles": .list(.id), "message_count": .integer])
+}
+
+extension RouteDescription {
+    static let moderation: [Self] = [
+        Self(
+            "GET /guilds/{guild}/audit-logs", "Read the audit log",
+            query: [
+                "user_id?": .id, "action_type?": .range(0, 32767), "before?": .id, "after?": .id,
+                "limit?": .range(1, 100),
+            ], answer: ["audit_log_entries": .list(.auditEntry), "users": .list(.user)]),
+        Self("GET /guilds/{guild}/auto-moderation/rules", "List filter rules", answer: .list(.rule)),
+        Self("POST /guilds/{guild}/auto-moderation/rules", "Create a filter rule", body: .newRule, answer: .rule),
+        Self("GET /guilds/{guild}/auto-moderation/rules/{rule}", "Get a filter rule", answer: .rule),
+        Self(
+            "PATCH /guilds/{guild}/auto-moderation/rules/{rule}", "Change a filter rule", body: .ruleEdit, answer: .rule
+        ),
+        Self("DELETE /guilds/{guild}/auto-moderation/rules/{rule}", "Delete a filter rule"),
+        Self("GET /guilds/{guild}/safety", "Get safety settings", answer: .safety),
+        Self("PATCH /guilds/{guild}/safety", "Change limits for new members", body: .newMemberLimits, answer: .safety),
+        Self(
+            "PUT /guilds/{guild}/lockdown", "Begin a lockdown", body: ["joined_within_minutes?": .range(0, 10080)],
+            answer: .safety),
+        Self("DELETE /guilds/{guild}/lockdown", "End a lockdown", answer: .safety),
+        Self(
+            "POST /channels/{channel}/messages/{message}/reports", "Report a message", body: .newReport,
+            answer: ["id": .id, "queue": .reportQueue]),
+        Self(
+            "POST /users/{user}/reports", "Report a user", body: .all(.newReport, ["guild_id?": .id]),
+            answer: ["id": .id, "queue": .reportQueue]),
+        Self(
+            "GET /guilds/{guild}/reports", "List a guild's reports",
+            query: ["state?": .reportState, "before?": .id, "limit?": .range(1, 200)],
+            answer: ["reports": .list(.report)]),
+        Self("PATCH /guilds/{guild}/reports/{report}", "Handle a guild's report", body: .reportEdit, answer: .report),
+        Self(
+            "GET /guilds/{guild}/imported-authors", "List unclaimed imported authors",
+            query: ["query?": .string(0, 100), "limit?": .range(1, 100)], answer: .list(.importedAuthor)),
+        Self(
+            "GET /guilds/{guild}/author-claims", "List claims",
+            answer: .list(["author": .importedAuthor, "user": .user])),
+        Self(
+            "PUT /guilds/{guild}/imported-authors/{author}/claims/{user}", "Claim an imported author",
+            path: ["user": .idOrMe]),
+        Self("DELETE /guilds/{guild}/imported-authors/{author}/claims/{user}", "Drop a claim", path: ["user": .idOrMe]),
+        Self(
+            "POST /guilds/{guild}/imported-authors/{author}/claims/{user}/confirm", "Confirm a claim",
+            path: ["user": .idOrMe]),
+    ]
+}
