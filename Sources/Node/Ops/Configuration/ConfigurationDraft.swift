@@ -108,6 +108,11 @@ struct ConfigurationDraft {
             "storage.s3.access_key", given: store.accessKey, file: store.accessKeyFile)
         configuration.storage.s3.secretKey = secret(
             "storage.s3.secret_key", given: store.secretKey, file: store.secretKeyFile)
+        let signIn = configuration.signIn
+        configuration.signIn.clientSecret = secret(
+            "auth.oidc.client_secret", given: signIn.clientSecret, file: signIn.clientSecretFile)
+        configuration.signIn.mailPassword = secret(
+            "mail.password", given: signIn.mailPassword, file: signIn.mailPasswordFile)
     }
 
     /// The secret of a key, or the content of the file that its `_file` twin names. Where both are set, the source
@@ -164,6 +169,9 @@ struct ConfigurationDraft {
             report(.init(place: places["cluster_advertise"] ?? .preset, message: "cluster_advertise: needs a port"))
         }
         checkStorage()
+        for (key, message) in configuration.signIn.problems {
+            report(.init(place: places[key] ?? .preset, message: message))
+        }
     }
 
     private mutating func checkDatabase() {

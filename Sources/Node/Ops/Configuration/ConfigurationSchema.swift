@@ -29,7 +29,8 @@ public enum ConfigurationSchema {
             summary: "Tokens / seconds of each bucket, per credential and channel or guild.", keys: rateLimits),
         Section(
             name: "auth", summary: "Accounts. Access tokens live 15 minutes, sign-ins 30 days without use.",
-            keys: authentication),
+            keys: authentication + provider),
+        Section(name: "mail", summary: "Mail that verifies addresses and resets passwords.", keys: mail),
         Section(name: "outgoing", summary: "Requests that the node makes to other servers.", keys: outgoing),
         Section(name: "logging", summary: "What is written to standard error.", keys: logging),
     ]

@@ -43,6 +43,8 @@ public struct NodeConfiguration: Sendable, Equatable {
     public var rateLimits = RateLimits()
     /// Accounts and tokens.
     public var authentication = Authentication()
+    /// The OpenID provider and the mail server.
+    public var signIn = SignInSettings()
     /// Log output.
     public var logging = LogSettings()
 
