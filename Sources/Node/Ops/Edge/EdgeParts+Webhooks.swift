@@ -5,7 +5,7 @@ extension EdgeParts {
     func addWebhooks() throws(CommandFailure) -> [Chore] {
         let database = store.database
         WebhookRoutes(services: services, database: database, publicOrigin: engine.address.origin).register(in: routes)
-        WebhookMessageRoutes(services: services, database: database, outgoing: outgoing, followUps: nil).register(
+        WebhookMessageRoutes(services: services, database: database, outgoing: outgoing, followUps: followUps).register(
             in: routes)
         let polls = PollRoutes(services: services, database: database)
         polls.register(in: routes)
