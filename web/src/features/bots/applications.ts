@@ -7,6 +7,8 @@ export interface Application {
   id: Id;
   name: string;
   bot?: User;
+  verify_key: string;
+  interactions_endpoint_url: string | null;
 }
 
 const key = "applications";

@@ -19,6 +19,7 @@ import { useWords } from "../../ui/words";
 import { type Application, newToken, putInto, refreshApplications, useApplications } from "./applications";
 import { ChooseGuild, useRunGuilds } from "./choose-guild";
 import { codeFor, type Library, libraries } from "./code";
+import { Endpoint } from "./endpoint";
 import { bitsOf, type Level, levels } from "./levels";
 import { botWords } from "./words";
 
@@ -159,6 +160,7 @@ function Bot({ application }: { application: Application }) {
       </div>
       <PutInto application={application} />
       <Code />
+      <Endpoint key={id} application={application} />
       <section>
         <h2>{words.token}</h2>
         <p>{words.tokenLost}</p>

@@ -1,0 +1,31 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import { matching } from "./entries";
+import { inputOfOption, optionsOf, problemOf } from "./inputs";
+import { type Option, OptionType } from "./types";
+
+test("a text finds commands by the start of a word, and a path finds none", () => {
+  const command = (name: string, options: Option[] = []) => ({
+    id: name,
+    application_id: "1",
+    version: "1",
+    type: 1,
+    name,
+    options,
+  });
+  const commands = [command("dice", [{ type: 1, name: "roll" }]), command("rolls"), command("roll")];
+  const found = (text: string) => matching(commands, text).map(({ title, rest }) => `${title}|${rest}`);
+  assert.deepEqual(found("/Roll"), ["roll|", "rolls|", "dice roll|"]);
+  assert.deepEqual(found("/dice roll 2 Times"), ["dice roll|2 Times"]);
+  assert.deepEqual(found("/roll/bin"), []);
+});
+
+test("a number is checked before it is sent as one", () => {
+  const option = { type: OptionType.number, name: "n", min_value: 0, max_value: 2000 };
+  const texts = ["0", "1.5", "1,5", "1,000", " ", "x", "-1", "2001"];
+  assert.deepEqual(
+    texts.filter((text) => !problemOf(inputOfOption(option), [text])),
+    ["0", "1.5", "1,5"],
+  );
+  assert.deepEqual(optionsOf([option], new Map([["n", ["1,5"]]])), [{ name: "n", value: 1.5 }]);
+});

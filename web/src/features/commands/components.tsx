@@ -1,0 +1,204 @@
+import { type ReactNode, useEffect, useState } from "react";
+import { timeOf } from "../../core/model/ids";
+import { client } from "../../core/start";
+import { Button } from "../../ui/button";
+import { Icon } from "../../ui/icon";
+import { useValue } from "../../ui/value";
+import { useWords } from "../../ui/words";
+import { pathOf } from "../files/path";
+import { Markdown } from "../markdown/markdown";
+import type { Slots } from "../slots/slots";
+import { Sign } from "./combo";
+import { inputOfComponent, presetOf, problemOf, type Value } from "./inputs";
+import { MenuField } from "./menu-field";
+import { performOrSay } from "./perform";
+import { type Component, ComponentType, InteractionType, type Picture } from "./types";
+import { commandWords } from "./words";
+
+type PartProps = Slots["message"] & { part: Component };
+
+/** Milliseconds in which a bot can fill a deferred answer. */
+const tokenLife = 15 * 60_000;
+
+/** A deferred answer that has no content yet. */
+export function Thinking({ message }: Slots["message"]) {
+  const words = useWords(commandWords);
+  const end = timeOf(message.id) + tokenLife;
+  const [isOver, setOver] = useState(() => Date.now() > end);
+  useEffect(() => {
+    const timer = setTimeout(() => setOver(true), Math.max(0, end - Date.now()));
+    return () => clearTimeout(timer);
+  }, [end]);
+  return <p className="component-thinking">{isOver ? words.silent : words.thinking}</p>;
+}
+
+/** The buttons, menus and layout of a message. */
+export function Components(props: Slots["message"]) {
+  return (
+    <div className="components">
+      {props.message.components?.map((part) => (
+        <ComponentView key={part.id} {...props} part={part} />
+      ))}
+    </div>
+  );
+}
+
+function send({ message, guild, part }: PartProps, values?: Value): Promise<boolean> {
+  const target = { application: message.application_id ?? message.author.id, channel: message.channel_id, guild };
+  return performOrSay(target, {
+    type: InteractionType.component,
+    message_id: message.id,
+    data: { custom_id: part.custom_id, values },
+  });
+}
+
+function ComponentView(props: PartProps): ReactNode {
+  const { part, guild, message } = props;
+  const inside = part.components?.map((one) => <ComponentView key={one.id} {...props} part={one} />);
+  switch (part.type) {
+    case ComponentType.row:
+      return <div className="component-row">{inside}</div>;
+    case ComponentType.button:
+      return <ComponentButton {...props} />;
+    case ComponentType.text:
+      return <Markdown text={part.content ?? ""} guild={guild} everyone={message.mention_everyone} />;
+    case ComponentType.section:
+      return (
+        <div className="component-section">
+          <div>{inside}</div>
+          {part.accessory && <ComponentView {...props} part={part.accessory} />}
+        </div>
+      );
+    case ComponentType.thumbnail:
+      return <Media {...part} />;
+    case ComponentType.gallery:
+      // biome-ignore lint/suspicious/noArrayIndexKey: pictures have no ids and never change places
+      return (
+        <div className="component-row">
+          {part.items?.map((item, index) => (
+            <Media key={index} {...item} />
+          ))}
+        </div>
+      );
+    case ComponentType.file: {
+      const path = pathOf(part.file?.url ?? "");
+      return (
+        <a className="button plain" href={path} download>
+          <Icon name="download" />
+          {decodeURIComponent(path.slice(path.lastIndexOf("/") + 1))}
+        </a>
+      );
+    }
+    case ComponentType.separator:
+      return part.divider ? <hr /> : <div />;
+    case ComponentType.container: {
+      const color = part.accent_color?.toString(16).padStart(6, "0");
+      return (
+        <Veil isOn={part.spoiler}>
+          <div className="components component-box" style={{ borderInlineStartColor: color && `#${color}` }}>
+            {inside}
+          </div>
+        </Veil>
+      );
+    }
+    default:
+      // An edit of the menu starts it afresh.
+      return part.custom_id && <ComponentMenu key={JSON.stringify(part)} {...props} />;
+  }
+}
+
+function ComponentButton(props: PartProps) {
+  const { style, label, emoji, url, disabled, custom_id } = props.part;
+  const face = (
+    <>
+      <Sign emoji={emoji} />
+      {label}
+    </>
+  );
+  if (url && !disabled && /^https?:\/\//i.test(url)) {
+    return (
+      <a className="button plain" href={url} title={url} target="_blank" rel="noopener noreferrer">
+        {face}
+        <Icon name="link" />
+      </a>
+    );
+  }
+  const kind = style === 1 ? "main" : style === 4 ? "hard" : "plain";
+  return (
+    <Button
+      kind={kind}
+      className={style === 3 ? "component-success" : ""}
+      disabled={disabled || !custom_id}
+      onClick={() => send(props)}
+    >
+      {face}
+    </Button>
+  );
+}
+
+/** A menu of exactly one choice sends it at once. Any other has a button. */
+function ComponentMenu(props: PartProps) {
+  const words = useWords(commandWords);
+  const { part, guild, message } = props;
+  const input = { ...inputOfComponent(part), required: part.min_values !== 0 };
+  const isSingle = input.required && part.max_values === 1;
+  const [value, setValue] = useState<Value>(() => presetOf(part));
+  const [error, setError] = useState<string>();
+  const change = async (next: Value) => {
+    setValue(next);
+    setError(undefined);
+    if (isSingle && next.length > 0 && !(await send(props, next))) setValue(value);
+  };
+  const submit = () => {
+    const problem = problemOf(input, value);
+    return problem ? setError(problem) : send(props, value);
+  };
+  return (
+    <>
+      <MenuField
+        input={input}
+        place={{ guild, channel: message.channel_id }}
+        value={value}
+        error={error}
+        onChange={change}
+      />
+      {!isSingle && (
+        <Button kind="plain" disabled={part.disabled} onClick={submit}>
+          {words.submit}
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** A picture from another server is only a link, because loading it would tell its owner who reads here. */
+function Media({ media, description, spoiler }: Picture) {
+  const words = useWords(commandWords);
+  const own = useValue(() => client.store.origin.get(), []);
+  if (!media || !URL.canParse(media.url)) return null;
+  const { origin, host, href, pathname } = new URL(media.url);
+  const isOwn = origin === own && pathname.startsWith("/attachments/");
+  return (
+    <Veil isOn={spoiler}>
+      <a href={isOwn ? pathname : href} target="_blank" rel="noopener noreferrer">
+        {isOwn ? (
+          <img className="component-picture" src={pathname} alt={description || words.picture} />
+        ) : (
+          words.pictureOn(host)
+        )}
+      </a>
+    </Veil>
+  );
+}
+
+function Veil({ isOn, children }: { isOn: boolean | undefined; children: ReactNode }) {
+  const words = useWords(commandWords);
+  return isOn ? (
+    <details>
+      <summary>{words.spoiler}</summary>
+      {children}
+    </details>
+  ) : (
+    children
+  );
+}

@@ -1,0 +1,50 @@
+import { language } from "../../core/language/words";
+import { type Command, CommandType, type Named, type Option, OptionType } from "./types";
+
+/** Something that `/` can run: a command, or one of its subcommands. */
+export interface Entry {
+  command: Command;
+  /** The group and the subcommand, where there are any. */
+  path: readonly Option[];
+  title: string;
+  description: string;
+  options: readonly Option[];
+}
+
+/** The person's language as bots name it. */
+export const locale = () => (language.get() === "en" ? "en-US" : language.get());
+export const nameOf = (named: Named) => named.name_localizations?.[locale()] ?? named.name;
+export const descriptionOf = (named: Named) => named.description_localizations?.[locale()] ?? named.description ?? "";
+
+function leaves(command: Command, path: readonly Option[] = []): Entry[] {
+  const last = path.at(-1) ?? command;
+  const options = last.options ?? [];
+  if (options.some(({ type }) => type <= OptionType.group))
+    return options.flatMap((one) => leaves(command, [...path, one]));
+  return [
+    { command, path, title: [command, ...path].map(nameOf).join(" "), description: descriptionOf(last), options },
+  ];
+}
+
+/** The entries that a text with a leading slash may mean, best first. Words after a whole name are its `rest`. */
+export function matching(commands: readonly Command[], text: string): (Entry & { rest: string })[] {
+  const typed = text.slice(1).toLowerCase();
+  const rank = ({ title }: Entry) =>
+    [`${typed} `.startsWith(`${title} `), title.startsWith(typed), title.includes(` ${typed}`)].indexOf(true);
+  return commands
+    .filter(({ type }) => type === CommandType.slash)
+    .flatMap((command) => leaves(command))
+    .filter((entry) => rank(entry) >= 0)
+    .sort((a, b) => rank(a) - rank(b) || a.title.localeCompare(b.title))
+    .slice(0, 100)
+    .map((entry) => ({ ...entry, rest: text.slice(entry.title.length + 1).trim() }));
+}
+
+/** The `data` of an interaction, with the options inside their subcommand and group. */
+export function dataOf({ command: { id, version }, path }: Entry, options: readonly object[]): object {
+  return {
+    id,
+    version,
+    options: path.reduceRight((inner, { name, type }) => [{ name, type, options: inner }], options),
+  };
+}

@@ -1,0 +1,52 @@
+import { client } from "../../core/start";
+import { Button } from "../../ui/button";
+import { Dialog } from "../../ui/dialog";
+import { useValue } from "../../ui/value";
+import { useWords } from "../../ui/words";
+import { Markdown } from "../markdown/markdown";
+import { InputField, useForm } from "./form";
+import { answerOf, fieldOf, filesOf, inputOfComponent, presetOf } from "./inputs";
+import { interact } from "./interact";
+import { InteractionType, type Modal, type Target } from "./types";
+import { commandWords } from "./words";
+
+/** A bot's form. It stays open until the bot has taken it. */
+export function BotModal({ modal, target, onClose }: { modal: Modal; target: Target; onClose(): void }) {
+  const words = useWords(commandWords);
+  const bot = useValue(() => client.store.nameOf(target.application, target.guild), [target]);
+  const fields = modal.components.map(fieldOf).filter(({ custom_id }) => custom_id);
+  const preset = new Map(fields.map((field) => [field.custom_id ?? "", presetOf(field)]));
+  const form = useForm(fields.map(inputOfComponent), preset, target, async (values) => {
+    const data = { id: modal.id, components: fields.map((field) => answerOf(field, values)) };
+    const { problem } = await interact(target, { type: InteractionType.modal, data }, filesOf(values));
+    if (!problem) onClose();
+    return problem;
+  });
+  return (
+    <Dialog title={modal.title} isFirm onClose={onClose} onSubmit={form.submit}>
+      <p>{words.goesTo(bot)}</p>
+      <div className="command-fields" ref={form.element}>
+        {modal.components.map((one) =>
+          one.content ? (
+            <Markdown key={one.id} text={one.content} guild={target.guild} />
+          ) : (
+            <InputField key={one.id} {...form.propsOf(inputOfComponent(one))} />
+          ),
+        )}
+      </div>
+      {form.problem && (
+        <p className="command-problem" role="alert">
+          {form.problem}
+        </p>
+      )}
+      <div className="answers">
+        <Button kind="plain" onClick={onClose}>
+          {words.cancel}
+        </Button>
+        <Button submit busy={form.busy}>
+          {words.submit}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,136 @@
+import type { Emoji, Id, User } from "../../core/model/types";
+
+export const CommandType = { slash: 1, user: 2, message: 3 } as const;
+export const InteractionType = { command: 2, component: 3, autocomplete: 4, modal: 5 } as const;
+export const OptionType = {
+  subcommand: 1,
+  group: 2,
+  string: 3,
+  integer: 4,
+  boolean: 5,
+  user: 6,
+  channel: 7,
+  role: 8,
+  mentionable: 9,
+  number: 10,
+  attachment: 11,
+} as const;
+export const ComponentType = {
+  row: 1,
+  button: 2,
+  stringMenu: 3,
+  textInput: 4,
+  userMenu: 5,
+  roleMenu: 6,
+  mentionableMenu: 7,
+  channelMenu: 8,
+  section: 9,
+  text: 10,
+  thumbnail: 11,
+  gallery: 12,
+  file: 13,
+  separator: 14,
+  container: 17,
+  label: 18,
+  upload: 19,
+  radioGroup: 21,
+  checkboxGroup: 22,
+  checkbox: 23,
+} as const;
+
+export type Translations = Readonly<Record<string, string>> | null;
+
+export interface Named {
+  name: string;
+  name_localizations?: Translations;
+  description?: string;
+  description_localizations?: Translations;
+}
+
+export type NamedValue = Named & { value: string | number };
+
+export interface Option extends Named {
+  type: number;
+  required?: boolean;
+  autocomplete?: boolean;
+  choices?: NamedValue[];
+  options?: Option[];
+  channel_types?: number[];
+  min_value?: number;
+  max_value?: number;
+  min_length?: number;
+  max_length?: number;
+}
+
+export interface Command extends Named {
+  id: Id;
+  application_id: Id;
+  version: Id;
+  type: number;
+  options?: Option[];
+}
+
+export interface Index {
+  applications: { id: Id; name: string; bot: User }[];
+  application_commands: Command[];
+}
+
+export interface Picture {
+  media?: { url: string };
+  description?: string;
+  spoiler?: boolean;
+}
+
+/** A component of a message or a modal. Its `type` says which members it has. */
+export interface Component extends Picture, Pick<Option, "required" | "channel_types" | "min_length" | "max_length"> {
+  type: number;
+  id: number;
+  custom_id?: string;
+  components?: Component[];
+  component?: Component;
+  accessory?: Component;
+  style?: number;
+  label?: string;
+  emoji?: Emoji;
+  url?: string;
+  disabled?: boolean;
+  placeholder?: string;
+  options?: (Choice & { default?: boolean })[];
+  default_values?: { id: Id }[];
+  default?: boolean;
+  min_values?: number;
+  max_values?: number;
+  value?: string;
+  content?: string;
+  items?: Picture[];
+  file?: { url: string };
+  divider?: boolean;
+  accent_color?: number;
+}
+
+export interface Choice {
+  value: string;
+  label: string;
+  description?: string;
+  emoji?: Emoji;
+}
+
+export interface Modal {
+  id: Id;
+  custom_id: string;
+  title: string;
+  components: Component[];
+}
+
+/** The bot that an interaction goes to, and the place where it happens. */
+export interface Target {
+  application: Id;
+  channel: Id;
+  guild: Id | undefined;
+}
+
+declare module "../../core/model/types" {
+  interface Message {
+    components?: Component[];
+  }
+}
