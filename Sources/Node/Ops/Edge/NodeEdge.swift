@@ -23,6 +23,8 @@ struct NodeEdge: Sendable {
     /// The features' background work, which has to run as long as the port is open.
     let chores: [EdgeParts.Chore]
     let gateway: Gateway
+    /// Answers the administrators' API on the admin port.
+    let operatorResponder: APIResponder
     private let responder: APIResponder
     private let tls: TLSContext?
     private let listen: Endpoint
@@ -55,7 +57,8 @@ struct NodeEdge: Sendable {
         let shared = store.settings
         let spool: UploadSpool
         do {
-            spool = try UploadSpool(directory: directory.file("uploads"))
+            spool = try UploadSpool(
+                directory: directory.file("uploads"), reserve: DiskReserve(bytes: configuration.storage.keepFreeBytes))
         } catch {
             throw CommandFailure(.cannotCreate, "\(directory.file("uploads")): \(error)")
         }
@@ -73,13 +76,17 @@ struct NodeEdge: Sendable {
             limits: RateLimitGate(
                 configuration: shared.current(\.rateLimits), limiter: RealtimeRateLimiter(realtime: realtime)))
         services.register(in: routes, storage: storage)
-        chores = try EdgeParts(
+        let parts = EdgeParts(
             configuration: configuration, engine: engine, store: store, directory: directory, accounts: accounts,
             services: services, storage: storage, routes: routes, group: group, logger: logger
-        ).addFeatures()
+        )
+        let administration = parts.makeAdministration()
+        chores = try parts.addFeatures() + [administration.chore]
+        operatorResponder = administration.api.operatorResponder()
         HealthRoutes(readiness: readiness).register(in: routes)
         var answers = APIResponder.Configuration(bodyLimit: shared.current(\.uploads.totalBytes), logger: logger)
         answers.trustedProxies = trustedProxies
+        answers.isBanned = administration.api.orders.isBanned
         webClient = try WebClientPlace(configuration.web).read(publicOrigin: address.origin, logger: logger)
         webClient.archive = WebArchive(WebFiles(store.database))
         answers.webClient = webClient
@@ -87,6 +94,7 @@ struct NodeEdge: Sendable {
 
         var settings = GatewayConfiguration(publicOrigin: address.origin)
         settings.unsentByteLimit = configuration.limits.slowConsumerBytes
+        settings.isBanned = answers.isBanned
         settings.payloadLimit = { shared.current(\.gatewayPayloads) }
         gateway = Gateway(
             configuration: settings, mesh: engine.system.mesh, sessions: realtime,

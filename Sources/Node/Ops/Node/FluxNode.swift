@@ -109,7 +109,8 @@ public final class FluxNode: Sendable {
                 let provisioner = serving.withLockedValue(\.self)?.provisioner
                 try await provisioner?.run(request, writer)
             },
-            cluster: { [cluster] in cluster.withLockedValue(\.self) })
+            cluster: { [cluster] in cluster.withLockedValue(\.self) },
+            administration: { [serving] in serving.withLockedValue { $0?.edge.operatorResponder } })
         let (listen, group, logger) = (place.admin, place.group, quietLogger)
         let server = try await RunningServer.start(named: "admin_listen \(listen)", logger: logger) { onListening in
             admin.application(on: listen, group: group, logger: logger) { _ in onListening() }
