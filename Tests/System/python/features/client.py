@@ -81,7 +81,7 @@ class Gateway:
 
     def __init__(self, client, **identify):
         self.socket = connect(client.url.replace("http", "ws", 1) + "/?v=10&encoding=json", proxy=None, max_size=None,
-                              max_queue=None, open_timeout=PATIENCE, close_timeout=1)
+                              max_queue=None, open_timeout=PATIENCE, close_timeout=1).__enter__()
         self.opened.append(self)
         self.passed, self.beaten = [], time.monotonic()
         if client.token.startswith("Bot "):

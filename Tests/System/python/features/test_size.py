@@ -35,7 +35,7 @@ def test_each_guild_and_each_dm_reaches_one_shard(club):
     shards[own].expect("MESSAGE_CREATE", id=club.owner.send(club.channel, "in the guild")["id"])
     direct = club.owner.post("/users/@me/channels", {"recipient_id": bot.id})["id"]
     shards[0].expect("MESSAGE_CREATE", id=club.owner.send(direct, "in private")["id"])
-    bot.patch("/users/@me", {"bio": "heard by all shards"})
+    bot.patch("/users/@me", {"username": f"b{bot.id}"})
     for shard in shards:
         shard.expect("USER_UPDATE")
         assert "MESSAGE_CREATE" not in [event["t"] for event in shard.passed]

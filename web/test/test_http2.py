@@ -1,0 +1,43 @@
+"""The client over TLS, where Chromium speaks HTTP/2 and puts its WebSocket on the same connection."""
+
+import os
+import sys
+from pathlib import Path
+
+from playwright.sync_api import expect
+from support.people import CHROMIUM, PASSWORD
+
+sys.path.append(str(Path(__file__).parents[2] / "scripts"))
+
+from nodes import Cluster  # noqa: E402
+
+
+def test_the_page_and_the_gateway_share_one_connection(chromium_type, request):
+    dist = Path(__file__).parents[1] / "dist"
+    cluster = Cluster(1, ["--set", f"web.directory={dist}"], tls=True, program=os.environ["FLUX"])
+    request.addfinalizer(cluster.stop)
+    browser = chromium_type.launch(**{**CHROMIUM, "args": [*CHROMIUM["args"], "--ignore-certificate-errors", "--no-proxy-server"]})
+    request.addfinalizer(browser.close)
+    page = browser.new_page(base_url=cluster.nodes[0].url)
+    handshakes = []
+    tools = page.context.new_cdp_session(page)
+    tools.on("Network.webSocketHandshakeResponseReceived", lambda event: handshakes.append(event["response"]["status"]))
+    tools.send("Network.enable")
+
+    def post(path, body):
+        return page.evaluate(
+            """([path, body]) => fetch("/api/v10" + path, {
+                method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) }).then(answer => answer.json())""",
+            [path, body])
+
+    page.goto("/register")
+    post("/auth/register", {"username": "ada", "password": PASSWORD})
+    guild = post("/guilds", {"name": "Club"})["id"]
+    channel = post(f"/guilds/{guild}/channels", {"name": "talk"})["id"]
+    assert page.evaluate("performance.getEntriesByType('navigation')[0].nextHopProtocol") == "h2"
+    page.goto(f"/channels/{guild}/{channel}")
+    for text in ("first", "second"):
+        post(f"/channels/{channel}/messages", {"content": text})
+        expect(page.get_by_text(text, exact=True)).to_be_visible()
+    # Over HTTP/1.1 the handshake's status is 101.
+    assert handshakes[-1] == 200
