@@ -163,6 +163,13 @@ struct AdminClient: Sendable {
             return CommandFailure(exit, message)
         }
         let exit: ExitStatus = status == .serviceUnavailable ? .unavailable : .failure
+        if let refusal = try? JSON.parse(Array(body.utf8)), let message = refusal["message"]?.stringValue {
+            let fields = (refusal["errors"]?.objectValue?.members ?? []).compactMap { field in
+                field.value["_errors"]?.arrayValue?.first?["message"]?.stringValue.map { "\(field.key): \($0)" }
+            }
+            return fields.isEmpty
+                ? CommandFailure(exit, message) : CommandFailure(.usage, fields.joined(separator: " "))
+        }
         return CommandFailure(exit, "the node refused with \(status.code): \(body)")
     }
 }

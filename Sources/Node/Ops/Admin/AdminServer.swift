@@ -1,4 +1,6 @@
+import FluxAPI
 import FluxCore
+import FluxSecurity
 import HTTPTypes
 import Hummingbird
 import Logging
@@ -7,9 +9,11 @@ import NIOCore
 /// The admin port: metrics, health and what administrators do. It asks for no password: it listens on loopback unless
 /// configured otherwise.
 ///
-/// So that no web page can drive it through an administrator's browser, everything but the three GETs needs the header
-/// `X-Flux-Admin: 1`, which no page can add without asking first.
+/// So that no web page can drive it through an administrator's browser, everything below `/admin` needs the header
+/// `X-Flux-Admin: 1`, which no foreign page can add without asking first.
 struct AdminServer: Sendable {
+    /// The path of the API.
+    static let root = "/admin/v1"
     /// The header that a change needs.
     static let guardHeader = "X-Flux-Admin"
     static let guardField = HTTPField.Name(guardHeader)
@@ -24,6 +28,8 @@ struct AdminServer: Sendable {
     let provision: @Sendable (ProvisionRequest, ProvisionWriter) async throws -> Void
     /// The cluster; nil before the node has opened its database.
     let cluster: @Sendable () -> ClusterAdministration?
+    /// Answers the routes that the client port serves to administrators; nil while the node does not serve.
+    var administration: @Sendable () -> APIResponder? = { nil }
 
     /// The HTTP application, not running yet. `onRunning` is told the address that was bound.
     func application(
@@ -40,6 +46,7 @@ struct AdminServer: Sendable {
 
     private func router() -> Router<BasicRequestContext> {
         let router = Router()
+        router.get("/") { _, _ in StatusPage.response }
         router.get("/metrics") { [metrics, refreshMetrics] _, _ in
             await refreshMetrics()
             return Response(
@@ -56,7 +63,26 @@ struct AdminServer: Sendable {
             try await self.provision(request)
         }
         ClusterRoutes(cluster: cluster).add(to: router)
+        for method: HTTPRequest.Method in [.get, .post, .put, .patch, .delete] {
+            router.on(RouterPath(Self.root + "/**"), method: method) { request, _ in try await self.administer(request)
+            }
+        }
         return router
+    }
+
+    private func administer(_ request: Request) async throws -> Response {
+        let body = try await request.body.collect(upTo: Self.bodyLimit)
+        guard Self.isGuarded(request) else { return Self.unguarded }
+        // A page whose name has been pointed at this port may add the header. It cannot make a change without `Origin`.
+        guard request.headers[.origin] == nil, request.headers[.userAgent]?.hasPrefix("Mozilla/") != true else {
+            return Self.refusal(.forbidden, "browsers administer through the web client")
+        }
+        guard let responder = administration() else {
+            return Self.refusal(.serviceUnavailable, "the node is starting or stopping; see /readyz")
+        }
+        var head = request.head
+        head.path = "/api/admin" + (head.path ?? "").dropFirst(Self.root.count)
+        return try await responder.answer(Request(head: head, body: .init(buffer: body)), peer: ClientAddress(nil))
     }
 
     private func provision(_ request: Request) async throws -> Response {

@@ -8,7 +8,10 @@ struct AdminCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "admin",
         abstract: "Administer a running node through its admin port.",
-        subcommands: [Provision.self])
+        subcommands: [
+            AdminUserCommand.self, AdminGuildCommand.self, AdminFileCommand.self, AdminReportCommand.self,
+            AdminAddressCommand.self, Announce.self, Stats.self, LogLevel.self, Provision.self,
+        ])
 
     /// `flux admin provision`.
     struct Provision: AsyncParsableCommand {

@@ -4,9 +4,16 @@ import Logging
 /// Writes log events as lines for people or as JSON objects, metadata in the order of its names.
 struct FluxLogHandler: LogHandler {
     var metadata: Logger.Metadata = [:]
-    var logLevel: Logger.Level
     var metadataProvider: Logger.MetadataProvider?
 
+    /// A logger that was given a level of its own keeps it.
+    var logLevel: Logger.Level {
+        get { ownLevel ?? sink.orderedLevel ?? configuredLevel }
+        set { ownLevel = newValue }
+    }
+
+    private var ownLevel: Logger.Level?
+    private let configuredLevel: Logger.Level
     private let label: String
     private let format: NodeConfiguration.LogSettings.Format
     private let sink: LogSink
@@ -15,7 +22,7 @@ struct FluxLogHandler: LogHandler {
         self.label = label
         self.format = settings.format
         self.sink = sink
-        logLevel = Logger.Level(rawValue: settings.level.rawValue) ?? .info
+        configuredLevel = Logger.Level(rawValue: settings.level.rawValue) ?? .info
     }
 
     subscript(metadataKey key: String) -> Logger.Metadata.Value? {

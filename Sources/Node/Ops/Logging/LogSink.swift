@@ -1,3 +1,4 @@
+import Logging
 import NIOConcurrencyHelpers
 
 #if canImport(Glibc)
@@ -12,6 +13,13 @@ final class LogSink: Sendable {
 
     private let descriptor: Int32
     private let gate = NIOLock()
+    private let order = NIOLockedValueBox<Logger.Level?>(nil)
+
+    /// The level that `flux admin log-level` has put in the place of the configured one.
+    var orderedLevel: Logger.Level? {
+        get { order.withLockedValue { $0 } }
+        set { order.withLockedValue { $0 = newValue } }
+    }
 
     init(descriptor: Int32) {
         self.descriptor = descriptor

@@ -16,7 +16,6 @@ final class SharedSettings: Sendable {
         let rateLimits: RateLimitConfiguration
         let gatewayPayloads: RateWindow.Rule
         let uploads: MultipartLimits
-        let isRegistrationOpen: Bool
         let registration: RegistrationGate.Mode
 
         init(_ values: StoredSettings.Values, over own: NodeConfiguration) {
@@ -30,7 +29,6 @@ final class SharedSettings: Sendable {
             rateLimits = configuration.rateLimits.forAPI
             gatewayPayloads = configuration.rateLimits.gateway.window
             uploads = MultipartLimits(fileBytes: configuration.limits.attachmentBytes)
-            isRegistrationOpen = configuration.authentication.registration == .open
             registration = .init(rawValue: configuration.authentication.registration.rawValue) ?? .closed
         }
     }

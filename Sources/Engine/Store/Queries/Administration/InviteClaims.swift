@@ -22,6 +22,7 @@ public struct InviteClaims: Sendable {
             AND (i.expires_at IS NULL OR i.expires_at > now())
             AND (i.max_uses = 0 OR greatest(i.claimed_uses, i.uses) < i.max_uses)
             AND NOT EXISTS (SELECT FROM account_locks l WHERE l.user_id = i.inviter_id)
+            AND NOT EXISTS (SELECT FROM guild_safety s WHERE s.guild_id = g.id AND s.body ->> 'lockdown_from' IS NOT NULL)
         RETURNING i.code
         """, [.text])
 

@@ -1,0 +1,144 @@
+import FluxCore
+
+/// A device's address at a push service, and the keys that its messages are encrypted for.
+public struct PushSubscription: Sendable {
+    public let endpoint: String
+    public let publicKey: [UInt8]
+    public let authSecret: [UInt8]
+
+    public init(endpoint: String, publicKey: [UInt8], authSecret: [UInt8]) {
+        self.endpoint = endpoint
+        self.publicKey = publicKey
+        self.authSecret = authSecret
+    }
+}
+
+/// Push subscriptions, one for each login, and the questions that decide whom a message is pushed to.
+public struct PushSubscriptions: Sendable {
+    /// The way in which a message calls somebody.
+    public enum Calling: String, Sendable {
+        /// By a DM, or by a mention of the person.
+        case person
+        case role, everyone
+    }
+
+    /// A subscribed person, and the newest message of a channel that calls them in one way.
+    public struct Candidate: Sendable {
+        public let user: UserID
+        public let logins: [LoginID]
+        /// The channel, then its parent and that one's parent.
+        public let channels: [ChannelID]
+        public let message: MessageID
+        public let calling: Calling
+        /// The person's notification settings for the guild, or for DMs.
+        public let settings: JSON
+    }
+
+    /// The most subscriptions of one person. A new one replaces the oldest.
+    public static let limit = 20
+
+    private let database: Database
+
+    public init(_ database: Database) { self.database = database }
+
+    /// The server's private key. The first proposal becomes it.
+    public func serverKey(proposing pem: String) async throws(StoreError) -> String {
+        try await database.run(Statement(Queries.key, [.text(pem)])).first?.text(0) ?? pem
+    }
+
+    /// Sets a login's subscription. Another login loses the same endpoint, because the device has changed hands.
+    public func set(_ subscription: PushSubscription, of login: LoginID, _ user: UserID) async throws(StoreError) {
+        let owner: [SQLValue] = [.id(login), .id(user), .text(subscription.endpoint)]
+        try await database.transaction([
+            Statement(Queries.turn, [.id(user)]), Statement(Queries.makeRoom, owner),
+            Statement(Queries.insert, owner + [.bytes(subscription.publicKey), .bytes(subscription.authSecret)]),
+        ])
+    }
+
+    /// Removes a login's subscription; with an endpoint, only if it is still that one.
+    public func remove(of login: LoginID, endpoint: String? = nil) async throws(StoreError) {
+        try await database.run(Statement(Queries.remove, [.id(login), .text(endpoint)]))
+    }
+
+    /// A login's subscription; nil if the login has ended, or if its person has read the message.
+    public func find(
+        of login: LoginID, unlessRead message: MessageID? = nil, in channel: ChannelID? = nil
+    ) async throws(StoreError) -> PushSubscription? {
+        guard let row = try await database.run(Statement(Queries.find, [.id(login), .id(channel), .id(message)])).first
+        else { return nil }
+        return PushSubscription(endpoint: try row.text(0), publicKey: try row.bytes(1), authSecret: try row.bytes(2))
+    }
+
+    /// The subscribed people whom these messages call, but for authors and those who have blocked them. Access is not checked.
+    public func candidates(
+        for places: [(channel: ChannelID, message: MessageID)], limit: Int
+    ) async throws(StoreError) -> [Candidate] {
+        let values: [SQLValue] = [.ids(places.map(\.channel)), .ids(places.map(\.message)), .int(limit)]
+        var found: [Candidate] = []
+        for row in try await database.run(Statement(Queries.candidates, values)) {
+            found.append(
+                Candidate(
+                    user: try row.id(0), logins: try row.ids(1), channels: try row.ids(2), message: try row.id(3),
+                    calling: Calling(rawValue: try row.text(4)) ?? .person,
+                    settings: try row.optionalBytes(5).flatMap { try? JSON.parse($0) } ?? [:]))
+        }
+        return found
+    }
+
+    enum Queries {
+        static let key = PreparedQuery(
+            "push.key",
+            "INSERT INTO push_key (pem) VALUES ($1) ON CONFLICT (is_only) DO UPDATE SET is_only = true RETURNING pem",
+            [.text])
+        // Several tabs of one login subscribe at the same moment.
+        static let turn = PreparedQuery("push.turn", "SELECT pg_advisory_xact_lock($1)", [.int8])
+        static let makeRoom = PreparedQuery(
+            "push.makeRoom",
+            """
+            DELETE FROM push_subscriptions WHERE login_id = $1 OR endpoint = $3 OR login_id = ANY (ARRAY(
+                SELECT login_id FROM push_subscriptions WHERE user_id = $2 AND login_id <> $1
+                ORDER BY created_at DESC OFFSET \(limit - 1)))
+            """, [.int8, .int8, .text])
+        static let insert = PreparedQuery(
+            "push.insert",
+            "INSERT INTO push_subscriptions SELECT id, $2, $3, $4, $5 FROM logins WHERE id = $1 ON CONFLICT DO NOTHING",
+            [.int8, .int8, .text, .bytea, .bytea])
+        static let remove = PreparedQuery(
+            "push.remove", "DELETE FROM push_subscriptions WHERE login_id = $1 AND ($2 IS NULL OR endpoint = $2)",
+            [.int8, .text])
+        static let find = PreparedQuery(
+            "push.find",
+            """
+            SELECT s.endpoint, s.public_key, s.auth_secret FROM push_subscriptions s JOIN logins l ON l.id = s.login_id
+            WHERE s.login_id = $1 AND l.ended_at IS NULL AND NOT EXISTS (
+                SELECT FROM read_states WHERE user_id = s.user_id AND channel_id = $2 AND last_message_id >= $3)
+            """, [.int8, .int8, .int8])
+        // A guild's members are read only for a mention of a role or of everyone, and once for an author's burst of those.
+        static let candidates = PreparedQuery(
+            "push.candidates",
+            """
+            WITH sent AS MATERIALIZED (
+                SELECT m.channel_id, max(m.id) AS id, m.author_id, m.mentions, m.mention_roles, m.mention_everyone
+                FROM unnest($1, $2) AS place (channel_id, id) CROSS JOIN LATERAL (
+                    SELECT * FROM messages WHERE channel_id = place.channel_id AND id = place.id LIMIT 1) m
+                WHERE m.deleted_at IS NULL AND EXISTS (SELECT FROM push_subscriptions) GROUP BY 1, 3, 4, 5, 6
+            ), newest AS (
+                SELECT called.user_id, called.calling, c.id, c.guild_id, c.parent_id, max(m.id) AS message_id
+                FROM sent m JOIN channels c ON c.id = m.channel_id CROSS JOIN LATERAL (
+                    SELECT unnest(CASE WHEN c.guild_id IS NULL THEN c.recipients ELSE m.mentions END), 'person'
+                    UNION ALL SELECT user_id, 'role' FROM members
+                    WHERE m.mention_roles IS NOT NULL AND guild_id = c.guild_id AND roles && m.mention_roles
+                    UNION ALL SELECT user_id, 'everyone' FROM members WHERE m.mention_everyone AND guild_id = c.guild_id
+                ) AS called (user_id, calling)
+                WHERE called.user_id <> m.author_id AND EXISTS (SELECT FROM push_subscriptions WHERE user_id = called.user_id)
+                    AND \(ReadStates.Queries.isWelcome("m", "called.user_id"))
+                GROUP BY 1, 2, c.id LIMIT $3
+            )
+            SELECT n.user_id, ARRAY(SELECT login_id FROM push_subscriptions WHERE user_id = n.user_id),
+                array_remove(ARRAY[n.id, n.parent_id, (SELECT parent_id FROM channels WHERE id = n.parent_id)], NULL),
+                n.message_id, n.calling,
+                (SELECT settings FROM user_guild_settings WHERE user_id = n.user_id AND guild_id = coalesce(n.guild_id, 0))
+            FROM newest n
+            """, [.int8Array, .int8Array, .int4])
+    }
+}

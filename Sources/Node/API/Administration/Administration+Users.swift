@@ -1,0 +1,131 @@
+import FluxCore
+import FluxRealtime
+import FluxSecurity
+import FluxStore
+
+extension Administration {
+    func addUsers(_ add: Add) {
+        add(.get, "/users") { call in
+            let page = try ListPage(call.query)
+            let found = try await users.list(
+                call.query["query"] ?? "", call.query.word("filter"), before: page.before, limit: page.limit)
+            return ["users": .array(found)]
+        }
+        add(.post, "/users") { try await create($0.json()) }
+        add(.get, "/users/{user}") { try await details(account($0.text("user")).id) }
+        add(.patch, "/users/{user}") { try await change(account($0.text("user")), $0) }
+        add(.post, "/users/{user}/password") { try await setPassword(of: account($0.text("user")), $0) }
+        add(.post, "/users/{user}/logout") { call in
+            let user = try await account(call.text("user"))
+            try await logOut(user)
+            return try await details(user.id)
+        }
+        add(.delete, "/users/{user}") { call in
+            let user = try await account(call.text("user"))
+            try refuseSelf(user, call)
+            if user.isBot {
+                try await applications.delete(user.id, for: applications.find(ofBot: user.id).owner.id)
+            } else {
+                let owned = try await users.details(user.id)?["guilds"]?.arrayValue?.filter { $0["owner"] == true }
+                if let guild = owned?.first?["id"]?.stringValue {
+                    throw APIError.notAdministrable("This person owns the guild \(guild). Transfer or delete it first.")
+                }
+                _ = try await AccountDeletion(system: system, services: services).delete(user.id)
+            }
+            return ["deleted": true]
+        }
+    }
+
+    /// Finds an account by id or username. The id wins, because anybody can take another's id as their name.
+    func account(_ name: String) async throws -> User {
+        if let id = Snowflake(name), let user = try await services.directory.user(id) {
+            guard !user.isDeleted else { throw APIError.unknownUser }
+            return user
+        }
+        guard let user = try await services.directory.user(named: String(name.trimmingPrefix("@")).lowercased()) else {
+            throw APIError.unknownUser
+        }
+        return user
+    }
+
+    private var applications: ApplicationService {
+        ApplicationService(
+            database: system.database, system: system, owners: services.owners, directory: services.directory)
+    }
+
+    private func details(_ user: UserID, drawnPassword: String? = nil) async throws -> JSON {
+        guard var account = try await users.details(user) else { throw APIError.unknownUser }
+        account["online"] = .bool((try? await services.reach(of: user))?.hasSessions ?? false)
+        account["password"] = drawnPassword.map(JSON.string)
+        return .object(account)
+    }
+
+    private static func drawPassword() -> String { SecureRandom.text(byteCount: 15) }
+
+    private func create(_ body: JSON) async throws -> JSON {
+        var reader = BodyReader(body)
+        let isAdministrator = reader.bool("administrator").value ?? false
+        try reader.finish()
+        var fields = body.objectValue ?? JSONObject()
+        let drawn = fields["password"]?.isNull ?? true ? Self.drawPassword() : nil
+        if let drawn { fields["password"] = .string(drawn) }
+        let user = try await system.accounts.create(RegistrationForm(.object(fields)))
+        if isAdministrator { try await users.setAdministrator(true, user.id) }
+        return try await details(user.id, drawnPassword: drawn)
+    }
+
+    private func change(_ user: User, _ call: Call) async throws -> JSON {
+        var reader = BodyReader(try await call.json())
+        let (isAdministrator, isLocked) = (reader.bool("administrator").value, reader.bool("locked").value)
+        let reason = reader.string("lock_reason", length: 0...512).value ?? ""
+        let quota = reader.integer("quota_bytes", in: Self.byteCounts)
+        try reader.finish()
+        if isAdministrator == false || isLocked == true { try refuseSelf(user, call) }
+        if isAdministrator == true || isLocked == true { try refuseBot(user) }
+
+        if quota.isPresent { try await Uploads(system.database).setQuota(quota.value, of: user.id) }
+        if let isAdministrator { try await users.setAdministrator(isAdministrator, user.id) }
+        if isLocked == false { try await users.unlock(user.id) }
+        if isLocked == true {
+            try await users.lock(user.id, reason: reason)
+            try await logOut(user)
+        }
+        return try await details(user.id)
+    }
+
+    private func setPassword(of user: User, _ call: Call) async throws -> JSON {
+        try refuseSelf(user, call)
+        try refuseBot(user)
+        let body = try await call.json()
+        try BodyReader(body).finish()
+        var form = FormReader(body)
+        let given = form.optional("password", RegistrationForm.readPassword)
+        let removesTOTP = form.flag("remove_totp")
+        try form.check()
+        let password = given ?? Self.drawPassword()
+        try await system.accounts.changePassword(to: password, of: user.id, keeping: nil)
+        if removesTOTP { try await system.secondFactor.remove(of: user.id, owners: services.owners) }
+        return try await details(user.id, drawnPassword: given == nil ? password : nil)
+    }
+
+    /// Ends a person's logins. A bot gets a token that nobody knows.
+    private func logOut(_ user: User) async throws {
+        if user.isBot {
+            _ = try await applications.newToken(user.id, for: applications.find(ofBot: user.id).owner.id)
+        }
+        while case let logins = try await system.logins.current(of: user.id), !logins.isEmpty {
+            try await system.logins.end(logins.map(\.id), of: user.id)
+        }
+    }
+
+    /// Keeps the last administrator from shutting themselves out.
+    private func refuseSelf(_ user: User, _ call: Call) throws(APIError) {
+        guard call.credential?.userID != user.id else {
+            throw .notAdministrable("You cannot do this to your own account.")
+        }
+    }
+
+    private func refuseBot(_ user: User) throws(APIError) {
+        guard !user.isBot else { throw .notAdministrable("This is a bot. Log it out to void its token, or delete it.") }
+    }
+}

@@ -1,0 +1,103 @@
+import FluxCore
+import FluxStore
+import HTTPTypes
+import Logging
+
+/// The settings that a cluster keeps for all its nodes.
+public protocol AdministeredSettings: Sendable {
+    /// Admits new accounts.
+    var registrationGate: RegistrationGate { get }
+    /// `{settings: [{key, value, default}]}`.
+    func list() async throws -> JSON
+    /// Changes one and returns `{key, value}`. Throws `APIError` for an unknown key or a wrong value.
+    func change(_ key: String, to value: String) async throws -> JSON
+}
+
+/// The API that `flux admin` and the client's pages share (docs/administration.md).
+///
+/// The client port serves it to administrators. The admin port serves the same routes without a login.
+public struct Administration: Sendable {
+    /// Adds one route below `/admin`.
+    typealias Add = (HTTPRequest.Method, String, @escaping @Sendable (Call) async throws -> JSON) -> Void
+
+    /// The orders in force on this node.
+    public let orders: StandingOrders
+    let system: AccountSystem
+    let services: Services
+    let settings: any AdministeredSettings
+    let users: AdministeredUsers
+
+    public init(system: AccountSystem, services: Services, settings: any AdministeredSettings, orders: StandingOrders) {
+        self.system = system
+        self.services = services
+        self.settings = settings
+        self.orders = orders
+        users = AdministeredUsers(system.database)
+    }
+
+    /// Adds the routes of the client port.
+    public func register(in routes: RouteTable) {
+        addAll { method, path, handler in
+            routes.add(method, "/admin" + path, access: .person) { call in
+                guard try await isAdministrator(call) else { throw APIError.missingPermissions }
+                return try await answer(call, handler)
+            }
+        }
+        routes.add(.get, "/auth/registration", access: .anyone) { _ in
+            .json(["mode": .string(settings.registrationGate.mode.rawValue)])
+        }
+        routes.add(.get, "/users/@me/server", access: .person) { call in
+            .json([
+                "administrator": .bool(try await isAdministrator(call)), "announcement": orders[.announcement] ?? .null,
+            ])
+        }
+    }
+
+    /// The routes for the admin port, at `/api/admin`. They ask for no credential and have no rate limit.
+    public func operatorResponder() -> APIResponder {
+        let limits = RateLimitGate(
+            configuration: RateLimitConfiguration(isOn: false), limiter: LocalRateLimiter(capacity: 64))
+        let routes = RouteTable(authenticator: system.authenticator, limits: limits)
+        addAll { method, path, handler in
+            routes.add(method, "/admin" + path, access: .anyone) { try await answer($0, handler) }
+        }
+        return routes.makeResponder(configuration: .init(logger: system.logger))
+    }
+
+    private func addAll(_ add: Add) {
+        addUsers(add)
+        addGuilds(add)
+        addFiles(add)
+        addServer(add)
+        let desk = ReportDesk(system.database, services: services)
+        add(.get, "/reports") { call in
+            let scope = Reports.Scope(
+                queue: try call.query.word("queue") ?? .server, guild: try call.query.snowflake("guild_id"))
+            return try await desk.list(scope, call)
+        }
+        add(.get, "/reports/{report}") { call in
+            guard let report = try await desk.reports.find(call.id("report"), in: .init()) else {
+                throw APIError.unknownReport
+            }
+            return report
+        }
+        add(.patch, "/reports/{report}") { try await desk.update(in: .init(), $0) }
+    }
+
+    /// Asked at each request, so that a demotion holds at once on every node.
+    private func isAdministrator(_ call: Call) async throws -> Bool {
+        try await users.administrators().contains(call.caller.userID)
+    }
+
+    /// Logs who made a change. Bodies are left out, because they may hold passwords.
+    private func answer(_ call: Call, _ handler: (Call) async throws -> JSON) async throws -> Answer {
+        var answer = Answer.json(try await handler(call))
+        answer.headers[.cacheControl] = "no-store"
+        if ![.get, .head].contains(call.request.method) {
+            let author = call.credential?.userID.description ?? "the admin port"
+            system.logger.notice(
+                "administered", metadata: ["by": "\(author)", "request": "\(call.request.method) \(call.request.uri)"])
+        }
+        return answer
+    }
+}

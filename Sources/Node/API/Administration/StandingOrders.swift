@@ -1,0 +1,46 @@
+import FluxCore
+import FluxSecurity
+import FluxStore
+import NIOConcurrencyHelpers
+
+/// This node's copy of the administrators' orders. While Postgres is away, the last ones stand.
+public final class StandingOrders: Sendable {
+    private struct State {
+        var orders: [ServerOrders.Name: JSON] = [:]
+        var addresses: [String] = []
+        var banned = AddressRanges.none
+        /// Readings overlap, and an older one must not replace a newer one.
+        var readAt = ContinuousClock.now
+    }
+
+    let store: ServerOrders
+    private let onChange: @Sendable (ServerOrders.Name, JSON?) -> Void
+    private let state = NIOLockedValueBox(State())
+
+    /// - Parameter onChange: called with a new order, or with nil when one has ended.
+    public init(_ database: Database, onChange: @escaping @Sendable (ServerOrders.Name, JSON?) -> Void) {
+        store = ServerOrders(database)
+        self.onChange = onChange
+    }
+
+    /// Whether requests from an address are refused.
+    @Sendable public func isBanned(_ address: ClientAddress) -> Bool {
+        state.withLockedValue(\.banned).contains(address)
+    }
+
+    subscript(name: ServerOrders.Name) -> JSON? { state.withLockedValue { $0.orders[name] } }
+
+    /// Reads the orders again.
+    public func refresh() async throws {
+        let start = ContinuousClock.now
+        let orders = try await store.current()
+        let addresses = try await store.bans().compactMap { $0["address"]?.stringValue }
+        let changed: Set<ServerOrders.Name> = state.withLockedValue { state in
+            guard state.readAt <= start else { return [] }
+            let banned = addresses == state.addresses ? state.banned : AddressRanges(addresses) ?? state.banned
+            defer { state = State(orders: orders, addresses: addresses, banned: banned, readAt: start) }
+            return Set(orders.keys).union(state.orders.keys).filter { orders[$0] != state.orders[$0] }
+        }
+        for name in changed { onChange(name, self[name]) }
+    }
+}

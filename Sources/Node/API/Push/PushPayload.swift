@@ -1,0 +1,40 @@
+import FluxCore
+
+/// The JSON that a device receives. Texts are cut, so that it fits `WebPush.messageLimit` whatever they hold.
+enum PushPayload {
+    /// - Parameters:
+    ///   - message: the message object, as its receiver may read it.
+    ///   - channel: its channel object.
+    static func of(_ message: JSON, in channel: JSON) -> JSON {
+        var text = message["content"]?.stringValue ?? ""
+        for user in message["mentions"]?.arrayValue ?? [] {
+            guard let id = user["id"]?.stringValue else { continue }
+            for tag in ["<@\(id)>", "<@!\(id)>"] { text = text.replacing(tag, with: "@" + name(of: user)) }
+        }
+        // A lock screen cannot hide spoilers, so they are left out.
+        let parts = text.split(separator: "||", omittingEmptySubsequences: false)
+        text = parts.enumerated().map { index, part in
+            index.isMultiple(of: 2) ? String(part) : index == parts.count - 1 ? "||\(part)" : "▮▮▮"
+        }.joined()
+        if text.isEmpty {
+            let file = message["attachments"]?.arrayValue?.first?["filename"]
+            text = (file ?? message["embeds"]?.arrayValue?.first?["title"])?.stringValue ?? ""
+        }
+        let author = message["author"] ?? .null
+        let fields: [(String, JSON?)] = [
+            ("type", "message"), ("message_id", message["id"]), ("channel_id", channel["id"]),
+            ("guild_id", channel["guild_id"]), ("channel_name", channel["name"]?.stringValue.map { cut($0, to: 100) }),
+            ("author_id", author["id"]), ("author_name", cut(name(of: author), to: 80)),
+            ("author_avatar", author["avatar"]), ("text", cut(text, to: 300)),
+        ]
+        return .object(JSONObject(fields.map { .init(key: $0, value: $1 ?? .null) }))
+    }
+
+    private static func name(of user: JSON) -> String {
+        user["global_name"]?.stringValue ?? user["username"]?.stringValue ?? ""
+    }
+
+    private static func cut(_ text: String, to count: Int) -> JSON {
+        .string(text.unicodeScalars.count > count ? String(text.unicodeScalars.prefix(count - 1)) + "…" : text)
+    }
+}

@@ -1,0 +1,67 @@
+import FluxCore
+import FluxSecurity
+import FluxStore
+
+/// The push subscription of the calling login, for browsers and UnifiedPush apps alike (docs/push.md).
+public struct PushRoutes: Sendable {
+    private let courier: PushCourier
+
+    public init(courier: PushCourier) { self.courier = courier }
+
+    /// Adds the routes.
+    public func register(in routes: RouteTable) {
+        let (path, subscriptions) = ("/users/@me/push", courier.subscriptions)
+        routes.add(.get, path, access: .person) { call in
+            let endpoint = try await subscriptions.find(of: login(call))?.endpoint
+            let key = Base64URL.encode(try await courier.key().point)
+            return .json(["public_key": .string(key), "endpoint": endpoint.map(JSON.string) ?? .null])
+        }
+        routes.add(.put, path, access: .person) { call in
+            try await subscriptions.set(PushSubscription(call.json()), of: login(call), call.caller.userID)
+            return .noContent
+        }
+        routes.add(.delete, path, access: .person) { call in
+            try await subscriptions.remove(of: login(call))
+            return .noContent
+        }
+        // It makes the server call out, so it has a strict limit.
+        routes.add(.post, path + "/test", access: .person, limit: .friendRequest) { call in
+            guard let device = try await subscriptions.find(of: login(call)) else { throw APIError.notFound }
+            switch try await courier.send(["type": "test"], topic: "test", to: device, of: login(call)) {
+            case .sent: return .noContent
+            case .refused(let reason), .failed(let reason, _):
+                throw APIError.form(["endpoint"], code: "PUSH_FAILED", message: reason)
+            case .gone, .unwanted, .held: throw APIError.notFound
+            }
+        }
+    }
+
+    private func login(_ call: Call) throws(APIError) -> LoginID {
+        guard let login = try call.caller.loginID else { throw .onlyPeople }
+        return login
+    }
+}
+
+extension PushSubscription {
+    /// Reads a browser's `PushSubscription.toJSON()`. The keys are required, so that no text leaves in the clear.
+    init(_ body: JSON) throws(APIError) {
+        var reader = BodyReader(body)
+        let endpoint = reader.require("endpoint", reader.string("endpoint", length: 1...2_048))
+        if let endpoint, WebAddress(endpoint) == nil || endpoint.utf8.count > 2_048 {
+            reader.refuse("endpoint", code: "URL_TYPE_INVALID_URL", message: "Not a well formed URL.")
+        }
+        func key(_ name: String, _ wanted: String, _ isValid: ([UInt8]) -> Bool) -> [UInt8] {
+            // Libraries write either alphabet of base64, with or without padding.
+            let text = (body["keys"]?[name]?.stringValue ?? "").prefix(100).prefix { $0 != "=" }
+            let bytes = Base64URL.decode(text.replacing("+", with: "-").replacing("/", with: "_")) ?? []
+            if !isValid(bytes) {
+                reader.errors.add(["keys", name], code: "BASE_TYPE_INVALID", message: "Must be \(wanted), in base64.")
+            }
+            return bytes
+        }
+        let point = key("p256dh", "an uncompressed point on P-256") { (try? P256PublicKey(point: $0)) != nil }
+        let secret = key("auth", "16 bytes") { $0.count == 16 }
+        try reader.finish()
+        self.init(endpoint: endpoint ?? "", publicKey: point, authSecret: secret)
+    }
+}

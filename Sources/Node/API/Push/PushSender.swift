@@ -1,0 +1,112 @@
+import FluxCore
+import FluxRealtime
+import FluxStore
+import Logging
+import Metrics
+
+/// Pushes the DMs and mentions that this node has committed. Pushes wait in memory, so those of a stopped node are lost.
+public actor PushSender {
+    private static let interval = Duration.milliseconds(500)
+    /// The most tries at a time.
+    private static let width = 32
+
+    private let source: CallingMessages
+    private let courier: PushCourier
+    private let services: Services
+    private let logger: Logger
+    private var schedule = PushSchedule()
+    private var workers = 0
+
+    public init(_ source: CallingMessages, courier: PushCourier, services: Services, logger: Logger) {
+        self.source = source
+        self.courier = courier
+        self.services = services
+        self.logger = logger
+    }
+
+    /// Runs until the task is cancelled.
+    public func run() async {
+        // Prometheus misses the first growth of a series that did not begin at 0.
+        count("sent", 0)
+        await withDiscardingTaskGroup { group in
+            while (try? await Task.sleep(for: Self.interval)) != nil {
+                await plan()
+                schedule.advance(to: .now())
+                while workers < Self.width, let push = schedule.next() {
+                    workers += 1
+                    group.addTask { await self.work(from: push) }
+                }
+            }
+        }
+    }
+
+    private func plan() async {
+        let (places, dropped) = source.take()
+        if dropped > 0 { count("dropped", dropped) }
+        guard !places.isEmpty else { return }
+        do {
+            let found = try await courier.subscriptions.candidates(for: places, limit: PushSchedule.limit)
+            let now = Timestamp.now()
+            for one in found where PushWish(settings: one.settings).allows(one.calling, in: one.channels, at: now) {
+                for login in one.logins {
+                    let push = PushSchedule.Push(
+                        user: one.user, login: login, channel: one.channels[0], message: one.message)
+                    if !schedule.add(push, at: now) { count("dropped") }
+                }
+            }
+        } catch {
+            count("dropped", places.count)
+            logger.warning("messages were not pushed", metadata: ["error": "\(error)"])
+        }
+    }
+
+    private func work(from first: PushSchedule.Push) async {
+        defer { workers -= 1 }
+        var next: PushSchedule.Push? = first
+        while let push = next, !Task.isCancelled {
+            do {
+                settle(push, try await deliver(push))
+            } catch let error as APIError where error.status == 403 || error.status == 404 {
+                settle(push, .unwanted)
+            } catch {
+                settle(push, .failed("\(error)"))
+            }
+            next = schedule.next()
+        }
+    }
+
+    /// Reads the message as its receiver, so that access, edits and deletion count as they stand at this moment.
+    private func deliver(_ push: PushSchedule.Push) async throws -> PushCourier.Outcome {
+        guard
+            let device = try await courier.subscriptions.find(
+                of: push.login, unlessRead: push.message, in: push.channel)
+        else { return .unwanted }
+        let reach = try await services.reach(of: push.user)
+        if reach.wantsQuiet { return .unwanted }
+        if reach.isActive { return .held }
+        let payload = PushPayload.of(try await read(.message(push.message), push), in: try await read(.get, push))
+        return try await courier.send(payload, topic: "\(push.channel)", to: device, of: push.login)
+    }
+
+    private func read(_ operation: ChannelOperation, _ push: PushSchedule.Push) async throws -> JSON {
+        let command = ChannelCommand(caller: Caller(userID: push.user, isBot: false), operation: operation)
+        return try JSON.parse(await services.owners.perform(command, on: push.channel).body)
+    }
+
+    private func settle(_ push: PushSchedule.Push, _ outcome: PushCourier.Outcome) {
+        schedule.finish(push)
+        logger.debug("push", metadata: ["user": "\(push.user)", "outcome": "\(outcome)"])
+        switch outcome {
+        case .sent: count("sent")
+        case .unwanted: count("unwanted")
+        case .gone: count("gone")
+        case .refused: count("refused")
+        case .held: count(schedule.retry(push, at: .now()) ? "held" : "unwanted")
+        case .failed(_, let pause): count(schedule.retry(push, atLeast: pause, at: .now()) ? "failed" : "dropped")
+        }
+    }
+
+    private func count(_ outcome: String, _ number: Int = 1) {
+        Counter(label: "flux_pushes_total", dimensions: [("outcome", outcome)]).increment(by: number)
+    }
+}

@@ -1,0 +1,98 @@
+import FluxCore
+import FluxStore
+
+/// Making a report, and a guild's queue of them (docs/reports.md).
+public struct ReportRoutes: Sendable {
+    private enum Category: String, CaseIterable {
+        case spam, harassment, illegal, other
+    }
+
+    /// The fields of a message that a report keeps.
+    private static let copied = [
+        "content", "timestamp", "attachments", "embeds", "components", "message_snapshots", "poll",
+    ]
+
+    private let desk: ReportDesk
+    private let services: Services
+
+    public init(_ database: Database, services: Services) {
+        desk = ReportDesk(database, services: services)
+        self.services = services
+    }
+
+    /// Adds the routes.
+    public func register(in routes: RouteTable) {
+        routes.add(.post, "/channels/{channel}/messages/{message}/reports", access: .person) { call in
+            try await report(message(call), BodyReader(call.json()), call)
+        }
+        routes.add(.post, "/users/{user}/reports", access: .person) { call in
+            var reader = BodyReader(try await call.json())
+            let guild = reader.snowflake("guild_id").value
+            if let guild { _ = try await services.access(of: call.caller.userID, in: guild) }
+            guard let user = try await services.directory.user(call.id("user")) else { throw APIError.unknownUser }
+            return try await report(.init(user: user.id, username: user.username, guild: guild), reader, call)
+        }
+        routes.add(.get, "/guilds/{guild}/reports", access: .user) { .json(try await desk.list(scope($0), $0)) }
+        routes.add(.patch, "/guilds/{guild}/reports/{report}", access: .user, limit: .guildChange) {
+            .json(try await desk.update(in: scope($0), $0))
+        }
+    }
+
+    /// Reads the message as the reporter, so that nobody can report, or invent, a text that they cannot see.
+    private func message(_ call: Call) async throws -> Reports.Subject {
+        let (channel, id) = (try call.id("channel"), try call.id("message"))
+        let message = try JSON.parse(await services.channelReply(.message(id), on: channel, call).body)
+        guard let author = message["author"], let user = author["id"]?.snowflakeValue else {
+            throw APIError.unknownMessage
+        }
+        var subject = Reports.Subject(
+            user: user, username: author["username"]?.stringValue ?? "",
+            guild: try await services.owners.guild(of: channel))
+        var copy = JSONObject()
+        for key in Self.copied { copy[key] = message[key] }
+        subject.message = (channel, id, .object(copy))
+        return subject
+    }
+
+    private func report(_ subject: Reports.Subject, _ reader: BodyReader, _ call: Call) async throws -> Answer {
+        var reader = reader
+        let reporter = try call.caller.userID
+        let category: Category = reader.require("category", reader.word("category")) ?? .other
+        let comment = reader.string("comment", length: 0...1_000).value ?? ""
+        let wanted: Reports.Queue? = reader.word("queue").value
+        if subject.user == reporter {
+            reader.refuse("user_id", code: "REPORT_OF_SELF", message: "You cannot report yourself.")
+        }
+        try reader.finish()
+        let queue = wanted == .server ? .server : try await queue(for: subject)
+        let new = try services.owners.mintID()
+        guard
+            let id = try await desk.reports.add(
+                new, by: reporter, about: subject, to: queue, category: category.rawValue, comment: comment)
+        else { throw APIError.tooManyReports }
+        if id == new { await desk.announce(queue, subject.guild) }
+        return .json(["id": JSON(id), "queue": .string(queue.rawValue)])
+    }
+
+    /// Moderators can do nothing about DMs or about their guild's owner.
+    private func queue(for subject: Reports.Subject) async throws -> Reports.Queue {
+        guard let guild = subject.guild else { return .server }
+        do {
+            return try await services.access(of: subject.user, in: guild).isOwner ? .server : .guild
+        } catch let error as APIError where error.status == 403 {
+            // A webhook, or somebody who has left.
+            return .guild
+        }
+    }
+
+    /// Moderators see no report about themselves, and none from a channel that they cannot read.
+    private func scope(_ call: Call) async throws -> Reports.Scope {
+        let (user, guild) = (try call.caller.userID, try call.id("guild"))
+        let access = try await services.access(of: user, in: guild, channels: .all)
+        try access.require(.manageMessages)
+        let readable = access.channels.filter { $0.value.contains(.readMessageHistory) }.map(\.key)
+        // Somebody has to see the reports from deleted channels.
+        let seesAll = access.permissions.contains(.administrator)
+        return Reports.Scope(queue: .guild, guild: guild, channels: seesAll ? nil : readable, notAbout: user)
+    }
+}

@@ -1,0 +1,47 @@
+import ArgumentParser
+import FluxCore
+
+/// `flux admin address`.
+struct AdminAddressCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "address", abstract: "Ban network addresses.", subcommands: [List.self, Ban.self, Unban.self])
+
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(commandName: "ls", abstract: "List the bans in force.")
+
+        @OptionGroup var options: AdminOptions
+
+        func run() async throws {
+            options.show(try await options.call(.GET, "address-bans"), list: "bans", "address", "expires_at", "reason")
+        }
+    }
+
+    struct Ban: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Refuse all requests and new connections from an address.")
+
+        @OptionGroup var options: AdminOptions
+        @Argument(help: "An IP address, or a network such as 192.0.2.0/24.") var address: String
+        @Option(help: "A note for other administrators.") var reason = ""
+        @Option(
+            name: .customLong("for"), help: ArgumentHelp("How long, such as 2h. Default: for ever.", valueName: "time"))
+        var time: TimeArgument?
+
+        func run() async throws {
+            let body: JSON = ["address": .string(address), "reason": .string(reason), "seconds": JSON(seconds: time)]
+            options.show(try await options.call(.POST, "address-bans", body: body), AdminText.record)
+        }
+    }
+
+    struct Unban: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Lift a ban.")
+
+        @OptionGroup var options: AdminOptions
+        @Argument(help: "An IP address, or a network such as 192.0.2.0/24.") var address: String
+
+        func run() async throws {
+            let answer = try await options.call(.DELETE, "address-bans", query: ["address": address])
+            options.show(answer, saying: "The ban of \(address) is lifted.")
+        }
+    }
+}
