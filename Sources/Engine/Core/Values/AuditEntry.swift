@@ -90,7 +90,8 @@ public struct AuditEntry: Sendable, Equatable {
             change["key"] = .string(key)
             if !before.isNull { change["old_value"] = before }
             if !after.isNull { change["new_value"] = after }
-            return .object(change)
+            // A filter's word lists would make a page of the log many megabytes long.
+            return JSON.object(change).encoded().count > 16_384 ? ["key": .string(key)] : .object(change)
         }
     }
 }

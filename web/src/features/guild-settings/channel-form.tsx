@@ -54,7 +54,10 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
       ...("topic" in changes && { topic: changes.topic?.trim() || null }),
       ...("parent_id" in changes && { parent_id: changes.parent_id || null }),
     };
-    return save(words.notSaved, "CHANNEL_UPDATE", `/channels/${channel.id}`, body, { guild_id: guild.id });
+    return save(words.notSaved, `/channels/${channel.id}`, channel, body, (next) => [
+      "CHANNEL_UPDATE",
+      { ...next, guild_id: guild.id },
+    ]);
   };
   const remove = () =>
     attempt(words.notDeleted, async () => {

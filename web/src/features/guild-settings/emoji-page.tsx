@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { foreseen } from "../../core/deeds";
 import type { Emoji, Guild, Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Tool } from "../../ui/button";
@@ -13,24 +14,29 @@ type OwnEmoji = Emoji & { id: Id };
 export function EmojiPage({ guild }: { guild: Guild }) {
   const words = useWords(guildSettingsWords);
   const path = `/guilds/${guild.id}/emojis`;
-  const tell = (emojis: OwnEmoji[]) => client.foresee("GUILD_EMOJIS_UPDATE", { guild_id: guild.id, emojis });
+  const event = (emojis: readonly OwnEmoji[]) => ["GUILD_EMOJIS_UPDATE", { guild_id: guild.id, emojis }] as const;
+  const change = (next: OwnEmoji[], ask: () => Promise<unknown>) => foreseen([event(next)], [event(now())], ask);
   const now = () => client.store.guilds.peek(guild.id)?.emojis ?? [];
   const add = (image: string | null) =>
     image &&
     attempt(words.notAdded, async () => {
       const emoji = await client.api.post<OwnEmoji>(path, { name: freeName(now()), image });
-      tell([...now().filter(({ id }) => id !== emoji.id), emoji]);
+      client.foresee(...event([...now().filter(({ id }) => id !== emoji.id), emoji]));
     });
   const remove = (emoji: OwnEmoji) =>
-    attempt(words.notDeleted, async () => {
-      await client.api.delete(`${path}/${emoji.id}`);
-      tell(now().filter(({ id }) => id !== emoji.id));
-    });
+    attempt(words.notDeleted, () =>
+      change(
+        now().filter(({ id }) => id !== emoji.id),
+        () => client.api.delete(`${path}/${emoji.id}`),
+      ),
+    );
   const rename = (emoji: OwnEmoji, name: string) =>
-    attempt(words.notKept, async () => {
-      await client.api.patch(`${path}/${emoji.id}`, { name });
-      tell(now().map((one) => (one.id === emoji.id ? { ...one, name } : one)));
-    });
+    attempt(words.notKept, () =>
+      change(
+        now().map((one) => (one.id === emoji.id ? { ...one, name } : one)),
+        () => client.api.patch(`${path}/${emoji.id}`, { name }),
+      ),
+    );
   return (
     <div className="sheet">
       <p>{words.emojiText}</p>

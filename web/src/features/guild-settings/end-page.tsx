@@ -10,7 +10,7 @@ import { open } from "../../ui/over";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { save } from "./saving";
+import { saveGuild } from "./saving";
 import { guildSettingsWords } from "./words";
 
 /** The page of owner-only actions: give the community to somebody else, or end it. */
@@ -28,7 +28,7 @@ export function EndPage({ guild }: { guild: Guild }) {
   const heir = heirs.find(({ value }) => value === chosen) ?? heirs[0];
   const handOver = async () => {
     if (!heir) return false;
-    const isDone = await save(words.notHandedOver, "GUILD_UPDATE", `/guilds/${guild.id}`, { owner_id: heir.value }, {});
+    const isDone = await saveGuild(words.notHandedOver, guild, { owner_id: heir.value });
     if (isDone) go("/");
     return isDone;
   };

@@ -8,6 +8,7 @@ import { Link } from "../../ui/link";
 import { type Page, Pages } from "../../ui/pages";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
+import { useOffered } from "../slots/slots";
 import { BansPage } from "./bans-page";
 import { ChannelsPage } from "./channels-page";
 import { EmojiPage } from "./emoji-page";
@@ -16,6 +17,9 @@ import { InvitesPage } from "./invites-page";
 import { MembersPage } from "./members-page";
 import { OverviewPage } from "./overview-page";
 import { RolesPage } from "./roles-page";
+import { AuditPage } from "./safety/audit-page";
+import { FiltersPage } from "./safety/filters-page";
+import { SafetyPage } from "./safety/safety-page";
 import { guildSettingsWords } from "./words";
 
 interface GuildSettingsProps {
@@ -42,6 +46,7 @@ export function GuildSettings({ guild: id, page, item, home, tools }: GuildSetti
   const { manageGuild, manageRoles, manageChannels, manageEmoji, banMembers, kickMembers } = Permission;
   const may = (any: bigint) => Boolean(rights & any);
   const allowed = (pages: readonly (Page | false)[]) => pages.filter((one): one is Page => one !== false);
+  const offered = useOffered("guild-settings", { guild: id, item });
   const groups = guild
     ? [
         {
@@ -77,6 +82,7 @@ export function GuildSettings({ guild: id, page, item, home, tools }: GuildSetti
               icon: "link",
               view: () => <InvitesPage guild={guild} />,
             },
+            ...offered,
           ]),
         },
         {
@@ -89,6 +95,24 @@ export function GuildSettings({ guild: id, page, item, home, tools }: GuildSetti
               view: () => <MembersPage guild={guild} tools={tools} />,
             },
             may(banMembers) && { id: "bans", label: words.bans, icon: "close", view: () => <BansPage guild={guild} /> },
+            may(manageGuild) && {
+              id: "filters",
+              label: words.filters,
+              icon: "eye",
+              view: () => <FiltersPage guild={id} />,
+            },
+            may(manageGuild | banMembers) && {
+              id: "safety",
+              label: words.safety,
+              icon: "lock",
+              view: () => <SafetyPage guild={id} manages={may(manageGuild)} />,
+            },
+            may(Permission.viewAuditLog) && {
+              id: "audit",
+              label: words.audit,
+              icon: "clock",
+              view: () => <AuditPage guild={id} />,
+            },
             isOwner && { id: "end", label: words.end, icon: "crown", view: () => <EndPage guild={guild} /> },
           ]),
         },

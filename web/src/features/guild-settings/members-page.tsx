@@ -4,13 +4,13 @@ import { isTimedOut } from "../../core/model/permissions";
 import type { Guild, Id, Member } from "../../core/model/types";
 import { addressOf } from "../../core/places";
 import { client } from "../../core/start";
-import { Face } from "../../ui/face";
 import { Select } from "../../ui/field";
 import { Link } from "../../ui/link";
 import { Rows } from "../../ui/rows";
 import { tinted } from "../../ui/tint";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
+import { MemberFace } from "../faces/member-face";
 import { useRoles } from "./roles-page";
 import { guildSettingsWords } from "./words";
 
@@ -95,7 +95,7 @@ function Row({ guild, member, tools }: { guild: Id; member: Member; tools: React
   return (
     <div className="member-row">
       <Link className="person" to={addressOf({ at: "person", user: user.id })}>
-        <Face user={user} />
+        <MemberFace user={user} guild={guild} />
         <span>
           <b dir="auto">
             <span {...tinted(color)}>{name}</span>

@@ -7,7 +7,7 @@ import { Field, Select, TextField } from "../../ui/field";
 import { PictureField } from "../../ui/picture-field";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { save } from "./saving";
+import { saveGuild } from "./saving";
 import { guildSettingsWords } from "./words";
 
 /** The community's name, pictures and greeting. */
@@ -38,7 +38,7 @@ export function OverviewPage({ guild }: { guild: Guild }) {
       ...("description" in changes && { description: changes.description?.trim() || null }),
       ...("system_channel_id" in changes && { system_channel_id: changes.system_channel_id || null }),
     };
-    return save(words.notSaved, "GUILD_UPDATE", `/guilds/${guild.id}`, body, {});
+    return saveGuild(words.notSaved, guild, body);
   };
   return (
     <div className="sheet">

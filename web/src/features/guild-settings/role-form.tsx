@@ -13,6 +13,7 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { ColorField } from "./color-field";
 import { useRank } from "./roles-page";
+import { save } from "./saving";
 import { guildSettingsWords } from "./words";
 
 /** A role's name, colour and permissions. */
@@ -31,10 +32,10 @@ export function RoleForm({ guild, role }: { guild: Guild; role: Role }) {
 
   const submit = () => {
     const path = `/guilds/${guild.id}/roles/${role.id}`;
-    return attempt(words.notSaved, async () => {
-      const answer = await client.api.patch<Role>(path, edit.changes);
-      client.foresee("GUILD_ROLE_UPDATE", { guild_id: guild.id, role: answer });
-    });
+    return save(words.notSaved, path, role, edit.changes, (next) => [
+      "GUILD_ROLE_UPDATE",
+      { guild_id: guild.id, role: next },
+    ]);
   };
   const remove = () =>
     attempt(words.notDeleted, async () => {

@@ -1,21 +1,34 @@
+import { foreseen } from "../../core/deeds";
 import { reason } from "../../core/language/reasons";
+import type { Guild } from "../../core/model/types";
 import { client } from "../../core/start";
 import { toast } from "../../ui/toast";
 
-/** Saves a form: the server's answer is taken in at once. Answers whether it worked; if not, a toast has said why. */
+/** Saves a form and shows its changes at once. Answers whether it worked; if not, they are taken back and a toast says why. */
 export async function save(
   failed: string,
-  event: string,
   path: string,
+  saved: object,
   changes: object,
-  rest: object,
+  event: (value: object) => readonly [string, unknown],
 ): Promise<boolean> {
+  // A picture has no address until the server has stored it.
+  const shown = Object.fromEntries(Object.entries(changes).filter(([key]) => key !== "icon" && key !== "banner"));
   try {
-    const answer = await client.api.patch<object>(path, changes);
-    client.foresee(event, { ...answer, ...rest });
+    await foreseen([event({ ...saved, ...shown })], [event(saved)], async () =>
+      client.foresee(...event(await client.api.patch<object>(path, changes))),
+    );
     return true;
   } catch (error) {
     toast(`${failed}: ${reason(error)}`);
     return false;
   }
+}
+
+/** Saves fields of the community itself. Its event replaces the roles, so they go along. */
+export function saveGuild(failed: string, guild: Guild, changes: object): Promise<boolean> {
+  return save(failed, `/guilds/${guild.id}`, guild, changes, (next) => [
+    "GUILD_UPDATE",
+    { roles: [...client.store.roles(guild.id).values()], ...next },
+  ]);
 }

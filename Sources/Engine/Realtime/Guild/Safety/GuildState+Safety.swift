@@ -90,7 +90,9 @@ extension GuildState {
             case .alert(let channelID):
                 guard channels[channelID] != nil else { continue }
                 logged = .ruleAlerted
-                plan.errands[channelID] = .alert(about: member.userID, Self.alert(rule, request.body))
+                plan.errands[channelID] = .alert(
+                    about: member.userID, in: request.body["channel_id"]?.snowflakeValue, Self.alert(rule, request.body)
+                )
             case .timeOut(let seconds):
                 logged = .ruleTimedOut
                 var changed = member

@@ -1,0 +1,99 @@
+import FluxFuzzing
+import Testing
+
+@testable import FluxCore
+
+@Suite struct RuleFilterTests {
+    private func rule(_ metadata: JSON) throws -> ModerationRule {
+        var reader = BodyReader([
+            "name": "r", "event_type": 1, "trigger_type": 1, "actions": [["type": 1]], "trigger_metadata": metadata,
+        ])
+        let rule = ModerationRule(id: Snowflake(1), guildID: Snowflake(2), creatorID: Snowflake(3), &reader)
+        try reader.finish()
+        return rule
+    }
+
+    private func check(_ metadata: JSON, finds: [String], passes: [String]) throws {
+        let filter = RuleFilter(try rule(metadata))
+        var steps = RuleFilter.stepLimit
+        let found = (finds + passes).filter { filter.match(FoldedText($0), mentions: 0, steps: &steps) != nil }
+        #expect(found == finds)
+    }
+
+    @Test func keywordsPatternsAndLinks() throws {
+        try check(
+            ["keyword_filter": ["cat"]], finds: ["a CAT!", "_cat_", "c\u{200B}at", "ｃＡｔ"],
+            passes: ["catch", "wildcat", ""])
+        try check(["keyword_filter": ["cat*", "*dog"]], finds: ["catch", "hotdog"], passes: ["wildcat", "dogma"])
+        try check(
+            ["keyword_filter": ["the mat", "猫", "Ärger"]], finds: ["the \n mat", "黒猫です", "ÄRGER"],
+            passes: ["the matrix"])
+        try check(
+            ["keyword_filter": ["*cat*"], "allow_list": ["loc*"]], finds: ["education", "location cat"],
+            passes: ["location"])
+        try check(["regex_patterns": ["^[A-CА-Я]\\x21$"]], finds: ["b!", "B!", "ж!"], passes: ["d!", "b!!"])
+        try check(
+            ["block_links": true, "allowed_domains": ["a.example"]],
+            finds: [
+                "HTTP://b.example", "https://aa.example", "https://a.example.test", "https://a.example:1@b.example",
+                "https://b.example/a.example", "[x](https://a.example/)[y](https://b.example)", "https:///b.example",
+            ], passes: ["(https://a.example).", "https://www.A.example:8443/x?y", "b.example"])
+    }
+
+    @Test func theCostIsLinearAndBounded() throws {
+        func cost(_ pattern: String, _ length: Int, limit: Int = RuleFilter.stepLimit) throws -> Int {
+            var steps = limit
+            _ = try TextPattern(pattern).first(in: FoldedText(String(repeating: "a", count: length)), steps: &steps) {
+                _ in true
+            }
+            return limit - steps
+        }
+        #expect(try cost("(a*)*b", 4_000) <= 2 * cost("(a*)*b", 2_000) + 10)
+        #expect(try (10_001...11_000).contains(cost("a{900}b", 4_000, limit: 10_000)))
+    }
+
+    @Test func patternsAgreeWithSwiftsOwn() async throws {
+        var generator = SeededGenerator(seed: 22)
+        func pick(_ choices: String...) -> String { choices.randomElement(using: &generator) ?? "" }
+        func atom() -> String { pick("a", "b", ".", "[ab]", "[^a]", "\\d", "\\W") }
+        func count() -> String { pick("", "", "*", "+", "?", "{2}", "{0,2}", "{2,}", "+?") }
+        // Each piece ends with an atom, because an empty match does not count in a filter.
+        func piece(_ depth: Int) -> String {
+            (depth == 0 ? atom() : "(\(piece(depth - 1))|\(piece(0)))") + count() + atom()
+        }
+        for await round in GivingWay(0..<(FuzzBudget.inputs / 100)) {
+            let source = pick("", "^") + piece(round % 3) + pick("", "$")
+            let (ours, theirs) = (try TextPattern(source), try Regex(source))
+            for length in 0..<9 {
+                let text = (0..<length).map { _ in pick("a", "a", "b", "1", " ") }.joined()
+                var steps = RuleFilter.stepLimit
+                let isFound = ours.first(in: FoldedText(text), steps: &steps) { _ in true } != nil
+                #expect(isFound == text.contains(theirs), "\(source) in '\(text)'")
+            }
+        }
+    }
+
+    @Test func anyRuleIsRefusedOrIsStoredAndRuns() async {
+        var generator = SeededGenerator(seed: 23)
+        let alphabet = Array("aaBİ19 ()[]{}|*+?^$\\.,-:xud\u{200B}".unicodeScalars)
+        func text() -> String {
+            String(
+                String.UnicodeScalarView(
+                    (0...Int.random(in: 0...8, using: &generator)).compactMap { _ in
+                        alphabet.randomElement(using: &generator)
+                    }))
+        }
+        var accepted = 0
+        for await _ in GivingWay(0..<(FuzzBudget.inputs / 10)) {
+            let lists = ["regex_patterns", "keyword_filter", "allow_list"].map {
+                JSONObject.Member(key: $0, value: [.string(text())])
+            }
+            guard let rule = try? rule(.object(JSONObject(lists))) else { continue }
+            accepted += 1
+            #expect(ModerationRule(json: rule.json) == rule)
+            var steps = RuleFilter.stepLimit
+            _ = RuleFilter(rule).match(FoldedText(text()), mentions: 0, steps: &steps)
+        }
+        #expect(accepted > 100)
+    }
+}

@@ -1,0 +1,15 @@
+import { words } from "../../core/language/words";
+import { open } from "../../ui/over";
+import { lazily } from "../../ui/part";
+import { offer } from "../slots/slots";
+import { guildProfileWords } from "./words";
+
+const ProfileDialog = lazily(async () => (await import("./dialog")).ProfileDialog);
+
+offer("guild-menu", ({ guild }) => [
+  {
+    label: words(guildProfileWords).title,
+    icon: "person",
+    run: () => open((close) => <ProfileDialog guild={guild} onClose={close} />),
+  },
+]);

@@ -1,0 +1,156 @@
+import { useState } from "react";
+import { ApiError } from "../../../core/api/api";
+import { reason } from "../../../core/language/reasons";
+import { Permission } from "../../../core/model/permissions";
+import { ChannelType, type Id } from "../../../core/model/types";
+import { client } from "../../../core/start";
+import { Button } from "../../../ui/button";
+import { Dialog } from "../../../ui/dialog";
+import { Field, Select, Switch, TextField } from "../../../ui/field";
+import { useValue } from "../../../ui/value";
+import { useWords } from "../../../ui/words";
+import { DurationSelect } from "./duration-select";
+import { bodyOf, formOf, type List, lines, type Rule } from "./rule";
+import { fieldWords, safetyWords } from "./words";
+
+interface RuleProps {
+  guild: Id;
+  path: string;
+  rule: Partial<Rule>;
+  onClose(): void;
+}
+
+/** Edits a rule, or makes one if it has no id. */
+export function RuleDialog({ guild, path, rule, onClose }: RuleProps) {
+  const words = useWords(safetyWords);
+  const fields = useWords(fieldWords);
+  const channels = useValue(() => client.store.channelsOf(guild), [guild]);
+  const roles = useValue(() => [...client.store.roles(guild).values()].filter(({ id }) => id !== guild), [guild]);
+  const rights = useValue(() => client.store.permissions({ guild }), [guild]);
+  const [form, setForm] = useState(() => formOf(rule));
+  const [fault, setFault] = useState<string>();
+  const [isSaving, setSaving] = useState(false);
+  const change = (part: Partial<typeof form>) => setForm({ ...form, ...part });
+  const hasWords = rule.trigger_type === 1;
+
+  /** The field or the entry that the server refused. */
+  const culprit = (error: unknown) => {
+    const [key, list, index] = (error instanceof ApiError && Object.keys(error.fields)[0]?.split(".")) || [];
+    return key === "name" ? fields.name : lines(form.texts[list as List] ?? "")[Number(index)];
+  };
+  const save = async () => {
+    const body = { ...bodyOf(form), trigger_type: rule.trigger_type };
+    if (body.actions.length === 0) return setFault(words.noAction);
+    setSaving(true);
+    try {
+      await (rule.id ? client.api.patch(`${path}/${rule.id}`, body) : client.api.post(path, body));
+      client.queries.invalidate(path);
+      onClose();
+    } catch (error) {
+      setFault(`${culprit(error) ?? words.notSaved}: ${reason(error)}`);
+      setSaving(false);
+    }
+  };
+  const listField = (list: List, hint = words.lineHint) => (
+    <TextField
+      label={words[list]}
+      hint={hint}
+      value={form.texts[list]}
+      onChange={(text) => change({ texts: { ...form.texts, [list]: text } })}
+      spellCheck={false}
+      dir="auto"
+    />
+  );
+  const exemptions = (key: "exempt_roles" | "exempt_channels", all: readonly { id: Id; name?: string | null }[]) =>
+    all.length > 0 && (
+      <fieldset className="field">
+        <legend>{fields[key]}</legend>
+        <div className="options">
+          {all.map(({ id, name }) => (
+            <Switch
+              key={id}
+              label={name ?? id}
+              checked={form[key].includes(id)}
+              onChange={(isOn) => change({ [key]: isOn ? [...form[key], id] : form[key].filter((one) => one !== id) })}
+            />
+          ))}
+        </div>
+      </fieldset>
+    );
+  return (
+    <Dialog title={hasWords ? words.newWords : words.newMentions} wide isFirm onClose={onClose} onSubmit={save}>
+      <Field
+        label={fields.name}
+        value={form.name}
+        onChange={(name) => change({ name })}
+        maxLength={100}
+        autoComplete="off"
+        dir="auto"
+        data-autofocus
+      />
+      {hasWords ? (
+        listField("keyword_filter", words.keywordHint)
+      ) : (
+        <Field
+          label={words.mentions}
+          type="number"
+          min={0}
+          max={50}
+          value={form.mentions}
+          onChange={(count) => change({ mentions: Number(count) })}
+        />
+      )}
+      <div className="options">
+        <Switch label={fields.enabled} checked={form.enabled} onChange={(enabled) => change({ enabled })} />
+        {hasWords && <Switch label={words.links} checked={form.links} onChange={(links) => change({ links })} />}
+        <Switch label={words.block} checked={form.blocks} onChange={(blocks) => change({ blocks })} />
+      </div>
+      {form.links && listField("allowed_domains")}
+      {form.blocks && (
+        <Field
+          label={words.explanation}
+          value={form.explanation}
+          onChange={(explanation) => change({ explanation })}
+          maxLength={150}
+          dir="auto"
+        />
+      )}
+      <Select
+        label={words.alert}
+        value={form.alert}
+        onChange={(alert) => change({ alert })}
+        options={[
+          { value: "", label: words.off },
+          ...channels
+            .filter(({ type }) => type !== ChannelType.category)
+            .map(({ id, name }) => ({ value: id, label: `#${name}` })),
+        ]}
+      />
+      {Boolean(rights & Permission.timeOutMembers) && (
+        <DurationSelect
+          label={words.timeOut}
+          seconds={form.timeOut}
+          choices={[60, 600, 3600, 86_400]}
+          onChange={(timeOut) => change({ timeOut })}
+        />
+      )}
+      <details className="rule-more">
+        <summary>{words.advanced}</summary>
+        {hasWords && listField("regex_patterns")}
+        {hasWords && listField("allow_list")}
+        {exemptions("exempt_roles", roles)}
+        {exemptions("exempt_channels", channels)}
+      </details>
+      {fault && (
+        <p role="alert" className="danger">
+          {fault}
+        </p>
+      )}
+      <div className="answers">
+        <Button submit busy={isSaving}>
+          {words.save}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}

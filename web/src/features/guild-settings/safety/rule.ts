@@ -1,0 +1,76 @@
+import type { Id } from "../../../core/model/types";
+
+const lists = ["keyword_filter", "regex_patterns", "allow_list", "allowed_domains"] as const;
+export type List = (typeof lists)[number];
+
+/** An auto-moderation rule. */
+export interface Rule {
+  id: Id;
+  name: string;
+  enabled: boolean;
+  /** 1: words and links; 5: mentions. */
+  trigger_type: 1 | 5;
+  trigger_metadata: Partial<Record<List, string[]>> & { block_links?: boolean; mention_total_limit?: number };
+  actions: { type: number; metadata: { custom_message?: string; channel_id?: Id; duration_seconds?: number } }[];
+  exempt_roles: Id[];
+  exempt_channels: Id[];
+}
+
+export function lines(text: string): string[] {
+  return text
+    .split("\n")
+    .map((line) => line.trim())
+    .filter(Boolean);
+}
+
+/** The values of a rule's form. A new rule is active and blocks. */
+export function formOf({
+  name = "",
+  enabled = true,
+  trigger_metadata: metadata = {},
+  actions,
+  exempt_roles = [],
+  exempt_channels = [],
+}: Partial<Rule>) {
+  const [block, alert, timeOut] = [1, 2, 3].map((type) => actions?.find((action) => action.type === type)?.metadata);
+  return {
+    name,
+    enabled,
+    exempt_roles,
+    exempt_channels,
+    texts: Object.fromEntries(lists.map((list) => [list, metadata[list]?.join("\n") ?? ""])) as Record<List, string>,
+    links: metadata.block_links ?? false,
+    mentions: metadata.mention_total_limit ?? 10,
+    blocks: !actions || Boolean(block),
+    explanation: block?.custom_message ?? "",
+    alert: alert?.channel_id ?? "",
+    timeOut: timeOut?.duration_seconds ?? 0,
+  };
+}
+
+/** The request for a form. The server passes over the metadata of the other trigger. */
+export function bodyOf({
+  texts,
+  links,
+  mentions,
+  blocks,
+  explanation,
+  alert,
+  timeOut,
+  ...plain
+}: ReturnType<typeof formOf>) {
+  return {
+    ...plain,
+    event_type: 1,
+    trigger_metadata: {
+      ...Object.fromEntries(lists.map((list) => [list, lines(texts[list])])),
+      block_links: links,
+      mention_total_limit: mentions,
+    },
+    actions: [
+      blocks && { type: 1, metadata: { custom_message: explanation } },
+      alert && { type: 2, metadata: { channel_id: alert } },
+      timeOut && { type: 3, metadata: { duration_seconds: timeOut } },
+    ].filter(Boolean),
+  };
+}
