@@ -30,6 +30,12 @@ public struct BackupStore: Sendable {
         try await database.run(Statement(Self.release)).first?.bool(0) == true
     }
 
+    /// The directory or bucket in which a node kept its files when it last ran.
+    public func placeOfFiles(of node: UInt16) async throws(StoreError) -> String? {
+        guard schema >= Self.copiesStep else { return nil }
+        return try await database.run(Statement(Self.place, [.int(node)])).first?.text(0)
+    }
+
     /// The names of the members that have not told a node of their files yet.
     public func peersYetToOffer(to node: UInt16) async throws(StoreError) -> [String] {
         guard schema >= Self.copiesStep else { return [] }
@@ -65,6 +71,7 @@ public struct BackupStore: Sendable {
     private static let begin = PreparedQuery("backup.begin", "SELECT pg_try_advisory_lock(\(backupLock))")
     private static let hold = PreparedQuery("backup.hold", "SELECT pg_advisory_lock(\(removalLock))")
     private static let release = PreparedQuery("backup.release", "SELECT pg_advisory_unlock(\(removalLock))")
+    private static let place = PreparedQuery("backup.place", "SELECT place FROM file_stores WHERE node = $1", [.int2])
     private static let analyse = PreparedQuery("backup.analyse", "ANALYZE")
 
     private static let silentPeers = PreparedQuery(

@@ -49,6 +49,7 @@ struct Backup {
                 throw CommandFailure(.wrongCluster, "the database is not this node's: is database.url right?")
             }
             let store = BackupStore(database, schema: survey.schema)
+            try requireFiles(at: await store.placeOfFiles(of: identity.node.rawValue))
             guard try await store.holdFiles() else { throw CommandFailure(.unavailable, "another backup is running") }
             try await DumpPrograms(url: url, serverVersion: survey.serverVersion).dump(to: folder.path(of: .database))
             let storage = try installation.storage()
@@ -65,6 +66,18 @@ struct Backup {
             try folder.seal(files: files)
             return manifest
         }
+    }
+
+    /// A command that lacks the node's options would otherwise copy an empty directory and report success.
+    private func requireFiles(at used: String?) throws(CommandFailure) {
+        let storage = installation.configuration.storage
+        let place = storage.place(dataDirectory: installation.dataDirectory)
+        let places = Set([place, used ?? place].map { URL(fileURLWithPath: $0).resolvingSymlinksInPath().path })
+        if places.count == 1, storage.kind == .s3 || FileManager.default.fileExists(atPath: place) { return }
+        throw CommandFailure(
+            .configuration,
+            "the node's files (\(used ?? "place unknown")) are not in \(place); use the node's configuration and working directory"
+        )
     }
 
     /// The configuration without the places of the data, so that a restored copy cannot write into the original.

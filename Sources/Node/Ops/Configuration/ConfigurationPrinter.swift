@@ -89,7 +89,8 @@ public enum ConfigurationPrinter {
         let plain =
             !text.isEmpty && text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || " ._-/:%".contains($0)) }
         let isAmbiguous =
-            text.first == "-" || text.first == " " || text.last == " " || text.last == ":" || text.contains(": ")
+            text.first == "-" || text.first == ":" || text.first == " " || text.last == " " || text.last == ":"
+            || text.contains(": ")
         if plain, !isAmbiguous, !text.hasPrefix("%") { return text }
         let escaped = text.map { character in
             switch character {

@@ -76,7 +76,7 @@ struct SetupQuestions {
 
     private mutating func useDatabase(_ url: String) async throws {
         guard url.hasPrefix("postgres://") || url.hasPrefix("postgresql://") else {
-            throw CommandFailure(.usage, "expected postgres://USER:PASSWORD@HOST/DATABASE")
+            throw CommandFailure(.usage, "expected postgres:// and then USER:PASSWORD@HOST/DATABASE")
         }
         let own = try installation.identity()?.cluster.bytes
         try await installation.withDatabase(at: url) { database in
