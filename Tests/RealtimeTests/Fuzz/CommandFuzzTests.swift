@@ -260,6 +260,10 @@ import Testing
             .history(.around(MessageID(9)), limit: 50),
             .removeReaction(MessageID(5), Emoji(id: EmojiID(4), name: "x", animated: true), UserID(3)),
             .pins(before: Timestamp(milliseconds: 5), limit: 5, legacy: false), .events(after: 5, limit: 9, epoch: 3),
+            .onBehalf(
+                WebhookSender(face: WebhookFace(name: "w"), interaction: ["a": 1]),
+                .edit(MessageID(5), attachments: [file])),
+            .voters(MessageID(5), answer: 2, after: UserID(3), limit: 25), .expunge(MessageID(5), file: file.id),
         ] {
             add(ChannelCommand(caller: caller, operation: operation, body: ["content": "c"]))
         }
