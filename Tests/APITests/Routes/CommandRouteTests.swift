@@ -139,7 +139,7 @@ import Testing
     @Test func conversationsAreNoGuildChannels() async throws {
         try await TestNode.run { node in
             for (method, path) in [
-                ("PATCH", "/channels/50"), ("PUT", "/channels/50/permissions/1"), ("POST", "/channels/50/invites"),
+                ("PUT", "/channels/50/permissions/1"), ("POST", "/channels/50/invites"),
             ] {
                 let answer = try await node.client.send(method, "/api/v10" + path, json: "{}")
                 #expect(answer.status == 403)

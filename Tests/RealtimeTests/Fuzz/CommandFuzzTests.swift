@@ -263,6 +263,7 @@ import Testing
             .onBehalf(
                 WebhookSender(face: WebhookFace(name: "w"), interaction: ["a": 1]),
                 .edit(MessageID(5), attachments: [file])),
+            .changeGroup(.edit), .changeGroup(.add(UserID(3))), .changeGroup(.remove(UserID(3))),
             .voters(MessageID(5), answer: 2, after: UserID(3), limit: 25), .expunge(MessageID(5), file: file.id),
         ] {
             add(ChannelCommand(caller: caller, operation: operation, body: ["content": "c"]))

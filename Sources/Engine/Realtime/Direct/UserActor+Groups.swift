@@ -53,6 +53,30 @@ extension UserActor {
         return others.compactMap { known[$0] }
     }
 
+    func isGroup(_ channelID: ChannelID) async throws(APIError) -> Bool {
+        if let known = directs[channelID] { return known.kind == .groupDirectMessage }
+        guard let stored = try? await services.channelReads.batch([channelID]) else { throw .notCommitted }
+        return stored[channelID]?.kind == .groupDirectMessage
+    }
+
+    /// Call it outside of a turn, because the group waits for this actor to take its notice.
+    func leaveGroup(_ channelID: ChannelID, _ command: UserCommand) async throws -> CommandReply {
+        try await services.channel(channelID).perform(
+            ChannelCommand(
+                caller: command.caller, idempotencyKey: command.idempotencyKey, operation: .changeGroup(.remove(userID))
+            ))
+    }
+
+    /// Leaves every group, so that none stays with an owner who is gone.
+    func leaveGroups(_ command: UserCommand) async throws {
+        guard let list = try? await services.directMessages.list(of: userID, closed: true) else {
+            throw APIError.notCommitted
+        }
+        for direct in list where direct.channel.kind == .groupDirectMessage {
+            _ = try await leaveGroup(direct.channel.id, command)
+        }
+    }
+
     /// Brings the user's list and sessions to the stored state of a group. Notices may thus come late or in any order.
     func take(_ entry: Snowflake, group channelID: ChannelID) async throws {
         guard var group = try await services.channelReads.batch([channelID])[channelID],

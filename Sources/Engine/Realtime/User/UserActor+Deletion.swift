@@ -11,6 +11,7 @@ extension UserActor {
 
     func deleteAccount(_ command: UserCommand) async throws -> CommandReply {
         guard !user.isBot else { throw APIError.onlyPeople }
+        try await leaveGroups(command)
         guard await turns.enter() else { throw APIError.notCommitted }
         defer { turns.leave() }
         if let reply = try await replyToEarlierTry(of: command) { return reply }

@@ -13,5 +13,22 @@ struct DirectMessageRoutes {
         routes.add(.post, "/users/@me/channels", access: .user) { call in
             try await services.perform(.openDirectMessage, call, body: call.json())
         }
+        let recipient = "/channels/{channel}/recipients/{user}"
+        routes.add(.put, recipient, access: .person, limit: .guildChange) { call in
+            _ = try await services.channelReply(.changeGroup(.add(call.userID())), on: call.id("channel"), call)
+            return .noContent
+        }
+        routes.add(.delete, recipient, access: .person, limit: .guildChange) { call in
+            _ = try await services.channelReply(.changeGroup(.remove(call.userID())), on: call.id("channel"), call)
+            return .noContent
+        }
+    }
+}
+
+extension Services {
+    /// `PATCH /channels/{channel}` outside of guilds.
+    func editGroup(_ channel: ChannelID, _ call: Call) async throws -> Answer {
+        let body = try await images.replaceImages(in: call.json(limit: ImageStore.bodyLimit), keys: ["icon"])
+        return try await perform(.changeGroup(.edit), on: channel, call, body: body)
     }
 }
