@@ -1,0 +1,92 @@
+import { useState } from "react";
+import { reason } from "../../core/language/reasons";
+import { language } from "../../core/language/words";
+import type { Id } from "../../core/model/types";
+import { client } from "../../core/start";
+import { Button } from "../../ui/button";
+import { Dialog } from "../../ui/dialog";
+import { Field, Select, Switch } from "../../ui/field";
+import { toast } from "../../ui/toast";
+import { useWords } from "../../ui/words";
+import { pollWords } from "./words";
+
+const answerNumbers = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
+const durations = [1, 4, 8, 24, 72, 168, 336];
+
+function lasting(hours: number): string {
+  const [count, unit] = hours < 24 ? [hours, "hour"] : [hours / 24, "day"];
+  return count.toLocaleString(language.get(), { style: "unit", unit, unitDisplay: "long" });
+}
+
+/** The form for a poll. A further field appears when the last one is filled in; empty ones are left out. */
+export function NewPoll({ channel, onClose }: { channel: Id; onClose(): void }) {
+  const words = useWords(pollWords);
+  const [question, setQuestion] = useState("");
+  const [texts, setTexts] = useState<Record<number, string>>({});
+  const [hours, setHours] = useState("24");
+  const [allowsSeveral, setAllowsSeveral] = useState(false);
+  const [state, setState] = useState<"new" | "tried" | "busy">("new");
+  // A second try after a lost answer must not post the poll twice.
+  const [nonce] = useState(() => crypto.getRandomValues(new Uint32Array(2)).join(""));
+  const answers = Object.values(texts).filter((text) => text.trim());
+  const shown = answerNumbers.filter((number) => number <= 2 || number - 1 in texts);
+  const lacking = state !== "new" && answers.length < 2 && shown.find((number) => !texts[number]?.trim());
+  const send = async () => {
+    if (state === "busy") return;
+    if (!question.trim() || answers.length < 2) return setState("tried");
+    setState("busy");
+    const poll = {
+      question: { text: question },
+      answers: answers.map((text) => ({ poll_media: { text } })),
+      duration: Number(hours),
+      allow_multiselect: allowsSeveral,
+    };
+    try {
+      await client.api.post(`/channels/${channel}/messages`, { poll, nonce, enforce_nonce: true });
+      onClose();
+    } catch (error) {
+      toast(`${words.notSent}: ${reason(error)}`);
+      setState("tried");
+    }
+  };
+  return (
+    <Dialog title={words.start} onClose={onClose} onSubmit={send} isFirm>
+      <Field
+        label={words.question}
+        error={state !== "new" && !question.trim() ? words.questionMissing : undefined}
+        value={question}
+        onChange={setQuestion}
+        maxLength={300}
+        autoComplete="off"
+        dir="auto"
+        data-autofocus
+      />
+      {shown.map((number) => (
+        <Field
+          key={number}
+          label={words.answer(number)}
+          error={number === lacking ? words.answersMissing : undefined}
+          value={texts[number] ?? ""}
+          onChange={(text) => setTexts({ ...texts, [number]: text })}
+          maxLength={55}
+          autoComplete="off"
+          dir="auto"
+        />
+      ))}
+      <Select
+        label={words.duration}
+        value={hours}
+        onChange={setHours}
+        options={durations.map((one) => ({ value: String(one), label: lasting(one) }))}
+      />
+      <div className="options">
+        <Switch label={words.several} checked={allowsSeveral} onChange={setAllowsSeveral} />
+      </div>
+      <div className="answers">
+        <Button submit busy={state === "busy"}>
+          {words.send}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,111 @@
+import { useRef, useState } from "react";
+import { ago, now } from "../../core/language/times";
+import type { Id, Message } from "../../core/model/types";
+import { client } from "../../core/start";
+import { Ask } from "../../ui/dialog";
+import { Icon } from "../../ui/icon";
+import { open } from "../../ui/over";
+import { useQuery } from "../../ui/query";
+import { attempt } from "../../ui/toast";
+import { useValue } from "../../ui/value";
+import { useWords } from "../../ui/words";
+import { Glyph } from "../emoji/glyph";
+import { heard } from "./heard";
+import { pressed, tally } from "./tally";
+import { Voters } from "./voters";
+import { pollWords } from "./words";
+
+/** A message's poll. A press on an answer gives the vote or takes it back. */
+export function PollView({ message, guild }: { message: Message; guild: Id | undefined }) {
+  const words = useWords(pollWords);
+  const { id, poll, channel_id: channel } = message;
+  const path = `/channels/${channel}/polls/${id}`;
+  const fetched = useQuery(`poll/${id}`, (signal) =>
+    client.api.get<Message>(`/channels/${channel}/messages/${id}`, {}, signal),
+  );
+  const events = useValue(() => heard.get().get(id), [id]);
+  const isAuthor = useValue(() => client.store.me.get()?.id === message.author.id, [message.author.id]);
+  const time = useValue(() => now.get(), []);
+  const answers = poll ? tally(poll, fetched.data?.poll?.results, events) : [];
+  const [own, choose] = useChoice(
+    path,
+    answers.filter(({ isOwn }) => isOwn).map((answer) => answer.id),
+  );
+  if (!poll) return null;
+
+  const expiry = Date.parse(poll.expiry ?? "");
+  const isClosed = poll.results?.is_finalized || expiry <= time;
+  const total = answers.reduce((sum, { count }) => sum + count, 0);
+  const hint = poll.allow_multiselect ? words.chooseSeveral : words.chooseOne;
+  const showVoters = () => open((close) => <Voters path={path} answers={answers} guild={guild} onClose={close} />);
+  const end = () =>
+    open((close) => (
+      <Ask
+        title={words.end}
+        answer={words.end}
+        onClose={close}
+        onAnswer={() => attempt(words.notEnded, () => client.api.post(`${path}/expire`))}
+      >
+        <p>{words.endText}</p>
+      </Ask>
+    ));
+  return (
+    <fieldset className="poll">
+      <legend dir="auto">{poll.question.text}</legend>
+      <small>{isClosed ? words.closed : hint}</small>
+      {answers.map(({ id: answer, text, emoji, count }) => (
+        <button
+          key={answer}
+          type="button"
+          className="poll-answer"
+          aria-pressed={own.includes(answer)}
+          disabled={isClosed}
+          style={{ backgroundSize: `${(100 * count) / (total || 1)}% 3px` }}
+          onClick={() => choose(pressed(own, answer, poll.allow_multiselect))}
+        >
+          {emoji && <Glyph emoji={emoji.id ? `${emoji.name || "emoji"}:${emoji.id}` : (emoji.name ?? "")} />}
+          <span className="poll-text" dir="auto">
+            {text}
+          </span>
+          {own.includes(answer) && <Icon name="check" />}
+          <small>{words.votes(count)}</small>
+        </button>
+      ))}
+      <div className="poll-foot">
+        <small>
+          {words.votes(total)}
+          {!isClosed && poll.expiry && ` · ${words.ends(ago(expiry))}`}
+        </small>
+        {total > 0 && (
+          <button type="button" className="link" onClick={showVoters}>
+            {words.voters}
+          </button>
+        )}
+        {isAuthor && !isClosed && (
+          <button type="button" className="link" onClick={end}>
+            {words.end}
+          </button>
+        )}
+      </div>
+    </fieldset>
+  );
+}
+
+/** The person's choice, shown at once and until the server confirms it. Votes go one after another, so the last press counts. */
+function useChoice(path: string, confirmed: readonly number[]) {
+  const words = useWords(pollWords);
+  const [wanted, setWanted] = useState<{ answers: readonly number[]; isSent: boolean }>();
+  const queue = useRef(Promise.resolve());
+  if (wanted?.isSent && String([...wanted.answers].sort()) === String([...confirmed].sort())) setWanted(undefined);
+  const choose = (answers: readonly number[]) => {
+    setWanted({ answers, isSent: false });
+    queue.current = queue.current.then(async () => {
+      const isSent = await attempt(words.notVoted, () =>
+        client.api.put(`${path}/answers/@me`, { answer_ids: answers }),
+      );
+      const next = isSent ? { answers, isSent } : undefined;
+      setWanted((latest) => (latest?.answers === answers ? next : latest));
+    });
+  };
+  return [wanted?.answers ?? confirmed, choose] as const;
+}

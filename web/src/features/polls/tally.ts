@@ -1,0 +1,34 @@
+import type { Id } from "../../core/model/types";
+
+export interface Poll {
+  question: { text: string };
+  answers: { answer_id: number; poll_media: { text: string; emoji?: { id?: Id | null; name?: string | null } } }[];
+  expiry: string | null;
+  allow_multiselect: boolean;
+  results?: { is_finalized: boolean; answer_counts: { id: number; count: number; me_voted: boolean }[] };
+}
+
+declare module "../../core/model/types" {
+  interface Message {
+    poll?: Poll;
+  }
+}
+
+/** The latest events about a poll, by answer. `isOwn` is missing until one of the person's own votes was heard. */
+export type Heard = Readonly<Record<number, { count: number; isOwn?: boolean }>>;
+
+/** The answers with their votes. Events win over fetched results, which may have been read before them. Final counts win over both. */
+export function tally(poll: Poll, fetched: Poll["results"], heard: Heard = {}) {
+  const find = (results: Poll["results"], answer: number) => results?.answer_counts.find(({ id }) => id === answer);
+  return poll.answers.map(({ answer_id: id, poll_media: media }) => {
+    const stored = find(fetched ?? poll.results, id);
+    const latest = poll.results?.is_finalized ? find(poll.results, id) : (heard[id] ?? stored);
+    return { ...media, id, count: latest?.count ?? 0, isOwn: heard[id]?.isOwn ?? stored?.me_voted ?? false };
+  });
+}
+
+/** The person's choice after a press on an answer. */
+export function pressed(own: readonly number[], answer: number, allowsSeveral: boolean): number[] {
+  if (own.includes(answer)) return own.filter((id) => id !== answer);
+  return allowsSeveral ? [...own, answer] : [answer];
+}

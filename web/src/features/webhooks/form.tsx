@@ -1,0 +1,89 @@
+import { useState } from "react";
+import { reason } from "../../core/language/reasons";
+import { Permission } from "../../core/model/permissions";
+import { ChannelType, type Id } from "../../core/model/types";
+import { client } from "../../core/start";
+import { Button } from "../../ui/button";
+import { Dialog } from "../../ui/dialog";
+import { Face } from "../../ui/face";
+import { Field, Select } from "../../ui/field";
+import { PictureField } from "../../ui/picture-field";
+import { useWords } from "../../ui/words";
+import { faceOf, type Webhook } from "./webhook";
+import { webhookWords } from "./words";
+
+const homes: readonly number[] = [ChannelType.text, ChannelType.news, ChannelType.voice];
+
+function channelChoices(guild: Id) {
+  return client.store
+    .channelsOf(guild)
+    .filter(
+      ({ id, type }) => homes.includes(type) && client.store.permissions({ channel: id }) & Permission.manageWebhooks,
+    )
+    .map(({ id, name }) => ({ value: id, label: `#${name}` }));
+}
+
+/** Makes a webhook, or changes one. */
+export function WebhookForm({ guild, webhook, onClose }: { guild: Id; webhook: Webhook | undefined; onClose(): void }) {
+  const words = useWords(webhookWords);
+  const [channels] = useState(() => channelChoices(guild));
+  const [name, setName] = useState(webhook?.name ?? "");
+  const [channel, setChannel] = useState(webhook?.channel_id ?? channels[0]?.value ?? "");
+  const [avatar, setAvatar] = useState<string | null>();
+  const [error, setError] = useState<string>();
+  const [busy, setBusy] = useState(false);
+  const keepsPicture = avatar === undefined && webhook?.avatar;
+  const save = async () => {
+    if (busy) return;
+    if (!name.trim()) return setError(words.nameMissing);
+    setBusy(true);
+    try {
+      if (webhook) await client.api.patch(`/webhooks/${webhook.id}`, { name, avatar, channel_id: channel });
+      else await client.api.post(`/channels/${channel}/webhooks`, { name, avatar });
+      onClose();
+    } catch (problem) {
+      setError(`${words.notSaved}: ${reason(problem)}`);
+      setBusy(false);
+    }
+  };
+  return (
+    <Dialog title={webhook ? words.edit(webhook.name) : words.make} onClose={onClose} onSubmit={save}>
+      <Field
+        label={words.name}
+        error={error}
+        value={name}
+        onChange={setName}
+        maxLength={80}
+        autoComplete="off"
+        dir="auto"
+        data-autofocus
+      />
+      <Select label={words.channel} value={channel} onChange={setChannel} options={channels} />
+      <PictureField
+        label={words.picture}
+        width={256}
+        height={256}
+        isRound
+        hasPicture={Boolean(avatar || keepsPicture)}
+        onChange={setAvatar}
+      >
+        {avatar && <img className="webhook-picture" src={avatar} alt="" />}
+        {keepsPicture && <Face user={faceOf(webhook)} />}
+      </PictureField>
+      {webhook && (
+        <Field
+          label={words.address}
+          hint={words.addressHint}
+          value={webhook.url}
+          readOnly
+          onFocus={(event) => event.target.select()}
+        />
+      )}
+      <div className="answers">
+        <Button submit busy={busy}>
+          {words.save}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,51 @@
+import { table } from "../../core/language/words";
+
+export const webhookWords = table(
+  {
+    about:
+      "A webhook is an address at which another service posts into a channel. Use it wherever a Discord webhook is asked for.",
+    none: "There are no webhooks yet.",
+    notLoaded: "The webhooks could not be loaded",
+    make: "Make a webhook",
+    name: "Name",
+    nameMissing: "Give it a name.",
+    channel: "Channel",
+    picture: "Picture",
+    save: "Save",
+    notSaved: "The webhook was not saved",
+    address: "Address",
+    addressHint: "Anybody who knows it can post here. Add /github for GitHub, or /slack for Slack's format.",
+    copy: (name: string) => `Copy the address of ${name}`,
+    copied: "The address is copied",
+    edit: (name: string) => `Change ${name}`,
+    remove: (name: string) => `Delete ${name}`,
+    removeAnswer: "Delete the webhook",
+    removeText: "Its address stops working. Its messages stay.",
+    notRemoved: "The webhook was not deleted",
+    madeBy: (name: string) => `made by ${name}`,
+  },
+  {
+    about:
+      "Ein Webhook ist eine Adresse, über die ein anderer Dienst in einen Kanal schreibt. Sie passt überall, wo nach einem Discord-Webhook gefragt wird.",
+    none: "Es gibt noch keine Webhooks.",
+    notLoaded: "Die Webhooks konnten nicht geladen werden",
+    make: "Webhook anlegen",
+    name: "Name",
+    nameMissing: "Gib ihm einen Namen.",
+    channel: "Kanal",
+    picture: "Bild",
+    save: "Speichern",
+    notSaved: "Der Webhook wurde nicht gespeichert",
+    address: "Adresse",
+    addressHint:
+      "Wer sie kennt, kann hier schreiben. Hänge /github für GitHub an oder /slack für das Format von Slack.",
+    copy: (name) => `Adresse von ${name} kopieren`,
+    copied: "Die Adresse ist kopiert",
+    edit: (name) => `${name} ändern`,
+    remove: (name) => `${name} löschen`,
+    removeAnswer: "Webhook löschen",
+    removeText: "Seine Adresse gilt dann nicht mehr. Seine Nachrichten bleiben.",
+    notRemoved: "Der Webhook wurde nicht gelöscht",
+    madeBy: (name) => `angelegt von ${name}`,
+  },
+);
