@@ -1,4 +1,8 @@
-# Prometheus: what a node serves at /metrics on its admin port. See docs/operations.md for the metrics and what to watch.
+# Prometheus: list every node's admin port. See docs/monitoring.md.
+global:
+  evaluation_interval: 15s
+rule_files:
+  - alerts.yml
 scrape_configs:
   - job_name: flux
     scrape_interval: 5s

@@ -1,0 +1,88 @@
+"""The alert rules and the Grafana board of cluster-config, with a real Prometheus."""
+import json
+import re
+import subprocess
+
+import httpx
+import pytest
+import yaml
+
+from client import Client, until
+from nodes import ROOT, free_port
+
+FOLDER = ROOT / "cluster-config"
+RULES = yaml.safe_load((FOLDER / "alerts.yml").read_text())["groups"][0]["rules"]
+QUERIES = [target["expr"] for panel in json.loads((FOLDER / "grafana.json").read_text())["panels"] for target in panel.get("targets", [])]
+
+# A name, more labels, and the values of a healthy node and of one where everything is wrong, in promtool's notation.
+SERIES = [
+    ("up", "", "1x20", "0x20"),
+    ("flux_ready", "", "1x20", "0x20"),
+    ("process_start_time_seconds", "", "1x10 2x10", "1+1x20"),
+    ("flux_slots_owned", "", "1024x20", "683x20"),
+    ("flux_lane_oldest_seconds", "", "0.01x20", "5x20"),
+    ("flux_lane_voids_total", "", "3x20", "0+1x20"),
+    *((f"flux_{name}_seconds_bucket", f'le="{bound}"', "0+9x20", wrong) for name in ("lane_commit", "event_loop_lag")
+      for bound, wrong in (("0.01", "0x20"), ("1", "0+9x20"), ("+Inf", "0+9x20"))),
+    ("flux_http_requests_total", 'status="2xx"', "0+99x20", "0+9x20"),
+    ("flux_http_requests_total", 'status="5xx"', "0+1x20", "0+1x20"),
+    ("process_open_fds", "", "100x20", "900x20"),
+    ("process_max_fds", "", "1000x20", "1000x20"),
+    ("flux_file_room_bytes", "", "9000000000x20", "0x20"),
+    ("flux_search_lag_seconds", "", "1x20", "900x20"),
+    ("flux_pushes_total", 'outcome="sent"', "0+9x20", "0x20"),
+    ("flux_pushes_total", 'outcome="failed"', "0+9x20", "0+9x20"),
+]
+
+
+def test_every_metric_that_is_used_exists(cluster):
+    served = set(re.findall(r"^\w+", "".join(node.get("/metrics") for node in cluster.nodes), re.M))
+    used = set(re.findall(r"\b(?:flux|process)_\w+", " ".join(QUERIES + [rule["expr"] for rule in RULES])))
+    assert used - served == set()
+
+
+@pytest.mark.long
+def test_each_alert_fires_on_its_fault_only(tmp_path):
+    def case(column, firing):
+        return {
+            "interval": "1m",
+            "input_series": [{"series": f'{row[0]}{{job="flux",instance="a",{row[1]}}}', "values": row[column]} for row in SERIES],
+            "promql_expr_test": [{"expr": 'count by (alertname) (ALERTS{alertstate="firing"})', "eval_time": "20m",
+                                  "exp_samples": [{"labels": f'{{alertname="{rule["alert"]}"}}', "value": 1} for rule in firing]}],
+        }
+
+    tests = tmp_path / "tests.yml"
+    tests.write_text(yaml.dump({"rule_files": [str(FOLDER / "alerts.yml")], "tests": [case(2, []), case(3, RULES)]}))
+    subprocess.run(["promtool", "check", "config", FOLDER / "prometheus.yml"], check=True)
+    subprocess.run(["promtool", "test", "rules", tests], check=True)
+
+
+@pytest.mark.long
+def test_prometheus_fills_the_board_and_notices_a_death(own_cluster):
+    cluster, address = own_cluster(3), f"127.0.0.1:{free_port()}"
+    ada = Client(cluster.nodes[0].url).register()
+    guild = ada.post("/guilds", {"name": "Club"})["id"]
+    ada.send(ada.get(f"/guilds/{guild}/channels")[0]["id"], "hello")
+    settings = yaml.safe_load((FOLDER / "prometheus.yml").read_text())
+    settings.update({"global": {"evaluation_interval": "1s"}, "rule_files": [str(FOLDER / "alerts.yml")]})
+    settings["scrape_configs"][0].update(scrape_interval="1s", static_configs=[{"targets": [node.admin_url[7:] for node in cluster.nodes]}])
+    (cluster.home / "prometheus.yml").write_text(yaml.dump(settings))
+    server = subprocess.Popen(["prometheus", f"--config.file={cluster.home}/prometheus.yml", f"--web.listen-address={address}",
+                               f"--storage.tsdb.path={cluster.home}/prometheus"])
+    http = httpx.Client(transport=httpx.HTTPTransport(retries=8))
+
+    def ask(query):
+        answer = http.get(f"http://{address}/api/v1/query", params={"query": query})
+        assert answer.status_code in (200, 503), answer.text
+        return answer.is_success and answer.json()["data"]["result"]
+
+    try:
+        until(lambda: ask("count(count_over_time(flux_ready[1m]) > 2) == 3"))
+        assert [query for query in QUERIES if not ask(query.replace("$node", ".+").replace("$__rate_interval", "1m"))] == []
+        until(lambda: not ask('ALERTS{severity="critical"}'))
+        cluster.nodes[2].process.kill()
+        [alert] = until(lambda: ask('ALERTS{alertname="FluxNodeDown"}'))
+        assert alert["metric"]["instance"] == cluster.nodes[2].admin_url[7:]
+    finally:
+        server.terminate()
+        server.wait()

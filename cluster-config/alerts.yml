@@ -1,0 +1,84 @@
+# Alert rules for Prometheus. They expect the job name "flux". See docs/monitoring.md.
+groups:
+  - name: flux
+    rules:
+      - alert: FluxNodeDown
+        expr: up{job="flux"} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer. Read its log."
+      - alert: FluxNodeNotReady
+        expr: flux_ready == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} takes no traffic. Its /readyz gives the reason."
+      - alert: FluxNodeRestarts
+        expr: changes(process_start_time_seconds{job="flux"}[30m]) > 3
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps restarting. Read its log."
+      - alert: FluxSlotsWithoutOwner
+        expr: sum by (job) (flux_slots_owned) < 1024
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Some guilds and users have no node. Run flux node ls."
+      - alert: FluxPostgresBehind
+        expr: max by (instance) (flux_lane_oldest_seconds) > 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Writes of {{ $labels.instance }} wait for Postgres. Check its disk and connections."
+      - alert: FluxWritesFail
+        expr: sum by (instance) (increase(flux_lane_voids_total[10m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has taken back messages that it could not store. Read its log."
+      - alert: FluxSlowCommits
+        expr: histogram_quantile(0.99, sum by (instance, le) (rate(flux_lane_commit_seconds_bucket[5m]))) > 0.25
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Commits of {{ $labels.instance }} are slow. Check the disk of Postgres."
+      - alert: FluxProcessorBusy
+        expr: histogram_quantile(0.99, sum by (instance, le) (rate(flux_event_loop_lag_seconds_bucket[5m]))) > 0.05
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} lacks processor time. Add cores or a node."
+      - alert: FluxServerErrors
+        expr: >-
+          sum by (instance) (rate(flux_http_requests_total{status="5xx"}[5m]))
+          / sum by (instance) (rate(flux_http_requests_total[5m])) > 0.05
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} fails more than 5 % of its requests. Read its log."
+      - alert: FluxFewDescriptors
+        expr: process_open_fds{job="flux"} / process_max_fds > 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} will soon refuse connections. Raise LimitNOFILE."
+      - alert: FluxDiskFull
+        expr: flux_file_room_bytes < 100 * 1024 * 1024
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has under 100 MiB left for uploads. Free space, or run flux admin file clean."
+      - alert: FluxSearchBehind
+        expr: max by (job) (flux_search_lag_seconds) > 300
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "New messages cannot be found yet. Check the load on Postgres."
+      - alert: FluxPushFails
+        expr: >-
+          sum by (job) (increase(flux_pushes_total{outcome=~"failed|refused|dropped"}[1h])) > 20
+          unless sum by (job) (increase(flux_pushes_total{outcome="sent"}[1h])) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "No push has arrived for an hour. flux admin log-level debug shows why."
