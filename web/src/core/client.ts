@@ -51,7 +51,9 @@ export interface Client {
   readonly upgrade: Value<(() => void) | null>;
 
   register(account: { username: string; password: string; global_name?: string; invite?: string }): Promise<void>;
-  logIn(account: { login: string; password: string }): Promise<void>;
+  logIn(account: { login: string; password: string }): Promise<{ ticket?: string }>;
+  /** Posts a step that needs no login. An answer that grants one logs in. */
+  begin<T>(path: string, body: object): Promise<T>;
   logOut(): Promise<void>;
   /**
    * Takes in an event (docs/protocol.md, "Events") before the gateway tells it, so that what somebody does shows at once. When the server

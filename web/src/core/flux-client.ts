@@ -156,11 +156,11 @@ export class FluxClient implements Client {
     global_name?: string;
     invite?: string;
   }): Promise<void> {
-    await this.#begin("/auth/register", account);
+    await this.begin("/auth/register", account);
   }
 
-  async logIn(account: { login: string; password: string }): Promise<void> {
-    await this.#begin("/auth/login", account);
+  logIn(account: { login: string; password: string }): Promise<{ ticket?: string }> {
+    return this.begin("/auth/login", account);
   }
 
   async logOut(): Promise<void> {
@@ -189,9 +189,13 @@ export class FluxClient implements Client {
     return this.#gateway.members(guild, which);
   }
 
-  async #begin(path: string, account: object): Promise<void> {
-    this.#access.granted(await call<Grant>(fetchNow, path, { method: "POST", ...json(account) }));
-    this.#enter();
+  async begin<T>(path: string, body: object): Promise<T> {
+    const answer = await call<Grant | undefined>(fetchNow, path, { method: "POST", ...json(body) });
+    if (answer?.user) {
+      this.#access.granted(answer);
+      this.#enter();
+    }
+    return answer as T;
   }
 
   /** Somebody is logged in. What their last visit has left shows at once, and the server's word replaces it. */
