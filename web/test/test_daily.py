@@ -4,12 +4,15 @@ import base64
 import os
 import re
 import wave
+from contextlib import closing
+from http.client import HTTPConnection
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
 from support.hands import Mouse
-from support.people import Person
+from support.people import PASSWORD, Person
 from support.pictures import png
+from support.talk import ask
 from test_talk import club, field, message, say, write
 
 PICTURE = "data:image/png;base64," + base64.b64encode(png(64, 64)).decode()
@@ -174,7 +177,7 @@ def test_a_guild_has_its_own_names_avatars_emoji_and_notifications(two):
     said = message(ada.page, "On top")
     is_loaded(said.get_by_alt_text(":summit:"))
     Mouse().press_on(said, "React")
-    ada.page.locator(".emoji img").first.click()
+    press(ada.page, "summit")
     is_loaded(ben.page.get_by_role("button", name=":summit:, one reaction").locator("img"))
 
     ben.call("PATCH", f"/guilds/{guild}/members/@me", {"nick": "Warden", "avatar": PICTURE})
@@ -245,3 +248,26 @@ def test_dropped_sound_and_video_play_and_channels_are_dragged(two, tmp_path):
     expect(listed(ben.page, "")).to_have_text([re.compile("tour"), re.compile("gear")])
     listed(ada.page, "gear").drag_to(listed(ada.page, "tour"), target_position={"x": 40, "y": 3})
     expect(listed(ben.page, "")).to_have_text([re.compile("gear"), re.compile("tour")])
+
+
+def test_a_large_guild_loads_its_members_on_demand(two, server):
+    ada, ben = two
+    place = club(ben, ada)
+    code = ben.call("POST", f"/channels/{place['channel']}/invites", {})["code"]
+    with closing(HTTPConnection("127.0.0.1", server.nodes[0].port)) as line:
+        for number in range(50):
+            account = {"username": f"{number}.{ada.name}", "password": PASSWORD, "return_token": True}
+            ask(line, ask(line, None, "/auth/register", account)["token"], f"/invites/{code}", {})
+    ben.call("PATCH", f"/guilds/{place['guild']}/members/@me", {"nick": "Warden"})
+    # The lowest threshold that the gateway takes spares 200 more accounts.
+    ada.page.add_init_script(
+        """const { send } = WebSocket.prototype;
+        WebSocket.prototype.send = function (text) { send.call(this, text.replace('"large_threshold":250', '"large_threshold":50')); };"""
+    )
+    sent = []
+    ada.page.on("websocket", lambda socket: socket.on("framesent", lambda text: sent.append(text)))
+    warden = ada.go(place["address"]).get_by_role("complementary").get_by_role("button", name="Warden")
+    expect(warden.locator("i.online")).to_be_visible()
+    assert any('"online":true' in text for text in sent)
+    ben.call("PATCH", "/users/@me/settings", {"status": "dnd"})
+    expect(warden.locator("i.dnd")).to_be_visible()

@@ -42,7 +42,10 @@ export function homeAddress(): string | undefined {
     return addressOf({ at: "channel", guild: null, ...(known["@me"] ? { channel: known["@me"] } : {}) });
   }
   const first = guild && store.guilds.peek(guild) ? guild : store.guildOrder.get()[0];
-  if (!first) return store.directChannels().length > 0 ? addressOf({ at: "channel", guild: null }) : undefined;
+  if (!first)
+    return store.directChannels().length + store.relationships.size > 0
+      ? addressOf({ at: "channel", guild: null })
+      : undefined;
   const channel = channelOf(first);
   return addressOf({ at: "channel", guild: first, ...(channel ? { channel } : {}) });
 }

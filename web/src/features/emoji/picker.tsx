@@ -67,6 +67,8 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
     if (tab === 0) {
       const known = favourites.flatMap((emoji) => usedBefore(emoji, book, all) ?? []);
       sections.push({ title: words.often, emoji: known });
+      const own = custom.find((one) => one.guild === guild);
+      if (own) sections.push({ title: own.name, emoji: own.emoji });
     }
     if (tab === words.groups.length) sections.push(...custom.map(({ name, emoji }) => ({ title: name, emoji })));
     const group = book?.groups[tab];
@@ -119,7 +121,7 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
         value={asked}
         onChange={(event) => setAsked(event.target.value)}
       />
-      <div className="tabs" role="tablist" aria-label={words.emoji}>
+      <div className="emoji-tabs" role="tablist" aria-label={words.emoji}>
         {[...words.groups, ...(all.length > 0 ? [words.custom] : [])].map((name, index) => (
           <button
             key={name}
