@@ -22,6 +22,7 @@ enum ActorRegistration {
         UserCalls.register(in: system)
         BudgetCalls.register(in: system)
         SessionCalls.register(in: system)
+        ImportCalls.register(in: system)
     }
 }
 

@@ -1,9 +1,17 @@
-import Distributed
 import FluxCluster
 import FluxCore
 import FluxStore
 
+/// Imports and claims write past the actors. These functions bring the actors' memory up to date.
 extension Realtime {
+    /// Serves a guild that an import has written, and shows it to its owner's sessions.
+    public func announce(_ imported: FinishedImport) async throws {
+        try await services.guild(imported.guild).leaveIfAbsent(channels: imported.channels)
+        let notice = UserNotice.membership(imported.guild).entry(id: try mintID(), to: imported.owner, at: .now())
+        try await imported.markAnnounced(with: notice)
+        await services.hint([.user(imported.owner)])
+    }
+
     /// Carries out a confirmed claim, in Postgres and in the channels' memory.
     public func carryOut(_ move: AuthorMove) async throws {
         for channel in move.channels where try await move.run(in: channel) {
@@ -14,21 +22,5 @@ extension Realtime {
             }
         }
         try await move.finish()
-    }
-}
-
-extension ChannelActor {
-    /// Follows a change of author that is already stored.
-    distributed func replaceAuthor(_ former: UserID, with author: UserID) {
-        state.replaceAuthor(former, with: author)
-        for held in active.values where held.message?.authorID == former { held.message?.authorID = author }
-    }
-}
-
-extension OutboxEntry {
-    /// Tells an owner's sessions of the guild that an import has written.
-    public static func imported(_ guild: GuildID, owner: UserID, at now: Timestamp) -> OutboxEntry {
-        // An import has no minter. The guild's id is from elsewhere or from long ago, so no other entry has it.
-        UserNotice.membership(guild).entry(id: guild, to: owner, at: now)
     }
 }

@@ -5,6 +5,8 @@ CREATE TABLE imports (
     fingerprint bigint   NOT NULL,
     -- Drawn by each run. Only the newest run may write.
     run         bigint   NOT NULL,
+    -- The import has finished, and the nodes are still to be told.
+    is_new      boolean  NOT NULL DEFAULT false,
     -- The channels that may have messages already; empty once the import has finished.
     channels    bigint[] NOT NULL
 );

@@ -16,7 +16,10 @@ extension EdgeParts {
         let (node, realtime, logger) = (store.identity.node.rawValue, engine.realtime, logger)
         return [
             {
-                await Rounds.run(every: .seconds(1), orWarn: "a confirmed claim cannot be carried out", logger) {
+                await Rounds.run(every: .seconds(1), orWarn: "an import or a claim cannot be completed", logger) {
+                    if let imported = try await FinishedImport.next(for: node, in: database) {
+                        try await realtime.announce(imported)
+                    }
                     while let move = try await AuthorMove.next(for: node, in: database) {
                         try await realtime.carryOut(move)
                     }

@@ -128,7 +128,7 @@ public struct ImportRun: Sendable {
         static let finish = PreparedQuery(
             "imports.finish",
             """
-            WITH done AS (UPDATE imports SET channels = '{}' WHERE guild_id = $1),
+            WITH done AS (UPDATE imports SET channels = '{}', is_new = true WHERE guild_id = $1),
                 pins AS (
                     UPDATE channels c SET last_pin_at = (
                         SELECT max(pinned_at) FROM messages WHERE channel_id = c.id AND pinned_at IS NOT NULL)

@@ -1,5 +1,4 @@
 import FluxCore
-import FluxRealtime
 import FluxStore
 
 /// The second pass of an import: messages, then people, then the guild's own rows in one transaction.
@@ -136,7 +135,6 @@ final class GuildImport {
         var rows: [Statement] = [
             .insertGuild(bare), .updateGuild(guild),
             .insertMember(Member(userID: owner.id, guildID: guildID, roles: [], joinedAt: .now())),
-            .insertOutbox(.imported(guildID, owner: owner.id, at: .now())),
         ]
         for var role in survey.layout.roles.values {
             role.icon = try await media.image(.init(role.icon, in: survey.layoutFile), of: role.name)
