@@ -67,14 +67,17 @@ extension ChannelActor {
                 }
                 guard count < Self.maximumPins else { throw APIError.tooManyPins }
             }
-            var changed = message
+            // An edit, or the end of its poll, may have come while the pins were counted.
+            var changed = entry.message ?? message
             changed.pinned = pinned
             try await channel.store(changed, in: entry, by: right)
             do {
                 try await channel.commitPin(pinned, of: id, command)
             } catch let error as APIError {
                 // It was shown, and is not so.
-                try? await channel.store(message, in: entry, by: nil)
+                changed = entry.message ?? changed
+                changed.pinned = !pinned
+                try? await channel.store(changed, in: entry, by: nil)
                 throw error
             }
         }

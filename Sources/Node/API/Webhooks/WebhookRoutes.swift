@@ -95,7 +95,7 @@ public struct WebhookRoutes: Sendable {
     private func put(_ webhook: Webhook, replacing former: Webhook?, _ call: Call) async throws -> Answer {
         let entries = try audit(from: former, to: webhook, call)
         let refusal = try await webhooks.put(
-            webhook, isNew: former == nil, with: entries.map(Statement.insertAuditEntry))
+            webhook, replacing: former, with: entries.map(Statement.insertAuditEntry))
         if let refusal { throw refusal }
         await announce(entries, in: [webhook.channelID, (former ?? webhook).channelID], of: webhook.guildID, call)
         return answer(webhook, to: call)

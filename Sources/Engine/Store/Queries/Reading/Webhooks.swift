@@ -18,13 +18,13 @@ public struct Webhooks: Sendable {
 
     /// Stores a new or changed webhook together with its audit entry.
     /// - Returns: the refusal, if its channel or guild is full or it was deleted meanwhile.
-    public func put(_ webhook: Webhook, isNew: Bool, with audit: [Statement]) async throws -> APIError? {
+    public func put(_ webhook: Webhook, replacing former: Webhook?, with audit: [Statement]) async throws -> APIError? {
         let (id, guild, channel) = (
             SQLValue.id(webhook.id), SQLValue.id(webhook.guildID), SQLValue.id(webhook.channelID)
         )
         let row: [SQLValue] = [
             id, guild, channel, .id(webhook.creator.id), .text(webhook.face.name), .text(webhook.face.avatar),
-            .text(webhook.token),
+            .text(webhook.token), .bool(webhook.channelID != former?.channelID),
         ]
         let pictures = webhook.face.avatar.map { [Statement(Queries.keepPicture, [channel, .text($0)])] } ?? []
         return try await database.transaction { transaction throws(StoreError) -> APIError? in
@@ -32,7 +32,7 @@ public struct Webhooks: Sendable {
                 Statement(Queries.lock, [guild]), Statement(Queries.count, [id, guild, channel]),
             ])
             guard let counts = answers[1].first else { throw .corrupt("no count of webhooks") }
-            if try counts.int(0) == 0, !isNew { return .unknownWebhook }
+            if try counts.int(0) == 0, former != nil { return .unknownWebhook }
             if try counts.int(1) >= Webhook.perChannel { return .tooManyWebhooks }
             if try counts.int(2) >= Webhook.perGuild { return .tooManyGuildWebhooks }
             _ = try transaction.run([Statement(Queries.put, row)] + pictures + audit)
@@ -86,12 +86,13 @@ public struct Webhooks: Sendable {
             FROM webhooks WHERE guild_id = $2
             """, [.int8, .int8, .int8])
 
+        // A slow rename by the token's holder must not undo a manager's move.
         static let put = PreparedQuery(
             "webhooks.put",
             """
             INSERT INTO webhooks (id, guild_id, channel_id, creator_id, name, avatar, token) VALUES ($1, $2, $3, $4, $5, $6, $7)
-            ON CONFLICT (id) DO UPDATE SET channel_id = $3, name = $5, avatar = $6
-            """, [.int8, .int8, .int8, .int8, .text, .text, .text])
+            ON CONFLICT (id) DO UPDATE SET channel_id = CASE WHEN $8 THEN $3 ELSE webhooks.channel_id END, name = $5, avatar = $6
+            """, [.int8, .int8, .int8, .int8, .text, .text, .text, .bool])
 
         static let delete = PreparedQuery("webhooks.delete", "DELETE FROM webhooks WHERE id = $1", [.int8])
 
