@@ -4,29 +4,15 @@ import FluxCore
 import FluxStore
 
 /// The effects of the guild's changes on other actors, and of their changes on the guild (I11).
-extension GuildActor {
+extension GuildActor: OutboxReader {
     /// Up to how many people a caller's answer waits for; the deletion of a large guild reaches its members later.
     static var awaitedNotices: Int { 100 }
 
-    /// Applies what waits in the outbox. What cannot be applied now stays there until somebody looks again.
-    func takeFromOutbox() async {
-        if let nextLook { return await nextLook.value }
-        let look = Task { await self.lookIntoOutbox() }
-        nextLook = look
-        await look.value
-    }
+    var outboxKey: StreamKey { .guild(home.guildID) }
 
-    private func lookIntoOutbox() async {
-        let isTurn = await turns.enter()
-        nextLook = nil
-        guard isTurn else { return }
-        defer { turns.leave() }
-        do {
-            let waiting = try await services.outbox.pending(for: home.guildID, kind: StreamKey.Kind.guild.rawValue)
-            for entry in waiting { try await take(entry) }
-        } catch {
-            services.logger.warning("guild \(home.guildID) could not take in what waits for it: \(error)")
-        }
+    func take(waiting: [OutboxEntry]) async throws -> Bool {
+        for entry in waiting { try await take(entry) }
+        return false
     }
 
     private func take(_ entry: OutboxEntry) async throws {

@@ -1,7 +1,9 @@
 import Collections
 
 /// Lets one task at a time into a part of an actor that spans waits, in order of arrival. Confined to its actor; bounded.
-final class TurnQueue {
+///
+/// `@unchecked Sendable` only so that `OutboxReader` can require it. No actor hands its queue to anybody.
+final class TurnQueue: @unchecked Sendable {
     static let maximumWaiting = 10_000
 
     private var isTaken = false
