@@ -13,6 +13,9 @@ struct ChannelRoutes {
         }
         routes.add(.patch, path, access: .user, limit: .guildChange) { call in
             let channel = try call.id("channel")
+            if try await services.owners.guild(of: channel) == nil {
+                return try await services.editGroup(channel, call)
+            }
             return try await services.performInGuild(of: channel, call, body: call.json(), .updateChannel(channel))
         }
         routes.add(.delete, path, access: .user, limit: .guildChange) { call in
