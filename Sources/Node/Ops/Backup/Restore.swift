@@ -6,7 +6,7 @@ import NIOCore
 
 /// Puts a verified backup into a node that does not run. Every refusal comes before the first change.
 ///
-/// Files are only added, and the database comes last and whole, so an interrupted restore can be repeated.
+/// Files are only added, and the database is loaded wholly or not at all, so an interruption loses nothing.
 struct Restore {
     let installation: Installation
     let folder: BackupFolder

@@ -1,11 +1,15 @@
 import FluxAPI
 import FluxCore
 import FluxSecurity
+import NIOCore
 import NIOHTTP1
 import NIOPosix
 
 /// Tries a server's public address as a client would: name, certificate, proxy, WebSocket and the size of uploads.
 struct AddressCheck {
+    /// An address reserved for documentation, which no real client has.
+    private static let claimedAddress = "192.0.2.1"
+
     let origin: String
     let cluster: ClusterID
     let configuration: NodeConfiguration
@@ -27,21 +31,29 @@ struct AddressCheck {
         }
     }
 
+    /// Judges the proxy by the address that the node saw for this machine.
     private func forwarding(_ arrival: JSON) -> [Finding] {
+        let client = arrival["client"]?.stringValue ?? ""
+        let target = try? SocketAddress.makeAddressResolvingHost(WebAddress(origin)?.host ?? "", port: 0)
+        let isLocal = ClientAddress(target).isLoopback
+        if client == Self.claimedAddress {
+            // A proxy that appends to the field is sound, and looks the same from its own machine.
+            return [
+                Finding(
+                    "proxy", isLocal ? .warning : .problem, "it passes on an address that the client made up",
+                    remedy: "Make it set X-Forwarded-For to the client's address (nginx: $remote_addr).")
+            ]
+        }
         let trustsAny = !configuration.trustedProxies.isEmpty
-        guard arrival["forwarded_for"] != "absent" else {
-            guard trustsAny || origin.hasPrefix("https") && configuration.tls.certificate == nil else { return [] }
-            return [Finding("proxy", .problem, "it hides clients' addresses", remedy: "Make it send X-Forwarded-For.")]
+        let endsTLS = origin.hasPrefix("https") && configuration.tls.certificate == nil
+        if endsTLS && !trustsAny || !isLocal && ClientAddress(client)?.isLoopback == true {
+            return [
+                Finding(
+                    "proxy", .problem, "limits and bans see \(client) for all clients",
+                    remedy: "Add \(client) to trusted_proxies, and make the proxy set X-Forwarded-For.")
+            ]
         }
-        // A request from the proxy's own machine looks believed either way.
-        if arrival["forwarded_for"] == "believed", trustsAny {
-            return [Finding("proxy", .ok, "clients' addresses arrive")]
-        }
-        return [
-            Finding(
-                "proxy", .problem, "it is not trusted, so limits and bans see one address for all clients",
-                remedy: "Add \(arrival["client"]?.stringValue ?? "its address") to trusted_proxies.")
-        ]
+        return trustsAny ? [Finding("proxy", .ok, "this machine is seen as \(client)")] : []
     }
 
     private func webSocket() async -> Finding {
@@ -68,7 +80,8 @@ struct AddressCheck {
 
     private func get(_ path: String) async throws -> JSON {
         guard let address = WebAddress(origin + path) else { throw CommandFailure(.configuration, "no valid address") }
-        let response = try await OutgoingHTTP().send(OutgoingRequest(.GET, address, chosenBy: .operator))
+        let response = try await OutgoingHTTP().send(
+            OutgoingRequest(.GET, address, headers: [("X-Forwarded-For", Self.claimedAddress)], chosenBy: .operator))
         guard response.status == 200 else { throw CommandFailure(.unavailable, "\(path) answers \(response.status)") }
         return (try? JSON.parse(response.body)) ?? .null
     }
