@@ -13,6 +13,17 @@ CREATE TABLE threads (
     invitable     boolean     NOT NULL DEFAULT true
 );
 
+-- An older node cannot load a guild that has a thread. From the first thread on it therefore refuses to start, and says why.
+CREATE FUNCTION require_thread_readers() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    IF NOT EXISTS (SELECT FROM threads) THEN
+        UPDATE schema_migrations SET oldest_reader = 22 WHERE number = 22;
+    END IF;
+    RETURN NEW;
+END
+$$;
+CREATE TRIGGER first_thread BEFORE INSERT ON threads FOR EACH ROW EXECUTE FUNCTION require_thread_readers();
+
 CREATE TABLE thread_members (
     thread_id bigint      NOT NULL REFERENCES threads ON DELETE CASCADE,
     user_id   bigint      NOT NULL,

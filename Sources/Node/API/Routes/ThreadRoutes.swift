@@ -38,7 +38,7 @@ struct ThreadRoutes {
         routes.add(.get, path + "/thread-members/{user}", access: .user) { call in
             try await perform(.member, target: call.userID(), call, body: options(call))
         }
-        // discord.py and nextcord join with POST.
+        // nextcord joins with POST.
         let changes: [(HTTPRequest.Method, ThreadOperation)] = [
             (.put, .addMember), (.post, .addMember), (.delete, .removeMember),
         ]

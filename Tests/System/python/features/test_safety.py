@@ -120,6 +120,7 @@ def test_limits_for_new_members(club):
     owner.patch(safety, {"new_member_minutes": 60, "new_member_mentions": 0, "new_member_pause": 600})
     assert refused(member, club.channel, "http://example.org") == refused(member, club.channel, f"<@{owner.id}>") == BLOCKED
     assert member.refusal("POST", f"/channels/{club.channel}/messages", files={"files[0]": ("a.txt", b"a")}) == BLOCKED
+    assert member.refusal("POST", f"/channels/{club.channel}/threads", {"name": "a"}) == BLOCKED
     message = f"/channels/{club.channel}/messages/{member.send(club.channel, 'Helo')['id']}"
     assert refused(member, club.channel, "again")[0] == 429
     member.patch(message, {"content": "Hello"})

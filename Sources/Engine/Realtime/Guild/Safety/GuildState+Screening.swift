@@ -29,7 +29,8 @@ extension GuildState {
         return member.joinedAt
     }
 
-    private mutating func isLimited(_ userID: UserID, at now: Timestamp) -> Bool {
+    /// Whether the limits for new members apply.
+    mutating func isLimited(_ userID: UserID, at now: Timestamp) -> Bool {
         guard safety.newMinutes > 0, let joinedAt = arrival(ofUntrusted: userID) else { return false }
         return joinedAt.adding(seconds: Int64(safety.newMinutes) * 60) > now
     }

@@ -69,6 +69,7 @@ extension GuildState {
             throw .missingPermissions
         }
         if let refusal = silence(of: userID, at: now) { throw refusal }
+        if isLimited(userID, at: now) { throw .blocked("New members cannot start threads yet.") }
 
         var channel = Channel(id: ChannelID(0), kind: kind, guildID: guild.id, parentID: parentID, ownerID: userID)
         var details = ThreadDetails(createdAt: now)
