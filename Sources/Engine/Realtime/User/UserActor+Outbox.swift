@@ -4,50 +4,30 @@ import FluxCore
 import FluxStore
 
 /// The effects of other actors' changes on the user (I11).
-extension UserActor {
+extension UserActor: OutboxReader {
     /// Takes in what was waiting when the actor was made, once.
     func catchUp() async {
         guard !isCaughtUp else { return }
         await takeFromOutbox()
     }
 
-    /// Applies what waits in the outbox, in the order of its ids. What cannot be applied now stays there until somebody
-    /// looks again.
-    func takeFromOutbox() async {
-        if let nextLook { return await nextLook.value }
-        let look = Task { await self.lookIntoOutbox() }
-        nextLook = look
-        await look.value
-    }
+    var outboxKey: StreamKey { .user(userID) }
 
-    private func lookIntoOutbox() async {
-        let isTurn = await turns.enter()
-        nextLook = nil
-        guard isTurn else { return }
-        let hasMoved = await takeWhatWaits()
-        turns.leave()
-        if hasMoved { await tellConversationsOfAdmissions() }
-    }
+    func followUpOutbox() async { await tellConversationsOfAdmissions() }
 
     /// - Returns: whether the user has other guilds than before.
-    private func takeWhatWaits() async -> Bool {
-        do {
-            let waiting = try await services.outbox.pending(for: userID, kind: StreamKey.Kind.user.rawValue)
-            var memberships: [(entry: Snowflake, guildID: GuildID)] = []
-            for entry in waiting {
-                switch UserNotice(entry) {
-                case .membership(let guildID)?: memberships.append((entry.id, guildID))
-                case .conversation(let channelID)?: try await take(entry.id, group: channelID)
-                case .peer?, nil: try await take(entry)
-                }
+    func take(waiting: [OutboxEntry]) async throws -> Bool {
+        var memberships: [(entry: Snowflake, guildID: GuildID)] = []
+        for entry in waiting {
+            switch UserNotice(entry) {
+            case .membership(let guildID)?: memberships.append((entry.id, guildID))
+            case .conversation(let channelID)?: try await take(entry.id, group: channelID)
+            case .peer?, nil: try await take(entry)
             }
-            if !memberships.isEmpty { try await take(memberships) }
-            isCaughtUp = true
-            return !memberships.isEmpty
-        } catch {
-            services.logger.warning("user \(userID) could not take in what waits for them: \(error)")
-            return true
         }
+        if !memberships.isEmpty { try await take(memberships) }
+        isCaughtUp = true
+        return !memberships.isEmpty
     }
 
     /// Takes in what somebody else said of their relationship.
