@@ -62,10 +62,11 @@ CREATE TABLE uploads (
 CREATE INDEX uploads_user ON uploads (user_id, bytes);
 CREATE INDEX uploads_bytes ON uploads (bytes);
 
+-- Postgres takes no field out of JSON that holds a NUL anywhere, and one such message must not stop this migration.
 CREATE FUNCTION uploads_of_message(channel bigint, message bigint, author bigint, extras bytea) RETURNS SETOF uploads
 LANGUAGE sql STABLE AS $$
     SELECT channel, message, (file ->> 'id')::bigint, author, (file ->> 'size')::bigint, file ->> 'filename'
-    FROM json_array_elements(convert_from(extras, 'UTF8')::json -> 'attachments') AS file
+    FROM json_array_elements(replace(convert_from(extras, 'UTF8'), E'\\u0000', E'\\ufffd')::json -> 'attachments') AS file
 $$;
 
 CREATE FUNCTION follow_uploads() RETURNS trigger
