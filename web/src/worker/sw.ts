@@ -32,6 +32,24 @@ self.addEventListener("notificationclick", (event) => {
   event.waitUntil(open(String(event.notification.data)));
 });
 
+self.addEventListener("push", (event) => event.waitUntil(notify(event.data?.json() ?? {})));
+
+/** Shows a push (docs/push.md). Each one shows something, because browsers end the subscriptions of silent workers. */
+function notify(push: Readonly<Record<string, string | null>>): Promise<void> {
+  const icon = push.author_avatar ? `/avatars/${push.author_id}/${push.author_avatar}.png` : "/icon-192.png";
+  if (push.type !== "message") return self.registration.showNotification("Flux", { body: "✓", icon, data: "/" });
+  const place = push.channel_name ? ` · ${push.guild_id ? "#" : ""}${push.channel_name}` : "";
+  const options = {
+    body: push.text ?? "",
+    icon,
+    // The page uses the same tag, so a channel has one notification.
+    tag: `${push.channel_id}`,
+    renotify: true,
+    data: `/channels/${push.guild_id ?? "@me"}/${push.channel_id}/${push.message_id}`,
+  };
+  return self.registration.showNotification(`${push.author_name}${place}`, options);
+}
+
 async function install(): Promise<void> {
   const cache = await caches.open(shell);
   await Promise.all(

@@ -1,0 +1,160 @@
+import { useState } from "react";
+import { client } from "../../core/start";
+import { go } from "../../ui/address";
+import { AskButton } from "../../ui/ask-button";
+import { Button } from "../../ui/button";
+import { Ask } from "../../ui/dialog";
+import { Switch } from "../../ui/field";
+import { Link } from "../../ui/link";
+import { open } from "../../ui/over";
+import { useValue } from "../../ui/value";
+import { useWords } from "../../ui/words";
+import { sizeText } from "../files/size";
+import { type Account, drawPassword, factsOf } from "./account";
+import { Facts, List, Loaded, Prompt, QuotaRow, Row, when } from "./parts";
+import { change } from "./requests";
+import { adminWords } from "./words";
+
+interface Details extends Account {
+  online: boolean;
+  file_bytes: number;
+  quota_bytes: number | null;
+  logins: { id: string; address: string | null; client_info: string; last_used_at: string; ended_at: string | null }[];
+  guilds: { id: string; name: string; owner: boolean }[];
+  bots: { id: string; name: string }[];
+}
+
+/** One account, and all that an administrator can do with it. */
+export function AccountPage({ id }: { id: string }) {
+  const words = useWords(adminWords);
+  const isOwn = useValue(() => client.store.me.get()?.id === id, [id]);
+  const path = `/admin/users/${id}`;
+  return (
+    <Loaded<Details> path={path}>
+      {(account) => (
+        <div className="sheet">
+          <section>
+            <h2 dir="auto">{account.username}</h2>
+            <Facts of={[account.online && words.online, ...factsOf(account), words.since(when(account.created_at))]} />
+            {!isOwn && <Actions account={account} path={path} />}
+          </section>
+          {!account.bot && (
+            <div className="options">
+              <Switch
+                label={words.administrator}
+                hint={words.administratorHint}
+                checked={account.administrator}
+                disabled={isOwn}
+                onChange={(administrator) => change(() => client.api.patch(path, { administrator }))}
+              />
+            </div>
+          )}
+          <ul className="options">
+            <Row title={<Link to={`/admin/files/${id}`}>{words.files}</Link>} facts={[sizeText(account.file_bytes)]} />
+            <QuotaRow
+              title={words.quota}
+              bytes={account.quota_bytes}
+              otherwise={words.usual}
+              onSave={(body) => client.api.patch(path, body)}
+            />
+          </ul>
+          <section>
+            <h2>{words.logins}</h2>
+            <List>
+              {account.logins.map((login) => (
+                <Row
+                  key={login.id}
+                  title={login.address}
+                  facts={[login.ended_at && words.ended, when(login.last_used_at), login.client_info]}
+                />
+              ))}
+            </List>
+          </section>
+          <section>
+            <h2>{words.guilds}</h2>
+            <List>
+              {account.guilds.map((guild) => (
+                <Row
+                  key={guild.id}
+                  title={<Link to={`/admin/guilds/${guild.id}`}>{guild.name}</Link>}
+                  facts={[guild.owner && words.owner]}
+                />
+              ))}
+            </List>
+          </section>
+          <section>
+            <h2>{words.bots}</h2>
+            <List>
+              {account.bots.map((bot) => (
+                <Row key={bot.id} title={<Link to={`/admin/users/${bot.id}`}>{bot.name}</Link>} facts={[]} />
+              ))}
+            </List>
+          </section>
+        </div>
+      )}
+    </Loaded>
+  );
+}
+
+function Actions({ account, path }: { account: Account; path: string }) {
+  const words = useWords(adminWords);
+  const name = account.username;
+  return (
+    <div className="start-line">
+      {account.locked && (
+        <Button kind="plain" onClick={() => change(() => client.api.patch(path, { locked: false }))}>
+          {words.unlock}
+        </Button>
+      )}
+      {!account.locked && !account.bot && (
+        <Prompt
+          label={words.lock}
+          subject={name}
+          field={words.reason}
+          hint={words.lockHint}
+          onAnswer={(lock_reason) => client.api.patch(path, { locked: true, lock_reason })}
+        />
+      )}
+      {!account.bot && (
+        <Button kind="plain" onClick={() => open((close) => <NewPassword name={name} path={path} onClose={close} />)}>
+          {words.newPassword}
+        </Button>
+      )}
+      <AskButton
+        icon="leave"
+        label={words.logOut}
+        title={`${words.logOut}: ${name}`}
+        onAnswer={() => change(() => client.api.post(`${path}/logout`))}
+      >
+        <p>{words.logOutHint}</p>
+      </AskButton>
+      <AskButton
+        hard
+        icon="delete"
+        label={words.delete}
+        title={`${words.delete}: ${name}`}
+        onAnswer={() => change(() => client.api.delete(path).then(() => go("/admin/users")))}
+      >
+        <p>{words.deleteAccountHint}</p>
+      </AskButton>
+    </div>
+  );
+}
+
+function NewPassword({ name, path, onClose }: { name: string; path: string; onClose(): void }) {
+  const words = useWords(adminWords);
+  const [removesTotp, setRemovesTotp] = useState(false);
+  return (
+    <Ask
+      title={`${words.newPassword}: ${name}`}
+      answer={words.newPassword}
+      onClose={onClose}
+      onAnswer={() => change(() => drawPassword(`${path}/password`, { remove_totp: removesTotp }))}
+    >
+      <p>{words.newPasswordHint}</p>
+      <div className="options">
+        <Switch label={words.removeTotp} checked={removesTotp} onChange={setRemovesTotp} />
+      </div>
+    </Ask>
+  );
+}

@@ -1,0 +1,65 @@
+import { Link } from "../../ui/link";
+import { Pages } from "../../ui/pages";
+import { useValue } from "../../ui/value";
+import { useWords } from "../../ui/words";
+import { AccountPage } from "./account-page";
+import { AccountsPage } from "./accounts-page";
+import { AddressesPage } from "./addresses-page";
+import { FilesPage } from "./files-page";
+import { GuildPage, GuildsPage } from "./guild-pages";
+import { OverviewPage } from "./overview-page";
+import { ReportsPage } from "./reports-page";
+import { SettingsPage } from "./settings-page";
+import { standing } from "./standing";
+import { adminWords } from "./words";
+
+/** The pages of the server's administrators, at `/admin/PAGE/ID`. */
+export function Administration({ address, home }: { address: string; home: string }) {
+  const words = useWords(adminWords);
+  const isRefused = useValue(() => standing().data?.administrator === false, []);
+  const [, page, id] = address.match(/^\/admin\/(\w+)(?:\/(\d+))?/) ?? [];
+  if (isRefused) {
+    return (
+      <main className="door">
+        <div className="card">
+          <h1>{words.title}</h1>
+          <p>{words.notAllowed}</p>
+          <Link className="button plain" to={home}>
+            {words.back}
+          </Link>
+        </div>
+      </main>
+    );
+  }
+  return (
+    <Pages
+      title={words.title}
+      open={page}
+      home={home}
+      addressOf={(one) => (one ? `/admin/${one}` : "/admin")}
+      groups={[
+        {
+          pages: [
+            { id: "overview", label: words.overview, icon: "info", view: () => <OverviewPage /> },
+            {
+              id: "users",
+              label: words.accounts,
+              icon: "person",
+              view: () => (id ? <AccountPage id={id} /> : <AccountsPage />),
+            },
+            {
+              id: "guilds",
+              label: words.guilds,
+              icon: "members",
+              view: () => (id ? <GuildPage id={id} /> : <GuildsPage />),
+            },
+            { id: "reports", label: words.reports, icon: "flag", view: () => <ReportsPage /> },
+            { id: "files", label: words.files, icon: "file", view: () => <FilesPage key={id} user={id ?? ""} /> },
+            { id: "addresses", label: words.addresses, icon: "lock", view: () => <AddressesPage /> },
+            { id: "settings", label: words.settings, icon: "settings", view: () => <SettingsPage /> },
+          ],
+        },
+      ]}
+    />
+  );
+}

@@ -1,0 +1,3 @@
+export { Administration } from "./administration";
+export { ReportDialog } from "./report-dialog";
+export { ReportsPage } from "./reports-page";

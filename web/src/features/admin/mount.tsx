@@ -1,0 +1,74 @@
+import { hear } from "../../core/hear";
+import { explain } from "../../core/language/reasons";
+import { words } from "../../core/language/words";
+import { client } from "../../core/start";
+import { go } from "../../ui/address";
+import { Button } from "../../ui/button";
+import { open } from "../../ui/over";
+import { lazily } from "../../ui/part";
+import { mount, offer } from "../slots/slots";
+import { mountWords, reasons } from "./mount-words";
+import { moderates, type Standing, standing } from "./standing";
+import { AnnouncementStrip, ReportsStrip } from "./strips";
+
+const Administration = lazily(() => import("./later").then((all) => all.Administration));
+const ReportDialog = lazily(() => import("./later").then((all) => all.ReportDialog));
+const ReportsPage = lazily(() => import("./later").then((all) => all.ReportsPage));
+
+const isOther = (user: string) => user !== client.store.me.get()?.id;
+
+explain(reasons);
+hear({
+  READY: () => client.queries.invalidate("admin"),
+  REPORT_UPDATE: () => client.queries.invalidate("admin"),
+  ANNOUNCEMENT_UPDATE({ announcement }: Standing) {
+    const known = standing().data;
+    if (known) client.queries.set("admin standing", { ...known, announcement });
+  },
+});
+
+mount("strip", AnnouncementStrip);
+mount("strip", ReportsStrip);
+mount("screen", Administration, ({ address }) => /^\/admin(\/|$)/.test(address));
+mount(
+  "person",
+  ({ user, guild, onClose }) => (
+    <Button
+      kind="quiet"
+      icon="flag"
+      onClick={() => {
+        onClose();
+        open((close) => <ReportDialog about={`/users/${user}`} guild={guild} onClose={close} />);
+      }}
+    >
+      {words(mountWords).report}
+    </Button>
+  ),
+  ({ user }) => isOther(user),
+);
+
+offer("own-menu", () => [
+  standing().data?.administrator && {
+    label: words(mountWords).administration,
+    icon: "shield",
+    run: () => go("/admin"),
+  },
+]);
+offer("message-menu", ({ message, guild }) => [
+  isOther(message.author.id) && {
+    label: words(mountWords).report,
+    icon: "flag",
+    run: () =>
+      open((close) => (
+        <ReportDialog about={`/channels/${message.channel_id}/messages/${message.id}`} guild={guild} onClose={close} />
+      )),
+  },
+]);
+offer("guild-settings", ({ guild }) => [
+  moderates(guild) && {
+    id: "reports",
+    label: words(mountWords).reports,
+    icon: "flag",
+    view: () => <ReportsPage guild={guild} />,
+  },
+]);

@@ -1,0 +1,151 @@
+import { useState } from "react";
+import { ApiError } from "../../core/api/api";
+import { show } from "../../core/overlays";
+import { client } from "../../core/start";
+import { AskButton } from "../../ui/ask-button";
+import { Button } from "../../ui/button";
+import { Link } from "../../ui/link";
+import { Tabs } from "../../ui/tabs";
+import { useValue } from "../../ui/value";
+import { useWords } from "../../ui/words";
+import { Facts, Paged, Prompt, when } from "./parts";
+import type { Category } from "./report-dialog";
+import { change } from "./requests";
+import { queuePath } from "./standing";
+import { adminWords } from "./words";
+
+const states = ["open", "resolved", "dismissed"] as const;
+
+interface Report {
+  id: string;
+  state: (typeof states)[number];
+  category: Category;
+  comment: string;
+  created_at: string;
+  user_id: string;
+  username: string;
+  reporter_name: string;
+  guild_name: string | null;
+  channel_id: string | null;
+  message_id: string | null;
+  message: { content: string; attachments: { id: string; filename: string; url: string }[] } | null;
+  note: string;
+  handler_name: string | null;
+}
+
+/** A guild's queue of reports, or without a guild the server's. */
+export function ReportsPage({ guild }: { guild?: string }) {
+  const words = useWords(adminWords);
+  const [state, setState] = useState<Report["state"]>("open");
+  return (
+    <div className="sheet">
+      <Tabs<Report["state"]>
+        label={words.reports}
+        value={state}
+        onChange={setState}
+        tabs={states.map((value) => ({ value, label: words[value] }))}
+      >
+        <Paged<Report> path={queuePath(guild)} query={{ state }}>
+          {(report) => <Entry key={report.id} report={report} guild={guild} />}
+        </Paged>
+      </Tabs>
+    </div>
+  );
+}
+
+interface EntryProps {
+  report: Report;
+  guild: string | undefined;
+}
+
+/** The copy is plain text and its pictures are links, so that nobody has to see them unasked. */
+function Entry({ report, guild }: EntryProps) {
+  const words = useWords(adminWords);
+  const { message, user_id: user } = report;
+  const isMember = useValue(() => Boolean(guild && client.store.members(guild).get(user)), [guild, user]);
+  return (
+    <li className="option admin-report">
+      <h2>
+        {words[report.category]}: {!guild && <Link to={`/admin/users/${user}`}>{report.username}</Link>}
+        {guild && !isMember && report.username}
+        {guild && isMember && (
+          <button type="button" onClick={({ currentTarget: at }) => show({ what: "person", user, guild, at })}>
+            {report.username}
+          </button>
+        )}
+      </h2>
+      <Facts of={[words.reportedBy(report.reporter_name), when(report.created_at), !guild && report.guild_name]} />
+      {report.comment && <p dir="auto">{report.comment}</p>}
+      {message && (
+        <blockquote>
+          <div dir="auto">{message.content}</div>
+          {message.attachments.map((file) => (
+            <a key={file.id} href={file.url} target="_blank" rel="noreferrer">
+              {file.filename}
+            </a>
+          ))}
+          <details>
+            <summary>{words.wholeCopy}</summary>
+            {JSON.stringify(message, null, 2)}
+          </details>
+        </blockquote>
+      )}
+      {message && guild && (
+        <Link to={`/channels/${guild}/${report.channel_id}/${report.message_id}`}>{words.goToMessage}</Link>
+      )}
+      {(report.handler_name || report.note) && (
+        <Facts of={[report.handler_name && words.handledBy(report.handler_name), report.note]} />
+      )}
+      <Decisions report={report} guild={guild} />
+    </li>
+  );
+}
+
+function Decisions({ report, guild }: EntryProps) {
+  const words = useWords(adminWords);
+  const update = (body: object) => client.api.patch(`${queuePath(guild)}/${report.id}`, body);
+  const deleteMessage = async () => {
+    await client.api
+      .delete(`${guild ? "" : "/admin"}/channels/${report.channel_id}/messages/${report.message_id}`)
+      .catch((error) => {
+        if (!(error instanceof ApiError && error.status === 404)) throw error;
+      });
+    await update({ state: "resolved" });
+  };
+  if (report.state !== "open") {
+    return (
+      <div className="start-line">
+        <Button kind="plain" onClick={() => change(() => update({ state: "open" }))}>
+          {words.reopen}
+        </Button>
+      </div>
+    );
+  }
+  return (
+    <div className="start-line">
+      {report.message && (
+        <AskButton
+          hard
+          icon="delete"
+          label={words.deleteMessage}
+          title={words.deleteMessage}
+          onAnswer={() => change(deleteMessage)}
+        >
+          <p>{words.deleteMessageHint}</p>
+        </AskButton>
+      )}
+      <Prompt
+        label={words.resolve}
+        field={words.note}
+        initial={report.note}
+        onAnswer={(note) => update({ state: "resolved", note })}
+      />
+      <Button kind="plain" onClick={() => change(() => update({ state: "dismissed" }))}>
+        {words.dismiss}
+      </Button>
+      {guild && (
+        <Prompt label={words.escalate} field={words.note} onAnswer={(note) => update({ escalate: true, note })} />
+      )}
+    </div>
+  );
+}

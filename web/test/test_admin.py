@@ -1,0 +1,171 @@
+"""Reports, the administrator's pages, push and the status page."""
+
+import json
+import subprocess
+
+import pytest
+from playwright.sync_api import expect
+from support.hands import Mouse
+from support.nodes import ORIGIN
+
+
+def look(person, screen):
+    """Asks axe in both themes."""
+    for theme in ("dark", "light"):
+        person.page.emulate_media(color_scheme=theme)
+        assert not person.ask_axe(screen, colors=theme == "dark")
+
+
+def press(within, name):
+    within.get_by_role("button", name=name, exact=True).click()
+
+
+def follow(page, name):
+    page.get_by_role("link", name=name, exact=True).first.click()
+
+
+@pytest.fixture
+def club(server, people):
+    """Ada administers the server and owns a guild, in which Ben has written."""
+    node = server.nodes[0]
+    ada, ben = people("ada", node), people("ben", server.nodes[-1])
+    ada.register()
+    ben.register()
+    subprocess.run([node.flux, "admin", "user", "promote", ada.name, "--admin", f"127.0.0.1:{node.admin}"], check=True)
+    guild = ada.call("POST", "/guilds", {"name": "Club"})["id"]
+    channel = ada.call("GET", f"/guilds/{guild}/channels")[0]["id"]
+    ben.call("POST", "/invites/" + ada.call("POST", f"/channels/{channel}/invites", {})["code"], {})
+    ben.call("POST", f"/channels/{channel}/messages", {"content": "Buy <b>pills</b> today"})
+    for one in (ada, ben):
+        one.go(f"/channels/{guild}/{channel}")
+    return ada, ben
+
+
+def test_a_report_reaches_moderators_and_administrators(club):
+    ada, ben = club
+    page, dialog = ada.page, ada.page.get_by_role("dialog")
+    Mouse().press_on(page.get_by_role("article").filter(has_text="pills"), "More")
+    page.get_by_role("menuitem", name="Report").click()
+    dialog.get_by_label("More about it").fill("The third time this week")
+    look(ada, "report")
+    press(dialog, "Send report")
+    follow(page, "Look at reports")
+    expect(page.get_by_role("blockquote")).to_contain_text("Buy <b>pills</b> today")
+    look(ada, "queue")
+    press(page, "Pass to administrators")
+    dialog.get_by_label("Note").press("Enter")
+    expect(page.get_by_text("There is nothing here.")).to_be_visible()
+
+    ada.go("/admin/reports")
+    expect(ben.page.get_by_role("article").filter(has_text="pills")).to_be_visible()
+    press(page, "Delete message")
+    press(dialog, "Delete message")
+    expect(ben.page.get_by_role("article").filter(has_text="pills")).to_have_count(0)
+    page.get_by_role("tab", name="Resolved").click()
+    expect(page.get_by_text(f"Handled by {ada.name}")).to_be_visible()
+    expect(ben.go("/admin").get_by_text("Only the server's administrators")).to_be_visible()
+
+
+def test_the_administrators_day(club):
+    ada, ben = club
+    page = ada.go("/admin")
+    dialog = page.get_by_role("dialog")
+    page.get_by_label("Text for everybody").fill("We move at ten.")
+    press(page, "Announce")
+    expect(ben.page.get_by_text("We move at ten.")).to_be_visible()
+    look(ada, "overview")
+    look(ben, "announcement")
+    press(ben.page, "Got it")
+    expect(ben.page.get_by_text("We move at ten.")).to_have_count(0)
+    press(page, "Take down")
+
+    follow(page, "Banned addresses")
+    page.get_by_label("Address or network").fill("192.0.2.7")
+    press(page, "Ban")
+    look(ada, "addresses")
+    press(page, "Lift: 192.0.2.7")
+    follow(page, "Settings")
+    expect(page.get_by_label("Anybody")).to_be_checked()
+    look(ada, "settings")
+    follow(page, "Communities")
+    follow(page, "Club")
+    look(ada, "guild")
+    follow(page, ben.name)
+    press(page, "Change: Quota")
+    dialog.get_by_label("Quota in MB").fill("1")
+    press(dialog, "Save")
+    expect(page.get_by_text("1 MB")).to_be_visible()
+
+    for name, size in (("small.bin", 600_000), ("second.bin", 600_000)):
+        ben.page.locator("input[type=file]").set_input_files({"name": name, "mimeType": "text/plain", "buffer": bytes(size)})
+        press(ben.page, "Send")
+    expect(ben.page.get_by_text("your files fill your quota")).to_be_visible()
+    page.get_by_role("main").get_by_role("link", name="Files").click()
+    expect(page.get_by_text("small.bin")).to_be_visible()
+    look(ada, "files")
+    press(page, "Remove these files")
+    press(dialog, "Remove these files")
+    expect(ben.page.get_by_role("article").filter(has_text="small.bin")).to_have_count(0)
+
+    follow(page, "Accounts")
+    page.get_by_role("searchbox").fill(ben.name)
+    look(ada, "accounts")
+    follow(page, ben.name)
+    press(page, f"Lock: {ben.name}")
+    press(dialog, "Lock")
+    expect(ben.page.get_by_label("Password", exact=True)).to_be_visible()
+    look(ada, "account")
+    press(page, "Unlock")
+    press(page, "New password")
+    press(dialog, "New password")
+    password = page.get_by_role("textbox", name="New password").input_value()
+    assert ben.call("POST", "/auth/login", {"login": ben.name, "password": password})["user"]["username"] == ben.name
+
+
+# Chromium subscribes only at its maker's service, so this stands in for that one step. The keys are real.
+SUBSCRIBE = """PushManager.prototype.subscribe = async () => {
+  const { publicKey } = await crypto.subtle.generateKey({ name: "ECDH", namedCurve: "P-256" }, true, ["deriveBits"]);
+  const p256dh = btoa(String.fromCharCode(...new Uint8Array(await crypto.subtle.exportKey("raw", publicKey))));
+  const endpoint = location.origin + "/push";
+  return { endpoint, toJSON: () => ({ endpoint, keys: { p256dh, auth: btoa("sixteen bytes...") } }) };
+}"""
+
+
+def test_push_is_switched_on_and_shown(server, people):
+    ada = people("ada", server.nodes[0], keeps=True, permissions=["notifications"])
+    ada.context.add_init_script(SUBSCRIBE)
+    ada.register()
+    page = ada.go("/settings/push")
+    page.evaluate("navigator.serviceWorker.ready")
+    page.get_by_role("switch").click()
+    expect(page.get_by_role("button", name="Send a test")).to_be_visible()
+    look(ada, "push")
+
+    def shown():
+        return page.evaluate("""async () => (await (await navigator.serviceWorker.ready).getNotifications())
+            .map(({ title, body, data }) => [title, body, data])""")
+
+    tools = ada.context.new_cdp_session(page)
+    tools.send("ServiceWorker.enable")
+    push = {"type": "message", "guild_id": "1", "channel_id": "2", "message_id": "3", "channel_name": "talk", "author_name": "Ben", "text": "hi"}
+
+    def deliver():
+        # Chromium forgets a notification that is listed while it is being shown, so the push is repeated.
+        found = shown()
+        if not found:
+            tools.send("ServiceWorker.deliverPushMessage", {"origin": ORIGIN, "registrationId": "0", "data": json.dumps(push)})
+        return found
+
+    ada.until(deliver, [["Ben · #talk", "hi", "/channels/1/2/3"]])
+    page.get_by_role("switch").click()
+    ada.until(lambda: ada.call("GET", "/users/@me/push")["endpoint"], None)
+
+
+def test_the_status_page(server, people):
+    ada = people("ada", server.nodes[0], proxy=None)
+    page = ada.go(f"http://127.0.0.1:{server.nodes[0].admin}/")
+    expect(page.get_by_role("status")).to_have_text("Ready.")
+    expect(page.get_by_role("cell", name="alive")).to_have_count(len(server.nodes))
+    expect(page.get_by_role("region", name="Lanes").get_by_role("row")).to_have_count(3)
+    expect(page.get_by_role("listitem").filter(has_text="Processor")).not_to_contain_text("–")
+    look(ada, "status")
