@@ -92,6 +92,9 @@ public struct InteractionRoutes: Sendable {
         var input = InteractionInput(
             files: Dictionary(files.map { ($0.index, $0.attachment.id) }) { first, _ in first })
         let (message, opener) = try await read(request, at: place, into: &input, &interaction)
+        if let stray = files.first(where: { file in !input.references.contains { $0.id == file.attachment.id } }) {
+            throw APIError.invalidInput(["files", String(stray.index)], "No option or field names this file.")
+        }
         let attachments = files.map { file in
             JSON.written { file.attachment.write(to: &$0, base: publicOrigin, channelID: place.channelID) }
                 .overlaid(with: ["ephemeral": true])
