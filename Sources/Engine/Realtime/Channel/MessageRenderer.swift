@@ -32,7 +32,7 @@ struct MessageRenderer: Sendable {
                     message.poll = poll.showing(tally)
                 }
                 var writer = JSONWriter()
-                message.write(
+                message.renewingInteractionUsers(from: people).write(
                     to: &writer, author: people[message.authorID] ?? .deleted(message.authorID),
                     mentions: message.mentions.compactMap { people[$0] }, reactions: counts[message.id] ?? [],
                     referenced: referenced[message.id] ?? .absent, mediaBase: mediaBase)
@@ -51,7 +51,7 @@ struct MessageRenderer: Sendable {
         var bodies: [MessageID: [UInt8]] = [:]
         for message in found {
             var writer = JSONWriter()
-            message.write(
+            message.renewingInteractionUsers(from: people).write(
                 to: &writer, author: people[message.authorID] ?? .deleted(message.authorID),
                 mentions: message.mentions.compactMap { people[$0] }, mediaBase: mediaBase)
             bodies[message.id] = writer.bytes
@@ -87,7 +87,7 @@ struct MessageRenderer: Sendable {
             switch event.body {
             case .created(let message):
                 var writer = JSONWriter()
-                message.write(
+                message.renewingInteractionUsers(from: people).write(
                     to: &writer, author: people[message.authorID] ?? .deleted(message.authorID),
                     mentions: message.mentions.compactMap { people[$0] }, referenced: referenced[message.id] ?? .absent,
                     guildEvent: guildID.map { Message.GuildContext(guildID: $0, member: nil) }, mediaBase: mediaBase)
@@ -102,7 +102,8 @@ struct MessageRenderer: Sendable {
 extension [Message] {
     /// The accounts that the messages show. A webhook has none.
     fileprivate var accounts: Set<UserID> {
-        Set(lazy.filter { $0.face == nil }.map(\.authorID)).union(flatMap(\.mentions))
+        Set(lazy.filter { $0.face == nil }.map(\.authorID)).union(flatMap(\.mentions)).union(
+            flatMap(\.interactionUsers))
     }
 }
 
