@@ -101,7 +101,7 @@ export function Cropper({ file, width, height, isRound, onDone, onClose }: Cropp
     onDone(target.toDataURL("image/webp", 0.9));
   };
   return (
-    <Dialog title={words.title} onClose={onClose} onSubmit={take}>
+    <Dialog title={words.title} onClose={onClose}>
       {isBroken ? (
         <p role="alert">{words.broken}</p>
       ) : (
@@ -139,7 +139,7 @@ export function Cropper({ file, width, height, isRound, onDone, onClose }: Cropp
             />
           </label>
           <div className="answers">
-            <Button submit>{words.take}</Button>
+            <Button onClick={take}>{words.take}</Button>
           </div>
         </>
       )}
