@@ -59,6 +59,9 @@ storage:
   kind: directory
   # For kind directory. Nothing: files in data_dir. Nodes copy what they lack. Allowed: a path, or nothing.
   directory:
+  # Disk space that uploads leave for Postgres. Nothing: a tenth of the disk, at most 1 GiB. Allowed: a size
+  # from 0 B to 1048576 GiB (B, KiB, MiB or GiB), or nothing.
+  keep_free:
   s3:
     # The service, for example https://s3.eu-central-1.amazonaws.com. Allowed: an http:// or https:// URL, or
     # nothing.
@@ -153,8 +156,48 @@ rate_limits:
 
 # Accounts. Access tokens live 15 minutes, sign-ins 30 days without use.
 auth:
-  # Whether anybody may make an account, or nobody. Allowed: one of open, closed.
+  # Who may make an account: anybody, people with an invite to a guild, or nobody. Allowed: one of open,
+  # invitation, closed.
   registration: open
+  oidc:
+    # An OpenID Connect provider, exactly as it names itself. Register public_url/login/oidc there as the
+    # redirect. Allowed: an https:// URL, or nothing.
+    issuer:
+    # This server's id at the provider. Allowed: a client id, or nothing.
+    client_id:
+    # Its secret. Nothing: a public client. Allowed: a client secret, or nothing.
+    client_secret:
+    # A file that holds it, instead of client_secret. Allowed: a path, or nothing.
+    client_secret_file:
+    # The provider's name on the log-in button. Allowed: a name.
+    name: single sign-on
+    # Everybody whom the provider knows may make an account, whatever auth.registration says. Allowed: on or
+    # off.
+    admit_all: off
+
+# Mail that verifies addresses and resets passwords.
+mail:
+  # The SMTP server. Nothing: no mail is sent. Allowed: a host name, or nothing.
+  host:
+  # Its port. Nothing: 587 for starttls, 465 for tls, 25 for plain. Allowed: a whole number from 1 to 65535, or
+  # nothing.
+  port:
+  # How the connection is protected. Allowed: one of starttls, tls, plain.
+  security: starttls
+  # The sender's address. Allowed: an e-mail address, or nothing.
+  from:
+  # The account at the server. Allowed: a user name, or nothing.
+  username:
+  # Its password. Allowed: a password, or nothing.
+  password:
+  # A file that holds it, instead of password. Allowed: a path, or nothing.
+  password_file:
+
+# Requests that the node makes to other servers.
+outgoing:
+  # Private networks that addresses given by users (bot endpoints, push services) may lead to. Allowed: a list,
+  # each an IP address or a range such as 10.0.0.0/8.
+  allowed_networks: []
 
 # What is written to standard error.
 logging:

@@ -1,0 +1,167 @@
+"""The packages in a fresh Debian without Swift. It needs root, mmdebstrap and umoci, and the tools of web/test/run.
+
+FLUX_PACKAGES and FLUX_FORMER_PACKAGES name two outputs of scripts/package. FLUX_BENCH names flux-bench, if it is not beside flux.
+"""
+import json
+import os
+import re
+import shutil
+import signal
+import subprocess
+import tempfile
+import time
+from pathlib import Path
+
+import httpx
+import pytest
+from client import TRANSPORT, Client, until
+from machine import make_certificate, new_channel, run, stop_node
+from nodes import ROOT, Cluster, free_port
+
+NEW, FORMER = (Path(os.environ.get(name, "")) for name in ("FLUX_PACKAGES", "FLUX_FORMER_PACKAGES"))
+pytestmark = [pytest.mark.long, pytest.mark.skipif("FLUX_PACKAGES" not in os.environ, reason="needs FLUX_PACKAGES")]
+PORTS = ["--cluster-listen", "127.0.0.1:0", "--admin-listen", "127.0.0.1:0"]
+
+
+class Root:
+    """A root directory. Each command has its own mounts, which end with it."""
+
+    def __init__(self, path):
+        self.path, self.data, self.enter = path, path / "var/lib/flux", path / "enter"
+        self.enter.write_text(f"""#!/bin/sh
+            exec unshare --mount sh -ec 'mount -t proc proc "$0/proc"; mount --rbind /dev "$0/dev"
+                exec chroot "$0" env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin DEBIAN_FRONTEND=noninteractive "$@"' {path} "$@"
+            """)
+        self.enter.chmod(0o755)
+
+    def run(self, *command, **options):
+        return run(self.enter, *command, **options).stdout
+
+    def install(self, packages):
+        shutil.copy(next(packages.glob("*.deb")), self.path / "tmp/flux.deb")
+        self.run("apt-get", "install", "-y", "--allow-downgrades", "--no-install-recommends", "/tmp/flux.deb", "postgresql")
+
+    def chat(self, command, earlier=None):
+        """Runs a node as the user flux for one message. Returns the token and channel with which the next call finds it again."""
+        url = f"http://127.0.0.1:{free_port()}"
+        node = subprocess.Popen([self.enter, "setpriv", "--reuid=flux", "--regid=flux", "--clear-groups", *command, "--listen", url[7:], *PORTS])
+        try:
+            until((self.data / "node.json").exists)
+            person = Client(url, earlier[0]) if earlier else Client(url).register()
+            channel = earlier[1] if earlier else new_channel(person)
+            assert bool(person.get(f"/channels/{channel}/messages")) == bool(earlier)
+            person.connect().expect("MESSAGE_CREATE", id=person.send(channel, "Hello")["id"])
+            assert "/assets/" in httpx.Client(transport=TRANSPORT).get(url).text
+        finally:
+            node.terminate()
+            assert node.wait() == 0
+        return person.token, channel
+
+
+@pytest.fixture(scope="module")
+def home():
+    with tempfile.TemporaryDirectory(prefix="flux-roots-") as path:
+        os.chmod(path, 0o755)
+        yield Path(path)
+
+
+@pytest.fixture(scope="module")
+def debian(home):
+    release = re.search("VERSION_CODENAME=(.*)", Path("/etc/os-release").read_text())[1]
+    run("mmdebstrap", "--variant=apt", "--skip=cleanup/apt/lists", "--dpkgopt=force-unsafe-io", release, home / "debian")
+    shutil.copy("/etc/hosts", home / "debian/etc")
+    # No package may start a service on this machine's ports.
+    policy = home / "debian/usr/sbin/policy-rc.d"
+    policy.write_text("#!/bin/sh\nexit 101\n")
+    policy.chmod(0o755)
+    return Root(home / "debian")
+
+
+@pytest.fixture
+def root(debian):
+    yield debian
+    stop_node(debian.data)
+    debian.run("sh", "-c", "dpkg --purge flux-chat; rm -rf /var/lib/flux /etc/flux /usr/local/*/flux")
+
+
+def test_from_the_deb_to_a_chat_behind_nginx_then_purge_and_restore(root):
+    begun, port = time.monotonic(), free_port()
+    root.install(NEW)
+    root.run("apt-get", "install", "-y", "--no-install-recommends", "nginx-light")
+    live = root.path / "etc/letsencrypt/live/localhost"
+    live.mkdir(parents=True)
+    flux = [f"SSL_CERT_FILE=/{make_certificate(live).relative_to(root.path)}", "flux"]
+    root.run(*flux, "setup", "--listen", f"127.0.0.1:{free_port()}", *PORTS, input=f"localhost:{port}\nnginx\n\n\n\nada\nlong enough\nno\n", status=69)
+    site = (root.path / "etc/flux/flux-nginx.conf").read_text().replace(f"listen {port}", f"listen 127.0.0.1:{port}")
+    (root.path / "etc/nginx/conf.d/flux.conf").write_text(re.sub(r"listen \[.*", "", site))
+    (root.path / "etc/nginx/sites-enabled/default").unlink()
+    root.run("nginx")
+    try:
+        root.run(*flux, "doctor")
+        run(ROOT / "web/.venv/bin/python", Path(__file__).with_name("first_chat.py"), f"https://localhost:{port}", "ada", input="long enough")
+        print(f"from apt-get to the first message: {time.monotonic() - begun:.0f} s")
+        root.run("flux", "backup", "/root/backup")
+        stop_node(root.data)
+        root.run("dpkg", "--remove", "flux-chat")
+        assert (root.path / "etc/flux/node.yaml").exists() and not (root.path / "usr/lib/flux").exists()
+        root.run("dpkg", "--purge", "flux-chat")
+        assert (root.data / "identity.json").exists() and not (root.path / "etc/flux").exists()
+
+        shutil.rmtree(root.data)
+        root.install(NEW)
+        root.run("flux", "restore", "/root/backup")
+        assert "Made the administrator" not in root.run(*flux, "setup", "--yes")
+        assert root.run("find", "/var/lib/flux", "!", "-user", "flux") == ""
+    finally:
+        root.run("nginx", "-s", "stop")
+
+
+def test_three_nodes_go_from_deb_to_deb_under_load(root, home):
+    root.install(FORMER)
+    program = home / "flux"
+    program.write_text(f'#!/bin/sh\nexec {root.enter} flux "$@"\n')
+    program.chmod(0o755)
+    cluster = Cluster(3, program=str(program))
+    load = subprocess.Popen(
+        [os.environ.get("FLUX_BENCH", os.environ["FLUX"] + "-bench"), "chaos", "--people", cluster.provision(100, 10, 10),
+         *(f"--url={node.url}" for node in cluster.nodes), "--rate=50", "--duration=600", "--drain=60", "--marks", "--json",
+         "--expect-no-failure"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+    try:
+        session = Client(cluster.nodes[0].url).post("/auth/register", {"username": "ada", "password": "long enough", "return_token": True})
+        assert any("messages a second" in line for line in load.stderr)
+        root.install(NEW)
+        for node in cluster.nodes:
+            assert node.end(signal.SIGTERM) == 0
+            node.start()
+            cluster.wait_until_whole()
+        report, complaints = load.communicate("end\n")
+        counters = json.loads(report)["counters"]
+        print(counters)
+        assert load.returncode == 0, complaints + report
+        assert counters["acknowledgements"] == counters["sends"] > 0 == counters["lost_sessions"]
+        Client(cluster.nodes[1].url).post("/auth/refresh", {"refresh_token": session["refresh_token"]})
+    finally:
+        load.kill()
+        cluster.stop()
+
+
+def test_the_tarball_and_its_upgrade(root):
+    earlier = None
+    for packages in FORMER, NEW:
+        root.run("sh", "-c", "rm -rf /usr/local/*/flux")
+        run("tar", "-xf", next(packages.glob("*.tar.gz")), "-C", root.path / "usr/local", "--strip-components=1")
+        root.run("sh", "-ec", """apt-get satisfy -y --no-install-recommends "$(cat /usr/local/share/flux/depends)" postgresql
+            id flux || useradd --system flux; install -d -o flux -g flux /var/lib/flux""")
+        earlier = root.chat(["flux", "node", "run", "--data-dir", "/var/lib/flux"], earlier)
+
+
+def test_the_image_and_its_upgrade(home):
+    earlier = volume = None
+    for number, packages in enumerate((FORMER, NEW)):
+        layout, bundle = home / f"layout{number}", home / f"bundle{number}"
+        shutil.unpack_archive(next(packages.glob("*.oci.tar")), layout)
+        run("umoci", "unpack", "--image", f"{layout}:{run('umoci', 'ls', '--layout', layout).stdout.strip()}", bundle)
+        process, root = json.loads((bundle / "config.json").read_text())["process"], Root(bundle / "rootfs")
+        assert process["user"]["uid"] == root.data.stat().st_uid != 0
+        volume = volume.replace(root.data) if volume else root.data
+        earlier = root.chat(["env", *process["env"], *process["args"]], earlier)

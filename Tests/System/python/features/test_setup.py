@@ -1,0 +1,141 @@
+"""`flux setup`, `flux doctor`, and the examples for proxies."""
+import contextlib
+import json
+import os
+import re
+import resource
+import shutil
+import ssl
+import subprocess
+
+import client
+import httpx
+import pytest
+import yaml
+from client import Client, until
+from machine import Machine, log_in, make_certificate, new_channel, run, sql, upload
+from nodes import free_port
+
+
+@pytest.fixture
+def machine(monkeypatch):
+    """A machine with a certificate that `flux` and the test's clients trust."""
+    with Machine() as made:
+        monkeypatch.setenv("SSL_CERT_FILE", str(make_certificate(made.home)))
+        monkeypatch.setattr(client, "TRANSPORT", httpx.HTTPTransport(verify=ssl.create_default_context()))
+        yield made
+
+
+def test_wrong_answers_are_asked_again_with_their_reasons(machine):
+    url, chain, key = f"https://localhost:{machine.port}", machine.home / "fullchain.pem", machine.home / "privkey.pem"
+    answers = [
+        ("localhost/chat", "without path"), ("a" * 5000, "at most"), (url, ""),
+        ("apache", "allowed for"), (f"certificate\n{chain}\n{chain}", "tls.key"), (f"certificate\n{chain}\n{key}", ""),
+        ("own\nmysql://hidden", "expected postgres://"), ("", ""),
+        ("files", "begins with /"), (str(machine.home), "must be empty"), ("", ""),
+        ("friends", "auth.registration"), ("", ""),
+        ("ada\nshort", "8 characters"), ("ada\nlong and hidden", ""),
+    ]
+    said = machine.flux("setup", input="".join(answer + "\n" for answer, _ in answers)).stdout
+    assert re.search(".*".join(reason for _, reason in answers if reason) + f".*Open {url}", said, re.S), said
+    assert "long and hidden" not in said and machine.config.stat().st_mode & 0o077 == 0
+    assert [user["username"] for user in log_in(url, "ada", "long and hidden").get("/admin/users")["users"]] == ["ada"]
+    assert Client(url).request("POST", "/auth/register", {"username": "lin", "password": "long enough"}).is_client_error
+    assert "Made" not in machine.flux("setup", "--yes").stdout
+
+    assert {"node", "postgres", "clock", "address", "websocket", "upload"} <= set(machine.doctor("ok"))
+    sql(machine.database, "ALTER DATABASE flux SET synchronous_commit = off")
+    assert machine.doctor("problem")["postgres"] == "synchronous_commit = off"
+    resource.prlimit(json.loads((machine.data / "node.json").read_text())["pid"], resource.RLIMIT_NOFILE, (1024, 1024))
+    assert {"certificate", "descriptors"} <= set(machine.doctor("warning"))
+    machine.stop()
+    assert "node" in machine.doctor("problem")
+
+
+def test_without_questions_a_wrong_answer_writes_nothing(machine, cluster):
+    machine.flux("setup", "--yes", "--registration", "friends", status=64)
+    machine.flux("setup", "--yes", "--database-url", cluster.database, status=13)
+    assert "--yes" in machine.flux("setup", input="", status=64).stderr
+    assert not machine.config.exists()
+    machine.flux("setup", "--yes", "--no-start", "--address", "chat.example.net", "--set", "auth.registration=closed")
+    written = yaml.safe_load(machine.config.read_text())
+    assert (written["public_url"], written["auth"]) == ("https://chat.example.net", {"registration": "closed"})
+
+
+@pytest.mark.long
+def test_doctor_finds_a_closed_port_and_a_wrong_server(own_cluster, cluster):
+    own = own_cluster(2, "--set", f"public_url={cluster.nodes[0].url}")
+    doctor = [own.program, "doctor", "--data-dir", own.nodes[1].data]
+    said = run(*doctor, status=1).stdout
+    assert "node1 is reached" in said and "leads to another server" in said
+    sql(own.database, f"UPDATE nodes SET address = '127.0.0.1:{free_port()}' WHERE name = 'node1'")
+    assert "node1 cannot be reached" in run(*doctor, status=1).stdout
+
+
+@contextlib.contextmanager
+def proxy(name, home, port, change=lambda text: text):
+    """Runs the file that setup wrote. Only the certificate and the interface differ."""
+    text, file = change(next(home.glob("flux-*")).read_text()), home / "proxy.yaml"
+    chain, key = home / "fullchain.pem", home / "privkey.pem"
+    if name == "nginx":
+        text = text.replace("/etc/letsencrypt/live/localhost", str(home)).replace(f"listen {port}", f"listen 127.0.0.1:{port}")
+        text = re.sub(r"listen \[.*", "", text)
+        text = f"daemon off; pid {home}/nginx.pid; events {{}} http {{ access_log off; proxy_temp_path {home}/spool; {text} }}"
+        options = ["-e", "stderr", "-c", file]
+    elif name == "haproxy":
+        (home / "localhost.pem").write_text(chain.read_text() + key.read_text())
+        text, options = text.replace("/etc/haproxy", str(home)).replace(":::", "127.0.0.1:"), ["-f", file]
+    elif name == "caddy":
+        text = "{\nadmin off\nauto_https off\n}\n" + text.replace("{", f"{{\nbind 127.0.0.1\ntls {chain} {key}", 1)
+        options = ["run", "--adapter", "caddyfile", "--config", file]
+    else:
+        text = text.replace("certResolver: letsencrypt", "") + f"tls: {{certificates: [{{certFile: {chain}, keyFile: {key}}}]}}"
+        options = [f"--providers.file.filename={file}", f"--entryPoints.websecure.address=127.0.0.1:{port}",
+                   "--global.checkNewVersion=false", "--global.sendAnonymousUsage=false"]
+    file.write_text(text)
+    process = subprocess.Popen([name, *options], env={**os.environ, "HOME": str(home)})
+
+    def answers():
+        with contextlib.suppress(httpx.TransportError):
+            return Client(f"https://localhost:{port}").request("GET", "/gateway").is_success
+
+    try:
+        until(answers)
+        yield
+    finally:
+        process.kill() if name == "traefik" else process.terminate()
+        process.wait()
+
+
+def set_up_behind(name, machine, request):
+    """Returns the proxy's port and the administrator's password."""
+    if not shutil.which(name):
+        pytest.skip(f"{name} is not installed")
+    port = free_port()
+    said = machine.flux("setup", "--yes", "--address", f"localhost:{port}", "--front", name, status=69, cwd=request.path.parents[4]).stdout
+    return port, re.search(r"with the password (\S+)", said)[1]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("name", ["caddy", "nginx", "haproxy", "traefik"])
+def test_a_websocket_and_25_mib_pass_the_proxy(machine, request, name):
+    port, password = set_up_behind(name, machine, request)
+    with proxy(name, machine.home, port):
+        assert {"address", "proxy", "websocket", "upload"} <= set(machine.doctor("ok"))
+        person = log_in(f"https://localhost:{port}", "admin", password)
+        channel, content = new_channel(person), os.urandom(25 << 20)
+        gateway = person.connect()
+        event = gateway.expect("MESSAGE_CREATE", id=upload(person, channel, content)["id"])
+        http = httpx.Client(transport=client.TRANSPORT, timeout=client.PATIENCE)
+        assert http.get(event["attachments"][0]["url"]).content == content
+        assert http.get(f"{person.url}/proxyz", headers={"X-Forwarded-For": "192.0.2.1"}).json()["client"] == "127.0.0.1"
+
+
+@pytest.mark.long
+def test_doctor_finds_the_usual_gaps_in_nginx(machine, request):
+    port, _ = set_up_behind("nginx", machine, request)
+    with proxy("nginx", machine.home, port, lambda text: re.sub("(client_max_body_size|proxy_set_header) .*", "", text)):
+        assert {"websocket", "upload"} <= set(machine.doctor("problem")) and "made up" in machine.doctor("warning")["proxy"]
+        machine.stop()
+        machine.config.write_text(re.sub("trusted_proxies.*", "", machine.config.read_text()))
+        assert "for all clients" in machine.start().doctor("problem")["proxy"]
