@@ -1,0 +1,244 @@
+"""`flux import discord`, `flux export guild`, and claims to imported authors."""
+import base64
+import json
+import re
+import subprocess
+from types import SimpleNamespace
+
+import httpx
+import pytest
+from client import Client, until
+from discord_export import author, channel, message, snowflake, write
+from test_search import found, search, sql
+
+PICTURE = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg=="
+PNG = base64.b64decode(PICTURE)
+
+
+def command(cluster, *words):
+    return [cluster.program, *words, "--data-dir", cluster.nodes[0].data, "--database-url", cluster.database,
+            "--set", f"storage.directory={cluster.home}/files"]
+
+
+def flux(cluster, *words, status=0):
+    done = subprocess.run(command(cluster, *words), capture_output=True, text=True)
+    assert done.returncode == status, done.stdout + done.stderr
+    return done.stdout + done.stderr
+
+
+def bring(cluster, folder, owner, *more, status=0):
+    return flux(cluster, "import", "discord", folder, "--owner", owner.name, *more, status=status)
+
+
+def history(who, place):
+    return who.get(f"/channels/{place}/messages?limit=100")[::-1]
+
+
+def download(url):
+    return httpx.get(url, trust_env=False).raise_for_status().content
+
+
+@pytest.fixture
+def old(tmp_path):
+    """An export from Windows with media and a thread, in parts that overlap."""
+    folder, guild, role = tmp_path / "export", snowflake(), {"id": snowflake(), "name": "Guides", "color": "#11AA22", "position": 3}
+    picture = "a.json_Files\\dot-1A2B3.png"
+    (folder / "a.json_Files").mkdir(parents=True)
+    (folder / "a.json_Files/dot-1A2B3.png").write_bytes(PNG)
+    ada, bob = author(f"ada{guild[-6:]}", nickname="Ada L", roles=[role], avatarUrl=picture), author("bob")
+    hook = author("CI", isBot=True, avatarUrl=picture)
+    emoji = {"id": snowflake(), "name": "dot", "isAnimated": False, "imageUrl": picture}
+    talk = channel("talk", categoryId=snowflake(), category="Hut", topic="All of it")
+    file = {"id": "1", "url": "C:\\Users\\ada\\" + picture, "fileName": "höhe 1.png"}
+    first = message(1, ada, "draft", isPinned=True, attachments=[file], reactions=[
+        {"emoji": emoji, "count": 2, "users": [ada, bob]}, {"emoji": {"id": "", "name": "❤"}, "count": 3}])
+    to_first = {"messageId": first["id"], "channelId": talk["id"], "guildId": guild}
+    rest = [
+        message(2, bob, "@Ada L :dot: #talk", type="Reply", reference=to_first, mentions=[ada], inlineEmojis=[emoji]),
+        message(3, bob, "Pinned a message.", type="ChannelPinnedMessage", reference=to_first),
+        message(4, hook, "", embeds=[{"title": "Green", "url": None, "timestamp": None, "color": "#00FF00", "image": {"url": picture},
+                                      "fields": [{"name": "a", "value": "b", "isInline": True}]}]),
+        message(5, {**hook, "name": "Deploy"}, "x" * 4000, type="99"),
+        message(6, bob, "", reference={**to_first, "type": "Forward"}, forwardedMessage={"content": "passed on", "attachments": [file]}),
+    ]
+    edited = {**first, "content": "summit", "timestampEdited": "2021-03-02T06:46:51.5+02:00"}
+    write(folder / "a.json", guild, talk, [edited, *rest[:2]], year=2025)
+    write(folder / "a [part 2].json", guild, talk, rest[:0:-1])
+    write(folder / "older.json", guild, talk, [first])
+    thread = channel("ropes", id=first["id"], type="GuildPublicThread", categoryId=talk["id"], category="talk")
+    write(folder / "threads/t.json", guild, thread, [message(9, ada, "in a thread")])
+    return SimpleNamespace(folder=folder, guild=guild, talk=talk["id"], ada=ada, role=role["id"], emoji=emoji["id"])
+
+
+def test_an_export_comes_in(cluster, person, old):
+    owner = person()
+    session = owner.connect()
+    # The guild's actor now remembers that there is no such guild.
+    assert owner.refusal("GET", f"/guilds/{old.guild}")[0] == 404
+    said = bring(cluster, old.folder, owner)
+    assert "imported 7 messages, 2 channels and 2 authors" in said and "Left out" not in said, said
+    session.expect("GUILD_CREATE", id=old.guild, owner_id=owner.id)
+    first, reply, notice, hook, long, forward = history(owner, old.talk)
+    assert (first["content"], first["pinned"], first["author"]["global_name"]) == ("summit", True, "Ada L")
+    assert (first["timestamp"][:19], first["edited_timestamp"][:21]) == ("2021-02-28T22:00:01", "2021-03-02T04:46:51.5")
+    assert [(one["emoji"]["name"], one["count"]) for one in first["reactions"]] == [("dot", 2), ("❤️", 3)]
+    assert reply["content"] == f"<@{old.ada['id']}> <:dot:{old.emoji}> <#{old.talk}>"
+    assert (reply["referenced_message"]["id"], notice["type"], notice["content"]) == (first["id"], 6, "")
+    assert (hook["author"]["username"], long["author"]["username"], len(long["content"])) == ("CI", "Deploy", 4000)
+    assert (hook["embeds"][0]["color"], hook["embeds"][0]["fields"][0]["inline"], hook["attachments"]) == (0xFF00, True, [])
+    forwarded = forward["message_snapshots"][0]["message"]["attachments"][0]["url"]
+    for url in [first["attachments"][0]["url"], hook["embeds"][0]["image"]["url"], forwarded, f"{owner.url}/emojis/{old.emoji}.png",
+                f"{owner.url}/avatars/{old.ada['id']}/{first['author']['avatar']}.png"]:
+        assert download(url) == PNG
+    thread = owner.get(f"/channels/{first['id']}")
+    assert (thread["type"], thread["parent_id"], thread["message_count"]) == (11, old.talk, 1)
+    assert found(owner, f"/guilds/{old.guild}", "thread") == ["in a thread"]
+    assert owner.send(old.talk, "new")["seq"] == 7
+
+    assert "imported before" in bring(cluster, old.folder, owner)
+    assert "on this server already" in bring(cluster, old.folder / "a.json", owner, status=1)
+    owner.delete(f"/channels/{old.talk}/messages/{forward['id']}")
+    until(lambda: httpx.get(forwarded, trust_env=False).status_code == 404)
+
+
+def test_broken_parts_are_named_and_the_rest_comes_in(cluster, person, tmp_path):
+    owner, guild, talk, ada, folder = person(), snowflake(), channel("talk"), author("ada"), tmp_path / "export"
+    outside = tmp_path / "outside.txt"
+    outside.write_text("not of the export")
+    addresses = ["../outside.txt", str(outside), "link.txt", "https://cdn.invalid/a.txt"]
+    path = write(folder / "a.json", guild, talk, [
+        message(1, ada, "one"), message(2, ada, "BROKEN"), message(3, ada, "a\0b\ud83d"), message(4, {}, "nobody"),
+        message(5, ada, "files", attachments=[{"url": url, "fileName": "f"} for url in addresses]),
+        message(6, ada, "embed", embeds=[{"title": "x" * 300}]), message(10**9, ada, "future"), message(8, ada, "CUT")])
+    (folder / "link.txt").symlink_to(outside)
+    text = path.read_text().replace('"BROKEN"', '"BROKEN')
+    path.write_text(text[:text.index("CUT")], encoding="utf-8-sig", newline="\r\n")
+    for name, content in [("b.html", "<!DOCTYPE html>"), ("c.zip", "PK\3\4"), ("messages.json", "[]"), ("empty.json", "")]:
+        (folder / name).write_text(content)
+    said = bring(cluster, folder, owner)
+    line = text[:text.rindex("{", 0, text.index("BROKEN"))].count("\n") + 1
+    for words in [f"a.json:{line}: passed over", "author.id", "embeds.0.title", "future", "cut off", "characters replaced",
+                  "--format Json", "unpack", "data package", "export with --media"]:
+        assert words in said
+    assert [(one["content"], one["attachments"]) for one in history(owner, talk["id"])] == [
+        (content, []) for content in ["one", "ab\ufffd", f"files\n[f]\n[f]\n[f]\n{addresses[3]}", "embed"]]
+
+
+def test_a_claim_needs_an_administrator(cluster, person, old):
+    owner, rival, place = person(), person(), f"/guilds/{old.guild}"
+    bring(cluster, old.folder, owner)
+    ada = Client(cluster.nodes[-1].url).register(username=old.ada["name"])
+    claims = f"{place}/imported-authors/{old.ada['id']}/claims"
+    assert ada.refusal("PUT", f"{claims}/@me") == (403, 50001)
+    for member in (rival, ada):
+        owner.invite(member, old.talk)
+        member.put(f"{claims}/@me")
+    assert [(one["name"], one["message_count"]) for one in ada.get(f"{place}/imported-authors?query=a l")] == [(old.ada["name"], 2)]
+    assert (len(ada.get(f"{place}/author-claims")), len(owner.get(f"{place}/author-claims"))) == (1, 2)
+    for method, path in [("POST", "@me/confirm"), ("DELETE", ada.id), ("PUT", ada.id)]:
+        assert rival.refusal(method, f"{claims}/{path}") == (403, 50013)
+    assert len(found(ada, place, author_id=old.ada["id"])) == 2
+
+    owner.post(f"{claims}/{ada.id}/confirm")
+    assert owner.refusal("POST", f"{claims}/{rival.id}/confirm")[0] == rival.refusal("PUT", f"{claims}/@me")[0] == 404
+    until(lambda: [hit["author"]["id"] for hit, in search(ada, place, author_id=ada.id)["messages"]] == [ada.id] * 2)
+    first = history(ada, old.talk)[0]
+    assert (first["reactions"][0]["me"], first["reactions"][0]["count"]) == (True, 2)
+    ada.patch(f"/channels/{old.talk}/messages/{first['id']}", {"content": "mine"})
+    assert ada.get(f"{place}/members/{ada.id}")["roles"] == [old.role]
+    assert owner.get(f"{place}/author-claims") == found(ada, place, author_id=old.ada["id"]) == []
+
+
+@pytest.mark.parametrize("is_changed", [False, pytest.param(True, marks=pytest.mark.long)])
+def test_a_killed_import_goes_on(cluster, person, tmp_path, is_changed):
+    owner, guild, talk, ada = person(), snowflake(), channel("talk"), author("ada")
+    like = [{"emoji": {"id": None, "name": "👍"}, "count": 1}]
+    messages = [message(second, ada, "hello", reactions=like) for second in range(1, 1201)]
+    write(tmp_path / "a.json", guild, talk, messages, indent=None)
+    rows = f"FROM messages WHERE channel_id = {talk['id']}"
+    # An uncommitted row with the same key holds the import in the middle of its second transaction.
+    with subprocess.Popen(["psql", cluster.database, "-XAtq"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as holder:
+        print(f"BEGIN; INSERT INTO reactions VALUES ({talk['id']}, {messages[700]['id']}, 1, 0, false, chr(128077)); SELECT 1;",
+              file=holder.stdin, flush=True)
+        holder.stdout.readline()
+        with subprocess.Popen(command(cluster, "import", "discord", tmp_path, "--owner", owner.name)) as process:
+            try:
+                until(lambda: sql(cluster, f"SELECT count(*) {rows}") == "500")
+            finally:
+                process.kill()
+    assert owner.get("/users/@me/guilds") == [] and owner.refusal("GET", f"/channels/{talk['id']}")[0] == 404
+    if is_changed:
+        messages.insert(0, message(0, ada, "earlier", reactions=like))
+        write(tmp_path / "b.json", guild, talk, messages[:1])
+    assert ("starts again" if is_changed else "going on") in bring(cluster, tmp_path, owner)
+    assert sql(cluster, f"SELECT seq, id {rows} ORDER BY id").split() == [f"{seq}|{one['id']}" for seq, one in enumerate(messages, 1)]
+    assert sql(cluster, f"SELECT count(*) FROM reactions WHERE channel_id = {talk['id']}") == str(len(messages))
+
+
+def comparable(value):
+    """An answer without the parts that belong to one server: usernames, the log's numbers, and the ids of files."""
+    if isinstance(value, list):
+        return [comparable(one) for one in value]
+    if isinstance(value, str) and re.match(r"http://127.0.0.1:\d+/attachments/", value):
+        return download(value)
+    if not isinstance(value, dict):
+        return value
+    if "username" in value:
+        return value["id"], value["global_name"] or value["username"], value["avatar"], value.get("bot")
+    local = {"seq", "epoch", "last_seq", "me", "me_voted", "member", "member_count"}
+    local |= {"id"} if "filename" in value else {"owner_id"} if "emojis" in value else set()
+    return {key: comparable(one) for key, one in value.items() if key not in local}
+
+
+@pytest.mark.long
+def test_an_exported_guild_is_the_same_on_a_fresh_server(cluster, own_cluster, person, old, tmp_path):
+    owner, member, place = person(), person(), f"/guilds/{old.guild}"
+    bring(cluster, old.folder, owner)
+    owner.invite(member, old.talk)
+    owner.patch(place, {"name": "../Club: 山", "description": "Up", "icon": f"data:image/png;base64,{PICTURE}", "system_channel_id": old.talk})
+    role = owner.post(f"{place}/roles", {"name": "Board", "permissions": "8192", "hoist": True, "color": 5})["id"]
+    owner.put(f"{place}/members/{member.id}/roles/{role}")
+    board = owner.post(f"{place}/channels", {"name": "board", "rate_limit_per_user": 5, "permission_overwrites": [
+        {"id": old.guild, "type": 0, "deny": "1024"}, {"id": member.id, "type": 1, "allow": "1024"}]})["id"]
+    owner.post(f"{place}/channels", {"name": "voice", "type": 2, "user_limit": 4})
+    sent = owner.post(f"/channels/{board}/messages", files={"files[0]": ("a 100%.json", b"{}"), "files[1]": ("b.png", PNG)}, data={
+        "payload_json": json.dumps({"content": f"@everyone <@&{role}> <@{member.id}> #talk", "flags": 4096,
+                                    "embeds": [{"footer": {"text": "f", "icon_url": "attachment://b.png"}}]})})["id"]
+    member.put(f"/channels/{board}/messages/{sent}/reactions/👍/@me")
+    owner.put(f"/channels/{board}/pins/{sent}")
+    poll = owner.send(board, "", poll={"question": {"text": "When?"}, "answers": [{"poll_media": {"text": "Now"}}]})["id"]
+    member.put(f"/channels/{board}/polls/{poll}/answers/@me", {"answer_ids": [1]})
+    owner.post(f"/channels/{board}/polls/{poll}/expire")
+    thread = owner.post(f"/channels/{board}/messages/{sent}/threads", {"name": "more"})["id"]
+    member.send(thread, "inside")
+
+    flux(cluster, "export", "guild", old.guild, "--out", tmp_path / "out")
+    assert "there already" in flux(cluster, "export", "guild", old.guild, "--out", tmp_path / "out", status=73)
+    fresh = own_cluster(1)
+    heir, returned = (Client(fresh.nodes[0].url).register() for _ in range(2))
+    assert "Left out" not in (said := bring(fresh, tmp_path / "out", heir)), said
+    talks = [old.talk, board, thread, history(owner, old.talk)[0]["id"]]
+    for path in [place, f"{place}/channels", *(f"/channels/{one}{part}" for one in talks for part in ("", "/messages", "/messages/pins"))]:
+        assert comparable(heir.get(path)) == comparable(owner.get(path)), path
+
+    heir.invite(returned, old.talk)
+    assert returned.refusal("GET", f"/channels/{board}")[0] == 403
+    returned.put(f"{place}/imported-authors/{member.id}/claims/@me")
+    heir.post(f"{place}/imported-authors/{member.id}/claims/{returned.id}/confirm")
+    assert history(returned, board) and returned.get(f"{place}/members/{returned.id}")["roles"] == [role]
+
+
+@pytest.mark.long
+def test_a_deleted_guild_can_be_imported_again(cluster, person, old):
+    owner = person()
+    session = owner.connect()
+    bring(cluster, old.folder, owner)
+    session.expect("GUILD_CREATE", id=old.guild)
+    owner.send(old.talk, "only in the trial")
+    owner.delete(f"/guilds/{old.guild}")
+    until(lambda: sql(cluster, f"SELECT count(*) FROM guilds WHERE id = {old.guild}") == "0")
+    bring(cluster, old.folder, owner)
+    session.expect("GUILD_CREATE", id=old.guild)
+    assert len(history(owner, old.talk)) == 6
+    owner.send(old.talk, "new")
+    session.expect("MESSAGE_CREATE", content="new", seq=7)

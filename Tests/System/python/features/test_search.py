@@ -1,0 +1,117 @@
+"""Search finds the messages that the caller may read, as they stand."""
+import json
+import random
+import subprocess
+
+import pytest
+from client import until
+
+
+def search(who, place, content="", **filters):
+    return who.get(f"{place}/messages/search", params={"content": content, **filters})
+
+
+def found(who, place, content="", **filters):
+    answer = search(who, place, content, **filters)
+    assert answer["total_results"] == len(answer["messages"]) and all(hit["hit"] for hit, in answer["messages"])
+    return [hit["content"] for hit, in answer["messages"]]
+
+
+def sql(cluster, text):
+    return subprocess.run(["psql", cluster.database, "-XAtc", text], check=True, capture_output=True, text=True).stdout.strip()
+
+
+def test_words_phrases_and_scripts(club):
+    texts = ["The **red** bridge", "a bridge, red", "Café an der Straße", "明日は東京タワーへ", "京都の東", "我们在北京用Flux聊天",
+             "서울에서 만나요", "ПРИВЕТ 👍🏽", "see https://example.org/a_b it's", "ガイド"]
+    for text in texts:
+        club.owner.send(club.channel, text)
+    wanted = {"BRIDGE red": [1, 0], '"red bridge"': [0], "„bridge red“": [1], "brid": [], "cafe STRASSE": [2], "東京": [3],
+              "京": [5, 4, 3], "ﾀﾜｰ": [3], "北京用ｆｌｕｘ": [5], "서울": [6], "привет": [7], "👍": [7], "example.org it’s": [8],
+              "ｶﾞｲﾄﾞ": [9], "カイト": [], "?!": [], "red' | 'cafe": []}
+    for query, numbers in wanted.items():
+        assert found(club.member, f"/guilds/{club.guild}", query) == [texts[number] for number in numbers], query
+
+
+def test_filters_pages_and_order(club):
+    owner, member, place = club.owner, club.member, f"/guilds/{club.guild}"
+    other = owner.post(f"{place}/channels", {"name": "other"})["id"]
+    first = owner.send(club.channel, "tea tea tea")
+    second = member.send(club.channel, f"tea <@{owner.id}>")
+    third = owner.send(other, "tea https://example.org", embeds=[{"fields": [{"name": "Sort", "value": "Assam"}]}])
+    owner.post(f"/channels/{other}/messages", data={"payload_json": json.dumps({"content": "list"})},
+               files={"files[0]": ("prices.txt", b"1")})
+    owner.put(f"/channels/{club.channel}/pins/{first['id']}")
+    for filters, hits in [
+        ({"author_id": member.id}, [second]), ({"author_id": [member.id, owner.id]}, [third, second, first]),
+        ({"channel_id": other}, [third]), ({"mentions": owner.id}, [second]), ({"has": ["link", "embed"]}, [third]),
+        ({"pinned": True}, [first]), ({"pinned": False}, [third, second]), ({"sort_order": "asc"}, [first, second, third]),
+        ({"min_id": first["id"], "max_id": third["id"]}, [second]), ({"has": "image"}, []),
+    ]:
+        assert found(member, place, "tea", **filters) == [hit["content"] for hit in hits], filters
+    assert found(member, place, has="file") == found(member, place, "prices") == found(member, place, min_id=third["id"]) == ["list"]
+    assert found(member, place, "assam") == [third["content"]]
+    assert found(member, place, "tea", sort_by="relevance")[0] == "tea tea tea"
+    for offset, ids in [(1, [second["id"]]), (9, [])]:
+        page = search(member, place, "tea", offset=offset, limit=1)
+        assert (page["total_results"], [hit["id"] for hit, in page["messages"]]) == (3, ids)
+
+
+def test_edits_and_deletions_are_followed(club):
+    place, messages = f"/guilds/{club.guild}", f"/channels/{club.channel}/messages"
+    ids = [club.owner.send(club.channel, "apple")["id"] for _ in range(5)]
+    assert len(found(club.member, place, "apple")) == 5
+    club.owner.patch(f"{messages}/{ids[0]}", {"content": "pear"})
+    club.owner.delete(f"{messages}/{ids[1]}")
+    club.owner.post(f"{messages}/bulk-delete", {"messages": ids[2:4]})
+    assert search(club.member, place, "apple", limit=1)["total_results"] == 1
+    assert found(club.member, place, "pear") == ["pear"]
+
+
+def test_only_readable_messages_count(club, person):
+    owner, member, place, stranger = club.owner, club.member, f"/guilds/{club.guild}", person()
+    closed = [owner.post(f"{place}/channels", {"name": "closed", "permission_overwrites": [
+        {"id": club.guild, "type": 0, "deny": str(1 << bit)}]})["id"] for bit in [10, 16] * 4]
+    closed.append(owner.post(f"/channels/{club.channel}/threads", {"name": "private", "type": 12})["id"])
+    direct = owner.post("/users/@me/channels", {"recipient_id": member.id})["id"]
+    for channel in [*closed, direct, club.channel]:
+        owner.send(channel, "secret")
+    assert len(found(owner, place, "secret")) == 10
+    assert search(member, place, "secret", limit=1)["total_results"] == 1
+    assert search(member, place, "secret", channel_id=[*closed, direct], offset=20)["total_results"] == 0
+    assert found(member, f"/channels/{direct}", "secret") == ["secret"]
+    for who, path in [(stranger, place), (stranger, f"/channels/{direct}"), (member, f"/channels/{closed[1]}")]:
+        assert who.refusal("GET", f"{path}/messages/search?content=secret")[0] in (403, 404)
+
+
+def test_bad_parameters_are_named(club):
+    for name, value in [("content", "x" * 1025), ("has", "cake"), ("author_id", "ada"), ("channel_id", list(range(1, 16))),
+                        ("limit", 26), ("offset", 9976), ("sort_by", "size"), ("min_id", -1)]:
+        answer = club.member.request("GET", f"/guilds/{club.guild}/messages/search", params={name: value})
+        assert (answer.status_code, list(answer.json()["errors"])) == (400, [name])
+
+
+def test_any_text_finds_itself(club):
+    draw = random.Random(3)
+    signs = [*"'\\:&|!()<->*$#=@+ \n", *"aZ9éßİ東京タ서ก😀＇＼ﷺ\u0301\u200d\ufe0f\u3099", "x" * 70]
+    for text in ["a " + "".join(draw.choices(signs, k=30)) + " z" for _ in range(20)] + ["ﷺ" * 200, "京" * 200]:
+        sent = club.owner.send(club.channel, text)
+        assert sent["content"] in found(club.owner, f"/channels/{club.channel}", text), ascii(text)
+
+
+@pytest.mark.long
+def test_the_index_keeps_itself(cluster, club):
+    def entries(word):
+        return sql(cluster, f"SELECT count(*) FROM search_entries WHERE channel_id = {club.channel} AND terms @@ '{word}'::tsquery")
+
+    club.owner.send(club.channel, "apple")
+    until(lambda: entries("apple") == "1")
+    assert "\nflux_search_lag_seconds " in cluster.nodes[0].get("/metrics")
+    sql(cluster, "TRUNCATE search_cursors, search_entries")
+    until(lambda: entries("apple") == "1")
+    # An edit whose log entry was purged before the index saw it.
+    sql(cluster, f"""UPDATE messages SET content = 'pear' WHERE channel_id = {club.channel};
+                     INSERT INTO channel_floors VALUES ({club.channel}, 2, 1, 0)""")
+    until(lambda: entries("pear") == "1")
+    club.owner.delete(f"/channels/{club.channel}")
+    until(lambda: entries("pear") == "0")

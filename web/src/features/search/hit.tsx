@@ -1,0 +1,87 @@
+import { useEffect, useRef } from "react";
+import { dateAndTime } from "../../core/language/times";
+import type { Id, Message } from "../../core/model/types";
+import { channelAddress } from "../../core/places";
+import { client } from "../../core/start";
+import { Face } from "../../ui/face";
+import { Link } from "../../ui/link";
+import { useValue } from "../../ui/value";
+import { useWords } from "../../ui/words";
+import { Attachments } from "../files/attachments";
+import { Markdown } from "../markdown/markdown";
+import { termsOf } from "./query";
+import { searchWords } from "./words";
+
+interface HitProps {
+  message: Message & { poll?: { question: { text?: string } } };
+  guild: Id | undefined;
+  /** The search. */
+  text: string;
+  onClose(): void;
+}
+
+/** One message that was found, and the link to its place. */
+export function Hit({ message, guild, text, onClose }: HitProps) {
+  const words = useWords(searchWords);
+  const { author, channel_id: id } = message;
+  const face = useValue(() => (message.webhook_id ? author : client.store.faceOf(author, guild)), [message, guild]);
+  const channel = useValue(() => client.store.channels.get(id)?.name, [id]);
+  const body = useRef<HTMLDivElement>(null);
+  useEffect(() => (body.current ? mark(body.current, text) : undefined), [text]);
+  const shown = [
+    message.content,
+    message.poll?.question.text,
+    ...message.embeds.flatMap((embed) => [embed.title, embed.description]),
+    ...(message.message_snapshots ?? []).map((snapshot) => snapshot.message.content),
+  ];
+  // On a narrow screen the panel would cover the message.
+  const reveal = () => matchMedia("(max-width: 940px)").matches && onClose();
+  return (
+    <li className="search-hit">
+      <p className="search-author">
+        <Face user={face} size="tiny" />
+        <b dir="auto">{face.global_name || face.username}</b>
+        <time dateTime={message.timestamp}>{dateAndTime(Date.parse(message.timestamp))}</time>
+      </p>
+      <div ref={body}>
+        <Markdown text={shown.filter(Boolean).join("\n")} guild={guild} />
+        <Attachments files={message.attachments} />
+      </div>
+      <Link
+        className="button quiet"
+        to={channelAddress(guild ? { id, guild_id: guild } : { id }, message.id)}
+        onClick={reveal}
+      >
+        {guild && channel ? words.showIn(channel) : words.show}
+      </Link>
+    </li>
+  );
+}
+
+/** Highlights the searched words without changing React's elements. Returns the function that undoes it. */
+function mark(element: Element, text: string): (() => void) | undefined {
+  const wanted = termsOf(text).flatMap(({ filter, value }) => (!filter && value.match(/[\p{L}\p{N}]+/gu)) || []);
+  if (wanted.length === 0 || !CSS.highlights) return undefined;
+  const pattern = new RegExp(wanted.map((word) => (/^\w+$/.test(word) ? `\\b${word}\\b` : word)).join("|"), "giu");
+  const highlight = CSS.highlights.get("search") ?? new Highlight();
+  CSS.highlights.set("search", highlight);
+  const ranges: StaticRange[] = [];
+  const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+  for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+    if (node.parentElement?.closest(".spoiler")) continue;
+    for (const { 0: word, index } of node.nodeValue?.matchAll(pattern) ?? []) {
+      ranges.push(
+        new StaticRange({
+          startContainer: node,
+          startOffset: index,
+          endContainer: node,
+          endOffset: index + word.length,
+        }),
+      );
+    }
+  }
+  for (const range of ranges) highlight.add(range);
+  return () => {
+    for (const range of ranges) highlight.delete(range);
+  };
+}

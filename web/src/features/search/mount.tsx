@@ -1,0 +1,45 @@
+import { useEffect, useRef } from "react";
+import { Tool } from "../../ui/button";
+import { lazily } from "../../ui/part";
+import { useWords } from "../../ui/words";
+import { mount, panel } from "../slots/slots";
+import type { Scope } from "./choices";
+import { searchWords } from "./words";
+
+const Search = lazily(() => import("./search").then((room) => room.Search));
+
+/** Opens the search beside the channel. */
+function SearchButton({ guild, channel }: Scope) {
+  const words = useWords(searchWords);
+  const button = useRef<HTMLButtonElement>(null);
+  const close = () => {
+    panel.set(null);
+    document.querySelector<HTMLElement>(".search-button")?.focus();
+  };
+  const open = () => {
+    panel.set(<Search key={guild ?? channel} scope={{ guild, channel }} onClose={close} />);
+    document.querySelector<HTMLElement>(".search-panel input")?.focus();
+  };
+  useEffect(() => {
+    // The list holds only the messages in view, so the browser's own search would find little.
+    const key = (event: KeyboardEvent) => {
+      if (event.key !== "f" || !(event.ctrlKey || event.metaKey) || document.querySelector("dialog[open]")) return;
+      event.preventDefault();
+      button.current?.click();
+    };
+    addEventListener("keydown", key);
+    return () => removeEventListener("keydown", key);
+  }, []);
+  return (
+    <Tool
+      ref={button}
+      className="search-button"
+      icon="search"
+      label={words.search}
+      shortcut={words.shortcut}
+      onClick={open}
+    />
+  );
+}
+
+mount("header", SearchButton);

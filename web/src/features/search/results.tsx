@@ -1,0 +1,106 @@
+import { useEffect, useRef, useState } from "react";
+import { reason } from "../../core/language/reasons";
+import type { Message } from "../../core/model/types";
+import { client } from "../../core/start";
+import { Button } from "../../ui/button";
+import { useWords } from "../../ui/words";
+import { idsOf, type Scope } from "./choices";
+import { Hit } from "./hit";
+import { parametersOf, UnknownValue } from "./query";
+import { searchWords } from "./words";
+
+interface Found {
+  total_results: number;
+  messages: Message[][];
+  doing_deep_historical_index: boolean;
+}
+
+const pageSize = 25;
+/** The server gives no page beyond this hit. */
+const lastHit = 10_000;
+const orders = { newest: "sort_order=desc", oldest: "sort_order=asc", best: "sort_by=relevance" };
+type Order = keyof typeof orders;
+
+/** Asks for one page, and again while the index is being built. Nothing is cached: a search that is repeated wants news. */
+function useFound(text: string, { guild, channel }: Scope, order: Order, offset: number) {
+  const [state, setState] = useState<{ found?: Found; error?: unknown; isBuilding?: boolean }>({});
+  useEffect(() => {
+    const stop = new AbortController();
+    const ask = async () => {
+      const parameters = await parametersOf(text, (filter, name) => idsOf(filter, name, { guild, channel }));
+      const place = guild ? `/guilds/${guild}` : `/channels/${channel}`;
+      const path = `${place}/messages/search?${parameters}&${orders[order]}&offset=${offset}`;
+      while (!stop.signal.aborted) {
+        const answer = await client.api.get<Found | { retry_after: number }>(path, {}, stop.signal);
+        if ("messages" in answer) return setState({ found: answer });
+        setState({ isBuilding: true });
+        await new Promise((resolve) => setTimeout(resolve, answer.retry_after * 1000));
+      }
+    };
+    ask().catch((error: unknown) => stop.signal.aborted || setState({ error }));
+    return () => stop.abort();
+  }, [text, guild, channel, order, offset]);
+  return state;
+}
+
+/** The hits of one search, page by page. */
+export function Results({ text, scope, onClose }: { text: string; scope: Scope; onClose(): void }) {
+  const words = useWords(searchWords);
+  const [{ order, offset }, setPage] = useState({ order: "newest" as Order, offset: 0 });
+  const { found, error, isBuilding } = useFound(text, scope, order, offset);
+  const status = useRef<HTMLOutputElement>(null);
+  if (error) {
+    return (
+      <p className="search-note" role="alert">
+        {error instanceof UnknownValue
+          ? `${words.unknown(`${error.filter}:${error.message}`)} ${words[error.filter]}`
+          : reason(error)}
+      </p>
+    );
+  }
+  const reach = Math.min(found?.total_results ?? 0, lastHit);
+  const turn = (by: number) => {
+    setPage({ order, offset: offset + by });
+    status.current?.focus();
+  };
+  const waiting = isBuilding ? words.building : words.searching;
+  return (
+    <>
+      <div className="search-line">
+        <output ref={status} tabIndex={-1}>
+          {found ? words.found(found.total_results) : waiting}
+        </output>
+        {reach > 1 && (
+          <select
+            aria-label={words.order}
+            value={order}
+            onChange={(event) => setPage({ order: event.target.value as Order, offset: 0 })}
+          >
+            {(Object.keys(orders) as Order[]).map((name) => (
+              <option key={name} value={name}>
+                {words[name]}
+              </option>
+            ))}
+          </select>
+        )}
+      </div>
+      {found?.doing_deep_historical_index && <p className="search-note">{words.behind}</p>}
+      <ol aria-label={words.results}>
+        {found?.messages.flat().map((message) => (
+          <Hit key={message.id} message={message} guild={scope.guild} text={text} onClose={onClose} />
+        ))}
+      </ol>
+      {(reach > pageSize || offset > 0) && (
+        <div className="search-line">
+          <Button kind="plain" disabled={offset === 0} onClick={() => turn(-pageSize)}>
+            {words.previous}
+          </Button>
+          {offset / pageSize + 1} / {Math.ceil(reach / pageSize)}
+          <Button kind="plain" disabled={offset + pageSize >= reach} onClick={() => turn(pageSize)}>
+            {words.next}
+          </Button>
+        </div>
+      )}
+    </>
+  );
+}
