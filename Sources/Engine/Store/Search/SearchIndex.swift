@@ -7,6 +7,9 @@ public struct SearchIndex: Sendable {
     /// The most new messages, and the most log entries, of one step.
     private static let stepRows = 1_000
     private static let stepChannels = 100
+    /// Bounds for long messages: bytes of new entries, and changed messages. A step that always timed out would stop the sweep.
+    private static let stepBytes = 512 << 10
+    private static let stepChanges = 100
 
     /// How far a channel is indexed.
     public struct Cursor: Sendable {
@@ -64,9 +67,10 @@ public struct SearchIndex: Sendable {
         }
         let moved = piece.movedCursors
         var lost = Set(channels)
-        let written = try await database.transaction([
-            Statement(MessageSearch.settings), Self.write(moved, piece.entries),
-        ])
+        let written = try await database.transaction(
+            [
+                Statement(MessageSearch.settings), Self.write(moved, piece.entries),
+            ], timeout: .seconds(120))
         for row in written[1] { lost.remove(try row.id(0)) }
         var rest = Array(waiting.dropFirst(taken.count))
         rest += moved.filter { !lost.contains($0.channel) && piece.isFull($0.channel) }
@@ -121,6 +125,10 @@ public struct SearchIndex: Sendable {
             for row in log {
                 let (channel, seq) = (try row.id(0), try row.int(1))
                 guard let cursor = cursors[channel] else { continue }
+                guard entries.count < stepChanges else {
+                    rowCounts[channel] = share
+                    continue
+                }
                 rowCounts[channel, default: 0] += 1
                 cursors[channel]?.logSeq = max(cursor.logSeq, seq)
                 let bulk = try row.optionalBytes(3).flatMap { try? JSON.parse($0) }?["ids"]?.arrayValue ?? []
@@ -132,13 +140,19 @@ public struct SearchIndex: Sendable {
         }
 
         mutating func apply(messages: Rows, areNew: Bool) throws(StoreError) {
+            var bytes = 0
             for row in messages {
                 guard let cursor = cursors[try row.id(0)] else { continue }
+                guard !areNew || bytes < stepBytes else {
+                    rowCounts[cursor.channel] = share
+                    continue
+                }
                 let stored = try MessageColumns.read(row, guildID: cursor.guild)
                 if areNew { rowCounts[cursor.channel, default: 0] += 1 }
                 cursors[cursor.channel]?.message = max(cursor.message, stored.message.id)
                 guard !stored.isDeleted, let terms = SearchTerms.vector(of: stored.message) else { continue }
                 entries[Key(channel: cursor.channel, message: stored.message.id)] = terms
+                bytes += terms.utf8.count
             }
         }
     }
@@ -174,6 +188,7 @@ public struct SearchIndex: Sendable {
                         THEN message_id END,
                     CASE WHEN kind = \(EventKind.messageDeleteBulk.rawValue) THEN payload END
                 FROM channel_log WHERE channel_id = c.id AND seq > c.seq ORDER BY seq LIMIT $3) l
+            ORDER BY l.channel_id, l.seq
             """, [.int8Array, .int8Array, .int4])
 
         static let new = PreparedQuery(
@@ -181,6 +196,7 @@ public struct SearchIndex: Sendable {
             """
             SELECT \(MessageColumns.columns) FROM unnest($1, $2) AS c (id, last) CROSS JOIN LATERAL (
                 SELECT * FROM messages WHERE channel_id = c.id AND id > c.last ORDER BY id LIMIT $3) m
+            ORDER BY m.channel_id, m.id
             """, [.int8Array, .int8Array, .int4])
 
         static let changed = PreparedQuery(

@@ -28,7 +28,7 @@ def test_words_phrases_and_scripts(club):
         club.owner.send(club.channel, text)
     wanted = {"BRIDGE red": [1, 0], '"red bridge"': [0], "„bridge red“": [1], "brid": [], "cafe STRASSE": [2], "東京": [3],
               "京": [5, 4, 3], "ﾀﾜｰ": [3], "北京用ｆｌｕｘ": [5], "서울": [6], "привет": [7], "👍": [7], "example.org it’s": [8],
-              "ｶﾞｲﾄﾞ": [9], "カイト": [], "?!": [], "red' | 'cafe": []}
+              "ｶﾞｲﾄﾞ": [9], "カイト": [], "?!": [], "red' | 'cafe": [], "ﷺ" * 1024: []}
     for query, numbers in wanted.items():
         assert found(club.member, f"/guilds/{club.guild}", query) == [texts[number] for number in numbers], query
 
@@ -97,6 +97,22 @@ def test_any_text_finds_itself(club):
     for text in ["a " + "".join(draw.choices(signs, k=30)) + " z" for _ in range(20)] + ["ﷺ" * 200, "京" * 200]:
         sent = club.owner.send(club.channel, text)
         assert sent["content"] in found(club.owner, f"/channels/{club.channel}", text), ascii(text)
+
+
+@pytest.mark.long
+def test_a_backlog_of_many_steps_is_counted_exactly(cluster, club):
+    def total():
+        answer = search(club.owner, f"/guilds/{club.guild}", "apple", limit=1)
+        return answer.get("doing_deep_historical_index") is False and answer["total_results"]
+
+    channel = club.owner.post(f"/guilds/{club.guild}/channels", {"name": "old"})["id"]
+    sql(cluster, f"""INSERT INTO messages (channel_id, id, seq, epoch, author_id, flags, kind, tts, mention_everyone, content)
+                     SELECT {channel}, {channel} + n, n, 1, 1, 0, 0, false, false, repeat('apple ', CASE WHEN n < 300 THEN 300 ELSE 1 END)
+                     FROM generate_series(1, 4000) n""")
+    assert until(total) == 4000
+    for start in (1, 101, 201):
+        club.owner.post(f"/channels/{channel}/messages/bulk-delete", {"messages": [str(int(channel) + start + n) for n in range(100)]})
+    assert until(total) == 3700
 
 
 @pytest.mark.long

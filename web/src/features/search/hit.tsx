@@ -35,7 +35,7 @@ export function Hit({ message, guild, text, onClose }: HitProps) {
     ...(message.message_snapshots ?? []).map((snapshot) => snapshot.message.content),
   ];
   // On a narrow screen the panel would cover the message.
-  const reveal = () => matchMedia("(max-width: 940px)").matches && onClose();
+  const reveal = () => matchMedia("(max-width: 1100px)").matches && onClose();
   return (
     <li className="search-hit">
       <p className="search-author">
