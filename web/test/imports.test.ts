@@ -38,7 +38,7 @@ test("imports go one way", () => {
   const files = readdirSync("src", { recursive: true }).filter((name) => /\.tsx?$/.test(name));
   assert.ok(files.length > 50);
   for (const file of files) {
-    for (const [, path = ""] of readFileSync(`src/${file}`, "utf8").matchAll(/(?:\bfrom|\bimport) ?\(?"([^"]+)"/g)) {
+    for (const [, path = ""] of readFileSync(`src/${file}`, "utf8").matchAll(/\b(?:from |import[ (])"([^"]+)"/g)) {
       const to = path.startsWith(".") ? resolve(file, path) : path;
       if (!mayImport(file, to)) wrong.push(`${file} imports ${path}`);
     }
