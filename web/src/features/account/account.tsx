@@ -1,14 +1,23 @@
 import { type FormEvent, type MouseEvent, useState } from "react";
+import { loadMethods } from "../../core/account/methods";
 import { ApiError } from "../../core/api/api";
 import { reason } from "../../core/language/reasons";
 import { client } from "../../core/start";
+import { address } from "../../ui/address";
 import { Button } from "../../ui/button";
 import { Field } from "../../ui/field";
 import { Link } from "../../ui/link";
+import { lazily, Part } from "../../ui/part";
+import { useQuery } from "../../ui/query";
 import { useTitle } from "../../ui/title";
+import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { userNameFrom } from "./name";
 import { accountWords } from "./words";
+
+export const Step = lazily(() => import("./steps").then((steps) => steps.Step));
+const CodeStep = lazily(() => import("./steps").then((steps) => steps.CodeStep));
+const OtherWays = lazily(() => import("./steps").then((steps) => steps.OtherWays));
 
 type Mode = "login" | "register";
 
@@ -29,9 +38,25 @@ export function Account({ start, invite, stay }: AccountProps) {
     if (stay) event.preventDefault();
     setMode(other);
   };
+  const methods = useQuery("methods", loadMethods).data;
+  const isStep = useValue(() => address.get().startsWith("/login/"), []);
+  const [ticket, setTicket] = useState<string>();
+  if (isStep || ticket)
+    return <Part>{ticket ? <CodeStep ticket={ticket} onBack={() => setTicket(undefined)} /> : <Step />}</Part>;
+  const isShut =
+    mode === "register" && (methods?.registration === "closed" || (methods?.registration === "invitation" && !invite));
   return (
     <>
-      {mode === "login" ? <LogIn /> : <Register {...(invite ? { invite } : {})} headline={!invite} />}
+      {mode === "login" ? (
+        <LogIn onTicket={setTicket} />
+      ) : (
+        !isShut && <Register {...(invite ? { invite } : {})} headline={!invite} />
+      )}
+      {methods && (isShut || methods.oidc || methods.email) && (
+        <Part>
+          <OtherWays methods={methods} isLogin={mode === "login"} isShut={isShut} />
+        </Part>
+      )}
       <p>
         {mode === "login" ? words.haveNone : words.haveOne}{" "}
         <Link to={`/${other}`} onClick={change}>
@@ -133,7 +158,7 @@ function Register({ invite, headline }: { invite?: string; headline: boolean }) 
   );
 }
 
-function LogIn() {
+function LogIn({ onTicket }: { onTicket(ticket: string | undefined): void }) {
   const words = useWords(accountWords);
   const [login, setLogin] = useState("");
   const [password, setPassword] = useState("");
@@ -146,10 +171,11 @@ function LogIn() {
   const logIn = async () => {
     try {
       // People write their name as it is shown to them.
-      await client.logIn({ login: login.trim().replace(/^@/, ""), password });
+      onTicket((await client.logIn({ login: login.trim().replace(/^@/, ""), password })).ticket);
     } catch (error) {
       const wrong = error instanceof ApiError && error.status === 401;
-      setErrors({ all: wrong ? words.wrong : `${words.failed}: ${reason(error)}` });
+      const locked = error instanceof ApiError && error.code === 20013;
+      setErrors({ all: wrong ? words.wrong : locked ? words.locked : `${words.failed}: ${reason(error)}` });
     }
   };
   return (

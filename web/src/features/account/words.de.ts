@@ -19,6 +19,7 @@ inGerman(accountWords, {
   loginMissing: "Der Name oder die Adresse, mit der du dich registriert hast.",
   passwordMissing: "Es braucht dein Passwort.",
   wrong: "Kein Konto hat diesen Namen und dieses Passwort.",
+  locked: "Dieses Konto ist gesperrt. Frag, wer den Server betreibt.",
   failed: "Das hat nicht geklappt",
   closed: "Dieser Server nimmt keine neuen Konten an. Frag, wer ihn betreibt.",
   haveOne: "Hast du ein Konto?",

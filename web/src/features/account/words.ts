@@ -19,6 +19,7 @@ export const accountWords = table({
   loginMissing: "The name or address that you registered with.",
   passwordMissing: "It needs your password.",
   wrong: "No account has this name and this password.",
+  locked: "This account is locked. Ask whoever runs the server.",
   failed: "That did not work",
   closed: "This server takes no new accounts. Ask whoever runs it.",
   haveOne: "Have an account?",

@@ -1,6 +1,5 @@
-import { type ReactNode, useState } from "react";
+import { useState } from "react";
 import { ApiError } from "../../core/api/api";
-import { reason } from "../../core/language/reasons";
 import type { OwnUser } from "../../core/model/types";
 import { addressOf } from "../../core/places";
 import { client } from "../../core/start";
@@ -12,6 +11,9 @@ import { Link } from "../../ui/link";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
+import { sendVerification, useMethods, useSecurity } from "./security";
+import { securityWords } from "./security-words";
+import { complaints, WithPassword } from "./with-password";
 import { settingsWords } from "./words";
 
 /** The page for the login credentials: user name, e-mail address, password. */
@@ -19,7 +21,9 @@ export function AccountPage() {
   const words = useWords(settingsWords);
   const me = useValue(() => client.store.me.get(), []);
   const edit = useEdit("account", { username: me?.username ?? "", email: me?.email ?? "" });
-  const [asks, setAsks] = useState<"password" | "save" | "delete">();
+  const [asks, setAsks] = useState<"password" | "save" | "delete" | "archive">();
+  const more = useWords(securityWords);
+  const passwordTitle = useSecurity().data?.has_password === false ? more.setPassword : words.changePassword;
   if (!me) return null;
   const close = () => setAsks(undefined);
   return (
@@ -53,7 +57,16 @@ export function AccountPage() {
         <h2>{words.password}</h2>
         <div className="start-line">
           <Button kind="plain" icon="lock" onClick={() => setAsks("password")}>
-            {words.changePassword}
+            {passwordTitle}
+          </Button>
+        </div>
+      </section>
+      <section>
+        <h2>{more.archive}</h2>
+        <p>{more.archiveText}</p>
+        <div className="start-line">
+          <Button kind="plain" onClick={() => setAsks("archive")}>
+            {more.download}
           </Button>
         </div>
       </section>
@@ -67,90 +80,18 @@ export function AccountPage() {
         </div>
       </section>
       {asks === "save" && <Confirm changes={edit.changes} onDone={edit.undo} onClose={close} />}
-      {asks === "password" && <ChangePassword onClose={close} />}
+      {asks === "password" && <ChangePassword title={passwordTitle} onClose={close} />}
+      {asks === "archive" && (
+        <WithPassword title={more.archive} answer={more.download} run={download} onClose={close} />
+      )}
       {asks === "delete" && <DeleteAccount onClose={close} />}
     </div>
   );
 }
 
-interface Complaints {
-  password?: string;
-  fresh?: string;
-  other?: string;
-}
-
-/** Returns the errors of a form whose password the server checks. */
-function complaints(
-  error: unknown,
-  words: { passwordWrong: string; userNameTaken: string; notSaved: string },
-): Complaints {
-  const fields = error instanceof ApiError ? error.fields : {};
-  if (fields.password) return { password: words.passwordWrong };
-  if (fields.new_password) return { fresh: fields.new_password.message };
-  if (fields.username) return { other: words.userNameTaken };
-  return { other: `${words.notSaved}: ${reason(error)}` };
-}
-
-interface WithPasswordProps {
-  title: string;
-  /** The button's label. */
-  answer: string;
-  hard?: boolean;
-  /** The explanation of the action's effect. */
-  text?: string;
-  /** The label of the password field. */
-  label?: string;
-  /** Checks what else there is to fill in; answers what is wrong with it. */
-  check?: () => Complaints | undefined;
-  run(password: string): Promise<void>;
-  /** Says why it failed, where that is not what `complaints` tells. */
-  complain?: (error: unknown) => Complaints | undefined;
-  onClose(): void;
-  children?: (wrong: Complaints) => ReactNode;
-}
-
-/** A question that only somebody who knows the password can answer. It stays open, and says why, when the server refuses. */
-function WithPassword(props: WithPasswordProps) {
-  const { title, answer, hard, text, label, check, run, complain, onClose, children } = props;
-  const words = useWords(settingsWords);
-  const [password, setPassword] = useState("");
-  const [wrong, setWrong] = useState<Complaints>({});
-  const [busy, setBusy] = useState(false);
-  const submit = async () => {
-    const found = check?.();
-    setWrong(found ?? {});
-    if (found || busy) return;
-    setBusy(true);
-    try {
-      await run(password);
-      onClose();
-    } catch (error) {
-      setWrong(complain?.(error) ?? complaints(error, words));
-      setBusy(false);
-    }
-  };
-  return (
-    <Dialog title={title} onClose={onClose} onSubmit={submit}>
-      {text && <p>{text}</p>}
-      <Field
-        label={label ?? words.password}
-        hint={words.passwordHint}
-        error={wrong.password}
-        type="password"
-        value={password}
-        onChange={setPassword}
-        autoComplete="current-password"
-        data-autofocus
-      />
-      {children?.(wrong)}
-      {wrong.other && <p role="alert">{wrong.other}</p>}
-      <div className="answers">
-        <Button kind={hard ? "hard" : "main"} submit busy={busy}>
-          {answer}
-        </Button>
-      </div>
-    </Dialog>
-  );
+async function download(password: string): Promise<void> {
+  const { url } = await client.api.post<{ url: string }>("/users/@me/archive", { password });
+  Object.assign(document.createElement("a"), { href: url, download: "" }).click();
 }
 
 interface ConfirmProps {
@@ -161,17 +102,19 @@ interface ConfirmProps {
 
 function Confirm({ changes, onDone, onClose }: ConfirmProps) {
   const words = useWords(settingsWords);
+  const methods = useMethods();
   const save = async (password: string) => {
     const email = "email" in changes ? { email: changes.email?.trim() || null } : {};
     const me = await client.api.patch<OwnUser>("/users/@me", { ...changes, ...email, password });
     client.foresee("USER_UPDATE", { ...client.store.me.get(), ...me });
     onDone();
     toast(words.saved);
+    if (email.email && methods?.email) sendVerification();
   };
   return <WithPassword title={words.save} answer={words.save} run={save} onClose={onClose} />;
 }
 
-function ChangePassword({ onClose }: { onClose(): void }) {
+function ChangePassword({ title, onClose }: { title: string; onClose(): void }) {
   const words = useWords(settingsWords);
   const [fresh, setFresh] = useState("");
   const change = async (password: string) => {
@@ -180,8 +123,8 @@ function ChangePassword({ onClose }: { onClose(): void }) {
   };
   return (
     <WithPassword
-      title={words.changePassword}
-      answer={words.changePassword}
+      title={title}
+      answer={title}
       label={words.oldPassword}
       check={() => ([...fresh].length < 8 ? { fresh: words.passwordShort } : undefined)}
       run={change}

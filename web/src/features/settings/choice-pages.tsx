@@ -2,6 +2,7 @@ import { saveGuildSettings, saveSettings } from "../../core/deeds";
 import { type Language, languages } from "../../core/language/words";
 import type { Guild, Settings } from "../../core/model/types";
 import { client } from "../../core/start";
+import { isMuting } from "../../core/store/muting";
 import { Button } from "../../ui/button";
 import { Crest } from "../../ui/face";
 import { Choices, Select, Switch } from "../../ui/field";
@@ -107,10 +108,11 @@ export function NotificationsPage() {
 function GuildNotices({ guild }: { guild: Guild }) {
   const words = useWords(settingsWords);
   const settings = useValue(() => client.store.guildSettings.get(guild.id), [guild.id]);
-  const value = settings?.muted ? "2" : String(settings?.message_notifications ?? 1);
+  const isMuted = useValue(() => isMuting(settings), [settings]);
+  const value = isMuted ? "2" : String(settings?.message_notifications ?? 1);
   const save = (chosen: string) =>
     attempt(words.notKept, () =>
-      saveGuildSettings(guild.id, { message_notifications: Number(chosen), muted: chosen === "2" }),
+      saveGuildSettings(guild.id, { message_notifications: Number(chosen), muted: chosen === "2", mute_config: null }),
     );
   return (
     <li className="option">

@@ -12,6 +12,7 @@ interface Login {
   id: string;
   last_used_at: string;
   client_info: string | null;
+  address?: string | null;
   /** The one that asks. */
   current?: boolean;
 }
@@ -48,7 +49,10 @@ export function LoginsPage() {
           <li className="option" key={login.id}>
             <span>
               <b>{nameOf(login)}</b>
-              <small>{login === own ? words.thisOne : words.lastUsed(ago(Date.parse(login.last_used_at)))}</small>
+              <small>
+                {login === own ? words.thisOne : words.lastUsed(ago(Date.parse(login.last_used_at)))}
+                {login.address && ` · ${login.address}`}
+              </small>
             </span>
             {login !== own && (
               <Button kind="plain" onClick={() => end([login.id])} aria-label={words.endLoginOf(nameOf(login))}>

@@ -1,3 +1,4 @@
+import { foreseen } from "../../core/deeds";
 import { reason } from "../../core/language/reasons";
 import type { OwnUser } from "../../core/model/types";
 import { show } from "../../core/overlays";
@@ -33,7 +34,11 @@ export function ProfilePage() {
     try {
       const { global_name: name, ...others } = edit.changes;
       const body = { ...others, ...(name === undefined ? {} : { global_name: name.trim() || null }) };
-      client.foresee("USER_UPDATE", { ...me, ...(await client.api.patch<OwnUser>("/users/@me", body)) });
+      // A new picture has no address before the server has it.
+      const shown = { ...me, ...body, avatar: me.avatar, banner: me.banner };
+      await foreseen([["USER_UPDATE", shown]], [["USER_UPDATE", me]], async () =>
+        client.foresee("USER_UPDATE", { ...me, ...(await client.api.patch<OwnUser>("/users/@me", body)) }),
+      );
       return true;
     } catch (error) {
       toast(`${words.notSaved}: ${reason(error)}`);

@@ -10,6 +10,8 @@ import { AccountPage } from "./account-page";
 import { AppearancePage, LanguagePage, NotificationsPage, PrivacyPage } from "./choice-pages";
 import { LoginsPage } from "./logins-page";
 import { ProfilePage } from "./profile-page";
+import { SecurityPage } from "./security-page";
+import { securityWords } from "./security-words";
 import { settingsWords } from "./words";
 
 interface SettingsProps {
@@ -24,6 +26,7 @@ interface SettingsProps {
 /** All that the person decides about themselves and this app. */
 export function Settings({ page, home, keys, bots }: SettingsProps) {
   const words = useWords(settingsWords);
+  const security = useWords(securityWords).title;
   const offered = useOffered("settings", { item: undefined });
   return (
     <Pages
@@ -37,6 +40,7 @@ export function Settings({ page, home, keys, bots }: SettingsProps) {
           pages: [
             { id: "profile", label: words.profile, icon: "person", view: () => <ProfilePage /> },
             { id: "account", label: words.account, icon: "lock", view: () => <AccountPage /> },
+            { id: "security", label: security, icon: "check", view: () => <SecurityPage /> },
             { id: "logins", label: words.logins, icon: "screen", view: () => <LoginsPage /> },
             { id: "privacy", label: words.privacy, icon: "shield", view: () => <PrivacyPage /> },
             { id: "bots", label: words.bots, icon: "bot", view: () => bots },

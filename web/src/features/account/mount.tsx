@@ -1,0 +1,15 @@
+import { mount } from "../slots/slots";
+import { Step } from "./account";
+
+// A mailed link, or the way back from the provider, may find somebody logged in.
+mount(
+  "screen",
+  () => (
+    <main className="door">
+      <div className="card">
+        <Step />
+      </div>
+    </main>
+  ),
+  ({ address }) => address.startsWith("/login/"),
+);

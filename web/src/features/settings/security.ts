@@ -1,0 +1,25 @@
+import { loadMethods } from "../../core/account/methods";
+import { words } from "../../core/language/words";
+import { client } from "../../core/start";
+import { useQuery } from "../../ui/query";
+import { attempt, toast } from "../../ui/toast";
+import { securityWords } from "./security-words";
+
+/** The ways into the person's account. */
+export interface Security {
+  has_password: boolean;
+  mfa_enabled: boolean;
+  backup_codes_left: number;
+  email_verified: boolean;
+  oidc_linked: boolean;
+}
+
+export const useSecurity = () =>
+  useQuery("security", (signal) => client.api.get<Security>("/users/@me/security", {}, signal));
+
+export const useMethods = () => useQuery("methods", loadMethods).data;
+
+export function sendVerification(): void {
+  const { sent, notSent } = words(securityWords);
+  void attempt(notSent, () => client.api.post("/auth/verify/resend").then(() => toast(sent)));
+}

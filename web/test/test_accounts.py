@@ -1,0 +1,135 @@
+"""The ways into an account, with a real mail server and a real OpenID provider. FLUX_PICTURES=1 keeps a picture of each screen."""
+
+import base64
+import hmac
+import json
+import mailbox
+import os
+import re
+import runpy
+import subprocess
+import time
+from contextlib import ExitStack
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from playwright.sync_api import expect
+from support.nodes import ORIGIN, PROJECT, Server, free_port
+from support.people import PASSWORD
+
+Provider = runpy.run_path(str(PROJECT / "Tests/System/python/features/provider.py"))["Provider"]
+
+
+@pytest.fixture(scope="module")
+def house(tmp_path_factory):
+    home, port = tmp_path_factory.mktemp("accounts"), free_port()
+    subprocess.run(["bash", "-c", ". scripts/lib.sh; need_python features Tests/System/python/requirements/features.txt"], cwd=PROJECT, check=True)
+    with ExitStack() as stack:
+        inbox = mailbox.Maildir(home / "mail")
+        smtp = ["-m", "aiosmtpd", "-n", "-l", f"127.0.0.1:{port}", "-c", "aiosmtpd.handlers.Mailbox", home / "mail"]
+        stack.callback(subprocess.Popen([PROJECT / ".build/venv-features/bin/python", *smtp]).kill)
+        provider = Provider(home, free_port(), ORIGIN)
+        stack.callback(provider.stop)
+        keys = ["host=127.0.0.1", f"port={port}", "security=plain", "from=flux@example.org"]
+        server = Server(Path(os.environ["FLUX"]), 1, provider.options + [part for key in keys for part in ("--set", f"mail.{key}")])
+        stack.callback(server.stop)
+        yield SimpleNamespace(node=server.nodes[0], provider=provider, inbox=inbox)
+
+
+def press(within, name):
+    within.get_by_role("button", name=name, exact=True).click()
+
+
+def answer(page, label, text):
+    field = page.get_by_label(label, exact=True)
+    field.fill(text)
+    field.press("Enter")
+
+
+def look(person, text):
+    expect(person.page.get_by_text(text)).to_be_visible()
+    person.check_access(text)
+    for theme in ("dark", "light") if os.environ.get("FLUX_PICTURES") else ():
+        person.page.emulate_media(color_scheme=theme)
+        assert not person.ask_axe(text, colors=True)
+        person.picture(f"accounts-{text}-{theme}")
+
+
+def code_of(key):
+    digest = hmac.digest(base64.b32decode(key.replace(" ", "")), int(time.time() // 30).to_bytes(8), "sha1")
+    return f"{(int.from_bytes(digest[digest[-1] & 15 :][:4]) & 0x7FFFFFFF) % 10**6:06}"
+
+
+def open_mail(person, inbox):
+    person.until(lambda: len(inbox), 1)
+    person.go(inbox.popitem()[1].get_payload(decode=True).decode().split()[-1])
+
+
+def test_a_forgotten_password_and_a_lost_app(house, people):
+    ada, phone = people("ada", house.node), people("phone", house.node)
+    ada.register()
+    page = ada.go("/settings/account")
+    page.get_by_label("E-mail address").fill("ada@example.org")
+    press(page, "Save")
+    answer(page, "Your password", PASSWORD)
+    open_mail(ada, house.inbox)
+    look(ada, "Your address is confirmed")
+
+    press(ada.go("/settings/security"), "Set it up")
+    expect(page.get_by_role("img", name="QR code")).to_be_visible()
+    page.get_by_label("Your password").fill(PASSWORD)
+    answer(page, "Code", "1")
+    look(ada, "This code is wrong")
+    answer(page, "Code", code_of(page.locator(".two-step-key code").inner_text()))
+    look(ada, "Recovery codes left: 10")
+    recovery = page.locator(".two-step-codes code").all_inner_texts()
+
+    page = phone.go("/login")
+    look(phone, "Forgot your password")
+    page.get_by_role("link", name="Forgot your password?").click()
+    expect(page.get_by_role("button", name="Send me a link")).to_be_visible()
+    answer(page, "Name or e-mail address", ada.name)
+    open_mail(phone, house.inbox)
+    answer(page, "Password", "a new password")
+    expect(page.get_by_text("Your password is changed")).to_be_visible()
+    expect(ada.page.get_by_role("button", name="Log in", exact=True)).to_be_visible()
+
+    phone.go("/settings/security").get_by_label("Name or e-mail address").fill(ada.name)
+    answer(page, "Password", "a new password")
+    look(phone, "One more step")
+    answer(page, "Code", recovery[0])
+    press(page, "Turn it off")
+    answer(page, "Code", recovery[1])
+    expect(page.get_by_role("button", name="Set it up")).to_be_visible()
+
+
+def know(provider, person, name):
+    """A browser here reaches only its node, so the visit to the provider is made for it."""
+    visit = provider.person(name)
+    person.context.route(
+        re.compile("^" + re.escape(provider.url)), lambda route: route.fulfill(status=302, headers={"Location": visit(route.request.url)})
+    )
+
+
+def test_one_registers_through_the_provider_and_one_links(house, people):
+    bob, cy = people("bob", house.node), people("cy", house.node)
+    know(house.provider, bob, "Bob")
+    page = bob.go("/settings/account")
+    press(page, "Continue with Glewlwyd")
+    look(bob, "Choose your name")
+    press(page, "Make my account")
+    look(bob, "Set a password")
+    press(page, "Download my data")
+    with page.expect_download() as download:
+        press(page.get_by_role("dialog"), "Download my data")
+    assert json.loads(download.value.path().read_text())["user"]["global_name"] == "Bob"
+
+    know(house.provider, cy, "Cy")
+    cy.register()
+    press(cy.go("/settings/security"), "Link my account")
+    answer(cy.page, "Your password", PASSWORD)
+    expect(cy.page.get_by_text("Your account is linked")).to_be_visible()
+    press(cy.page, "Log out")
+    press(cy.page, "Continue with Glewlwyd")
+    expect(cy.page.get_by_text("Your account is linked")).to_be_visible()
