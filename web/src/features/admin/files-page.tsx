@@ -75,7 +75,7 @@ function CleanUp({ initialUser }: { initialUser: string }) {
     <section>
       <h2>{words.cleanUp}</h2>
       <div className="admin-fields">
-        <Field label={words.username} value={user} onChange={setUser} autoComplete="off" />
+        <Field label={words.user} value={user} onChange={setUser} autoComplete="off" />
         <Field label={words.olderThan} inputMode="decimal" value={days} onChange={setDays} />
         <Field label={words.largerThan} inputMode="decimal" value={size} onChange={setSize} />
       </div>
