@@ -20,10 +20,11 @@ struct CommandLineTests {
             let text = command.helpMessage(columns: 400)
             let lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init) + [""]
             for (line, next) in zip(lines, lines.dropFirst()) where line.hasPrefix("  --") {
-                let parts = line.drop { $0 == " " }.split(separator: "  ", omittingEmptySubsequences: true)
+                // An option that fills its column has only one space before its description.
+                let hasWords = line.split(separator: " ").contains { !$0.hasPrefix("-") && !$0.hasPrefix("<") }
                 // The description of a long option begins on the next line.
                 #expect(
-                    parts.count == 2 || next.hasPrefix("          "), "\(command): an option without a word: \(line)")
+                    hasWords || next.hasPrefix("          "), "\(command): an option without a word: \(line)")
             }
         }
         #expect(seen >= 11)

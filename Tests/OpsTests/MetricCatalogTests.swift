@@ -5,19 +5,21 @@ import Testing
 
 @Suite("The catalog of metrics and the code agree")
 struct MetricCatalogTests {
-    /// The names in the code that are a metric's: quoted, with our prefix, outside of the catalog itself.
+    /// The names in the code that are a metric's: quoted, with our prefix, outside of the catalog and the page that reads them.
     func namesInSources() throws -> Set<String> {
         let sources = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
             .appendingPathComponent("../../Sources").standardizedFileURL
         let files = try #require(FileManager.default.enumerator(at: sources, includingPropertiesForKeys: nil))
         var names: Set<String> = []
         for case let file as URL in files
-        where file.pathExtension == "swift" && file.lastPathComponent != "MetricCatalog.swift" {
+        where file.pathExtension == "swift"
+            && !["MetricCatalog.swift", "StatusPage.swift"].contains(file.lastPathComponent)
+        {
             let text = try String(contentsOf: file, encoding: .utf8)
             for match in text.matches(of: /"(flux_[a-z_]+)"/) { names.insert(String(match.1)) }
         }
         // Cookies and databases share the prefix.
-        let others = ["flux_access", "flux_refresh", "flux_replaced", "flux_restored"]
+        let others = ["flux_access", "flux_refresh", "flux_oidc", "flux_replaced", "flux_restored"]
         return names.filter { name in !others.contains { name.hasPrefix($0) } }
     }
 
