@@ -90,8 +90,8 @@ export function Combo({ choices, isFree, onChoose, onChange, onFocus, onBlur, ..
         >
           {choices.map((choice, index) => (
             // biome-ignore lint/a11y/useKeyWithClickEvents: the keys of the field choose
-            // biome-ignore lint/suspicious/noArrayIndexKey: a bot may suggest one value twice
             <div
+              // biome-ignore lint/suspicious/noArrayIndexKey: a bot may suggest one value twice
               key={index}
               id={id + index}
               role="option"

@@ -72,10 +72,10 @@ function ComponentView(props: PartProps): ReactNode {
     case ComponentType.thumbnail:
       return <Media {...part} />;
     case ComponentType.gallery:
-      // biome-ignore lint/suspicious/noArrayIndexKey: pictures have no ids and never change places
       return (
         <div className="component-row">
           {part.items?.map((item, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: pictures have no ids and never change places
             <Media key={index} {...item} />
           ))}
         </div>

@@ -1,0 +1,175 @@
+"""Two people use the commands, components and modal of a bot that is a web service."""
+
+import json
+import os
+import subprocess
+import threading
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+import pytest
+from conftest import start
+from playwright.sync_api import expect
+from support.hands import Keys, Mouse
+from test_daily import look
+
+# The DER header of an Ed25519 public key (RFC 8410).
+KEY_HEADER = "302a300506032b6570032100"
+
+
+def named(name, kind, description, **more):
+    return {"name": name, "type": kind, "description": description, **more}
+
+
+def offers(*labels):
+    return [{"label": one, "value": one.lower()} for one in labels]
+
+
+COMMANDS = [
+    named("hike", 1, "Hikes", options=[named("plan", 1, "Plan a hike", options=[
+        named("goal", 3, "Where it leads", required=True, autocomplete=True), named("hours", 4, "How long", required=True, max_value=12),
+        named("guide", 6, "Who leads"), named("map", 11, "A track")])]),
+    named("weather", 1, "The forecast"), named("Wave", 2, ""), named("Translate", 3, ""),
+]
+CARD = [{"type": 17, "accent_color": 0x1B8A4B, "components": [
+    {"type": 10, "content": "**Saturday: to the lake**"}, {"type": 14},
+    {"type": 1, "components": [{"type": 3, "custom_id": "food", "placeholder": "I bring", "max_values": 2, "options": offers("Tea", "Cake")}]},
+    {"type": 1, "components": [{"type": 2, "style": 1, "custom_id": "join", "label": "Join"},
+                               {"type": 2, "style": 4, "custom_id": "off", "label": "Call off", "disabled": True}]}]}]
+FORM = {"custom_id": "form", "title": "Join the hike", "components": [
+    {"type": 1, "components": [{"type": 4, "custom_id": "note", "label": "Note", "style": 2}]},
+    {"type": 18, "label": "Pace", "component": {"type": 21, "custom_id": "pace", "options": offers("Slow", "Brisk")}},
+    {"type": 18, "label": "Remind me in", "component": {"type": 8, "custom_id": "where"}},
+    {"type": 18, "label": "I have a car", "component": {"type": 23, "custom_id": "car"}}]}
+
+
+class Bot(BaseHTTPRequestHandler):
+    """Answers with its server's `reply`, and keeps the last interaction as `heard`."""
+
+    def do_POST(self):
+        body = self.rfile.read(int(self.headers["Content-Length"]))
+        event = json.loads(body)
+        usual = {1: {"type": 1}, 4: {"type": 8, "data": {"choices": [{"name": "Blue Lake", "value": "lake"}, {"name": "Bluff", "value": "bluff"}]}}}
+        if event["type"] not in usual:
+            self.server.heard = event
+        self.send_response(200 if event["type"] != 1 or self.is_signed(body) else 401)
+        self.end_headers()
+        self.wfile.write(json.dumps(usual.get(event["type"]) or self.server.reply).encode())
+
+    def is_signed(self, body):
+        folder = self.server.folder
+        (folder / "signature").write_bytes(bytes.fromhex(self.headers["X-Signature-Ed25519"]))
+        (folder / "text").write_bytes(self.headers["X-Signature-Timestamp"].encode() + body)
+        verify = "openssl pkeyutl -verify -pubin -keyform DER -inkey key -rawin -in text -sigfile signature"
+        return subprocess.run(verify.split(), cwd=folder, capture_output=True).returncode == 0
+
+
+@pytest.fixture
+def server():
+    yield from start(int(os.environ.get("FLUX_TEST_NODES", "1")), ["--set", "outgoing.allowed_networks=127.0.0.1"])
+
+
+@pytest.fixture
+def bot(tmp_path):
+    with ThreadingHTTPServer(("127.0.0.1", 0), Bot) as service:
+        service.folder = tmp_path
+        threading.Thread(target=service.serve_forever).start()
+        yield service
+        service.shutdown()
+
+
+def test_commands(server, people, bot):
+    ada, ben = people("ada", server.nodes[0]), people("ben", server.nodes[-1])
+    ada.register()
+    ben.register()
+    guild = ada.call("POST", "/guilds", {"name": "Club"})["id"]
+    channel = ada.call("GET", f"/guilds/{guild}/channels")[0]["id"]
+    ben.call("POST", "/invites/" + ada.call("POST", f"/channels/{channel}/invites", {})["code"], {})
+    application = ada.call("POST", "/applications", {"name": "Ranger"})["id"]
+    ada.call("POST", f"/oauth2/authorize?client_id={application}&scope=bot", {"guild_id": guild})
+    ada.call("PUT", f"/applications/{application}/commands", COMMANDS)
+    hers = ada.go(f"/settings/bots/{application}")
+    (bot.folder / "key").write_bytes(bytes.fromhex(KEY_HEADER + hers.get_by_label("Public key").input_value()))
+    hers.get_by_label("Interactions endpoint").fill(f"http://127.0.0.1:{bot.server_port}")
+    hers.keyboard.press("Enter")
+    expect(hers.get_by_text("The address is saved.")).to_be_visible()
+    hers, his = (one.go(f"/channels/{guild}/{channel}") for one in (ada, ben))
+
+    # A command by the keyboard, with a mistake.
+    hers.get_by_label("Message to").fill("/")
+    expect(hers.get_by_role("option")).to_have_count(2)
+    look(ada, "picker")
+    hers.keyboard.type("pl\n")
+    expect(hers.get_by_role("combobox", name="goal")).to_be_focused()
+    expect(hers.get_by_role("option", name="Blue Lake")).to_be_visible()
+    look(ada, "options")
+    for key in ["ArrowDown", "Tab", "2", "0", "Tab", "b", "e", "n", "Enter", "Enter"]:
+        hers.keyboard.press(key)
+    expect(hers.get_by_text("The highest value is 12.")).to_be_visible()
+    hers.get_by_label("map").set_input_files({"name": "way.gpx", "mimeType": "text/xml", "buffer": b"<gpx/>"})
+    hers.get_by_label("hours").fill("3")
+    bot.reply = {"type": 5}
+    hers.keyboard.press("Enter")
+    expect(his.get_by_text("Thinking")).to_be_visible()
+    expect(hers.get_by_label("Message to")).to_be_focused()
+    goal, hours, guide, track = (one["value"] for one in bot.heard["data"]["options"][0]["options"])
+    resolved = bot.heard["data"]["resolved"]
+    assert (goal, hours, resolved["users"][guide]["username"], resolved["attachments"][track]["filename"]) == ("lake", 3, ben.name, "way.gpx")
+    ada.call("POST", f"/webhooks/{application}/{bot.heard['token']}", {"flags": 1 << 15, "components": CARD})
+
+    # A menu, and an answer for one person.
+    bot.reply = {"type": 4, "data": {"content": "Noted", "flags": 64}}
+    for food in ("Cake", "Tea"):
+        his.get_by_role("combobox", name="I bring").click()
+        his.get_by_role("option", name=food).click()
+    his.get_by_role("button", name="Submit").click()
+    expect(his.get_by_role("article").filter(has_text="Noted")).to_be_visible()
+    assert bot.heard["data"]["values"] == ["cake", "tea"]
+    look(ben, "components")
+
+    # A modal keeps its content when the bot fails.
+    bot.reply = {"type": 9, "data": FORM}
+    Keys().press_on(his.get_by_role("article").filter(has_text="Saturday"), "Join")
+    form = his.get_by_role("dialog", name="Join the hike")
+    expect(form.get_by_label("Note")).to_be_focused()
+    his.keyboard.type("With a dog")
+    form.get_by_label("Brisk").check()
+    form.get_by_role("combobox").click()
+    form.get_by_role("option").first.click()
+    bot.reply = {}
+    form.get_by_role("button", name="Submit").click()
+    expect(form.get_by_text("The bot did not answer.")).to_be_visible()
+    look(ben, "modal")
+    bot.reply = {"type": 7, "data": {"components": [{"type": 10, "content": "One has joined"}]}}
+    form.get_by_role("button", name="Submit").click()
+    expect(form).to_be_hidden()
+    note, pace, where, car = (one.get("component") or one["components"][0] for one in bot.heard["data"]["components"])
+    assert (note["value"], pace["value"], where["values"], car["value"]) == ("With a dog", "brisk", [channel], False)
+    expect(hers.get_by_role("log")).to_contain_text("One has joined")
+    expect(hers.get_by_role("log")).not_to_contain_text("Noted")
+
+    # A text that is no command is a message, and context commands act on it and on its author.
+    his.get_by_label("Message to").fill("/etc/hosts")
+    his.keyboard.press("Enter")
+    message = hers.get_by_role("article").filter(has_text="/etc/hosts")
+    bot.reply = {"type": 4, "data": {"content": "Done"}}
+    Mouse().press_on(message, "More")
+    hers.get_by_role("menuitem", name="Translate").click()
+    expect(his.get_by_role("log")).to_contain_text("used Translate")
+    assert bot.heard["data"]["target_id"] == message.get_attribute("data-message")
+    message.get_by_role("button", name=ben.name, exact=True).click()
+    hers.get_by_role("button", name="Wave").click()
+    expect(his.get_by_role("log")).to_contain_text("used Wave")
+
+    # A rule takes a command away.
+    ada.go(f"/channels/{guild}/settings/commands")
+    hers.get_by_label("Rules for").select_option(label="Ranger: /hike")
+    hers.get_by_role("combobox", name="Add a role").press_sequentially("everyone\n")
+    hers.get_by_role("switch", name="@everyone").uncheck()
+    look(ada, "rules")
+    hers.get_by_role("button", name="Save").click()
+    expect(hers.get_by_role("button", name="Save")).to_be_hidden()
+    his.get_by_label("Message to").fill("/")
+    expect(his.get_by_role("option")).to_have_count(1)
+    his.keyboard.press("Enter")
+    expect(hers.get_by_role("switch", name="@everyone")).not_to_be_checked()
+    expect(his.get_by_role("log")).to_contain_text("used /weather")
