@@ -1,7 +1,5 @@
 """A profile in one community, filters, the lockdown and the audit log."""
 
-import re
-
 from playwright.sync_api import expect
 from support.evening import say, shown
 from support.hands import Mouse
@@ -32,7 +30,7 @@ def test_a_name_and_a_picture_for_one_community(server, people):
     ada.go(f"/channels/{guild}/{channel}")
     page = lin.page
     say(lin, "Hello", Mouse())
-    page.get_by_role("button", name=re.compile("Club")).click()
+    page.get_by_role("button", name="Menu of the community").click()
     page.get_by_role("menuitem", name="Your name and picture here").click()
     page.get_by_label("Name in this community").fill("Captain")
     page.locator("dialog input[type=file]").set_input_files({"name": "me.png", "mimeType": "image/png", "buffer": png(64, 64)})

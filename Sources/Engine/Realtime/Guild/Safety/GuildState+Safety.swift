@@ -123,9 +123,12 @@ extension GuildState {
         ]
         var fields: [JSON] = []
         for case (let name, let value?) in facts {
-            fields.append(["name": .string(name), "value": .string(value), "inline": true])
+            fields.append(["name": .string(name), "value": .string(value), "inline": false])
         }
-        return ["type": "auto_moderation_message", "description": hit["content"] ?? "", "fields": .array(fields)]
+        return [
+            "type": "auto_moderation_message", "title": "A filter caught this message",
+            "description": hit["content"] ?? "", "fields": .array(fields),
+        ]
     }
 
     /// Applies a durable change of a rule and returns its event.
