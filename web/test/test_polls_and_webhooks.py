@@ -1,0 +1,104 @@
+"""Two people hold a poll, and one lets a service post through a webhook."""
+
+import json
+import os
+from contextlib import closing
+from http.client import HTTPConnection
+from urllib.parse import urlsplit
+
+import pytest
+from playwright.sync_api import expect
+from support.pictures import png
+
+
+@pytest.fixture
+def club(server, people):
+    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[-1])
+    ada.register()
+    lin.register()
+    guild = ada.call("POST", "/guilds", {"name": "Club"})["id"]
+    channel = ada.call("GET", f"/guilds/{guild}/channels")[0]["id"]
+    lin.call("POST", f"/invites/{ada.call('POST', f'/channels/{channel}/invites', {})['code']}", {})
+    lin.go(f"/channels/{guild}/{channel}")
+    return ada, lin, guild, channel
+
+
+def inspect(person, screen):
+    """Asks axe in both themes. PICTURES=1 also leaves pictures."""
+    for theme in ("dark", "light"):
+        person.page.evaluate("(theme) => { document.documentElement.dataset.theme = theme }", theme)
+        assert not person.ask_axe(screen, colors=theme == "light")
+        if os.environ.get("PICTURES"):
+            person.picture(f"{screen}-{theme}")
+
+
+def test_a_poll(club):
+    ada, lin, guild, channel = club
+    page = ada.go(f"/channels/{guild}/{channel}")
+    page.get_by_role("button", name="Start a poll").click()
+    page.get_by_label("Question").fill("When do we walk?")
+    page.keyboard.press("Enter")
+    expect(page.get_by_text("Give at least two answers.")).to_be_visible()
+    for day in ("Friday", "Saturday", "Sunday"):
+        page.keyboard.press("Tab")
+        page.keyboard.insert_text(day)
+    inspect(ada, "new-poll")
+    page.keyboard.press("Enter")
+
+    def answer(person, day):
+        return person.page.get_by_role("group", name="When do we walk?").get_by_role("button", name=day)
+
+    answer(lin, "Friday").click()
+    expect(answer(ada, "Friday")).to_contain_text("1 vote")
+    answer(lin, "Sunday").press("Space")
+    expect(answer(ada, "Friday")).to_contain_text("0 votes")
+    lin.page.goto("about:blank")
+    answer(ada, "Sunday").click()
+    expect(answer(ada, "Sunday")).to_contain_text("2 votes")
+    lin.go(f"/channels/{guild}/{channel}")
+    expect(answer(lin, "Sunday")).to_contain_text("2 votes")
+    expect(answer(lin, "Sunday")).to_have_attribute("aria-pressed", "true")
+    inspect(ada, "poll")
+
+    page.get_by_role("button", name="End the poll").click()
+    page.get_by_role("dialog").get_by_role("button", name="End the poll").click()
+    expect(lin.page.get_by_role("article").filter(has_text="Most votes: Sunday")).to_be_visible()
+    expect(answer(lin, "Sunday")).to_be_disabled()
+    lin.page.get_by_role("button", name="Who voted").click()
+    expect(lin.page.get_by_role("dialog").get_by_role("listitem")).to_have_count(2)
+    inspect(lin, "voters")
+
+
+def post(server, address, body):
+    """Posts as an outside service does, and returns the status."""
+    with closing(HTTPConnection("127.0.0.1", server.nodes[0].port)) as line:
+        line.request("POST", urlsplit(address).path, json.dumps(body))
+        return line.getresponse().status
+
+
+def test_a_webhook(club, server):
+    ada, lin, guild, _ = club
+    page = ada.go(f"/channels/{guild}/settings/webhooks")
+    page.get_by_role("button", name="Make a webhook").click()
+    page.get_by_label("Name", exact=True).fill("Weather")
+    page.locator("dialog input[type=file]").set_input_files({"name": "sun.png", "mimeType": "image/png", "buffer": png(64, 64)})
+    page.locator("dialog dialog .button.main").click()
+    page.get_by_role("button", name="Save").click()
+    page.get_by_role("button", name="Change Weather").click()
+    address = page.get_by_label("Address", exact=True).input_value()
+    inspect(ada, "webhook")
+    page.get_by_label("Name", exact=True).fill("Forecast")
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("button", name="Delete Forecast")).to_be_visible()
+    inspect(ada, "webhooks")
+
+    assert post(server, f"{address}/slack", {"attachments": [{"title": "Storm on Sunday", "color": "danger"}]}) == 200
+    message = lin.page.get_by_role("article").filter(has_text="Storm on Sunday")
+    expect(message).to_contain_text("Forecast")
+    expect(message.locator("img[src*='/avatars/']")).to_have_js_property("naturalWidth", 64)
+    inspect(lin, "webhook-message")
+
+    page.get_by_role("button", name="Delete Forecast").click()
+    page.get_by_role("button", name="Delete the webhook").click()
+    expect(page.get_by_text("There are no webhooks yet.")).to_be_visible()
+    assert post(server, address, {"content": "again"}) == 404
