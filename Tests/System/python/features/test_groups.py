@@ -57,7 +57,7 @@ def test_a_group_is_edited_and_outlives_its_owners(person):
     group, path = begin(ada, bob, cy)
     cys.expect("CHANNEL_CREATE", id=group)
     icon = bob.patch(path, {"name": "Trip", "icon": PICTURE})["icon"]
-    cys.expect("CHANNEL_UPDATE", name="Trip", icon=icon)
+    assert cys.expect("CHANNEL_UPDATE", icon=icon)["name"] == "Trip"
     cys.expect("MESSAGE_CREATE", type=4, content="Trip")
     cys.expect("MESSAGE_CREATE", type=5)
     assert httpx.get(f"{cy.url}/channel-icons/{group}/{icon}.png", trust_env=False).status_code == 200
