@@ -79,7 +79,8 @@ import Testing
             let stalled = Signal()
             proxy.onCommit {
                 stalled.set()
-                return .stall(.seconds(3))
+                // After three seconds Postgres ends the transaction itself.
+                return .stall(.seconds(2))
             }
             try await fixture.write(2)
             await stalled.wait()
