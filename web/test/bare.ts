@@ -1,4 +1,7 @@
+import { settle } from "../src/core/page/settled";
 import { client } from "../src/core/start";
 
 // Tests of the machinery speak to it from the page: `page.evaluate("client.store.me.get()")`.
 Object.assign(globalThis, { client });
+// There is no screen to wait for.
+settle();

@@ -44,6 +44,7 @@ export class FluxClient implements Client {
   readonly store = new Memory();
   readonly notices = new LocalNotices();
   #companions: Companions | undefined;
+  readonly #accompanied = settled.then(() => this.#accompany());
 
   readonly #access = new AccessKeeper({
     now: Date.now,
@@ -107,7 +108,6 @@ export class FluxClient implements Client {
   async start(): Promise<void> {
     this.#gateway.attend();
     this.notices.start();
-    void settled.then(() => this.#accompany());
     // A tab in the background draws nothing, and still has to notify.
     setTimeout(settle, document.hidden ? 0 : 2 * soon);
     document.addEventListener("visibilitychange", () => {
@@ -316,7 +316,8 @@ export class FluxClient implements Client {
         this.outbox.connected();
         return;
       case "MESSAGE_CREATE": {
-        this.#companions?.hear(d as Message);
+        // A message that comes before the first screen is drawn still notifies.
+        void this.#accompanied.then(() => this.#companions?.hear(d as Message));
         this.#echo(d as Message);
         return;
       }

@@ -1,6 +1,9 @@
 import type { ReactNode } from "react";
+import { words } from "../core/language/words";
 import { Cell } from "../core/reactive";
 import { Part } from "./part";
+import { toast } from "./toast";
+import { uiWords } from "./ui-words";
 import { useValue } from "./value";
 
 type Render = (close: () => void) => ReactNode;
@@ -18,7 +21,16 @@ export function open(render: Render): void {
 /** Where such dialogs stand: once, in the frame of the app. */
 export function Opened() {
   const all = useValue(() => opened.get(), []);
-  return all.map(({ key, render }) => (
-    <Part key={key}>{render(() => opened.update((now) => now.filter((one) => one.key !== key)))}</Part>
-  ));
+  return all.map(({ key, render }) => {
+    const close = () => opened.update((now) => now.filter((one) => one.key !== key));
+    const giveUp = () => {
+      close();
+      toast(words(uiWords).broken);
+    };
+    return (
+      <Part key={key} onBroken={giveUp}>
+        {render(close)}
+      </Part>
+    );
+  });
 }

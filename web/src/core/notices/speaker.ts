@@ -24,12 +24,8 @@ export class Speaker {
     this.#notices = notices;
     this.#notify = notify;
     const { locks } = navigator as { locks?: LockManager };
-    if (!locks) {
-      this.#speaks = true;
-      return;
-    }
     // The lock is held as long as the page is there; then another tab gets it.
-    void locks.request("flux speaker", () => {
+    void locks?.request("flux speaker", () => {
       this.#speaks = true;
       return new Promise(() => {});
     });
@@ -37,10 +33,10 @@ export class Speaker {
 
   /** A message has come. */
   hear(message: Message): void {
-    if (!this.#speaks || !isWanted(this.#store, message)) return;
+    if (!isWanted(this.#store, message)) return;
     this.#gathered.push(message);
     if (this.#gathered.length > 1) return;
-    const hasTurn = claim();
+    const hasTurn = "locks" in navigator ? () => this.#speaks : claim();
     setTimeout(() => this.#speak(hasTurn()), gathering);
   }
 

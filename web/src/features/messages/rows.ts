@@ -1,3 +1,4 @@
+import { isEphemeral } from "../../core/history/ephemeral";
 import { daysBetween } from "../../core/language/times";
 import { type Message, MessageType } from "../../core/model/types";
 import type { Pending } from "../../core/outbox/outbox";
@@ -63,7 +64,7 @@ function writing(row: Row, me: string): { author: string; time: number; isPlain:
     // A webhook speaks with many faces.
     author: webhook ? `${author.id} ${author.username} ${author.avatar}` : author.id,
     time: Date.parse(timestamp),
-    isPlain: type === MessageType.plain && !interaction,
+    isPlain: type === MessageType.plain && !interaction && !isEphemeral(row.message),
   };
 }
 
@@ -97,6 +98,7 @@ export function joint(before: Row | undefined, row: Row, me: string): Joint {
 /** Whether a row has a name that others can stand under. */
 function isSpoken(row: Row | undefined): boolean {
   if (!row || !("message" in row)) return row !== undefined;
+  if (isEphemeral(row.message)) return false;
   const { type } = row.message;
   return type === MessageType.plain || type === MessageType.reply || (type >= 20 && type !== MessageType.pollResult);
 }
