@@ -23,7 +23,13 @@ function SearchButton({ guild, channel }: Scope) {
   useEffect(() => {
     // The list holds only the messages in view, so the browser's own search would find little.
     const key = (event: KeyboardEvent) => {
-      if (event.key !== "f" || !(event.ctrlKey || event.metaKey) || document.querySelector("dialog[open]")) return;
+      if (
+        event.key !== "f" ||
+        event.altKey ||
+        !(event.ctrlKey || event.metaKey) ||
+        document.querySelector("dialog[open]")
+      )
+        return;
       event.preventDefault();
       button.current?.click();
     };
