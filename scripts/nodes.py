@@ -1,12 +1,15 @@
 """Clusters of release builds on this machine, for scripts that measure or try them. Everything is started on free ports of the loopback
 in a directory of its own, and ends with `Cluster.stop`."""
-import json, os, shutil, signal, socket, subprocess, sys, tempfile, time
+import json, os, random, shutil, signal, socket, subprocess, sys, tempfile, time
 import urllib.request
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import TextIO, TypeVar
 
 ROOT = Path(__file__).resolve().parent.parent
+# Below the ports of outgoing connections, which could take that of a node before it listens.
+PORTS = iter(random.sample(range(10_000, 20_000), 5000))
 Value = TypeVar("Value")
 
 
@@ -18,9 +21,11 @@ def binary(name: str) -> str:
 
 
 def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
+    for port in PORTS:
+        with socket.socket() as probe, suppress(OSError):
+            probe.bind(("127.0.0.1", port))
+            return port
+    raise SystemExit("no port is free")
 
 
 def wait_for(what: str, condition: Callable[[], Value | None], seconds: float = 60) -> Value:
@@ -98,7 +103,7 @@ class Node:
 
     def is_ready(self) -> bool:
         if self.process.poll() is not None:
-            raise SystemExit(f"{self.name} ended with {self.process.returncode}, see {self.cluster.home}/{self.name}.log")
+            raise SystemExit(f"{self.name} ended with {self.process.returncode}:\n" + Path(self.log.name).read_text()[-2000:])
         return self.get("/readyz") is not None
 
     def end(self, how: int) -> int:
@@ -127,12 +132,15 @@ class Cluster:
             stdout=subprocess.PIPE, stderr=open(self.home / "postgres.log", "a"), text=True)
         assert self.postgres.stdout
         self.database: str = self.postgres.stdout.readline().strip()
-        for number in range(1, count + 1):
-            node = Node(self, number)
-            node.start()
-            self.nodes.append(node)
-        if self.nodes:
-            self.wait_until_whole()
+        try:
+            for number in range(1, count + 1):
+                self.nodes.append(Node(self, number))
+                self.nodes[-1].start()
+            if self.nodes:
+                self.wait_until_whole()
+        except BaseException:
+            self.stop()
+            raise
 
     def make_certificate(self) -> Path:
         path = self.home / "certificate.pem"
@@ -174,7 +182,7 @@ class Cluster:
 
     def stop(self) -> None:
         for node in self.nodes:
-            if node.process.poll() is None:
+            if hasattr(node, "process") and node.process.poll() is None:
                 node.process.kill()
                 node.process.wait()
         self.postgres.terminate()
