@@ -47,9 +47,8 @@ extension UserActor {
         return reply
     }
 
-    /// Takes a conversation off the user's list; the next message brings it back. A group is left for good.
+    /// Takes a conversation off the user's list; the next message brings it back.
     func closeDirectMessage(_ channelID: ChannelID, _ command: UserCommand) async throws -> CommandReply {
-        if try await isGroup(channelID) { return try await leaveGroup(channelID, command) }
         guard await turns.enter() else { throw APIError.notCommitted }
         defer { turns.leave() }
         if let reply = try await replyToEarlierTry(of: command) { return reply }

@@ -53,14 +53,8 @@ extension UserActor {
         return others.compactMap { known[$0] }
     }
 
-    func isGroup(_ channelID: ChannelID) async throws(APIError) -> Bool {
-        if let known = directs[channelID] { return known.kind == .groupDirectMessage }
-        guard let stored = try? await services.channelReads.batch([channelID]) else { throw .notCommitted }
-        return stored[channelID]?.kind == .groupDirectMessage
-    }
-
     /// Call it outside of a turn, because the group waits for this actor to take its notice.
-    func leaveGroup(_ channelID: ChannelID, _ command: UserCommand) async throws -> CommandReply {
+    private func leaveGroup(_ channelID: ChannelID, _ command: UserCommand) async throws -> CommandReply {
         try await services.channel(channelID).perform(
             ChannelCommand(
                 caller: command.caller, idempotencyKey: command.idempotencyKey, operation: .changeGroup(.remove(userID))

@@ -69,9 +69,11 @@ def test_a_group_is_edited_and_outlives_its_owners(person):
 
     ada.patch(path, {"owner": bob.id})
     ada.delete(path)
+    assert len(bob.get(path)["recipients"]) == 2, "closing a group is not leaving it"
+    ada.delete(f"{path}/recipients/{ada.id}")
     bob.post("/users/@me/delete", {"password": bob.password})
     cys.expect("CHANNEL_UPDATE", owner_id=cy.id, recipients=[])
-    cy.delete(path)
+    cy.delete(f"{path}/recipients/{cy.id}")
     cys.expect("CHANNEL_DELETE", id=group)
     assert cy.get("/users/@me/channels") == []
 
