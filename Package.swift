@@ -154,7 +154,7 @@ let package = Package(
                 "FluxCore", "FluxSecurity", nioCore, nioPosix, nioHTTP1,
                 .product(name: "NIOWebSocket", package: "swift-nio"),
             ],
-            path: "Sources/Client", swiftSettings: strict),
+            path: "Sources/Engine/Client", swiftSettings: strict),
 
         // Tests, one folder per target.
         .target(

@@ -55,6 +55,8 @@ def test_earlier_data_opens(recording, tmp_path):
             shutil.copytree(tmp_path / "files", machine.data / "files")
             shutil.copy(tmp_path / "identity.json", machine.data)
             machine.flux("postgres", "restore", tmp_path / "database.dump")
+            # These versions threw an application's private key away, so it gets a new pair.
+            next(old for path, old in recording["reads"].items() if path.startswith("/applications")).pop("verify_key")
         ada = log_in(machine.start().url, *recording["login"])
         lost = [loss for path, old in recording["reads"].items() for loss in losses(old, ada.get(path), same_value, path)]
         assert not lost, "\n".join(lost)
