@@ -94,6 +94,6 @@ import Testing
             var steps = RuleFilter.stepLimit
             _ = RuleFilter(rule).match(FoldedText(text()), mentions: 0, steps: &steps)
         }
-        #expect(accepted > 100)
+        #expect(accepted > FuzzBudget.inputs / 500)
     }
 }

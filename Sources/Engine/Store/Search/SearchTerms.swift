@@ -11,7 +11,10 @@ enum SearchTerms {
     static let positionLimit = 16_000
 
     enum Tag: String {
-        case guild = "$", channel = "#", author = "=", mention = "@"
+        case guild = "$"
+        case channel = "#"
+        case author = "="
+        case mention = "@"
 
         func callAsFunction(_ id: Snowflake) -> String { rawValue + String(id.rawValue, radix: 36) }
     }

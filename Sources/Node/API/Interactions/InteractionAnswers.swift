@@ -58,7 +58,7 @@ public struct InteractionAnswers: FollowUps {
         }
         do {
             return try await services.withMessageBody(
-                of: call, in: interaction.channelID, author: interaction.applicationID, message: { $0["data"] }
+                of: call, in: interaction.channelID, author: interaction.applicationID, message: \.["data"]
             ) { body, files in
                 try await carryOut(InteractionResponse(body, to: interaction), files: files, of: interaction)
             }
