@@ -26,7 +26,8 @@ export function ConversationMenu({ id, at, onClose }: { id: Id; at: Anchor; onCl
   const isGroup = channel.type === ChannelType.group;
   const close = async () => {
     if (address.get().startsWith(channelAddress(channel))) go(addressOf({ at: "channel", guild: null }));
-    await client.api.delete(`/channels/${channel.id}`);
+    const place = isGroup ? `/recipients/${client.store.me.get()?.id}` : "";
+    await client.api.delete(`/channels/${channel.id}${place}`);
     client.foresee("CHANNEL_DELETE", channel);
   };
   return (
