@@ -26,7 +26,7 @@ static const struct { int number; const char *name; } crashes[] = {
     {SIGABRT, "SIGABRT"}, {SIGBUS, "SIGBUS"}, {SIGFPE, "SIGFPE"},
     {SIGILL, "SIGILL"}, {SIGSEGV, "SIGSEGV"}, {SIGTRAP, "SIGTRAP"},
 };
-enum { crash_count = sizeof crashes / sizeof *crashes, most_frames = 48, most_shown = 8 };
+enum { crash_count = sizeof crashes / sizeof *crashes, most_frames = 256, most_shown = 8 };
 
 static struct sigaction former[crash_count];
 static int is_json;
@@ -146,6 +146,17 @@ static void name_frames(int count) {
     }
 }
 
+/// The frames as the loader knows them, for a thread on which no function of the program was running.
+static void put_libraries(void *const *addresses, int count) {
+    int ends[2];
+    if (pipe2(ends, O_NONBLOCK | O_CLOEXEC) != 0) return;
+    // Unlike backtrace_symbols it takes no memory. The first frames are this handler's.
+    backtrace_symbols_fd(addresses, count < 2 * most_shown ? count : 2 * most_shown, ends[1]);
+    begin_field("stack");
+    for (char next[2] = {0}; read(ends[0], next, 1) == 1;) put(next[0] == '\n' ? " < " : next);
+    end_field();
+}
+
 /// The innermost function that is not the system's or Swift's own, and who called it.
 static void put_places(void) {
     void *addresses[most_frames];
@@ -175,6 +186,7 @@ static void put_places(void) {
         shown++;
     }
     if (shown > 1) end_field();
+    if (shown == 0) put_libraries(addresses, count);
 }
 #else
 static void put_places(void) {}
