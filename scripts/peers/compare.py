@@ -13,7 +13,7 @@ from typing import NamedTuple
 from nodes import ROOT, processor_seconds
 from servers import PROGRAMS, SERVERS, Room
 
-RATES = [10, 50, 200, 500, 800, 1000, 1200, 1400, 1600, 1800, 2000, 2300, 2600, 3000, 3500, 4000]
+RATES = [10, 50, 200, 500, 800, 1000, 1200, 1400, 1600, 1800, 2000, 2400, 2800, 3400, 4000]
 SHOWN = [50, 200, 500]
 YARDSTICK = "uWebSockets"
 COLOURS = ["#2563c9", "#7aa5ea", "#c2410c", "#555555", "#15803d", "#9333ea"]
