@@ -70,7 +70,12 @@ export class Visit {
     }
     const isUnread = store.unread({ channel: this.channel }).unread;
     await histories.open(this.channel);
-    const upTo = isUnread ? this.#readUpTo() : null;
+    // The server counts one's own message as read only a moment after it was sent.
+    const last = histories.get(this.channel)?.messages.at(-1);
+    const hasJustWritten =
+      last && last.author.id === store.me.get()?.id && Math.abs(Date.now() - Date.parse(last.timestamp)) < 5000;
+    if (hasJustWritten) this.#reading.joined();
+    const upTo = isUnread && !hasJustWritten ? this.#readUpTo() : null;
     // The line has its place before anything counts as read.
     if (upTo !== null) this.line.set(upTo);
     const kept = placeIn(this.channel);
