@@ -2,7 +2,8 @@ import Collections
 
 /// Lets one task at a time into a part of an actor that spans waits, in order of arrival. Confined to its actor; bounded.
 ///
-/// `@unchecked Sendable` only so that `OutboxReader` can require it. No actor hands its queue to anybody.
+/// `@unchecked Sendable` only so that `OutboxReader` can require it. It is safe because only its actor's isolated methods touch it,
+/// and `enter` runs in its caller's isolation. So every access happens on that actor's loop.
 final class TurnQueue: @unchecked Sendable {
     static let maximumWaiting = 10_000
 
