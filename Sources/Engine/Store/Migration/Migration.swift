@@ -47,5 +47,7 @@ public struct Migration: Sendable {
         Migration(24, "search", PackageResources._024_search_sql, oldestReader: 11),
         Migration(25, "imports", PackageResources._025_imports_sql, oldestReader: 11),
         Migration(26, "administration", PackageResources._026_administration_sql, oldestReader: 11),
+        Migration(27, "voice", PackageResources._027_voice_sql, oldestReader: 11),
+        Migration(28, "quarantine", PackageResources._028_quarantine_sql, oldestReader: 11),
     ]
 }

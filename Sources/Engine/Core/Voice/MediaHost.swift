@@ -1,0 +1,44 @@
+/// One person's place in a voice channel or a call.
+public struct MediaSeat: Hashable, Sendable {
+    public var room: ChannelID
+    public var user: UserID
+
+    public init(room: ChannelID, user: UserID) {
+        self.room = room
+        self.user = user
+    }
+}
+
+/// The media that may pass to and from a seat. The channel's owner derives it from permissions and the voice state.
+public struct MediaGrant: Equatable, Sendable {
+    /// The microphone is forwarded.
+    public var speaks = true
+    /// The others' sound arrives.
+    public var hears = true
+    public var showsCamera = false
+    /// The screen and its sound are forwarded.
+    public var showsScreen = false
+    /// The channel's bits a second for a microphone.
+    public var bitrate = 64_000
+
+    public init() {}
+}
+
+/// A message from the media engine for a seat's connection to the voice gateway.
+public enum MediaSignal: Equatable, Sendable {
+    case message(op: Int, JSON)
+    /// The seat's media have ended.
+    case close(code: UInt16, reason: String)
+}
+
+/// A node's media engine, as the owners of channels see it. Calls return at once and take effect in their order.
+public protocol MediaHost: Sendable {
+    /// Opens a seat, in place of an earlier one. With `resuming`, the seat keeps its media and only gets a new `signal`.
+    /// - Parameter signal: called in order, on the engine's thread.
+    func admit(_ seat: MediaSeat, grant: MediaGrant, resuming: Bool, signal: @escaping @Sendable (MediaSignal) -> Void)
+    /// Takes a client's message of the voice gateway.
+    func receive(op: Int, _ body: JSON, from seat: MediaSeat)
+    func change(_ seat: MediaSeat, to grant: MediaGrant)
+    /// Ends a seat's media without a signal.
+    func remove(_ seat: MediaSeat)
+}

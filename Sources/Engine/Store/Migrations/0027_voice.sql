@@ -1,0 +1,2 @@
+-- Voice.
+SELECT 1;

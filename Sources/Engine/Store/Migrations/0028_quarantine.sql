@@ -1,0 +1,2 @@
+-- Quarantine.
+SELECT 1;
