@@ -50,7 +50,7 @@ import Testing
         #expect((written["guild_id"] != nil) == kind.isOfGuild)
         #expect((written["recipients"] != nil) == !kind.isOfGuild)
         #expect((written["last_seq"] != nil) == kind.holdsMessages)
-        #expect((written["bitrate"] != nil) == (kind == .voice))
+        #expect((written["bitrate"] != nil) == (kind == .voice || kind == .stage))
         if kind.isOfGuild {
             #expect(written["permission_overwrites"] == [["id": "1", "type": 0, "allow": "0", "deny": "1024"]])
             #expect(keys(written).isSuperset(of: ["topic", "position", "parent_id", "nsfw", "rate_limit_per_user"]))

@@ -24,7 +24,7 @@ import Testing
     }
 
     @Test func theDefaultsAreThoseOfTheProtocol() {
-        let everyone = [0, 6, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 35, 36, 38, 49].reduce(UInt64(0)) {
+        let everyone = [0, 6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 32, 35, 36, 38, 49].reduce(UInt64(0)) {
             $0 | 1 << UInt64($1)
         }
         #expect(Permissions.everyoneDefault.rawValue == everyone)

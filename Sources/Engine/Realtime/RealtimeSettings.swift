@@ -1,3 +1,5 @@
+import FluxCore
+
 /// The part of the node's configuration that the engine needs.
 public struct RealtimeSettings: Sendable {
     /// The origin before `/attachments/…`, without a slash at its end; `public_url` of the configuration.
@@ -9,6 +11,8 @@ public struct RealtimeSettings: Sendable {
 
     /// Milliseconds that a request waits for the node that lends its caller's limits, before its own node lends itself a share.
     public var lenderPatience: Int64 = 500
+    /// The node's media engine; nil where voice is off.
+    public var media: (any MediaHost)?
 
     public init(mediaBase: String, gatewayURL: String, rules: @escaping @Sendable () -> ChatRules = { ChatRules() }) {
         self.mediaBase = mediaBase

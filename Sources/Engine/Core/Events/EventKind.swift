@@ -68,6 +68,13 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case interactionModalCreate = 65
     case reportUpdate = 66
     case announcementUpdate = 67
+    case voiceRefusal = 68
+    case callCreate = 69
+    case callUpdate = 70
+    case callDelete = 71
+    case stageInstanceCreate = 72
+    case stageInstanceUpdate = 73
+    case stageInstanceDelete = 74
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
     public var name: String {
@@ -152,6 +159,13 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
         case .interactionModalCreate: "INTERACTION_MODAL_CREATE"
         case .reportUpdate: "REPORT_UPDATE"
         case .announcementUpdate: "ANNOUNCEMENT_UPDATE"
+        case .voiceRefusal: "VOICE_REFUSAL"
+        case .callCreate: "CALL_CREATE"
+        case .callUpdate: "CALL_UPDATE"
+        case .callDelete: "CALL_DELETE"
+        case .stageInstanceCreate: "STAGE_INSTANCE_CREATE"
+        case .stageInstanceUpdate: "STAGE_INSTANCE_UPDATE"
+        case .stageInstanceDelete: "STAGE_INSTANCE_DELETE"
         }
     }
 }
@@ -162,7 +176,8 @@ extension EventKind {
         switch self {
         case .guildCreate, .guildUpdate, .guildDelete, .guildRoleCreate, .guildRoleUpdate, .guildRoleDelete,
             .channelCreate, .channelUpdate, .channelDelete, .channelPinsUpdate, .threadCreate, .threadUpdate,
-            .threadDelete, .threadListSync, .threadMemberUpdate, .threadMembersUpdate:
+            .threadDelete, .threadListSync, .threadMemberUpdate, .threadMembersUpdate, .stageInstanceCreate,
+            .stageInstanceUpdate, .stageInstanceDelete:
             .guilds
         case .guildMemberAdd, .guildMemberUpdate, .guildMemberRemove: .guildMembers
         case .guildBanAdd, .guildBanRemove, .guildAuditLogEntryCreate: .guildModeration
@@ -201,7 +216,8 @@ extension EventKind {
         case .messageAck, .relationshipAdd, .relationshipUpdate, .relationshipRemove, .readReceipt,
             .userSettingsUpdate, .userGuildSettingsUpdate, .userNoteUpdate, .sessionsReplace, .interactionSuccess,
             .interactionFailure, .channelRecipientAdd, .channelRecipientRemove, .applicationCommandAutocompleteResponse,
-            .interactionModalCreate, .reportUpdate, .announcementUpdate:
+            .interactionModalCreate, .reportUpdate, .announcementUpdate, .voiceRefusal, .callCreate, .callUpdate,
+            .callDelete:
             true
         default: false
         }
@@ -210,7 +226,7 @@ extension EventKind {
     /// Whether bots never get this event of a direct conversation: libraries fail on CHANNEL_CREATE there.
     public var isForPeopleOnlyInDirect: Bool {
         switch self {
-        case .channelCreate, .channelUpdate, .channelDelete: true
+        case .channelCreate, .channelUpdate, .channelDelete, .voiceStateUpdate: true
         default: isForPeopleOnly
         }
     }

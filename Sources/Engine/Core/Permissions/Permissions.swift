@@ -62,7 +62,7 @@ public struct Permissions: OptionSet, Hashable, Sendable {
     public static let everyoneDefault: Permissions = [
         .createInstantInvite, .addReactions, .viewChannel, .sendMessages, .embedLinks, .attachFiles,
         .readMessageHistory, .useExternalEmojis, .connect, .speak, .useVAD, .changeNickname, .useApplicationCommands,
-        .sendMessagesInThreads, .createPublicThreads, .createPrivateThreads, .sendPolls,
+        .sendMessagesInThreads, .createPublicThreads, .createPrivateThreads, .sendPolls, .stream, .requestToSpeak,
     ]
 
     /// The permissions of the recipients in a direct conversation.

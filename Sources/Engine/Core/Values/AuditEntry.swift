@@ -7,7 +7,7 @@ public struct AuditEntry: Sendable, Equatable {
         case channelUpdate, channelDelete, overwriteCreate, overwriteUpdate, overwriteDelete
         case kick = 20
         case ban = 22
-        case unban, memberUpdate, memberRolesUpdate
+        case unban, memberUpdate, memberRolesUpdate, memberMove, memberDisconnect
         case botAdd = 28
         case roleCreate = 30
         case roleUpdate, roleDelete
@@ -19,6 +19,8 @@ public struct AuditEntry: Sendable, Equatable {
         case emojiUpdate, emojiDelete
         case messageDelete = 72
         case messageBulkDelete, messagePin, messageUnpin
+        case stageCreate = 83
+        case stageUpdate, stageDelete
         case threadCreate = 110
         case threadUpdate, threadDelete
         case commandPermissionUpdate = 121

@@ -112,7 +112,7 @@ public struct Channel: Sendable, Equatable {
         writer.field("topic", topic)
         writer.field("rate_limit_per_user", slowmodeSeconds)
         writer.field("default_auto_archive_duration", 1440)
-        if kind == .voice {
+        if kind.hasVoice {
             writer.field("bitrate", bitrate)
             writer.field("user_limit", userLimit)
             writer.nullField("rtc_region")

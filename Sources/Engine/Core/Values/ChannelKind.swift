@@ -9,6 +9,10 @@ public enum ChannelKind: Int, Sendable, CaseIterable {
     case newsThread = 10
     case publicThread = 11
     case privateThread = 12
+    case stage = 13
+
+    /// Whether members can talk there.
+    public var hasVoice: Bool { self == .voice || self == .stage }
 
     /// Whether channels of this kind are threads of another channel.
     public var isThread: Bool { self == .newsThread || self == .publicThread || self == .privateThread }
@@ -16,7 +20,7 @@ public enum ChannelKind: Int, Sendable, CaseIterable {
     /// Whether channels of this kind belong to a guild.
     public var isOfGuild: Bool {
         switch self {
-        case .text, .voice, .category, .news, .newsThread, .publicThread, .privateThread: true
+        case .text, .voice, .stage, .category, .news, .newsThread, .publicThread, .privateThread: true
         case .directMessage, .groupDirectMessage: false
         }
     }

@@ -16,7 +16,7 @@ package struct DirectEvent: WireCodable, Equatable {
     package var messageID: MessageID?
 
     package func encode(to writer: inout WireWriter) {
-        if !writer.knows(kind) { writer.require(WireVersion(rawValue: 3)) }
+        writer.require(kind.since)
         writer.record { fields in
             fields.value(channelID)
             fields.byte(kind.rawValue)

@@ -53,10 +53,18 @@ package struct WireStreamEvent: WireCodable, Equatable {
     }
 }
 
+extension EventKind {
+    /// The first wire version that knows this kind.
+    var since: WireVersion {
+        if rawValue >= Self.voiceRefusal.rawValue { return WireVersion(rawValue: 4) }
+        return rawValue >= Self.threadCreate.rawValue ? WireVersion(rawValue: 3) : .oldest
+    }
+}
+
 extension WireWriter {
     /// Whether the reader knows this kind of event.
     func knows(_ kind: EventKind) -> Bool {
-        kind.rawValue <= EventKind.channelRecipientRemove.rawValue || version.rawValue >= 3
+        version >= kind.since
     }
 
     /// The number of an event's kind. An unknown number would cost the reader its whole frame, so a harmless one stands in.
