@@ -64,6 +64,7 @@ public final class Realtime: SessionService, Sendable {
         services.links.register()
         services.moves.register()
         services.rollCalls.register()
+        services.voiceRelay.register()
         for loop in loops {
             try await loop.executor.eventLoop.submit { loop.install() }.get()
         }

@@ -105,6 +105,8 @@ public final class RealtimeServices: Sendable {
         rollCalls = RollCalls(system: system, mesh: mesh, sessions: sessions, logger: logger)
     }
 
+    var voiceRelay: VoiceRelay { VoiceRelay(system: system, mesh: mesh) }
+
     /// This node's number, which is part of its ids.
     var nodeID: UInt16 { system.identity.id.rawValue }
 

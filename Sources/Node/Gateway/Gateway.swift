@@ -68,7 +68,8 @@ public final class Gateway: Sendable {
 
     /// The handler of a new connection.
     /// - Returns: nil when the loop is none of the mesh.
-    func makeHandler(_ upgrade: GatewayUpgrade, on eventLoop: any EventLoop) -> GatewayHandler? {
-        loops[ObjectIdentifier(eventLoop)].map { GatewayHandler(gateway: self, loop: $0, upgrade: upgrade) }
+    func makeHandler(_ upgrade: GatewayUpgrade, on eventLoop: any EventLoop) -> (any ChannelHandler)? {
+        if WebSocketHandshake.isVoice(upgrade.uri) { return VoiceHandler(upgrade: upgrade) }
+        return loops[ObjectIdentifier(eventLoop)].map { GatewayHandler(gateway: self, loop: $0, upgrade: upgrade) }
     }
 }

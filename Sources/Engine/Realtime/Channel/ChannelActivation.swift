@@ -22,11 +22,13 @@ extension ChannelActor {
         try await services.reserveIdentifiers(above: stored.head.lastMessageID)
         let loop = try RealtimeLoop.requireCurrent()
         let conversation: any Conversation
+        var voiceRows: [JSON] = []
         if let guildID = stored.channel.guildID {
             conversation = try await GuildHome.active(guildID, on: loop)
         } else {
             do {
                 conversation = try await DirectConversation.load(stored.channel, loop: loop, services: services)
+                if services.settings.media != nil { voiceRows = try await VoiceStates(services.database).list(of: id) }
             } catch let error as StoreError {
                 services.logger.warning("a conversation could not be read: \(error)")
                 throw APIError.notCommitted
@@ -37,6 +39,9 @@ extension ChannelActor {
         let channel = ChannelActor(
             channelID: id, slot: address.slot, conversation: conversation, state: state, loop: loop,
             system: services.system)
+        if !voiceRows.isEmpty, let direct = loop.directs[id] {
+            loop.voice.desk(of: direct, epoch: epoch).restore(voiceRows.compactMap(VoiceState.init(stored:)))
+        }
         if !state.owedCorrections.isEmpty {
             Task { await channel.whenLocal { (channel: isolated ChannelActor) in channel.payCorrections() } }
         }

@@ -61,12 +61,14 @@ distributed actor ChannelActor: KeyedActor {
 
     var canPassivate: Bool {
         !state.hasUnsettled && active.isEmpty && waitingSends.isEmpty && state.owedCorrections.isEmpty
+            && loop.voice[channelID] == nil
     }
 
     func deactivated(_ reason: DeactivationReason) {
         isOver = true
         if let guildID = state.guildID { loop.channelDeactivated(in: guildID) }
         if let direct = loop.directs[channelID], direct === conversation { loop.directs[channelID] = nil }
+        if let direct = conversation as? DirectConversation { loop.voice.closeDesk(of: direct) }
         for resume in state.abandonWaiters() { resume() }
         for answers in unsettledCreates.values.joined() { answers(.failure(SlotLoss.underWay)) }
         unsettledCreates = [:]
@@ -102,6 +104,7 @@ distributed actor ChannelActor: KeyedActor {
         case .pins(let before, let limit, let legacy):
             try await pins(before: before, limit: limit, legacy: legacy, command)
         case .changeGroup(let change): try await changeGroup(change, command)
+        case .setRinging(let rings): try await setRinging(rings, command)
         case .pin(let id): try await setPinned(true, id, command)
         case .unpin(let id): try await setPinned(false, id, command)
         case .onBehalf(let sender, let operation): try await act(as: sender, operation, command)
@@ -338,7 +341,9 @@ extension ChannelActor {
         do {
             let isBlocked = try await DirectConversation.isBlocked(channel, services)
             // An older read may come back behind a later one.
-            if read == blockingReads { direct.setBlocked(isBlocked) }
+            guard read == blockingReads else { return }
+            direct.setBlocked(isBlocked)
+            direct.reviewCall()
         } catch {
             services.logger.warning("the relationships of conversation \(channelID) could not be read: \(error)")
         }

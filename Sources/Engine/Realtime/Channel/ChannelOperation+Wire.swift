@@ -88,6 +88,10 @@ extension ChannelOperation: WireCodable {
             writer.optional(before)
             writer.signed(limit)
             writer.bool(legacy)
+        case .setRinging(let rings):
+            writer.require(.voice)
+            writer.byte(70)
+            writer.bool(rings)
         case .changeGroup(let change):
             writer.byte(40)
             writer.value(change)
@@ -156,6 +160,7 @@ extension ChannelOperation: WireCodable {
         case 20: self = .closePoll(try reader.value())
         case 21: self = .expunge(try reader.value(), file: try reader.optional())
         case 40: self = .changeGroup(try reader.value())
+        case 70: self = .setRinging(try reader.bool())
         case let other: throw .unknownCase(UInt64(other))
         }
     }

@@ -33,6 +33,8 @@ public enum ChannelOperation: Sendable, Equatable {
     case pin(MessageID)
     case unpin(MessageID)
     case changeGroup(GroupOperation)
+    /// Rings recipients of a call, or stops that. Body: `recipients`.
+    case setRinging(Bool)
 
     /// Reads the events after a number that the caller holds; `epoch` is that number's.
     case events(after: SequenceNumber, limit: Int, epoch: Epoch?)
@@ -58,6 +60,7 @@ extension ChannelOperation: CommandOperation {
         // The channel knows a message by its key, also the one that tells of a pin.
         case .send, .pin, .onBehalf: true
         case .changeGroup: true
+        case .setRinging: false
         case .get, .history, .message, .listReactions, .pins, .events, .voters: false
         // These set a state. The edge knows a message that is gone by its tombstone (`Realtime.perform`).
         case .edit, .addReaction, .removeReaction, .clearReactions, .unpin, .delete, .bulkDelete, .typing: false

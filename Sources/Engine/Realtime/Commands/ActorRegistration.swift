@@ -23,6 +23,7 @@ enum ActorRegistration {
         BudgetCalls.register(in: system)
         SessionCalls.register(in: system)
         ImportCalls.register(in: system)
+        VoiceCalls.register(in: system)
     }
 }
 

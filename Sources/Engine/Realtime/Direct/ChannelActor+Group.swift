@@ -45,6 +45,7 @@ extension ChannelActor {
         direct.regroup(group, people: people)
         // First, so that a newcomer has the channel before the message that tells of them.
         await services.hint(concerned.map { .user($0) })
+        if !direct.voiceCall.states.isEmpty { direct.announceCall() }
         let mentions = change.subjectID.flatMap { people[$0] }.map { [$0] } ?? []
         for kind in change.notices {
             // The change stands, with or without its notice.

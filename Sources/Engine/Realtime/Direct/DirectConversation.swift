@@ -7,11 +7,12 @@ import struct NIOCore.TimeAmount
 /// The conversation of a DM or a group: its recipients, whether they let one another through, and the way of events through
 /// their User actors. Confined to the loop of its channel.
 final class DirectConversation: Conversation {
-    private var value: Channel
+    private(set) var value: Channel
     private var people: [UserID: User]
     /// Changes of a group are decided one after the other.
     let turns = TurnQueue()
-    private unowned let loop: RealtimeLoop
+    unowned let loop: RealtimeLoop
+    var voiceCall = DirectCall()
     /// Whether one of two recipients has blocked the other.
     private(set) var isBlocked: Bool
     /// Whether the settings of one of two recipients let the other one write.
@@ -60,10 +61,12 @@ final class DirectConversation: Conversation {
 
     /// Takes over a committed change of a group. The log may have gone on meanwhile, so its head stays.
     func regroup(_ group: Channel, people: [UserID: User]) {
+        let removed = value.recipients.filter { !group.recipients.contains($0) }
         (value.recipients, value.ownerID) = (group.recipients, group.ownerID)
         (value.name, value.icon) = (group.name, group.icon)
         self.people = people
         announcements = [:]
+        reviewCall(without: removed)
     }
 
     func setBlocked(_ blocked: Bool) { isBlocked = blocked }

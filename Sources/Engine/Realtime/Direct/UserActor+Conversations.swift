@@ -33,13 +33,17 @@ extension UserActor {
     private func show(_ event: DirectEvent, _ shown: Shown) {
         // It would be on the list again.
         if event.kind == .channelUpdate, !openDirects.contains(event.channelID) { return }
-        // Asked first: to insert what is there would have the digest computed anew, for every message.
-        if event.kind == .messageCreate, !openDirects.contains(event.channelID) {
-            openDirects.insert(event.channelID)
-            commitOpening(of: event.channelID)
-            emit(.channelCreate, body: event.opening, shown: .part)
-        }
+        if event.kind == .messageCreate { openIfClosed(event.channelID, body: event.opening, shown: .part) }
         emit(event.kind, body: event.body, intents: event.kind.directIntent ?? [], shown: shown)
+    }
+
+    /// Puts a DM on the user's list. - Parameter body: the `d` of its CHANNEL_CREATE.
+    func openIfClosed(_ channelID: ChannelID, body: [UInt8], shown: Shown) {
+        // Asked first: to insert what is there would have the digest computed anew, for every message.
+        guard !openDirects.contains(channelID) else { return }
+        openDirects.insert(channelID)
+        commitOpening(of: channelID)
+        emit(.channelCreate, body: body, shown: shown)
     }
 
     private func ask(_ question: DirectQuestion) {

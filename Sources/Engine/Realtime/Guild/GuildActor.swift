@@ -34,9 +34,11 @@ distributed actor GuildActor: KeyedActor {
     /// A guild stays while somebody listens to it or one of its channels is active.
     var canPassivate: Bool {
         turns.isIdle && !loop.relays.hasSubscribers(home.publisher.key) && !loop.hasActiveChannels(of: home.guildID)
+            && loop.voice[home.guildID] == nil
     }
 
     func deactivated(_ reason: DeactivationReason) {
+        loop.voice.closeDesk(of: home)
         loop.endStream(home.publisher.key, home.view, reason)
         if loop.guilds[home.guildID] === home { loop.guilds[home.guildID] = nil }
     }
@@ -49,6 +51,7 @@ distributed actor GuildActor: KeyedActor {
         var state: GuildState?
         var version: UInt64 = 0
         var owing: [ChannelID] = []
+        let voiceRows: [JSON]
         do {
             if let loaded = try await services.guildLoading.load(id) {
                 // A later owner has written already. What that has shown would be told once more by whoever comes from here (I2).
@@ -57,10 +60,13 @@ distributed actor GuildActor: KeyedActor {
                 let bans = try await allBans(of: id, services)
                 services.users.remember(loaded.members.map(\.user))
                 version = loaded.version
+                voiceRows = loaded.voiceStates
                 owing = try await services.channelReads.withVoids(among: (loaded.channels + loaded.threads).map(\.id))
                 state = GuildState(loaded, invites: invites, bans: bans)
             } else {
                 state = nil
+                // A deleted guild may have left some.
+                voiceRows = try await VoiceStates(services.database).list(of: id)
             }
         } catch let loss as SlotLoss {
             throw loss
@@ -78,6 +84,7 @@ distributed actor GuildActor: KeyedActor {
             state?.setPresence(entry.presence)
         }
         let home = GuildHome(guildID: id, epoch: epoch, state: state, version: version, loop: loop)
+        if !voiceRows.isEmpty { home.voiceDesk.restore(voiceRows.compactMap(VoiceState.init(stored:))) }
         // Who has deleted their account while an older node had the guild, which let them stay.
         let gone = state?.members.values.map(\.user).filter(\.isDeleted) ?? []
         if !gone.isEmpty {
@@ -119,14 +126,29 @@ distributed actor GuildActor: KeyedActor {
     /// Carries out a command of a person or bot. Changes are durable, and in force at every session, when it returns.
     /// - Throws: `APIError` in the contract's words; `SlotLoss`.
     distributed func perform(_ command: GuildCommand) async throws -> CommandReply {
+        let reply = try await performInTurn(command)
+        // Outside the turn, so that the raised hands of a whole stage share their commits.
+        switch command.operation {
+        case .updateMember(let userID), .voice(.updateState, let userID): await home.voiceIsAnnounced(of: userID)
+        default: break
+        }
+        return reply
+    }
+
+    private func performInTurn(_ command: GuildCommand) async throws -> CommandReply {
         let people = try await unknownPeople(in: command)
         guard await turns.enter() else { throw APIError.notCommitted }
         defer { turns.leave() }
         if let reply = try await replyToEarlierTry(of: command) { return reply }
         let plan = try plan(command, people)
+        if plan.changes.contains(where: \.createsStage), services.system.hasOwner(olderThan: .voice) {
+            throw APIError.voiceNeedsUpgrade
+        }
+        try home.checkVoiceOrders(of: plan)
         guard !plan.changes.isEmpty else {
             if !command.operation.isRead { try await commitNothing() }
             for event in plan.events { home.publish(event) }
+            home.carryOutVoiceOrders(of: plan)
             return plan.reply
         }
         let identifiers = services.identifiers
@@ -139,6 +161,7 @@ distributed actor GuildActor: KeyedActor {
             home.statements(for: plan) + outbox + (record.map { [.insertPerformedCommand($0)] } ?? []))
         if let record { performed.record(record.idempotencyKey, at: services.clock.milliseconds) }
         home.apply(plan)
+        home.carryOutVoiceOrders(of: plan)
         await settle(plan, notices)
         return plan.reply
     }

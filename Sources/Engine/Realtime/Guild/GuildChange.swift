@@ -1,4 +1,5 @@
 import FluxCore
+import FluxStore
 
 /// One change of a guild, with the whole new state of what changed: enough to store it, to apply it, and to tell of it.
 package enum GuildChange: Sendable, Equatable {
@@ -45,6 +46,9 @@ package enum GuildChange: Sendable, Equatable {
     case ruleChanged(ModerationRule)
     case ruleDeleted(ModerationRule)
     case safetyChanged(GuildSafety)
+    /// Opened, or changed.
+    case stageChanged(StageInstance)
+    case stageClosed(StageInstance)
     case audited(AuditEntry)
 }
 

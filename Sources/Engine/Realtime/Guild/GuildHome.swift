@@ -79,6 +79,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
         for change in plan.changes {
             if case .memberRemoved(let userID) = change { watchers.forget(userID) }
         }
+        reviewVoice(after: plan.changes)
         watchIdleThreads()
     }
 

@@ -31,7 +31,6 @@ enum GuildLimits {
     /// Seconds.
     static let slowmode = 0...21_600
     static let bitrate = 8000...384_000
-    static let userLimit = 0...99
     static let color = 0...0xFF_FFFF
     /// Seconds a time-out may last: 28 days.
     static let timeOut: Int64 = 28 * 86_400

@@ -17,6 +17,7 @@ extension GuildOperation: WireCodable {
         case listEmojis, emoji, createEmoji, updateEmoji, deleteEmoji
         // Since version 3.
         case access, record, publish, thread, safety
+        case voice
     }
 
     public func encode(to writer: inout WireWriter) {
@@ -72,6 +73,10 @@ extension GuildOperation: WireCodable {
         case .safety(let operation, let rule):
             writer.byte(operation.rawValue)
             writer.optional(rule)
+        case .voice(let operation, let id):
+            writer.require(.voice)
+            writer.byte(operation.rawValue)
+            writer.value(id)
         case .access(let scope):
             writer.value(scope)
         case .publish(let kind, let needed, let channelID):
@@ -133,6 +138,7 @@ extension GuildOperation: WireCodable {
         case .record: self = .record
         case .thread: self = .thread(try Self.numbered(&reader), try reader.value(), target: try reader.optional())
         case .safety: self = .safety(try Self.numbered(&reader), rule: try reader.optional())
+        case .voice: self = .voice(try Self.numbered(&reader), try reader.value())
         case .publish:
             self = .publish(
                 try Self.numbered(&reader), to: Permissions(rawValue: try reader.unsigned()), in: try reader.optional())
@@ -194,6 +200,7 @@ extension GuildOperation: WireCodable {
         case .publish: .publish
         case .thread: .thread
         case .safety: .safety
+        case .voice: .voice
         }
     }
 }

@@ -83,6 +83,7 @@ public enum GuildOperation: Sendable, Equatable {
 
     case thread(ThreadOperation, Snowflake, target: Snowflake? = nil)
     case safety(SafetyOperation, rule: Snowflake? = nil)
+    case voice(VoiceOperation, Snowflake)
 }
 
 /// One request to a guild.
@@ -117,6 +118,7 @@ extension GuildOperation: CommandOperation {
         switch self {
         case .thread(let operation, _, _): operation.isRead
         case .safety(let operation, _): operation.isRead
+        case .voice(let operation, _): operation.isRead
         case .get, .summary, .listChannels, .channel, .member, .listMembers, .searchMembers, .listBans, .getBan,
             .listRoles, .listEmojis, .emoji, .invite, .listInvites, .access, .publish:
             true

@@ -16,6 +16,8 @@ package struct GuildPlan: Sendable, Equatable {
     var events: [GuildEvent] = []
     /// Work for channels, once the changes are in force.
     var errands: [ChannelID: ChannelErrand] = [:]
+    /// Changes of voice states, once the changes are durable.
+    var voiceOrders: [UserID: VoiceOrder] = [:]
 
     init(changes: [GuildChange] = [], reply: CommandReply, purge: MessagePurge? = nil) {
         self.changes = changes

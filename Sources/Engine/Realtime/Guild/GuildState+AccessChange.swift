@@ -17,7 +17,7 @@ extension GuildState {
         var reveals: [AccessChange] = []
         for (userID, old) in before {
             guard let old, let new = visibility(of: userID), old !== new, old != new else { continue }
-            let difference = differences.between(old, new, current: channels)
+            let difference = differences.between(old, new, in: &self)
             if !difference.hidden.isEmpty {
                 hides.append(
                     AccessChange(
@@ -49,23 +49,23 @@ private struct AccessDifferences {
 
     private let former: [ChannelID: Channel]
     private var known: [Pair: Difference] = [:]
-    private var hidden: [ChannelID: StreamEvent] = [:]
-    private var revealed: [ChannelID: StreamEvent] = [:]
+    private var hidden: [ChannelID: [StreamEvent]] = [:]
+    private var revealed: [ChannelID: [StreamEvent]] = [:]
 
     init(former: [ChannelID: Channel]) { self.former = former }
 
     mutating func between(
-        _ old: ChannelVisibility, _ new: ChannelVisibility, current: [ChannelID: Channel]
+        _ old: ChannelVisibility, _ new: ChannelVisibility, in state: inout GuildState
     ) -> Difference {
         // Both objects are held by the caller for as long as it asks, so that an identity means one object.
         let pair = Pair(old: ObjectIdentifier(old), new: ObjectIdentifier(new))
         if let difference = known[pair] { return difference }
         let gone = ordered(old.channels.subtracting(new.channels), in: former)
-        let come = ordered(new.channels.subtracting(old.channels), in: current)
+        let come = ordered(new.channels.subtracting(old.channels), in: state.channels)
         let difference = Difference(
             common: come.isEmpty ? new : ChannelVisibility(old.channels.intersection(new.channels)),
-            hidden: gone.map { event(.channelDelete, $0, &hidden) },
-            revealed: come.map { event(.channelCreate, $0, &revealed) })
+            hidden: gone.flatMap { Self.events(.channelDelete, $0, &hidden, &state) },
+            revealed: come.flatMap { Self.events(.channelCreate, $0, &revealed, &state) })
         known[pair] = difference
         return difference
     }
@@ -74,14 +74,16 @@ private struct AccessDifferences {
         ids.compactMap { channels[$0] }.sorted { ($0.position, $0.id) < ($1.position, $1.id) }
     }
 
-    private func event(
-        _ kind: EventKind, _ channel: Channel, _ known: inout [ChannelID: StreamEvent]
-    ) -> StreamEvent {
-        if let event = known[channel.id] { return event }
+    private static func events(
+        _ kind: EventKind, _ channel: Channel, _ known: inout [ChannelID: [StreamEvent]], _ state: inout GuildState
+    ) -> [StreamEvent] {
+        if let events = known[channel.id] { return events }
         var writer = JSONWriter()
         channel.write(to: &writer)
         let event = StreamEvent(kind: kind, body: writer.bytes, intents: kind.guildIntent ?? [])
-        known[channel.id] = event
-        return event
+        let voice = state.voiceEvents(of: channel, isRevealed: kind == .channelCreate)
+        let events = kind == .channelCreate ? [event] + voice : voice + [event]
+        known[channel.id] = events
+        return events
     }
 }

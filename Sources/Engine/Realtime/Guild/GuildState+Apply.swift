@@ -42,7 +42,7 @@ extension GuildState {
             insert(member, user)
             return [memberEvent(.guildMemberAdd, of: user.id)]
         case .memberUpdated(let member): return update(member)
-        case .memberRemoved(let userID): return remove(userID)
+        case .memberRemoved(let userID): return endVoiceState(of: userID) + remove(userID)
         case .userChanged(let user):
             replaceUser(user)
             return [memberEvent(.guildMemberUpdate, of: user.id)]
@@ -75,6 +75,8 @@ extension GuildState {
             // Its audit entry is its event.
             safety = changed
             return []
+        case .stageChanged(let stage): return [apply(stage, isClosed: false)]
+        case .stageClosed(let stage): return [apply(stage, isClosed: true)]
         case .audited(let entry): return [auditEvent(entry)]
         }
     }

@@ -85,6 +85,7 @@ extension GuildState {
         for invite in invites.values.sorted(by: { $0.code < $1.code }) where invite.channelID == id {
             changes.append(.inviteDeleted(code: invite.code))
         }
+        if let stage = stages[id] { changes.append(.stageClosed(stage)) }
         changes.append(.channelDeleted(id))
         var changed = guild
         if changed.systemChannelID == id { changed.systemChannelID = nil }
@@ -145,7 +146,8 @@ extension GuildState {
         reader.bool("nsfw").apply(to: &channel.nsfw, default: false)
         reader.integer("rate_limit_per_user", in: GuildLimits.slowmode).apply(to: &channel.slowmodeSeconds, default: 0)
         reader.integer("bitrate", in: GuildLimits.bitrate).apply(to: &channel.bitrate, default: 64_000)
-        reader.integer("user_limit", in: GuildLimits.userLimit).apply(to: &channel.userLimit, default: 0)
+        let people = channel.kind == .stage ? VoiceLimits.peopleOnStage : VoiceLimits.people
+        reader.integer("user_limit", in: 0...people).apply(to: &channel.userLimit, default: 0)
     }
 
     private func readParent(of channel: Channel, _ reader: inout BodyReader) -> BodyField<ChannelID> {

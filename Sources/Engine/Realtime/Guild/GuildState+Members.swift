@@ -64,17 +64,20 @@ extension GuildState {
                 throw .missingPermissions
             }
         }
-        if reader.snowflake("channel_id").value != nil {
+        let destination = reader.snowflake("channel_id")
+        if destination.value != nil, voiceStates[userID] == nil {
             reader.refuse("channel_id", code: "NOT_CONNECTED", message: "The member is not connected to voice.")
         }
         try reader.finish()
         if Set(member.roles) == Set(target.member.roles) { member.roles = target.member.roles }
         for id in Set(member.roles).symmetricDifference(target.member.roles) { try checkMayHandOut(id, actor) }
-        return update(target, to: member)
+        var plan = update(target, to: member)
+        if destination.isPresent { try move(userID, to: destination.value, request, in: &plan) }
+        return plan
     }
 
     /// Which rights a body asks for (protocol 4), before its values are looked at.
-    private func checkMayUpdate(
+    private mutating func checkMayUpdate(
         _ target: Member, _ request: GuildRequest, _ actor: GuildActing
     ) throws(APIError) {
         let fields = request.reader
@@ -91,9 +94,13 @@ extension GuildState {
             }
         }
         if fields.has("roles") { try actor.require(.manageRoles) }
-        if fields.has("mute") { try actor.require(.muteMembers) }
-        if fields.has("deaf") { try actor.require(.deafenMembers) }
-        if fields.has("channel_id") { try actor.require(.moveMembers) }
+        for (key, needed) in [
+            ("mute", Permissions.muteMembers), ("deaf", .deafenMembers), ("channel_id", .moveMembers),
+        ] where fields.has(key) {
+            guard voicePowers(of: actor, over: target.userID, at: request.now).contains(needed) else {
+                throw .missingPermissions
+            }
+        }
         if fields.has("flags"), actor.permissions.isDisjoint(with: [.manageGuild, .manageRoles]) {
             try actor.require([.moderateMembers, .kickMembers, .banMembers])
         }

@@ -25,7 +25,8 @@ extension GuildState {
     ) -> (visibility: ChannelVisibility, body: [UInt8])? {
         guard let member = members[userID]?.member, let visibility = visibility(of: userID) else { return nil }
         let isLarge = members.count > largeThreshold
-        let shown = isLarge ? largeGuildMembers(around: userID, wantsPresences: wantsPresences) : memberIDs
+        var shown = isLarge ? largeGuildMembers(around: userID, wantsPresences: wantsPresences) : memberIDs
+        if isLarge, !voiceStates.isEmpty { shown = Set(shown + voiceStates(in: visibility).map(\.userID)).sorted() }
         var writer = JSONWriter(capacity: 2048 + visibility.channels.count * 420 + shown.count * 720)
         writer.beginObject()
         writer.rawMembers(guildBody())
@@ -53,6 +54,7 @@ extension GuildState {
         }
         writer.endArray()
         writeActiveThreads(for: userID, to: &writer)
+        writeVoice(in: visibility, to: &writer)
         for name in Self.emptyLists { writer.emptyListField(name) }
         writer.endObject()
         return (visibility, writer.bytes)
@@ -70,7 +72,7 @@ extension GuildState {
     }
 
     private static let emptyLists: [StaticString] = [
-        "voice_states", "stage_instances", "guild_scheduled_events", "soundboard_sounds",
+        "guild_scheduled_events", "soundboard_sounds",
     ]
 
     /// In a large guild: the member's own, and everyone with a presence if these are shown.

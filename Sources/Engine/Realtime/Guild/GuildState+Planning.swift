@@ -45,6 +45,7 @@ extension GuildState {
         switch command.operation {
         case .create, .invite, .acceptInvite, .record, .publish, .thread: throw .missingAccess
         case .safety(let operation, let rule): return try plan(operation, rule: rule, request, actor)
+        case .voice(let operation, let id): return try plan(operation, id, request)
         case .access(let scope): return try showAccess(scope, request, actor)
         case .get(let withCounts): return showGuild(withCounts: withCounts)
         case .summary(let withCounts): return summary(for: actor, withCounts: withCounts)

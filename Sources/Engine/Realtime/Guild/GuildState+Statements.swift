@@ -50,6 +50,8 @@ extension GuildState {
         case .ruleChanged(let rule): [.putRule(rule)]
         case .ruleDeleted(let rule): [.deleteRule(rule)]
         case .safetyChanged(let safety): [.putSafety(safety, of: guild.id)]
+        case .stageChanged(let stage): [.putStage(stage)]
+        case .stageClosed(let stage): [.deleteStage(stage)]
         case .audited(let entry): [.insertAuditEntry(entry)]
         }
     }

@@ -32,6 +32,9 @@ package struct GuildState {
     /// The moderation rules, oldest first.
     var filters: [RuleFilter] = []
     var safety = GuildSafety()
+    var stages: [ChannelID: StageInstance] = [:]
+    /// The voice states that were announced. The guild's `VoiceDesk` decides them.
+    var voiceStates: [UserID: VoiceState] = [:]
     /// When new members last wrote. Not stored.
     var lastSends: [UserID: Timestamp] = [:]
 
@@ -65,6 +68,11 @@ package struct GuildState {
         for thread in loaded.threads { threads.insert(thread) }
         filters = loaded.rules.map(RuleFilter.init)
         safety = loaded.safety
+        for stage in loaded.stages { stages[stage.channelID] = stage }
+        for state in loaded.voiceStates.compactMap(VoiceState.init(stored:))
+        where state.channelID != nil && isMember(state.userID) {
+            voiceStates[state.userID] = state
+        }
     }
 
     /// The guild that a founding makes.

@@ -34,6 +34,7 @@ final class RealtimeLoop: @unchecked Sendable {
     private(set) lazy var departures = LoopDepartures(loop: self)
     private(set) lazy var sentMarks = SentMarks(loop: self)
     private(set) lazy var rollCall = RollCall(loop: self)
+    private(set) lazy var voice = LoopVoice(loop: self)
     /// The streams whose owner lives on this loop, and where each stands.
     private var positions: [StreamKey: StreamPosition] = [:]
     /// The users whose actor is active on this loop.
@@ -315,6 +316,7 @@ final class RealtimeLoop: @unchecked Sendable {
         arrivals.sweep(at: now)
         relays.sweep(at: now, mayDeliver: services.links.mayDeliver)
         rollCall.sweep()
+        voice.tick()
         sentMarks.flush()
         tellOfMovedSlots()
         gate.expire(at: now)

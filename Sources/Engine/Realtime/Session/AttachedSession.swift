@@ -26,8 +26,9 @@ final class AttachedSession: SessionHandle {
     }
 
     func updateVoiceState(_ body: JSON) -> Bool {
-        // The state is kept from the voice issue on; until then a well-formed request is accepted and has no effect.
-        guard let fields = body.objectValue, fields["channel_id"] != nil else { return false }
+        guard let session = held else { return true }
+        guard let wish = VoiceWish(body, of: session.userID, session: key) else { return false }
+        session.send(wish)
         return true
     }
 

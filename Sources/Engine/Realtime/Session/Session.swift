@@ -128,6 +128,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     }
 
     func receive(_ event: StreamEvent) {
+        if event.kind.mayNameSession { return receiveIfOwn(event) }
         if wants(event) { dispatch(event) }
     }
 

@@ -51,7 +51,10 @@ final class StreamLinks: Sendable {
         system.register(event: Frame.sentAway) { [self] peer, reader in receiveSentAway(from: peer, &reader) }
         system.registerLinkObserver { [self] peer in onEachLoop { $0.relays.mistrust(peer) } }
         system.registerOwnerObserver { [self] loop, slots in
-            mesh.run(on: loop) { $0.relays.ownersChanged(slots) }
+            mesh.run(on: loop) { loop in
+                loop.relays.ownersChanged(slots)
+                loop.voice.ownersChanged(slots)
+            }
             onEachLoop { $0.slotsMoved(slots) }
         }
     }

@@ -186,10 +186,15 @@ package final class SubscriptionRegistry {
         case .viewers(let channel):
             for group in stream.groups where group.visibility?.contains(channel) ?? true { handOut(run, to: group) }
         case .users(let users):
+            let goesSingly = run.events.contains { $0.kind.mayNameSession }
             for user in users {
                 for subscription in stream.byUser[user] ?? [] where subscription.group != nil {
                     deliveries += UInt64(run.events.count)
-                    subscription.subscriber.receive(run)
+                    if goesSingly {
+                        for event in run.events { subscription.subscriber.receive(event) }
+                    } else {
+                        subscription.subscriber.receive(run)
+                    }
                 }
             }
         case .nobody:

@@ -60,6 +60,10 @@ struct PresenceBoard {
         sessions[session].flatMap { $0.home?.node ?? NodeID(rawValue: session.nodeID) }
     }
 
+    func standing(of session: SessionKey) -> SessionStanding {
+        sessions[session].map { $0.isAbsent ? .absent : .present } ?? .unknown
+    }
+
     /// The nodes where sessions live.
     var nodes: Set<NodeID> { Set(sessions.keys.compactMap(node(of:))) }
 

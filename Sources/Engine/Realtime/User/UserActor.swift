@@ -37,6 +37,9 @@ distributed actor UserActor: KeyedActor {
     /// Conversations of `openDirects` that are not stored as open yet, and who waits for that.
     private var unsettledOpenings = 0
     private var openingWaiters: [CheckedContinuation<Void, Never>] = []
+    var voicePlaces = VoicePlaces()
+    /// The calls that the sessions were shown.
+    var calls: [ChannelID: CallNews] = [:]
     var presence: PresenceBoard
     /// The presence last sent to others.
     var shownPresence: Presence
@@ -185,6 +188,7 @@ distributed actor UserActor: KeyedActor {
         presence.begin(attachment.session, attachment.presence)
         refreshChosenPresence()
         announcePresence(anew: true)
+        showCalls(to: attachment.session)
         let (sections, readStates) = attachment.isBot ? ([], []) : try await personSections(parts)
         var writer = JSONWriter()
         user.writeOwn(to: &writer)
@@ -205,6 +209,7 @@ distributed actor UserActor: KeyedActor {
     /// Handles a change in a session's state.
     func heard(_ news: SessionNews) {
         presence.apply(news.news, to: news.session, at: news.home)
+        if news.news == .ended, presence.standing(of: news.session) == .unknown { leaveVoice(news.session) }
         announcePresence()
     }
 
@@ -217,6 +222,8 @@ distributed actor UserActor: KeyedActor {
     func sessionIsGone(_ session: SessionKey, from node: NodeID) {
         guard presence.node(of: session) == node else { return }
         presence.end(session)
+        // Its hosts wait a little for the client to return with a new session.
+        voicePlaces.forget(session)
         announcePresence()
     }
 
@@ -254,6 +261,7 @@ distributed actor UserActor: KeyedActor {
         control: StreamControl? = nil, shown: Shown = .all
     ) {
         if user.isBot, control == nil, kind.isForPeopleOnlyInDirect { return }
+        let audience = kind.mayNameSession ? .users([userID]) : audience
         let mark: StreamMark? =
             switch shown {
             case .all: .version(version)

@@ -7,11 +7,12 @@ extension Schema {
         "ChannelOptions",
         [
             "position?": .integer, "parent_id?": .nullable(.id), "topic?": .nullable(.string(0, 1024)), "nsfw?": .bool,
-            "rate_limit_per_user?": .range(0, 21600), "bitrate?": .range(8000, 384_000), "user_limit?": .range(0, 99),
+            "rate_limit_per_user?": .range(0, 21600), "bitrate?": .range(8000, 384_000),
+            "user_limit?": .range(0, 10_000),
             "permission_overwrites?": .list(.overwrite, 0, 400),
         ])
     static let newChannel = named(
-        "NewChannel", .all(.channelOptions, ["name": .string(1, 100), "type?": .choice(0, 2, 4, 5)]))
+        "NewChannel", .all(.channelOptions, ["name": .string(1, 100), "type?": .choice(0, 2, 4, 5, 13)]))
     static let channel = named(
         "Channel",
         .all(

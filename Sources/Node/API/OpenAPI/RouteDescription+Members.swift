@@ -41,6 +41,7 @@ extension RouteDescription {
             "PATCH /guilds/{guild}/members/{user}", "Change a member", path: ["user": .idOrMe],
             body: [
                 "nick?": .nullable(.string(0, 32)), "roles?": .list(.id, 0, 250), "mute?": .bool, "deaf?": .bool,
+                "channel_id?": .nullable(.id),
                 "flags?": .integer, "communication_disabled_until?": .nullable(.time), "avatar?": .imageData,
                 "banner?": .imageData, "bio?": .nullable(.string(0, 190)),
             ], answer: .member),

@@ -39,7 +39,7 @@ struct RouteDescription: Sendable {
         [
             "Server": server, "Accounts": accounts, "Users": users, "Guilds": guilds, "Members": members,
             "Channels": channels,
-            "Threads": threads, "Messages": messages, "Search": search, "Webhooks": webhooks,
+            "Threads": threads, "Voice": voice, "Messages": messages, "Search": search, "Webhooks": webhooks,
             "Applications": applications,
             "Interactions": interactions, "Moderation": moderation, "Administration": administration,
         ]

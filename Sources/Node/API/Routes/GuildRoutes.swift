@@ -9,6 +9,7 @@ struct GuildRoutes {
         let services = services
         ThreadRoutes(services: services).register(in: routes)
         SafetyRoutes(services: services).register(in: routes)
+        VoiceRoutes(services: services).register(in: routes)
         routes.add(.post, "/guilds", access: .user, limit: .guildCreate) { call in
             let body = try await services.images.replaceImages(
                 in: call.json(limit: ImageStore.bodyLimit), keys: ["icon"])

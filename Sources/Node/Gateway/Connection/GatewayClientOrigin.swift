@@ -1,4 +1,5 @@
 import FluxSecurity
+import NIOCore
 import NIOHTTP1
 
 /// The sender's details from the upgrade request; needed until the session is there.
@@ -28,6 +29,7 @@ struct GatewayClientOrigin: Sendable {
 struct GatewayUpgrade: Sendable {
     /// The value of `Sec-WebSocket-Accept`; nil over HTTP/2, where the stream's head is the answer.
     var acceptKey: String?
+    var uri: String
     var query: GatewayQuery
     var origin: GatewayClientOrigin
     /// TLS stands in front, so the socket must not be written to directly.
@@ -36,9 +38,31 @@ struct GatewayUpgrade: Sendable {
     init(_ head: HTTPRequestHead, acceptKey: String?, isSecure: Bool) {
         self.acceptKey = acceptKey
         self.isSecure = isSecure
+        uri = head.uri
         query = GatewayQuery(uri: head.uri)
         origin = GatewayClientOrigin(
             webOrigin: head.headers.first(name: "origin"), host: head.headers.first(name: "host"),
             cookies: head.headers["cookie"])
+    }
+
+    /// The response that completes the handshake over HTTP/1.1.
+    var answer: String? {
+        acceptKey.map {
+            "HTTP/1.1 101 Switching Protocols\r\nupgrade: websocket\r\nconnection: upgrade\r\nsec-websocket-accept: \($0)\r\n\r\n"
+        }
+    }
+
+    /// The number of bytes that the kernel may hold for one client. Left to itself it holds megabytes for one that does not read: more than
+    /// its session can send again when it comes back.
+    private static let sendBufferSize: SocketOptionValue = 256 << 10
+
+    /// Sets a channel's options for a WebSocket.
+    static func prepare(_ channel: any Channel) {
+        if let options = channel.syncOptions {
+            // The handler reads for itself: behind it may stand the rest of an HTTP pipeline that never reads again.
+            try? options.setOption(.autoRead, value: false)
+            try? options.setOption(.allowRemoteHalfClosure, value: false)
+            try? options.setOption(.socketOption(.so_sndbuf), value: Self.sendBufferSize)
+        }
     }
 }

@@ -86,19 +86,10 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
 
     // MARK: The channel's life
 
-    /// The number of bytes that the kernel may hold for one client. Left to itself it holds megabytes for one that does not read: more than
-    /// its session can send again when it comes back.
-    private static let sendBufferSize: SocketOptionValue = 256 << 10
-
     func handlerAdded(context: ChannelHandlerContext) {
         self.context = context
         loop.counters.opened += 1
-        if let options = context.channel.syncOptions {
-            // The handler reads for itself: behind it may stand the rest of an HTTP pipeline that never reads again.
-            try? options.setOption(.autoRead, value: false)
-            try? options.setOption(.allowRemoteHalfClosure, value: false)
-            try? options.setOption(.socketOption(.so_sndbuf), value: Self.sendBufferSize)
-        }
+        GatewayUpgrade.prepare(context.channel)
         open()
         context.read()
     }
@@ -129,11 +120,7 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     private func open() {
         guard let upgrade else { return }
         frames.buffer = loop.takeBuffer()
-        if let key = upgrade.acceptKey {
-            frames.buffer.writeString(
-                "HTTP/1.1 101 Switching Protocols\r\nupgrade: websocket\r\nconnection: upgrade\r\n"
-                    + "sec-websocket-accept: \(key)\r\n\r\n")
-        }
+        if let answer = upgrade.answer { frames.buffer.writeString(answer) }
         if let refusal = upgrade.query.refusal {
             close(WebSocketCloseCode(refusal))
             return

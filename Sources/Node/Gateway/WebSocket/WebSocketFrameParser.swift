@@ -67,6 +67,9 @@ struct WebSocketFrameParser: Sendable {
     }
 
     private var state = State.idle
+    private let messageLimit: Int
+
+    init(messageLimit: Int = maximumMessageSize) { self.messageLimit = messageLimit }
 
     /// Takes the next event from the front of `buffer`.
     ///
@@ -105,10 +108,10 @@ struct WebSocketFrameParser: Sendable {
         switch state {
         case .idle:
             guard header.opcode != .continuation else { throw .misplacedFragment }
-            guard header.payloadLength <= Self.maximumMessageSize else { throw .messageTooLarge }
+            guard header.payloadLength <= messageLimit else { throw .messageTooLarge }
         case .fragmented(_, let joined):
             guard header.opcode == .continuation else { throw .misplacedFragment }
-            guard header.payloadLength <= Self.maximumMessageSize - joined.readableBytes else { throw .messageTooLarge }
+            guard header.payloadLength <= messageLimit - joined.readableBytes else { throw .messageTooLarge }
         case .finished:
             break
         }

@@ -15,10 +15,16 @@ enum WebSocketHandshake: Equatable {
 
     private static let acceptSuffix = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11"
 
-    /// Whether a request's target is `/` or `/gateway` (protocol 2). twilight puts a slash behind the gateway's URL, which ends with one.
+    /// Whether a request's target is `/`, `/gateway` or `/voice` (protocol 2). twilight puts a slash behind the gateway's URL, which ends with one.
     static func isGateway(_ uri: String) -> Bool {
         let path = uri.utf8.prefix { $0 != UInt8(ascii: "?") }.drop { $0 == UInt8(ascii: "/") }
-        return path.isEmpty || path.elementsEqual("gateway".utf8)
+        return path.isEmpty || path.elementsEqual("gateway".utf8) || isVoice(uri)
+    }
+
+    /// Whether a request's target is the voice gateway. Some libraries put a slash before the query.
+    static func isVoice(_ uri: String) -> Bool {
+        let path = uri.utf8.prefix { $0 != UInt8(ascii: "?") }
+        return path.elementsEqual("/voice".utf8) || path.elementsEqual("/voice/".utf8)
     }
 
     /// - Parameter head: any request. Only a GET of the gateway can ask for an upgrade.

@@ -58,6 +58,12 @@ extension GuildState {
         case .ruleChanged(let new):
             difference(operation == .safety(.createRule) ? .ruleCreate : .ruleUpdate, new.id, try? rule(new.id), new)
         case .ruleDeleted(let old): difference(.ruleDelete, old.id, old, nil)
+        case .stageChanged(let new):
+            difference(
+                stages[new.channelID] == nil ? .stageCreate : .stageUpdate, new.id, stages[new.channelID], new,
+                options: ["channel_id": JSON(new.channelID)])
+        case .stageClosed(let old):
+            difference(.stageDelete, old.id, old, nil, options: ["channel_id": JSON(old.channelID)])
         case .guildCreated, .guildDeleted, .userChanged, .inviteUsed, .threadJoined, .threadLeft, .audited: []
         }
     }

@@ -30,6 +30,7 @@ public struct GuildLoading: Sendable {
             Statement(Queries.mentions, [.id(id), .int(Self.channelLimit + Self.threadLimit)]),
             Statement(ThreadRow.ofGuild, [.id(id), .int(Self.threadLimit)]), Statement(ThreadRow.members, [.id(id)]),
             Statement(Queries.rules, [.id(id)]), Statement(Queries.safety, [.id(id)]),
+            Statement(StageInstance.ofGuild, [.id(id)]), Statement(VoiceStates.Queries.list, [.id(id)]),
         ])
         guard let row = answers[0].first else { return nil }
         var roles: [Role] = []
@@ -61,6 +62,8 @@ public struct GuildLoading: Sendable {
             guard let json = try? JSON.parse(row.json(0)) else { throw .corrupt("safety settings") }
             loaded.safety = GuildSafety(json: json)
         }
+        for row in answers[12] { loaded.stages.append(try StageInstance(row)) }
+        loaded.voiceStates = try VoiceStates.read(answers[13])
         return loaded
     }
 

@@ -24,6 +24,8 @@ public struct LoadedGuild: Sendable, Equatable {
     /// By id.
     public var rules: [ModerationRule] = []
     public var safety = GuildSafety()
+    public var stages: [StageInstance] = []
+    public var voiceStates: [JSON] = []
 
     public init(
         guild: Guild, roles: [Role], channels: [Channel], members: [GuildMember], emojis: [GuildEmoji] = [],

@@ -135,7 +135,7 @@ extension GuildLayout {
         channel.nsfw = reader.bool("nsfw").value ?? false
         channel.slowmodeSeconds = reader.integer("rate_limit_per_user", in: 0...21_600).value ?? 0
         channel.bitrate = reader.integer("bitrate", in: 8_000...384_000).value ?? channel.bitrate
-        channel.userLimit = reader.integer("user_limit", in: 0...99).value ?? 0
+        channel.userLimit = reader.integer("user_limit", in: 0...(channel.kind == .stage ? 10_000 : 99)).value ?? 0
         channel.overwrites =
             reader.parts("permission_overwrites", count: 0...400, Self.overwrite).value?.compactMap(\.self) ?? []
         guard kind.isThread else { return channel }

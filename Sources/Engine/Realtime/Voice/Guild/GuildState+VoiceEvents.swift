@@ -1,0 +1,64 @@
+import FluxCore
+import FluxStore
+
+/// Members see the voice states and live stages of exactly the channels that they may view.
+extension GuildState {
+    mutating func body(of state: VoiceState) -> [UInt8] { state.encoded(in: id, member: fullBody(of: state.userID)) }
+
+    /// Takes over a committed state and returns its events.
+    mutating func show(_ state: VoiceState) -> [GuildEvent] {
+        guard !isDeleted, isMember(state.userID) else { return [] }
+        voiceStates[state.userID] = state.channelID == nil ? nil : state
+        guard let channelID = state.channelID ?? state.formerChannelID else { return [] }
+        var events = [event(state, for: .viewers(of: channelID))]
+        if let former = state.formerChannelID, channels[former]?.overwrites != channels[channelID]?.overwrites {
+            // To those who cannot see the new channel, the user has left.
+            let behind = memberIDs.filter {
+                visibility(of: $0).map { $0.contains(former) && !$0.contains(channelID) } ?? false
+            }
+            if !behind.isEmpty { events.append(event(state.ended, for: .users(behind))) }
+        }
+        return events
+    }
+
+    /// Shows a member leaving voice before they leave the guild, because libraries need the member in the event.
+    mutating func endVoiceState(of userID: UserID) -> [GuildEvent] {
+        guard let state = voiceStates.removeValue(forKey: userID), let channelID = state.channelID else { return [] }
+        return [event(state.ended, for: .viewers(of: channelID))]
+    }
+
+    private mutating func event(_ state: VoiceState, for audience: Audience) -> GuildEvent {
+        GuildEvent(.voiceStateUpdate, body: body(of: state), audience: audience, subject: state.userID)
+    }
+
+    /// The events that go with a channel which comes into a member's view, or leaves it.
+    mutating func voiceEvents(of channel: Channel, isRevealed: Bool) -> [StreamEvent] {
+        guard channel.kind.hasVoice else { return [] }
+        var events = voiceStates.values.filter { $0.channelID == channel.id }.map {
+            StreamEvent(
+                kind: .voiceStateUpdate, body: body(of: isRevealed ? $0 : $0.ended), intents: .guildVoiceStates,
+                subject: $0.userID)
+        }
+        if let stage = stages[channel.id] {
+            events.append(
+                StreamEvent(
+                    kind: isRevealed ? .stageInstanceCreate : .stageInstanceDelete, body: stage.json.encoded(),
+                    intents: .guilds))
+        }
+        return events
+    }
+
+    func voiceStates(in visibility: ChannelVisibility) -> [VoiceState] {
+        voiceStates.values.filter { $0.channelID.map(visibility.contains) ?? false }
+    }
+
+    /// Writes `voice_states` and `stage_instances` of GUILD_CREATE.
+    func writeVoice(in visibility: ChannelVisibility, to writer: inout JSONWriter) {
+        writer.key("voice_states")
+        writer.beginArray()
+        for state in voiceStates(in: visibility) { writer.raw(state.encoded(in: id)) }
+        writer.endArray()
+        writer.field(
+            "stage_instances", JSON.array(stages.values.filter { visibility.contains($0.channelID) }.map(\.json)))
+    }
+}

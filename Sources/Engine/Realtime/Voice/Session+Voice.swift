@@ -1,0 +1,40 @@
+import FluxCluster
+import FluxCore
+
+extension Session {
+    /// Sends an op 4 to the user's owner.
+    func send(_ wish: VoiceWish) {
+        let (services, key, home) = (loop.services, key, loop.index)
+        if wish.state.channelID != nil, services.system.hasOwner(olderThan: .voice) {
+            return refuse(wish, .voiceNeedsUpgrade)
+        }
+        services.system.invoke(VoiceCalls.wish, on: .user(userID), wish, replyOn: home, deadline: VoiceCalls.deadline) {
+            result in
+            if case .failure(let error) = result {
+                services.reach(key, from: home) { $0.refuse(wish, APIError(error)) }
+            }
+        }
+    }
+
+    private func refuse(_ wish: VoiceWish, _ error: APIError) {
+        if !identity.isBot, phase == .ready { dispatch(StreamEvent(kind: .voiceRefusal, body: wish.refusal(error))) }
+    }
+
+    /// Dispatches an event unless it names another session.
+    func receiveIfOwn(_ event: StreamEvent) {
+        guard var body = try? JSON.parse(event.body).objectValue,
+            body["session_id"]?.stringValue ?? identifier == identifier
+        else { return }
+        if event.kind == .voiceServerUpdate {
+            // This node's address, because the client is known to reach it.
+            let parts = loop.services.settings.gatewayURL.split(separator: "/").dropFirst()
+            body["endpoint"] = .string(parts.joined(separator: "/") + "/voice")
+        }
+        dispatch(StreamEvent(kind: event.kind, body: JSON.object(body).encoded()))
+    }
+}
+
+extension EventKind {
+    /// Whether a `session_id` in the body limits the event to that session. Its audience must be `users`.
+    var mayNameSession: Bool { self == .voiceServerUpdate || self == .voiceRefusal || self == .callCreate }
+}

@@ -1,0 +1,41 @@
+import FluxCluster
+import FluxCore
+
+/// A host tells a user's owner that it keeps a voice state, and asks after its session.
+struct VoiceClaim: Equatable {
+    var host: VoiceHost
+    var session: SessionKey
+    var wishedAt: Timestamp
+}
+
+extension VoiceClaim: WireCodable {
+    func encode(to writer: inout WireWriter) {
+        writer.value(host.id)
+        writer.bool(host.isGuild)
+        writer.unsigned(session.rawValue)
+        writer.value(wishedAt)
+    }
+
+    init(from reader: inout WireReader) throws(WireError) {
+        self.init(
+            host: VoiceHost(id: try reader.value(), isGuild: try reader.bool()),
+            session: SessionKey(rawValue: try reader.unsigned()),
+            wishedAt: try reader.value())
+    }
+}
+
+/// The answer to a claim.
+enum SessionStanding: UInt8, WireCodable {
+    case present = 1
+    /// It has waited for its client so long that it counts as offline.
+    case absent
+    case unknown
+
+    func encode(to writer: inout WireWriter) { writer.byte(rawValue) }
+
+    init(from reader: inout WireReader) throws(WireError) {
+        let number = try reader.byte()
+        guard let standing = Self(rawValue: number) else { throw .unknownCase(UInt64(number)) }
+        self = standing
+    }
+}

@@ -1,0 +1,38 @@
+import FluxCluster
+import FluxCore
+
+/// Bounds of voice channels, stages and calls (protocol 9.6).
+enum VoiceLimits {
+    static let people = 99
+    static let peopleOnStage = 10_000
+    static let speakersOnStage = 50
+    /// People of one room who show a camera or a screen.
+    static let streams = 25
+    /// Unicode scalar values.
+    static let topic = 1...120
+    static let ringMilliseconds: UInt64 = 30_000
+}
+
+extension WireVersion {
+    /// The first version with voice.
+    static let voice = WireVersion(rawValue: 4)
+}
+
+extension APIError {
+    static let unknownVoiceState = APIError(status: 404, code: 10065, message: "Unknown Voice State")
+    static let unknownStage = APIError(status: 404, code: 10067, message: "Unknown Stage Instance")
+    static let tooManyStreams = APIError(
+        status: 400, code: 30101, message: "Maximum number of cameras and screens reached (\(VoiceLimits.streams))")
+    static let tooManySpeakers = APIError(
+        status: 400, code: 30102, message: "Maximum number of speakers reached (\(VoiceLimits.speakersOnStage))")
+    static let notInVoice = APIError(status: 400, code: 40032, message: "Target user is not connected to voice.")
+    static let voiceIsOff = APIError(status: 403, code: 40100, message: "Voice is turned off on this server.")
+    static let voiceNeedsUpgrade = APIError(
+        status: 503, code: 40100, message: "Voice needs an upgrade of every node of the cluster.")
+    static let mayNotStream = APIError(status: 403, code: 50100, message: "You may not show a camera or a screen here.")
+    static let stageIsOpen = APIError(status: 400, code: 150006, message: "The Stage is already open")
+
+    static func roomIsFull(_ limit: Int) -> APIError {
+        APIError(status: 400, code: 30100, message: "Maximum number of people in this channel reached (\(limit))")
+    }
+}

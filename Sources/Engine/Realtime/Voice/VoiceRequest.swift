@@ -1,0 +1,44 @@
+import FluxCluster
+import FluxCore
+
+/// The guild or the DM whose owner keeps a voice state and forwards its media.
+struct VoiceHost: Hashable {
+    var id: Snowflake
+    var isGuild: Bool
+
+    static func guild(_ id: GuildID) -> VoiceHost { VoiceHost(id: id, isGuild: true) }
+    static func direct(_ id: ChannelID) -> VoiceHost { VoiceHost(id: id, isGuild: false) }
+
+    var slot: Slot { Slot(of: id) }
+}
+
+/// A request to a host. It is answered when its outcome is stored.
+enum VoiceRequest: WireCodable, Equatable {
+    case wish(VoiceWish)
+    /// Ends the user's state if it was wished for before this time.
+    case yield(UserID, before: Timestamp)
+    /// Only loads the host, which then invites its participants.
+    case wake
+
+    func encode(to writer: inout WireWriter) {
+        switch self {
+        case .wish(let wish):
+            writer.byte(1)
+            writer.value(wish)
+        case .yield(let userID, let moment):
+            writer.byte(2)
+            writer.value(userID)
+            writer.value(moment)
+        case .wake: writer.byte(3)
+        }
+    }
+
+    init(from reader: inout WireReader) throws(WireError) {
+        switch try reader.byte() {
+        case 1: self = .wish(try reader.value())
+        case 2: self = .yield(try reader.value(), before: try reader.value())
+        case 3: self = .wake
+        case let other: throw .unknownCase(UInt64(other))
+        }
+    }
+}

@@ -1,0 +1,32 @@
+import FluxCore
+
+/// A host's unstored knowledge of one participant. A value without I/O; times are milliseconds of the engine's clock.
+struct VoiceSeat {
+    /// How long a state outlives a lost session. A client whose node has died returns sooner, and keeps its place on a stage.
+    static let sessionGrace: UInt64 = 8_000
+    /// How long media outlive their socket, for op 7.
+    static let resumeTime: UInt64 = 30_000
+
+    let place: MediaSeat
+    /// The secret part of the token.
+    let secret: UInt128
+    var grant: MediaGrant
+    var needsInvitation = true
+    var socket: VoiceSocketID?
+    /// Set while the media wait for op 7.
+    var detachedAt: UInt64?
+    var doubtedAt: UInt64?
+
+    var hasMedia: Bool { socket != nil || detachedAt != nil }
+
+    /// Takes the answer to a claim. - Returns: whether the participant is gone.
+    mutating func isGone(_ standing: SessionStanding, at now: UInt64) -> Bool {
+        guard standing == .unknown else {
+            doubtedAt = nil
+            return standing == .absent && socket == nil
+        }
+        let since = doubtedAt ?? now
+        doubtedAt = since
+        return now >= since + Self.sessionGrace
+    }
+}

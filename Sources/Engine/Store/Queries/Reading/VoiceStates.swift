@@ -1,0 +1,36 @@
+import FluxCore
+
+/// Reads of the stored voice states. A *host* is the guild or the DM that has them.
+public struct VoiceStates: Sendable {
+    private let database: Database
+
+    public init(_ database: Database) { self.database = database }
+
+    /// The states of one host.
+    public func list(of hostID: Snowflake) async throws(StoreError) -> [JSON] {
+        try Self.read(await database.run(Statement(Queries.list, [.id(hostID)])))
+    }
+
+    /// Every host that has a state.
+    public func hosts() async throws(StoreError) -> [(id: Snowflake, isGuild: Bool)] {
+        var hosts: [(id: Snowflake, isGuild: Bool)] = []
+        for row in try await database.run(Statement(Queries.hosts, [])) {
+            hosts.append((try row.id(0), try row.bool(1)))
+        }
+        return hosts
+    }
+
+    static func read(_ rows: Rows) throws(StoreError) -> [JSON] {
+        var states: [JSON] = []
+        for row in rows {
+            guard let json = try? JSON.parse(row.json(0)) else { throw .corrupt("voice state") }
+            states.append(json)
+        }
+        return states
+    }
+
+    enum Queries {
+        static let list = PreparedQuery("voice.list", "SELECT body FROM voice_states WHERE host_id = $1", [.int8])
+        static let hosts = PreparedQuery("voice.hosts", "SELECT DISTINCT host_id, is_guild FROM voice_states", [])
+    }
+}

@@ -1,0 +1,43 @@
+import FluxCore
+import FluxRealtime
+import HTTPTypes
+
+/// Voice states, live stages and ringing (protocol 9.6).
+struct VoiceRoutes {
+    let services: Services
+
+    func register(in routes: RouteTable) {
+        for (method, operation) in [(HTTPRequest.Method.get, VoiceOperation.state), (.patch, .updateState)] {
+            routes.add(
+                method, "/guilds/{guild}/voice-states/{user}", access: .user, limit: method == .get ? nil : .guildChange
+            ) { call in
+                try await services.perform(
+                    .voice(operation, call.userID()), on: call.id("guild"), call, body: call.json())
+            }
+        }
+        routes.add(.post, "/stage-instances", access: .user, limit: .guildChange) { call in
+            let body = try await call.json()
+            var reader = BodyReader(body)
+            guard let channel = reader.require("channel_id", reader.snowflake("channel_id")) else {
+                throw APIError.form(reader.errors)
+            }
+            return try await services.performInGuild(of: channel, call, body: body, .voice(.openStage, channel))
+        }
+        for (method, operation) in [
+            (HTTPRequest.Method.get, VoiceOperation.stage), (.patch, .updateStage), (.delete, .closeStage),
+        ] {
+            routes.add(method, "/stage-instances/{channel}", access: .user, limit: method == .get ? nil : .guildChange)
+            { call in
+                let channel = try call.id("channel")
+                return try await services.performInGuild(
+                    of: channel, call, body: call.json(), .voice(operation, channel))
+            }
+        }
+        for (path, rings) in [("ring", true), ("stop-ringing", false)] {
+            routes.add(.post, "/channels/{channel}/call/\(path)", access: .person, limit: rings ? .guildChange : nil) {
+                call in
+                try await services.perform(.setRinging(rings), on: call.id("channel"), call, body: call.json())
+            }
+        }
+    }
+}
