@@ -230,6 +230,11 @@ extension ChannelActor {
         return .nothing
     }
 
+    func expunge(_ ids: [MessageID]) async throws -> CommandReply {
+        let count = try await remove(ids, by: nil)
+        return .ok { $0.json(JSON(count)) }
+    }
+
     func bulkDelete(_ command: ChannelCommand) async throws -> CommandReply {
         guard !isDirect else {
             _ = try permissions(of: command.caller)
@@ -238,6 +243,12 @@ extension ChannelActor {
         try require(.manageMessages, of: command.caller)
         try requireMessages()
         let ids = try Self.bulkIDs(command.body, now: services.clock.wallMilliseconds)
+        _ = try await remove(ids, by: command)
+        return .nothing
+    }
+
+    /// Deletes those of the messages that exist, in one event, and counts them. Without a command, the server acts.
+    private func remove(_ ids: [MessageID], by command: ChannelCommand?) async throws -> Int {
         await settle()
         let found: [Message]
         do { found = try await services.messages.batch(ids, in: channelID, guildID: state.guildID) } catch {
@@ -246,18 +257,20 @@ extension ChannelActor {
         let deleted = found.map(\.id).filter { !(active[$0]?.isDeleted ?? false) }
         guard !deleted.isEmpty else {
             try await commitNothing()
-            return .nothing
+            return 0
         }
         try await record(
             .messageDeleteBulk, about: nil,
-            by: WriteRight(
-                caller: command.caller, needed: .manageMessages, audit: deletionEntry(count: deleted.count, command)),
+            by: command.map {
+                WriteRight(
+                    caller: $0.caller, needed: .manageMessages, audit: try deletionEntry(count: deleted.count, $0))
+            },
             makeBody: { self.body.messageDeleteBulk(deleted, sequence: $0) },
             makeChange: { .deleteMessages(deleted, self.channelID, $0) },
             messages: transitions(found, deleted),
             shown: { channel in for id in deleted { channel.active[id]?.markDeleted() } })
         await pinsMayHaveGone(with: found)
-        return .nothing
+        return deleted.count
     }
 
     /// The deletion of those of the messages that are named, each as its newest state is.

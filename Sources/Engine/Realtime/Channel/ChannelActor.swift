@@ -113,6 +113,7 @@ distributed actor ChannelActor: KeyedActor {
             try await voters(for: answer, of: id, after: after, limit: limit, command)
         case .closePoll(let id): try await closePoll(id, command)
         case .expunge(let id, let file): try await expunge(id, file: file)
+        case .expungeMany(let ids): try await expunge(ids)
         }
     }
 

@@ -126,6 +126,10 @@ extension ChannelOperation: WireCodable {
             writer.numberOfVersion3(21)
             writer.value(id)
             writer.optional(file)
+        case .expungeMany(let ids):
+            writer.require(WireVersion(rawValue: 4))
+            writer.byte(22)
+            writer.list(ids)
         }
     }
 
@@ -159,6 +163,7 @@ extension ChannelOperation: WireCodable {
                 limit: try reader.signed())
         case 20: self = .closePoll(try reader.value())
         case 21: self = .expunge(try reader.value(), file: try reader.optional())
+        case 22: self = .expungeMany(try reader.list())
         case 40: self = .changeGroup(try reader.value())
         case 70: self = .setRinging(try reader.bool())
         case let other: throw .unknownCase(UInt64(other))

@@ -49,6 +49,8 @@ public enum ChannelOperation: Sendable, Equatable {
 
     /// Deletes a message, or one of its files, for a server's administrator. The route has checked that right.
     case expunge(MessageID, file: AttachmentID?)
+    /// Deletes up to 100 messages in the same way. Answered with the number of those that were there.
+    case expungeMany([MessageID])
 }
 
 /// One request to a channel, of a guild or a direct conversation.
@@ -64,7 +66,7 @@ extension ChannelOperation: CommandOperation {
         case .get, .history, .message, .listReactions, .pins, .events, .voters: false
         // These set a state. The edge knows a message that is gone by its tombstone (`Realtime.perform`).
         case .edit, .addReaction, .removeReaction, .clearReactions, .unpin, .delete, .bulkDelete, .typing: false
-        case .vote, .closePoll, .expunge: false
+        case .vote, .closePoll, .expunge, .expungeMany: false
         }
     }
 }

@@ -75,12 +75,12 @@ struct NodeEdge: Sendable {
             authenticator: accounts.authenticator,
             limits: RateLimitGate(
                 configuration: shared.current(\.rateLimits), limiter: RealtimeRateLimiter(realtime: realtime)))
-        services.register(in: routes, storage: storage)
         let parts = EdgeParts(
             configuration: configuration, engine: engine, store: store, directory: directory, accounts: accounts,
             services: services, storage: storage, routes: routes, group: group, logger: logger
         )
         let administration = parts.makeAdministration()
+        services.register(in: routes, storage: storage, orders: administration.api.orders)
         chores = try parts.addFeatures() + [administration.chore]
         operatorResponder = administration.api.operatorResponder()
         HealthRoutes(readiness: readiness).register(in: routes)
