@@ -38,6 +38,7 @@ final class LoopSessions {
     }
 
     var count: Int { sessions.count }
+    var connectedUsers: [UserID] { sessions.values.compactMap { $0.isDetached ? nil : $0.userID } }
     var detachedCount: Int { sessions.values.reduce(0) { $0 + ($1.isDetached ? 1 : 0) } }
     subscript(key: SessionKey) -> Session? { sessions[key] }
 

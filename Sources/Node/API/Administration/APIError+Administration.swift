@@ -12,6 +12,7 @@ extension APIError {
     static let unknownReport = APIError(status: 404, code: 910_004, message: "Unknown Report")
     static let tooManyReports = APIError(
         status: 400, code: 910_005, message: "You have made too many reports in the last 24 hours.")
+    static let unknownFile = APIError(status: 404, code: 910_007, message: "Unknown File")
 
     /// An administrator's request that is well formed and cannot be carried out.
     static func notAdministrable(_ reason: String) -> APIError { APIError(status: 400, code: 910_006, message: reason) }

@@ -41,31 +41,39 @@ extension Administration {
         }
     }
 
+    func addQuarantine(_ add: Add) {
+        let quarantine = orders.quarantine
+        add(.get, "/quarantine") { call in
+            let page = try ListPage(call.query)
+            return ["files": .array(try await quarantine.list(before: page.before, limit: page.limit))]
+        }
+        add(.put, "/quarantine/{file}") { call in
+            var reader = BodyReader(try await call.json())
+            let reason = reader.string("reason", length: 0...512).value ?? ""
+            try reader.finish()
+            guard try await quarantine.all().count < Quarantine.limit else {
+                throw APIError.notAdministrable("\(Quarantine.limit) files are in quarantine. Remove or release some.")
+            }
+            guard try await quarantine.add(call.id("file"), reason: reason) else { throw APIError.unknownFile }
+            try await orders.refresh()
+            return ["quarantined": true]
+        }
+        add(.delete, "/quarantine/{file}") { call in
+            guard try await quarantine.release(call.id("file")) else { throw APIError.unknownFile }
+            try await orders.refresh()
+            return ["quarantined": false]
+        }
+    }
+
     private func filter(_ call: Call) async throws -> Uploads.Filter {
-        let query = call.query
-        // A mistyped or empty condition would widen a removal.
-        let known = ["file_id", "user", "guild_id", "older_than_seconds", "larger_than_bytes", "limit"]
-        if let wrong = query.pairs.first(where: { !known.contains($0.name) || $0.value.isEmpty }) {
-            throw APIError.form([wrong.name], code: "BASE_TYPE_INVALID", message: "This condition is unknown or empty.")
-        }
-        guard query.pairs.count == call.request.uri.query?.split(separator: "&").count ?? 0 else {
-            throw APIError.notAdministrable("A condition is not percent-encoded properly.")
-        }
+        let query = try call.conditions(
+            "file_id", "user", "guild_id", "older_than_seconds", "larger_than_bytes", "limit")
         var filter = Uploads.Filter()
         filter.file = try query.snowflake("file_id")
         filter.guild = try query.snowflake("guild_id")
         filter.largerThan = try query.integer("larger_than_bytes", in: Self.byteCounts)
-        filter.before = try query.integer("older_than_seconds", in: Self.durations).map {
-            .lowest(atMilliseconds: system.now().adding(seconds: -Int64($0)).milliseconds)
-        }
-        if let name = query["user"] {
-            // Webhooks and deleted people have files too, so an id needs no account.
-            if let id = Snowflake(name), name.count > 15 {
-                filter.user = id
-            } else {
-                filter.user = try await account(name).id
-            }
-        }
+        filter.before = try ageLimit(in: query)
+        filter.user = try await author(in: query)
         return filter
     }
 

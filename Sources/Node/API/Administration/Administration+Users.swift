@@ -11,9 +11,11 @@ extension Administration {
                 call.query["query"] ?? "", call.query.word("filter"), before: page.before, limit: page.limit)
             return ["users": .array(found)]
         }
+        add(.get, "/online") { try await online(ListPage($0.query)) }
         add(.post, "/users") { try await create($0.json()) }
         add(.get, "/users/{user}") { try await details(account($0.text("user")).id) }
         add(.patch, "/users/{user}") { try await change(account($0.text("user")), $0) }
+        add(.patch, "/users/{user}/profile") { try await editProfile(of: account($0.text("user")), $0) }
         add(.post, "/users/{user}/password") { try await setPassword(of: account($0.text("user")), $0) }
         add(.post, "/users/{user}/logout") { call in
             let user = try await account(call.text("user"))
@@ -58,6 +60,43 @@ extension Administration {
         account["online"] = .bool((try? await services.reach(of: user))?.hasSessions ?? false)
         account["password"] = drawnPassword.map(JSON.string)
         return .object(account)
+    }
+
+    /// Each node gives its own first page. The cluster's first page is among those.
+    private func online(_ page: ListPage) async throws -> JSON {
+        let answers = try await boundedMap(ServerSurvey(system.database).runningNodes(), width: 16) { node in
+            (node: JSON.string(node.name), users: try? await connectedUsers(node.id, page.before, page.limit))
+        }
+        var nodes: [UserID: [JSON]] = [:]
+        for answer in answers {
+            for user in answer.users ?? [] { nodes[user, default: []].append(answer.node) }
+        }
+        let accounts = try await users.list(Array(nodes.keys.sorted(by: >).prefix(page.limit))).map { account in
+            account.overlaid(with: ["nodes": .array(account["id"]?.snowflakeValue.flatMap { nodes[$0] } ?? [])])
+        }
+        return ["users": .array(accounts), "silent_nodes": .array(answers.filter { $0.users == nil }.map(\.node))]
+    }
+
+    /// The user's actor checks and announces the change, as if they had made it.
+    private func editProfile(of user: User, _ call: Call) async throws -> JSON {
+        let body = try await call.json(limit: ImageStore.bodyLimit)
+        try BodyReader(body).finish()
+        let fields =
+            ["username", "avatar", "banner"] + (user.isBot ? [] : ["global_name", "bio", "pronouns", "email"])
+        if let wrong = body.objectValue?.members.first(where: { !fields.contains($0.key) }) {
+            throw APIError.form([wrong.key], code: "BASE_TYPE_INVALID", message: "This profile has no such field.")
+        }
+        var form = FormReader(body)
+        _ = form.optional("email", RegistrationForm.readEmail)
+        try form.check()
+        // The address can reset the password, so one's own changes only with the password.
+        if body["email"] != .none { try refuseSelf(user, call) }
+        let command = UserCommand(
+            caller: Caller(userID: user.id, isBot: user.isBot), idempotencyKey: .random(in: 1 ... .max),
+            operation: .updateProfile,
+            body: try await services.images.replaceImages(in: body, keys: ["avatar", "banner"]))
+        _ = try await services.owners.perform(command)
+        return try await details(user.id)
     }
 
     private static func drawPassword() -> String { SecureRandom.text(byteCount: 15) }
@@ -108,10 +147,11 @@ extension Administration {
         return try await details(user.id, drawnPassword: given == nil ? password : nil)
     }
 
-    /// Ends a person's logins. A bot gets a token that nobody knows.
+    /// Ends a person's logins. A bot gets a token that nobody knows, and loses its endpoint, which a thief of the token may have set.
     private func logOut(_ user: User) async throws {
         if user.isBot {
             _ = try await applications.newToken(user.id, for: applications.find(ofBot: user.id).owner.id)
+            try await users.endInteractions(of: user.id)
         }
         while case let logins = try await system.logins.current(of: user.id), !logins.isEmpty {
             try await system.logins.end(logins.map(\.id), of: user.id)

@@ -20,18 +20,26 @@ public struct Administration: Sendable {
     /// Adds one route below `/admin`.
     typealias Add = (HTTPRequest.Method, String, @escaping @Sendable (Call) async throws -> JSON) -> Void
 
+    /// Asks one node for a page of the users that are connected to it, by falling id.
+    public typealias ConnectedUsers = @Sendable (_ node: Int, _ before: UserID, _ limit: Int) async throws -> [UserID]
+
     /// The orders in force on this node.
     public let orders: StandingOrders
     let system: AccountSystem
     let services: Services
     let settings: any AdministeredSettings
     let users: AdministeredUsers
+    let connectedUsers: ConnectedUsers
 
-    public init(system: AccountSystem, services: Services, settings: any AdministeredSettings, orders: StandingOrders) {
+    public init(
+        system: AccountSystem, services: Services, settings: any AdministeredSettings, orders: StandingOrders,
+        connectedUsers: @escaping ConnectedUsers
+    ) {
         self.system = system
         self.services = services
         self.settings = settings
         self.orders = orders
+        self.connectedUsers = connectedUsers
         users = AdministeredUsers(system.database)
     }
 
@@ -49,7 +57,12 @@ public struct Administration: Sendable {
         routes.add(.get, "/users/@me/server", access: .person) { call in
             .json([
                 "administrator": .bool(try await isAdministrator(call)), "announcement": orders[.announcement] ?? .null,
+                "notices": .array(try await notices.list(for: call.caller.userID)),
             ])
+        }
+        routes.add(.delete, "/users/@me/notices/{notice}", access: .person) { call in
+            try await dismissNotice(call.id("notice"), for: call.caller.userID)
+            return .noContent
         }
     }
 
@@ -68,6 +81,9 @@ public struct Administration: Sendable {
         addUsers(add)
         addGuilds(add)
         addFiles(add)
+        addQuarantine(add)
+        addMessages(add)
+        addNotices(add)
         addServer(add)
         let desk = ReportDesk(system.database, services: services)
         add(.get, "/reports") { call in

@@ -11,9 +11,13 @@ import NIOCore
 /// without scripts, and what is no picture, sound or film is a download.
 public struct FileRoutes: Sendable {
     private let storage: any ObjectStorage
+    private let orders: StandingOrders?
 
-    /// Makes the routes over a storage.
-    public init(storage: any ObjectStorage) { self.storage = storage }
+    /// Makes the routes over a storage. The orders name the files in quarantine.
+    public init(storage: any ObjectStorage, orders: StandingOrders? = nil) {
+        self.storage = storage
+        self.orders = orders
+    }
 
     /// Adds the routes to a table.
     public func register(in routes: RouteTable) {
@@ -36,6 +40,7 @@ public struct FileRoutes: Sendable {
             let key = AttachmentStore.key(
                 channelID: channelID, attachmentID: attachmentID, filename: try call.text("file"))
         else { throw APIError.notFound }
+        if try await orders?.isQuarantined(attachmentID) == true { throw APIError.notFound }
         let filename = try call.text("file")
         let type = MediaType.of(filename) ?? MediaType.unknown
         var headers = Self.headers(type: type, tag: Self.tag(of: key), cache: "private, max-age=31536000, immutable")

@@ -8,6 +8,7 @@ import NIOCore
 /// `POST /interactions`: checks a person's use of a command, a component or a modal, and delivers it to the bot (protocol 8).
 public struct InteractionRoutes: Sendable {
     private let applications: Applications
+    private let accounts: AdministeredUsers
     private let commands: ApplicationCommands
     private let interactions: Interactions
     private let answers: InteractionAnswers
@@ -20,6 +21,7 @@ public struct InteractionRoutes: Sendable {
         database: Database, services: Services, outgoing: OutgoingHTTP, limits: RateLimitGate, publicOrigin: String
     ) {
         applications = Applications(database)
+        accounts = AdministeredUsers(database)
         commands = ApplicationCommands(database)
         interactions = Interactions(database)
         answers = InteractionAnswers(database: database, services: services)
@@ -160,13 +162,14 @@ public struct InteractionRoutes: Sendable {
         return command
     }
 
-    /// Returns false if no answer will come: the bot has no session, or its endpoint failed.
+    /// Returns false if no answer will come: the bot has no session, or its endpoint failed or is a locked person's.
     private func deliver(
         _ event: JSON, of interaction: Interaction, to application: FluxCore.Application, _ context: FluxRequestContext
     ) async throws -> Bool {
         guard application.interactionsEndpointURL != nil else {
             return try await services.publish(.interactionCreate, event, to: application.id).hasSessions
         }
+        guard try await !accounts.isLocked(application.ownerID) else { return false }
         do {
             let response = try await endpoints.post(event, to: application)
             guard (200..<300).contains(response.status) else { throw OutgoingError.failed("status \(response.status)") }

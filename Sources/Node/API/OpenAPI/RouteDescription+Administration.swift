@@ -17,7 +17,8 @@ extension Schema {
             .account,
             [
                 "owner_id": .nullable(.id), "file_bytes": .integer, "quota_bytes": .nullable(.integer), "online": .bool,
-                "password?": .text,
+                "password?": .text, "bio": .text, "pronouns": .text, "banner": .imageHash,
+                "notices": .list(.serverNotice),
                 "logins": .list([
                     "id": .id, "address": .nullable(.text), "client_info": .nullable(.text), "last_used_at": .time,
                     "ended_at": .nullable(.time),
@@ -34,6 +35,11 @@ extension Schema {
         "StandingOrder", .nullable(["id": .id, "text": .text, "expires_at": .nullable(.time)]))
     static let addressBan = named(
         "AddressBan", ["address": .text, "reason": .text, "created_at": .time, "expires_at": .nullable(.time)])
+    static let serverNotice = named("ServerNotice", ["id": .id, "text": .text, "created_at": .time])
+    static let oldMessages: Schema = [
+        "older_than_seconds?": .seconds, "before?": .id, "guild_id?": .id, "channel_id?": .id, "user?": .text,
+        "include_pinned?": .bool, "cursor?": .text,
+    ]
     static let fileFilter: Schema = [
         "file_id?": .id, "user?": .text, "guild_id?": .id, "older_than_seconds?": .seconds,
         "larger_than_bytes?": .byteCount, "limit?": .range(1, 200),
@@ -44,7 +50,8 @@ extension RouteDescription {
     static let administration: [Self] = [
         Self(
             "GET /users/@me/server", "Get the own standing on the server",
-            answer: ["administrator": .bool, "announcement": .standingOrder]),
+            answer: ["administrator": .bool, "announcement": .standingOrder, "notices": .list(.serverNotice)]),
+        Self("DELETE /users/@me/notices/{notice}", "Dismiss a notice"),
         Self("GET /admin/statistics", "Get statistics", answer: .map(.integer)),
         Self("GET /admin/settings", "List server settings", answer: .object),
         Self(
@@ -84,6 +91,19 @@ extension RouteDescription {
                 "administrator?": .bool, "locked?": .bool, "lock_reason?": .string(0, 512),
                 "quota_bytes?": .nullable(.byteCount),
             ], answer: .accountDetails),
+        Self(
+            "PATCH /admin/users/{user}/profile", "Change an account's profile", path: ["user": .text],
+            body: [
+                "username?": .string(2, 32), "global_name?": .nullable(.string(0, 32)), "avatar?": .imageData,
+                "banner?": .imageData, "bio?": .nullable(.string(0, 190)), "pronouns?": .nullable(.string(0, 40)),
+                "email?": .nullable(.string(3, 254)),
+            ], answer: .accountDetails),
+        Self(
+            "POST /admin/users/{user}/notices", "Send a notice", path: ["user": .text],
+            body: ["text": .string(1, 1000)], answer: .serverNotice),
+        Self(
+            "GET /admin/online", "List connected accounts", query: ["before?": .id, "limit?": .range(1, 200)],
+            answer: ["users": .list(.all(.account, ["nodes": .list(.text)])), "silent_nodes": .list(.text)]),
         Self("DELETE /admin/users/{user}", "Delete an account", path: ["user": .text], answer: .deleted),
         Self(
             "POST /admin/users/{user}/password", "Set an account's password", path: ["user": .text],
@@ -107,7 +127,8 @@ extension RouteDescription {
                 "count": .integer, "bytes": .integer,
                 "files": .list([
                     "id": .id, "filename": .nullable(.text), "bytes": .integer, "user_id": .id,
-                    "username": .nullable(.text), "channel_id": .id, "message_id": .id, "created_at": .time,
+                    "username": .nullable(.text), "channel_id": .id, "message_id": .id, "quarantined": .bool,
+                    "created_at": .time,
                 ]),
             ]),
         Self(
@@ -125,6 +146,25 @@ extension RouteDescription {
         Self(
             "PUT /admin/files/quota", "Set the default quota", body: ["quota_bytes": .nullable(.byteCount)],
             answer: ["quota_bytes": .nullable(.integer)]),
+        Self(
+            "GET /admin/quarantine", "List quarantined files", query: ["before?": .id, "limit?": .range(1, 200)],
+            answer: [
+                "files": .list([
+                    "id": .id, "filename": .nullable(.text), "username": .nullable(.text), "reason": .text,
+                    "created_at": .time,
+                ])
+            ]),
+        Self(
+            "PUT /admin/quarantine/{file}", "Quarantine a file", path: ["file": .id],
+            body: ["reason?": .string(0, 512)],
+            answer: ["quarantined": .bool]),
+        Self("DELETE /admin/quarantine/{file}", "Release a file", path: ["file": .id], answer: ["quarantined": .bool]),
+        Self(
+            "GET /admin/messages", "Count old messages", query: .oldMessages,
+            answer: ["count": .integer, "direct_count": .integer, "exact": .bool, "before": .id]),
+        Self(
+            "DELETE /admin/messages", "Delete old messages", query: .oldMessages,
+            answer: ["deleted": .integer, "cursor": .nullable(.text)]),
         Self("DELETE /admin/channels/{channel}/messages/{message}", "Delete any message", answer: .deleted),
         Self(
             "GET /admin/reports", "List reports",

@@ -42,8 +42,8 @@ public struct Services: Sendable {
     }
 
     /// Adds every resource's routes, files included.
-    public func register(in routes: RouteTable, storage: any ObjectStorage) {
-        FileRoutes(storage: storage).register(in: routes)
+    public func register(in routes: RouteTable, storage: any ObjectStorage, orders: StandingOrders? = nil) {
+        FileRoutes(storage: storage, orders: orders).register(in: routes)
         GatewayRoutes(services: self).register(in: routes)
         UserRoutes(services: self).register(in: routes)
         RelationshipRoutes(services: self).register(in: routes)

@@ -9,8 +9,8 @@ struct AdminCommand: ParsableCommand {
         commandName: "admin",
         abstract: "Administer a running node through its admin port.",
         subcommands: [
-            AdminUserCommand.self, AdminGuildCommand.self, AdminFileCommand.self, AdminReportCommand.self,
-            AdminAddressCommand.self, Announce.self, Stats.self, LogLevel.self, Provision.self,
+            AdminUserCommand.self, AdminGuildCommand.self, AdminFileCommand.self, AdminMessageCommand.self,
+            AdminReportCommand.self, AdminAddressCommand.self, Announce.self, Stats.self, LogLevel.self, Provision.self,
         ])
 
     /// `flux admin provision`.

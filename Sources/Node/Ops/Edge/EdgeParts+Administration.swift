@@ -15,7 +15,9 @@ extension EdgeParts {
                 LogSink.standardError.orderedLevel = order?["text"]?.stringValue.flatMap(Logger.Level.init(rawValue:))
             }
         }
-        let api = Administration(system: accounts, services: services, settings: store.settings, orders: orders)
+        let api = Administration(
+            system: accounts, services: services, settings: store.settings, orders: orders,
+            connectedUsers: realtime.users)
         api.register(in: routes)
         return (
             api,

@@ -33,17 +33,33 @@ public struct AdministeredUsers: Sendable {
         try await database.run(Statement(Queries.unlock, [.id(user)]))
     }
 
+    /// Whether an account is locked.
+    public func isLocked(_ user: UserID) async throws(StoreError) -> Bool {
+        try await database.run(Statement(Queries.isLocked, [.id(user)])).first != nil
+    }
+
+    /// Ends the ways in which a bot acts without its token: its endpoint and its open interactions.
+    public func endInteractions(of bot: UserID) async throws(StoreError) {
+        try await database.run(Statement(Queries.endInteractions, [.id(bot)]))
+    }
+
+    /// These accounts, by falling id.
+    public func list(_ ids: [UserID]) async throws(StoreError) -> [JSON] {
+        try await database.listing(Queries.some, [.ids(ids)])
+    }
+
     /// The newest accounts below `before` that have the text in a name or e-mail address, or as their id or a login's address.
     public func list(_ text: String, _ filter: Filter?, before: UserID, limit: Int) async throws(StoreError) -> [JSON] {
         try await database.listing(Queries.list, [.text(text), .text(filter?.rawValue), .id(before), .int(limit)])
     }
 
-    /// One account with its files, logins, guilds and bots; nil if it is unknown or deleted.
+    /// One account with its files, logins, guilds, bots and notices; nil if it is unknown or deleted.
     public func details(_ user: UserID) async throws(StoreError) -> JSONObject? {
         guard var account = try await database.listing(Queries.one, [.id(user)]).first?.objectValue else { return nil }
         for (key, query) in [("logins", Queries.logins), ("guilds", Queries.guilds), ("bots", Queries.bots)] {
             account[key] = .array(try await database.listing(query, [.id(user)]))
         }
+        account["notices"] = .array(try await ServerNotices(database).list(for: user))
         return account
     }
 
@@ -65,6 +81,14 @@ public struct AdministeredUsers: Sendable {
             """, [.int8, .text])
         static let unlock = PreparedQuery(
             "administered.unlock", "DELETE FROM account_locks WHERE user_id = $1", [.int8])
+        static let isLocked = PreparedQuery(
+            "administered.isLocked", "SELECT 1 FROM account_locks WHERE user_id = $1", [.int8])
+        static let endInteractions = PreparedQuery(
+            "administered.endInteractions",
+            """
+            WITH ended AS (DELETE FROM interactions WHERE application_id = $1)
+            UPDATE applications SET interactions_endpoint_url = NULL WHERE id = $1
+            """, [.int8])
 
         private static let ownLogins = "FROM logins WHERE user_id = u.id AND ended_at IS NULL"
         private static let columns = """
@@ -87,10 +111,12 @@ public struct AdministeredUsers: Sendable {
                     WHEN 'active' THEN EXISTS (SELECT \(ownLogins) AND last_used_at > now() - interval '1 day') ELSE true END
             ORDER BY u.id DESC LIMIT $4
             """, [.text, .text, .int8, .int4])
+        static let some = PreparedQuery(
+            "administered.some", "SELECT \(columns) \(source) AND u.id = ANY ($1) ORDER BY u.id DESC", [.int8Array])
         static let one = PreparedQuery(
             "administered.user",
             """
-            SELECT \(columns), (SELECT owner_id FROM applications WHERE id = $1),
+            SELECT \(columns), u.bio, u.pronouns, u.banner, (SELECT owner_id FROM applications WHERE id = $1),
                 (SELECT coalesce(sum(bytes), 0)::bigint FROM uploads WHERE user_id = $1) AS file_bytes,
                 (SELECT bytes FROM file_quotas WHERE user_id = $1) AS quota_bytes
             \(source) AND u.id = $1

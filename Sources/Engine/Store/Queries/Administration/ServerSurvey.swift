@@ -26,7 +26,20 @@ public struct ServerSurvey: Sendable {
         try await database.listing(Queries.statistics).first ?? [:]
     }
 
+    /// The nodes that have lately reached Postgres, by name.
+    public func runningNodes() async throws(StoreError) -> [(id: Int, name: String)] {
+        try await database.run(Statement(Queries.runningNodes)).map { row throws(StoreError) in
+            (try row.integer(0), try row.text(1))
+        }
+    }
+
     enum Queries {
+        static let runningNodes = PreparedQuery(
+            "survey.runningNodes",
+            """
+            SELECT id, name FROM nodes WHERE state NOT IN ('left', 'removed') AND heartbeat_at > now() - interval '10 seconds'
+            ORDER BY name
+            """)
         private static let all = """
             SELECT g.id, g.name, g.icon, g.owner_id, u.username AS owner_name, g.created_at,
                 (SELECT count(*) FROM members WHERE guild_id = g.id) AS member_count,

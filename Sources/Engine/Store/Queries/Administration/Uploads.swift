@@ -87,11 +87,12 @@ public struct Uploads: Sendable {
         private static let filter = [SQLType](repeating: .int8, count: 5)
 
         // Id, channel and name together make a file's address, so the name of a file in a DM is withheld.
+        static let filename = "CASE WHEN c.guild_id IS NOT NULL THEN f.filename END AS filename"
         static let list = PreparedQuery(
             "uploads.list",
             """
-            SELECT f.id, CASE WHEN c.guild_id IS NOT NULL THEN f.filename END AS filename, f.bytes, f.user_id, u.username,
-                c.guild_id, f.channel_id, f.message_id,
+            SELECT f.id, \(filename), f.bytes, f.user_id, u.username,
+                c.guild_id, f.channel_id, f.message_id, f.id IN (SELECT id FROM quarantined_files) AS quarantined,
                 to_timestamp(((f.message_id >> 22) + \(Snowflake.discordEpochMilliseconds)) / 1000) AS created_at
             \(chosen) ORDER BY f.bytes DESC LIMIT $6
             """, filter + [.int4])

@@ -4,22 +4,19 @@ import FluxCore
 /// `flux admin address`.
 struct AdminAddressCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "address", abstract: "Ban network addresses.", subcommands: [List.self, Ban.self, Unban.self])
+        commandName: "address", abstract: "Ban network addresses.", subcommands: [Ls.self, Ban.self, Unban.self])
 
-    struct List: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(commandName: "ls", abstract: "List the bans in force.")
-
+    struct Ls: AdminJob {
+        static let abstract = "List the bans in force."
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            options.show(try await options.call(.GET, "address-bans"), list: "bans", "address", "expires_at", "reason")
+            show(try await call(.GET, "address-bans"), list: "bans", "address", "expires_at", "reason")
         }
     }
 
-    struct Ban: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(
-            abstract: "Refuse all requests and new connections from an address.")
-
+    struct Ban: AdminJob {
+        static let abstract = "Refuse all requests and new connections from an address."
         @OptionGroup var options: AdminOptions
         @Argument(help: "An IP address, or a network such as 192.0.2.0/24.") var address: String
         @Option(help: "A note for other administrators.") var reason = ""
@@ -29,19 +26,18 @@ struct AdminAddressCommand: ParsableCommand {
 
         func run() async throws {
             let body: JSON = ["address": .string(address), "reason": .string(reason), "seconds": JSON(seconds: time)]
-            options.show(try await options.call(.POST, "address-bans", body: body), AdminText.record)
+            show(try await call(.POST, "address-bans", body: body))
         }
     }
 
-    struct Unban: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Lift a ban.")
-
+    struct Unban: AdminJob {
+        static let abstract = "Lift a ban."
         @OptionGroup var options: AdminOptions
         @Argument(help: "An IP address, or a network such as 192.0.2.0/24.") var address: String
 
         func run() async throws {
-            let answer = try await options.call(.DELETE, "address-bans", query: ["address": address])
-            options.show(answer, saying: "The ban of \(address) is lifted.")
+            let answer = try await call(.DELETE, "address-bans", query: ["address": address])
+            show(answer, saying: "The ban of \(address) is lifted.")
         }
     }
 }

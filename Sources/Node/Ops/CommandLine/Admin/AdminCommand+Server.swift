@@ -3,19 +3,15 @@ import FluxCore
 
 /// The commands about the server as a whole.
 extension AdminCommand {
-    struct Stats: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Show the server's totals.")
-
+    struct Stats: AdminJob {
+        static let abstract = "Show the server's totals."
         @OptionGroup var options: AdminOptions
 
-        func run() async throws {
-            options.show(try await options.call(.GET, "statistics"), AdminText.record)
-        }
+        func run() async throws { show(try await call(.GET, "statistics")) }
     }
 
-    struct Announce: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Show a line to everybody in the web client.")
-
+    struct Announce: AdminJob {
+        static let abstract = "Show a line to everybody in the web client."
         @OptionGroup var options: AdminOptions
         @Argument(help: "The new announcement. Without it, the present one is shown.") var text: String?
         @Option(
@@ -24,14 +20,11 @@ extension AdminCommand {
             TimeArgument?
         @Flag(help: "Take the announcement down.") var clear = false
 
-        func run() async throws {
-            try await order("announcement", text, for: time, clears: clear, options)
-        }
+        func run() async throws { try await order("announcement", text, for: time, clears: clear) }
     }
 
-    struct LogLevel: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Change the log level of all nodes for a while.")
-
+    struct LogLevel: AdminJob {
+        static let abstract = "Change the log level of all nodes for a while."
         @OptionGroup var options: AdminOptions
         @Argument(
             help: "trace, debug, info, notice, warning, error or critical. Without it, the present change is shown.")
@@ -40,22 +33,20 @@ extension AdminCommand {
         var time: TimeArgument?
         @Flag(help: "Go back to each node's logging.level.") var clear = false
 
-        func run() async throws {
-            try await order("log-level", level, for: time, clears: clear, options)
-        }
+        func run() async throws { try await order("log-level", level, for: time, clears: clear) }
     }
+}
 
+extension AdminJob {
     /// Gives, withdraws or shows an order.
-    private static func order(
-        _ name: String, _ text: String?, for time: TimeArgument?, clears: Bool, _ options: AdminOptions
-    ) async throws {
+    fileprivate func order(_ name: String, _ text: String?, for time: TimeArgument?, clears: Bool) async throws {
         let answer: JSON
         if let text {
             guard !clears else { throw CommandFailure(.usage, "--clear takes no value") }
-            answer = try await options.call(.PUT, name, body: ["text": .string(text), "seconds": JSON(seconds: time)])
+            answer = try await call(.PUT, name, body: ["text": .string(text), "seconds": JSON(seconds: time)])
         } else {
-            answer = try await options.call(clears ? .DELETE : .GET, name)
+            answer = try await call(clears ? .DELETE : .GET, name)
         }
-        options.show(answer, AdminText.record)
+        show(answer)
     }
 }

@@ -5,38 +5,33 @@ import FluxCore
 struct AdminReportCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "report", abstract: "Read and close reports of messages and people.",
-        subcommands: [List.self, Show.self, Resolve.self, Dismiss.self])
+        subcommands: [Ls.self, Show.self, Resolve.self, Dismiss.self])
 
-    struct List: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(commandName: "ls", abstract: "List reports, the newest first.")
-
+    struct Ls: AdminJob {
+        static let abstract = "List reports, the newest first."
         @OptionGroup var options: AdminOptions
         @OptionGroup var paging: Paging
         @Option(help: "open, resolved or dismissed.") var state = "open"
         @Option(help: "server, or guild for those that wait for moderators.") var queue = "server"
 
         func run() async throws {
-            let answer = try await options.call(.GET, "reports", query: paging.query(["state": state, "queue": queue]))
-            options.show(
+            let answer = try await call(.GET, "reports", query: paging.query(["state": state, "queue": queue]))
+            show(
                 answer, list: "reports", "id", "created_at", "category", "username", "reporter_name", "guild_name",
                 "comment")
         }
     }
 
-    struct Show: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Show a report with its copy of the message.")
-
+    struct Show: AdminJob {
+        static let abstract = "Show a report with its copy of the message."
         @OptionGroup var options: AdminOptions
         @Argument(help: "The report's id.") var report: String
 
-        func run() async throws {
-            options.show(try await options.call(.GET, "reports", report), AdminText.record)
-        }
+        func run() async throws { show(try await call(.GET, "reports", report)) }
     }
 
-    struct Resolve: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Close a report that was right.")
-
+    struct Resolve: AdminJob {
+        static let abstract = "Close a report that was right."
         @OptionGroup var options: AdminOptions
         @OptionGroup var consent: Consent
         @Argument(help: "The report's id.") var report: String
@@ -45,30 +40,27 @@ struct AdminReportCommand: ParsableCommand {
 
         func run() async throws {
             if deleteMessage {
-                let found = try await options.call(.GET, "reports", report)
+                let found = try await call(.GET, "reports", report)
                 guard let channel = found["channel_id"]?.stringValue, let message = found["message_id"]?.stringValue
                 else { throw CommandFailure(.usage, "this report is about a person, not a message") }
                 try consent.ask(
                     "This deletes the message \(message) of \(AdminText.field("username", of: found)) for good.")
-                _ = try await options.call(.DELETE, "channels", channel, "messages", message)
+                _ = try await call(.DELETE, "channels", channel, "messages", message)
             }
             let body: JSON = ["state": "resolved", "note": note.map(JSON.string) ?? .null]
-            options.show(
-                try await options.call(.PATCH, "reports", report, body: body), saying: "The report is resolved.")
+            show(try await call(.PATCH, "reports", report, body: body), saying: "The report is resolved.")
         }
     }
 
-    struct Dismiss: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Close a report that needs no action.")
-
+    struct Dismiss: AdminJob {
+        static let abstract = "Close a report that needs no action."
         @OptionGroup var options: AdminOptions
         @Argument(help: "The report's id.") var report: String
         @Option(help: "A note for other administrators.") var note: String?
 
         func run() async throws {
             let body: JSON = ["state": "dismissed", "note": note.map(JSON.string) ?? .null]
-            options.show(
-                try await options.call(.PATCH, "reports", report, body: body), saying: "The report is dismissed.")
+            show(try await call(.PATCH, "reports", report, body: body), saying: "The report is dismissed.")
         }
     }
 }

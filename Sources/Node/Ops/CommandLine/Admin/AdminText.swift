@@ -9,7 +9,8 @@ enum AdminText {
         if let truth = value.boolValue { return truth ? "yes" : "no" }
         if key.hasSuffix("_at") { return TextTable.moment(value) }
         if key.hasSuffix("bytes"), let bytes = value.intValue { return size(bytes) }
-        let text = value.stringValue ?? String(decoding: value.encoded(), as: UTF8.self)
+        let words = value.arrayValue?.compactMap(\.stringValue).joined(separator: ", ")
+        let text = value.stringValue ?? (words == "" ? nil : words) ?? String(decoding: value.encoded(), as: UTF8.self)
         return text.unicodeScalars.map { scalar in
             let isUnsafe = scalar.properties.generalCategory == .control || scalar.properties.isBidiControl
             return isUnsafe ? scalar.escaped(asASCII: true) : String(scalar)

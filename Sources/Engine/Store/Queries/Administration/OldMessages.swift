@@ -1,0 +1,63 @@
+import FluxCore
+
+/// The messages below an id that meet each condition that is set. Only their channels' owners may delete them.
+public struct OldMessages: Sendable {
+    /// Counting stops here, so that it answers within seconds.
+    public static let countLimit = 1_000_000
+
+    /// A message in the order of a walk: by channel, then by id.
+    public typealias Place = (channel: ChannelID, message: MessageID)
+
+    public let before: MessageID
+    public var guild: GuildID?
+    public var channel: ChannelID?
+    public var author: UserID?
+    public var includesPinned = false
+    private let database: Database
+
+    public init(before: MessageID, _ database: Database) {
+        self.before = before
+        self.database = database
+    }
+
+    /// The number of messages, and of those in DMs among them.
+    public func count() async throws(StoreError) -> (all: Int, direct: Int) {
+        let row = try await database.run(Statement(Queries.count, parameters)).first
+        return (try row?.integer(0) ?? 0, try row?.integer(1) ?? 0)
+    }
+
+    /// The next messages. A walk that names its last place reads no tombstone twice.
+    public func page(after place: Place?, limit: Int) async throws(StoreError) -> [Place] {
+        let start = place ?? (ChannelID(0), MessageID(0))
+        let rows = try await database.run(
+            Statement(Queries.page, parameters + [.id(start.channel), .id(start.message), .int(limit)]))
+        return try rows.map { row throws(StoreError) in (try row.id(0), try row.id(1)) }
+    }
+
+    private var parameters: [SQLValue] { [.id(before), .id(guild), .id(channel), .id(author), .bool(includesPinned)] }
+
+    enum Queries {
+        private static let types: [SQLType] = [.int8, .int8, .int8, .int8, .bool]
+        private static let channels = """
+            SELECT c.id, c.guild_id FROM channels c LEFT JOIN guilds g ON g.id = c.guild_id
+            WHERE c.deleted_at IS NULL AND g.deleted_at IS NULL AND ($2 IS NULL OR c.guild_id = $2) AND ($3 IS NULL OR c.id = $3)
+            """
+        private static let messages = """
+            SELECT id FROM messages WHERE channel_id = c.id AND id < $1 AND deleted_at IS NULL
+                AND ($4 IS NULL OR author_id = $4) AND ($5 OR pinned_at IS NULL)
+            """
+        static let count = PreparedQuery(
+            "oldMessages.count",
+            """
+            SELECT count(*), count(*) FILTER (WHERE guild_id IS NULL)
+            FROM (SELECT c.guild_id FROM (\(channels)) c, LATERAL (\(messages) LIMIT \(countLimit)) m LIMIT \(countLimit)) found
+            """, types)
+        static let page = PreparedQuery(
+            "oldMessages.page",
+            """
+            SELECT c.id, m.id FROM (\(channels) AND c.id >= $6 ORDER BY c.id) c,
+                LATERAL (\(messages) AND id > CASE c.id WHEN $6 THEN $7 ELSE 0 END ORDER BY id LIMIT $8) m
+            ORDER BY c.id, m.id LIMIT $8
+            """, types + [.int8, .int8, .int4])
+    }
+}

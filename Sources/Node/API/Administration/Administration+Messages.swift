@@ -1,0 +1,68 @@
+import FluxCore
+import FluxRealtime
+import FluxStore
+
+extension Administration {
+    /// The most messages that one request deletes, and that one event names.
+    private static let batch = (request: 500, event: 100)
+
+    func addMessages(_ add: Add) {
+        add(.get, "/messages") { call in
+            let messages = try await oldMessages(call)
+            let count = try await messages.count()
+            return [
+                "count": JSON(count.all), "direct_count": JSON(count.direct),
+                "exact": .bool(count.all < OldMessages.countLimit), "before": JSON(messages.before),
+            ]
+        }
+        add(.delete, "/messages") { call in
+            let page = try await oldMessages(call).page(
+                after: call.query["cursor"].map(Self.place), limit: Self.batch.request)
+            let counts = try await boundedMap(Array(Dictionary(grouping: page, by: \.channel)), width: 4) {
+                try await delete($0.value.map(\.message), in: $0.key)
+            }
+            let last = page.count == Self.batch.request ? page.last : nil
+            return [
+                "deleted": JSON(counts.reduce(0, +)),
+                "cursor": last.map { .string("\($0.channel)-\($0.message)") } ?? .null,
+            ]
+        }
+    }
+
+    private func oldMessages(_ call: Call) async throws -> OldMessages {
+        let query = try call.conditions(
+            "older_than_seconds", "before", "guild_id", "channel_id", "user", "include_pinned", "cursor")
+        guard let before = try [query.snowflake("before"), ageLimit(in: query)].compactMap(\.self).min() else {
+            throw APIError.notAdministrable("Give older_than_seconds or before.")
+        }
+        var messages = OldMessages(before: before, system.database)
+        messages.guild = try query.snowflake("guild_id")
+        messages.channel = try query.snowflake("channel_id")
+        messages.author = try await author(in: query)
+        messages.includesPinned = try query.flag("include_pinned") ?? false
+        return messages
+    }
+
+    private static func place(_ cursor: String) throws(APIError) -> OldMessages.Place {
+        let parts = cursor.split(separator: "-").map { Snowflake(String($0)) }
+        guard parts.count == 2, let channel = parts[0], let message = parts[1] else {
+            throw .form(["cursor"], code: "BASE_TYPE_INVALID", message: "Must be the cursor of the last answer.")
+        }
+        return (channel, message)
+    }
+
+    private func delete(_ messages: [MessageID], in channel: ChannelID) async throws -> Int {
+        var deleted = 0
+        do {
+            for start in stride(from: 0, to: messages.count, by: Self.batch.event) {
+                let ids = Array(messages[start...].prefix(Self.batch.event))
+                let reply = try await services.owners.perform(
+                    ChannelCommand(caller: .nobody, operation: .expungeMany(ids)), on: channel)
+                deleted += try JSON.parse(reply.body).intValue ?? 0
+            }
+        } catch let error as APIError where error.status == 404 {
+            // The channel was deleted meanwhile, and its messages go with it.
+        }
+        return deleted
+    }
+}
