@@ -16,7 +16,7 @@ enum FreePort {
                 defer { next = next + 1 < range.upperBound ? next + 1 : range.lowerBound }
                 return next
             }
-            if isFree(port) { return port }
+            if isFree(port), claim(port) { return port }
         }
         throw HarnessError("no port is free")
     }
@@ -25,6 +25,19 @@ enum FreePort {
         let socket = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
         guard socket >= 0 else { return false }
         defer { close(socket) }
+        return binds(socket, to: port)
+    }
+
+    /// Holds the UDP port of the same number until the process ends. Another test process would find the TCP port free until its
+    /// server has started.
+    private static func claim(_ port: Int) -> Bool {
+        let socket = socket(AF_INET, Int32(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
+        if binds(socket, to: port) { return true }
+        close(socket)
+        return false
+    }
+
+    private static func binds(_ socket: Int32, to port: Int) -> Bool {
         var address = sockaddr_in()
         address.sin_family = sa_family_t(AF_INET)
         address.sin_port = in_port_t(port).bigEndian
