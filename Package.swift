@@ -60,6 +60,10 @@ let package = Package(
         .systemLibrary(name: "CPNG", path: "Sources/CPNG", pkgConfig: "libpng", providers: [.apt(["libpng-dev"])]),
         .systemLibrary(name: "CWebP", path: "Sources/CWebP", pkgConfig: "libwebp", providers: [.apt(["libwebp-dev"])]),
 
+        // SRTP encrypts voice and video.
+        .systemLibrary(
+            name: "CSRTP", path: "Sources/CSRTP", pkgConfig: "libsrtp2", providers: [.apt(["libsrtp2-dev"])]),
+
         // The part of the C library that gives freed memory back; Swift's own module leaves it out.
         .systemLibrary(name: "CMalloc", path: "Sources/CMalloc"),
 
@@ -75,6 +79,10 @@ let package = Package(
             name: "FluxSecurity",
             dependencies: ["FluxCore", "COpenSSL", "CArgon2", nioCore, concurrencyHelpers],
             path: "Sources/Engine/Security", swiftSettings: strict),
+        .target(
+            name: "FluxMedia",
+            dependencies: ["FluxCore", "FluxSecurity", "CSRTP", "CZlib", nioCore, nioPosix, metrics],
+            path: "Sources/Engine/Media", swiftSettings: strict),
         .target(
             name: "FluxCluster",
             dependencies: [
@@ -125,8 +133,7 @@ let package = Package(
             name: "FluxOps",
             dependencies: [
                 "CCrash", "CMalloc", "CPNG", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxRealtime",
-                "FluxGateway",
-                "FluxAPI",
+                "FluxMedia", "FluxGateway", "FluxAPI",
                 hummingbird, lifecycle, nioCore, nioPosix, concurrencyHelpers, collections, logging, metrics,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),

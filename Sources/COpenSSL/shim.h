@@ -162,6 +162,7 @@ static inline void flux_SSL_CTX_set_alpn_protocols(SSL_CTX *context, flux_alpn_p
 // Options that OpenSSL spells with a shift of a 64-bit value, which Swift does not import.
 enum {
     SSL_OP_NO_COMPRESSION_BITS = SSL_OP_NO_COMPRESSION,
+    SSL_OP_NO_QUERY_MTU_BITS = SSL_OP_NO_QUERY_MTU,
     SSL_OP_NO_TICKET_BITS = SSL_OP_NO_TICKET,
     SSL_OP_CIPHER_SERVER_PREFERENCE_BITS = SSL_OP_CIPHER_SERVER_PREFERENCE,
     SSL_OP_NO_RENEGOTIATION_BITS = SSL_OP_NO_RENEGOTIATION,

@@ -1,4 +1,3 @@
-import COpenSSL
 import FluxCore
 
 /// The encryption of a push message (RFC 8291) and the server's proof of identity (RFC 8292).
@@ -24,7 +23,9 @@ public enum WebPush {
         record += repeatElement(0, count: paddingStep - 1 - message.count % paddingStep)
         let recordSizeAndKeyLength: [UInt8] = [0, 0, 0x10, 0, UInt8(own.point.count)]
         let header = salt + recordSizeAndKeyLength + own.point
-        return header + (try seal(record, key: Array(key), nonce: Array(nonce)))
+        let cipher = AuthenticatedCipher(.aes128GCM, key: Array(key))
+        guard let sealed = cipher?.seal(record, nonce: Array(nonce)) else { throw .latest }
+        return header + sealed
     }
 
     /// The value of `Authorization` for the push service at the origin `audience`. It may last 24 hours at most.
@@ -42,21 +43,5 @@ public enum WebPush {
     private static func derive(_ secret: [UInt8], salt: [UInt8], _ label: String, _ context: [UInt8] = []) -> [UInt8] {
         let parts: [[UInt8]] = [Array(label.utf8), [0], context, [1]]
         return HMAC.sha256(key: HMAC.sha256(key: salt, message: secret), message: Array(parts.joined()))
-    }
-
-    /// AES-128-GCM, with the tag at the end.
-    private static func seal(_ text: [UInt8], key: [UInt8], nonce: [UInt8]) throws(PushKeyError) -> [UInt8] {
-        guard let context = EVP_CIPHER_CTX_new() else { throw .latest }
-        defer { EVP_CIPHER_CTX_free(context) }
-        // GCM writes as many bytes as it reads, and none in the final step.
-        var sealed = [UInt8](repeating: 0, count: text.count)
-        var tag = [UInt8](repeating: 0, count: 16)
-        var count: Int32 = 0
-        guard EVP_EncryptInit_ex(context, EVP_aes_128_gcm(), nil, key, nonce) == 1,
-            EVP_EncryptUpdate(context, &sealed, &count, text, Int32(text.count)) == 1,
-            EVP_EncryptFinal_ex(context, &tag, &count) == 1,
-            EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_AEAD_GET_TAG, 16, &tag) == 1
-        else { throw .latest }
-        return sealed + tag
     }
 }

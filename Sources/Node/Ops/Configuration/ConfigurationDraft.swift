@@ -113,6 +113,9 @@ struct ConfigurationDraft {
             "auth.oidc.client_secret", given: signIn.clientSecret, file: signIn.clientSecretFile)
         configuration.signIn.mailPassword = secret(
             "mail.password", given: signIn.mailPassword, file: signIn.mailPasswordFile)
+        let voice = configuration.voice
+        configuration.voice.turnSecret = secret(
+            "voice.turn_secret", given: voice.turnSecret, file: voice.turnSecretFile)
     }
 
     /// The secret of a key, or the content of the file that its `_file` twin names. Where both are set, the source
@@ -169,7 +172,7 @@ struct ConfigurationDraft {
             report(.init(place: places["cluster_advertise"] ?? .preset, message: "cluster_advertise: needs a port"))
         }
         checkStorage()
-        for (key, message) in configuration.signIn.problems {
+        for (key, message) in configuration.signIn.problems + configuration.voice.problems {
             report(.init(place: places[key] ?? .preset, message: message))
         }
     }

@@ -23,6 +23,7 @@ public enum ConfigurationSchema {
             name: "tls", summary: "TLS on the client port: both files or none. SIGHUP reads them again.", keys: tls),
         Section(name: "storage", summary: "Where uploaded files are kept.", keys: storage),
         Section(name: "web", summary: "The web client, which is served at the root of the client port.", keys: web),
+        Section(name: "voice", summary: "Voice, camera and screen share.", keys: voice),
         Section(name: "limits", summary: "Bounds on what one client or one node may use.", keys: limits),
         Section(
             name: "rate_limits",

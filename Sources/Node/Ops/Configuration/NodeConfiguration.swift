@@ -45,6 +45,8 @@ public struct NodeConfiguration: Sendable, Equatable {
     public var authentication = Authentication()
     /// The OpenID provider and the mail server.
     public var signIn = SignInSettings()
+    /// The media port.
+    public var voice = VoiceSettings()
     /// Log output.
     public var logging = LogSettings()
 

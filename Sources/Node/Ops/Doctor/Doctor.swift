@@ -20,6 +20,10 @@ struct Doctor {
         if let card = installation.card, let identity {
             findings += await AddressCheck(origin: card.url, cluster: identity.cluster, configuration: configuration)
                 .run()
+            findings += await VoiceCheck(
+                settings: configuration.voice, origin: card.url, addresses: card.voice,
+                password: identity.mediaProbePassword
+            ).run()
         }
         return findings
     }
@@ -77,7 +81,7 @@ struct Doctor {
 
     private func adminPort() -> [Finding] {
         let address = configuration.adminListen
-        guard address.host != "localhost", ClientAddress(address.host)?.isLoopback != true else { return [] }
+        guard !Endpoint.isLoopback(address.host) else { return [] }
         return [
             Finding(
                 "admin port", .warning, "\(address) asks for no password",
@@ -166,14 +170,19 @@ struct Doctor {
             return Finding(
                 "peer", .warning, "\(node.name) does not run", remedy: "Start it, or: flux node remove \(node.name)")
         }
-        let channel = try? await ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup).connectTimeout(
-            .seconds(3)
-        )
-        .connect(host: address.host, port: address.port).get()
-        try? await channel?.close()
+        let isOpen = await address.acceptsConnections()
         return Finding(
-            "peer", channel == nil ? .problem : .ok,
-            "\(node.name) \(channel == nil ? "cannot be" : "is") reached at \(address)",
+            "peer", isOpen ? .ok : .problem,
+            "\(node.name) \(isOpen ? "is" : "cannot be") reached at \(address)",
             remedy: "Open that port between the nodes, or correct its cluster_listen and cluster_advertise.")
+    }
+}
+
+extension Endpoint {
+    func acceptsConnections() async -> Bool {
+        let bootstrap = ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup).connectTimeout(.seconds(3))
+        let channel = try? await bootstrap.connect(host: host, port: port).get()
+        try? await channel?.close()
+        return channel != nil
     }
 }

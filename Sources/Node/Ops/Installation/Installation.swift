@@ -23,12 +23,14 @@ struct Installation {
     var dataDirectory: String { URL(fileURLWithPath: configuration.dataDirectory).path }
 
     /// The running node's process and addresses (`NodeCard`); nil if no node serves.
-    var card: (process: pid_t, url: String, admin: String)? {
+    var card: (process: pid_t, url: String, admin: String, voice: [Endpoint])? {
         guard let text = try? TextFile.read(dataDirectory + "/node.json"), let card = try? JSON.parse(Array(text.utf8)),
             let process = card["pid"]?.intValue.flatMap(pid_t.init(exactly:)), SystemProgram.isRunning(process),
             let url = card["url"]?.stringValue, let admin = card["admin"]?.stringValue
         else { return nil }
-        return (process, url, admin)
+        return (
+            process, url, admin, card["voice"]?.arrayValue?.compactMap { $0.stringValue.flatMap(Endpoint.init) } ?? []
+        )
     }
 
     /// Nil before the node's first start.

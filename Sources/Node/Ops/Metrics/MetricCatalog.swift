@@ -79,6 +79,21 @@ public enum MetricCatalog {
         MetricDefinition("flux_loop_hops_total", .counter, "Batches in which that work crossed."),
         MetricDefinition("flux_loop_refusals_total", .counter, "Work refused because too much waited for a loop."),
         eventLoopLag,
+        MetricDefinition("flux_voice_rooms", .gauge, "Voice channels and calls whose media are on this node."),
+        MetricDefinition("flux_voice_participants", .gauge, "People and bots in them."),
+        MetricDefinition("flux_voice_streams", .gauge, "Streams of sound and video, by direction."),
+        MetricDefinition("flux_voice_bytes_total", .counter, "Bytes on the media port, by direction."),
+        MetricDefinition(
+            "flux_voice_dropped_packets_total", .counter, "Media packets dropped: unproven, limit or socket."),
+        MetricDefinition("flux_voice_retransmissions_total", .counter, "Video packets sent again."),
+        MetricDefinition("flux_voice_key_frame_requests_total", .counter, "Key frames asked of senders."),
+        MetricDefinition(
+            "flux_voice_loss_ratio", .histogram, "Share of packets lost in each report, by direction.",
+            buckets: [0, 0.01, 0.03, 0.05, 0.1, 0.2, 0.5]),
+        MetricDefinition("flux_voice_round_trip_seconds", .histogram, "Round trips to browsers."),
+        MetricDefinition(
+            "flux_voice_forwarding_seconds", .histogram, "From reading a media packet to sending its last copy.",
+            buckets: [0.00005, 0.0001, 0.0002, 0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05]),
     ]
 
     /// Metrics of the engine, which keeps its own counts; read at a scrape.

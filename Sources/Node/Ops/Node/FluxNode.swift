@@ -189,7 +189,9 @@ public final class FluxNode: Sendable {
             let edge = try NodeEdge(
                 self.configuration, engine: engine, store: store, directory: place.directory, listen: listen,
                 readiness: self.readiness, group: place.group, logger: self.logger)
-            let card = NodeCard(name: name, url: engine.address.origin, listen: listen, admin: place.admin)
+            let card = NodeCard(
+                name: name, url: engine.address.origin, listen: listen, admin: place.admin,
+                voice: engine.media?.endpoints ?? [])
             try await self.serve(edge, engine, store, card, in: place.directory)
         }
         cluster.withLockedValue { $0?.part = nil }

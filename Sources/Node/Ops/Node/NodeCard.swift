@@ -12,6 +12,8 @@ struct NodeCard: Sendable {
     let url: String
     let listen: Endpoint
     let admin: Endpoint
+    /// The addresses that voice clients are told.
+    let voice: [Endpoint]
 
     func write(in directory: DataDirectory) throws(CommandFailure) {
         var writer = JSONWriter()
@@ -26,6 +28,10 @@ struct NodeCard: Sendable {
         writer.string(listen.description)
         writer.key("admin")
         writer.string(admin.description)
+        writer.key("voice")
+        writer.beginArray()
+        for address in voice { writer.string(address.description) }
+        writer.endArray()
         writer.endObject()
         let path = directory.file(Self.fileName)
         do {

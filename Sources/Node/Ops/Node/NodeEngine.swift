@@ -1,5 +1,6 @@
 import FluxCluster
 import FluxCore
+import FluxMedia
 import FluxRealtime
 import FluxStore
 import Logging
@@ -16,6 +17,8 @@ struct NodeEngine: Sendable {
     let cluster: ClusterNode
     /// How clients reach the node; links and the gateway's address carry it.
     let address: PublicAddress
+    /// Nil if voice is off.
+    let media: MediaServer?
 
     /// Starts the actors and opens the cluster port. Nothing connects to them yet, and no slot is owned before `takePart`.
     /// - Parameter events: hears what the node has to know of its part in the cluster; ids are seen to here.
@@ -38,13 +41,16 @@ struct NodeEngine: Sendable {
         let system = ClusterActorSystem(
             identity: identity, mesh: mesh, transport: transport,
             limits: CallLimits(idleTime: TimeAmount(configuration.limits.passivation)))
+        let media = try await MediaServer.open(configuration, identity: store.identity, logger: logger)
+        var settings = RealtimeSettings(
+            mediaBase: address.origin, gatewayURL: address.gatewayURL,
+            rules: { [shared = store.settings] in shared.current(\.chat) })
+        settings.media = media
         let realtime = try Realtime(
             on: Realtime.Foundations(
                 system: system, mesh: mesh, database: store.database, identifiers: identifiers, logger: logger),
             limits: sessionLimits(configuration.limits),
-            settings: RealtimeSettings(
-                mediaBase: address.origin, gatewayURL: address.gatewayURL,
-                rules: { [shared = store.settings] in shared.current(\.chat) }),
+            settings: settings,
             makeLanes: { onOutcomes in
                 try LanePool(
                     configuration: store.configuration, identity: registration.identity,
@@ -58,7 +64,7 @@ struct NodeEngine: Sendable {
         foundations.events.reserved = { identifiers.raiseHighWater(to: $0) }
         let engine = NodeEngine(
             system: system, identifiers: identifiers, realtime: realtime, transport: transport,
-            cluster: ClusterNode(foundations), address: address)
+            cluster: ClusterNode(foundations), address: address, media: media)
         try await realtime.start()
         do {
             try await transport.start()
@@ -74,6 +80,7 @@ struct NodeEngine: Sendable {
         await realtime.stop()
         await cluster.leave()
         await transport.stop()
+        await media?.stop()
     }
 
     private static func sessionLimits(_ limits: NodeConfiguration.Limits) -> SessionLimits {

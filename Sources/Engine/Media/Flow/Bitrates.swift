@@ -1,0 +1,31 @@
+/// A stream's bits a second, smoothed over about two seconds, so that a key frame does not change a choice of layers.
+struct BitrateMeter {
+    private(set) var bitrate = 0
+    private var bits = 0
+    private var start: Microseconds?
+
+    mutating func add(bytes: Int, at now: Microseconds) {
+        let span = now - (start ?? now)
+        bits += 8 * bytes
+        if start == nil { start = now }
+        guard span >= 500_000 else { return }
+        let latest = bits * 1_000_000 / span
+        bitrate = bitrate == 0 ? latest : (3 * bitrate + latest) / 4
+        (bits, start) = (0, now)
+    }
+}
+
+/// Lets a bit rate pass, and one second's worth at once.
+struct BitrateLimit {
+    private let bitrate: Int
+    private var busyUntil: Microseconds = 0
+
+    init(_ bitrate: Int) { self.bitrate = bitrate }
+
+    mutating func admits(bytes: Int, at now: Microseconds) -> Bool {
+        guard busyUntil < now + 1_000_000 else { return false }
+        // A tiny packet is as much work as a usual one.
+        busyUntil = max(busyUntil, now) + max(bytes, 300) * 8_000_000 / bitrate
+        return true
+    }
+}

@@ -1,0 +1,25 @@
+/// A moment on a steady clock, or a span of time.
+typealias Microseconds = Int
+
+/// The bounds on one participant's media. The owners of channels bound the number of participants.
+enum MediaLimits {
+    static let datagramBytes = 1_500
+    static let offerBytes = 256 << 10
+    static let sections = 192
+    /// Sizes of one video.
+    static let layers = 3
+    /// Bits a second of everything that one participant sends.
+    static let bitrate = 8_000_000
+    /// Bits a second of one sound: twice the most that Opus makes, for its redundant copy.
+    static let soundBitrate = 1_100_000
+    /// Addresses from which one browser may send.
+    static let paths = 64
+    /// SSRCs under which one browser may send. libsrtp2 keeps state for each.
+    static let senders = 512
+    /// Microphones that a room hears at once. Beyond that, the loudest are chosen.
+    static let voices = 12
+    /// A browser that sends nothing for this long has withdrawn its consent (RFC 7675).
+    static let silence: Microseconds = 30_000_000
+    /// TCP connections that have not shown a password yet.
+    static let strangers = 512
+}

@@ -1,0 +1,151 @@
+import FluxCore
+import NIOCore
+
+/// A participant's WebRTC connection: its subscriptions, and the choice of what its line can carry.
+final class BrowserPeer {
+    let participant: Participant
+    let connection: SecureConnection
+    let turn: MediaTurn
+    var bandwidth = BandwidthEstimator()
+    /// The heights at which videos are shown, by section.
+    var heights: [String: Int] = [:]
+    /// Sound is sent with redundancy until the first reports are in, and for a while after each report of a loss.
+    private(set) var repeatsSoundUntil: Microseconds
+    private let uplink: Uplink
+    private var ssrcs: [String: UInt32] = [:]
+    private var outlets: [UInt32: Outlet] = [:]
+    private var videos: [(mid: String, outlet: Outlet)] = []
+    private var nextSSRC: UInt32 = 0x1000
+    private var answers = 0
+    /// The sum of the losses that the browser has reported in this second.
+    private var reported = (loss: 0.0, count: 0)
+    private var lastReported: Microseconds = 0
+    private var nextChoice: Microseconds = 0
+    private var nextReport: Microseconds = 0
+
+    init(_ participant: Participant, over connection: SecureConnection) {
+        (self.participant, self.connection, turn) = (participant, connection, participant.turn)
+        uplink = Uplink(from: participant, over: connection)
+        repeatsSoundUntil = turn.now + 10_000_000
+    }
+
+    // MARK: Negotiating
+
+    func answer(_ offer: Offer, tracks: [String: Track], addresses: [SocketAddress]) -> Answer {
+        arrange(offer.sections, tracks: tracks)
+        answers += 1
+        return Answer(
+            offer: offer, tracks: tracks, ssrcs: ssrcs, credentials: connection.own, addresses: addresses,
+            bitrate: participant.grant.bitrate, version: answers)
+    }
+
+    func close() { arrange([], tracks: [:]) }
+
+    private func arrange(_ sections: [Offer.Section], tracks: [String: Track]) {
+        uplink.arrange(sections, tracks: tracks)
+        for (mid, ssrc) in ssrcs where tracks[mid] != outlets[ssrc]?.feed.track {
+            outlets.removeValue(forKey: ssrc).map(participant.room.unsubscribe)
+            ssrcs[mid] = nil
+            connection.forget(ssrc)
+            connection.forget(ssrc + 1)
+        }
+        // An SSRC is never used twice under one key. A connection that has used up two billion gets no more.
+        for section in sections where ssrcs[section.mid] == nil && nextSSRC < .max - 2 {
+            guard let track = tracks[section.mid], let user = track.user else { continue }
+            let feed = participant.room.feed(track.source, of: user)
+            let outlet = Outlet(of: feed, to: self, section: section, ssrc: nextSSRC)
+            feed.outlets.append(outlet)
+            (ssrcs[section.mid], outlets[outlet.ssrc]) = (outlet.ssrc, outlet)
+            nextSSRC += 2
+        }
+        videos = sections.filter(\.isVideo).compactMap { section in
+            ssrcs[section.mid].flatMap { outlets[$0] }.map { (section.mid, $0) }
+        }
+    }
+
+    // MARK: Receiving
+
+    /// Takes SRTP or SRTCP. False if it is not authentic.
+    func take(_ datagram: ByteBuffer, on path: Path) -> Bool {
+        let type: UInt8 = datagram.getInteger(at: datagram.readerIndex + 1) ?? 0
+        let isControl = (192...223).contains(type)
+        guard let plain = connection.open(datagram, isControl: isControl, on: path) else { return false }
+        guard participant.admits(bytes: datagram.readableBytes) else { return true }
+        if isControl {
+            for packet in RTCPPacket.all(in: plain) { take(packet) }
+        } else if let packet = RTPPacket(plain) {
+            uplink.take(packet)
+        }
+        return true
+    }
+
+    private func take(_ packet: RTCPPacket) {
+        switch packet {
+        case .senderReport(let ssrc, let time, let timestamp, _, _):
+            uplink.takeSenderReport(of: ssrc, time: time, timestamp: timestamp)
+        case .receiverReport(let block): if outlets[block.ssrc]?.current != nil { take(block) }
+        case .missing(let ssrc, let sequences):
+            guard let outlet = outlets[ssrc] else { return }
+            for sequence in sequences { outlet.resend(sequence) }
+        case .keyFrameRequest(let ssrc): outlets[ssrc]?.chosen?.wantsKeyFrame = true
+        case .arrivals(let feedback): bandwidth.take(feedback)
+        }
+    }
+
+    private func take(_ block: ReportBlock) {
+        // The report also counts the packets that never reached the server.
+        let lostBefore = outlets[block.ssrc]?.current?.reception.unmendedLoss ?? 0
+        reported.loss += max(0, Double(block.fractionLost) / 256 - lostBefore)
+        reported.count += 1
+        if block.fractionLost > 1 { repeatsSoundUntil = turn.now + 30_000_000 }
+        let span = UInt32(truncatingIfNeeded: turn.ntpTime >> 16) &- block.lastReport &- block.sinceLastReport
+        if block.lastReport != 0, span < 10 << 16 { participant.line.roundTrip = Int(span) * 1_000_000 / 65_536 }
+    }
+
+    // MARK: Time
+
+    func tick() throws(MediaRefusal) {
+        try connection.tick()
+        guard connection.isOpen else { return }
+        let now = turn.now
+        if let video = videos.first {
+            if now >= nextChoice { chooseLayers() }
+            video.outlet.pad(bytes: bandwidth.padding(at: now))
+        }
+        connection.send(uplink.feedback(at: now))
+        if now >= nextReport { report() }
+    }
+
+    private func chooseLayers() {
+        nextChoice = turn.now + 240_000
+        let offered = videos.map(\.outlet.feed.liveLayers)
+        let wishes = zip(videos, offered).map { video, layers in
+            LayerChoice.Video(
+                layers: layers.map { ($0.height, $0.meter.bitrate) }, shownHeight: heights[video.mid] ?? 0x3FFF,
+                current: layers.firstIndex { $0 === video.outlet.chosen })
+        }
+        let choice = LayerChoice(wishes, bandwidth: bandwidth.estimate)
+        for index in videos.indices { videos[index].outlet.choose(choice.layers[index].map { offered[index][$0] }) }
+        participant.line.isStarved = choice.isStarved
+        bandwidth.review(wanted: choice.wanted, at: turn.now)
+    }
+
+    private func report() {
+        nextReport = turn.now + 1_000_000
+        connection.send(outlets.values.compactMap(\.report) + uplink.reports(at: turn.now))
+        if reported.count > 0 {
+            let loss = reported.loss / Double(reported.count)
+            (reported, lastReported) = ((0, 0), turn.now)
+            participant.line.note(downwardLoss: loss)
+            bandwidth.take(reportedLoss: loss, at: turn.now)
+            turn.metrics.downwardLoss.record(loss)
+            if let roundTrip = participant.line.roundTrip { turn.metrics.roundTrip.recordMicroseconds(roundTrip) }
+        } else if turn.now - lastReported > 10_000_000 {
+            // A browser that receives nothing reports nothing, and an old mark must not stay for ever.
+            participant.line.note(downwardLoss: 0)
+            participant.line.roundTrip = nil
+        }
+        if videos.isEmpty { participant.line.isStarved = false }
+        participant.reviewMark()
+    }
+}

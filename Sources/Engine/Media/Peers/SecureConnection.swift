@@ -1,0 +1,110 @@
+import FluxSecurity
+import NIOCore
+
+/// The ICE-lite, DTLS and SRTP of one browser.
+///
+/// Media go only to an address that has shown that it receives there. The password is not enough, because a participant can forge a
+/// sender's address. The first address proves itself by the handshake, and a later one by answering a check.
+final class SecureConnection {
+    let own: Credentials
+    let remote: Credentials
+    /// The paths on which the password was shown.
+    var paths: [Path] = []
+    private let turn: MediaTurn
+    private var handshake: DTLSConnection?
+    private var inbound: SRTPSession?
+    private var outbound: SRTPSession?
+    private var path: Path?
+    private var check: (path: Path, transaction: [UInt8], at: Microseconds)?
+    private var senders: Set<UInt32> = []
+    private var lastHeard: Microseconds
+
+    init(with remote: Credentials, context: DTLSContext, turn: MediaTurn) throws(MediaRefusal) {
+        guard let handshake = DTLSConnection(context, peerFingerprint: remote.fingerprint) else { throw .noCipher }
+        own = Credentials(
+            username: Hexadecimal.encode(SecureRandom.bytes(8)), password: Hexadecimal.encode(SecureRandom.bytes(16)),
+            fingerprint: context.fingerprint)
+        (self.remote, self.turn, self.handshake, lastHeard) = (remote, turn, handshake, turn.now)
+    }
+
+    var isOpen: Bool { outbound != nil }
+
+    /// Answers a request whose signature was checked.
+    func answer(_ request: STUNMessage, on path: Path) {
+        turn.send(request.success(for: path.remote, password: own.password), on: path)
+        if path == self.path || request.nominates { hear(on: path) }
+    }
+
+    func take(success: STUNMessage, on path: Path) {
+        guard path == check?.path, success.transaction == check?.transaction, success.isSigned(with: remote.password)
+        else { return }
+        (self.path, check, lastHeard) = (path, nil, turn.now)
+    }
+
+    func take(handshake datagram: ByteBuffer, on path: Path) throws(MediaRefusal) {
+        self.path = self.path ?? path
+        let keys: SRTPKeys?
+        do {
+            keys = try handshake?.receive(Array(buffer: datagram))
+        } catch {
+            throw MediaRefusal(code: 4004, reason: "DTLS failed, or the certificate is not the offer's.")
+        }
+        sendFlight()
+        guard let keys else { return }
+        inbound = SRTPSession(key: keys.client, usesGCM: keys.usesGCM, isInbound: true)
+        outbound = SRTPSession(key: keys.server, usesGCM: keys.usesGCM, isInbound: false)
+        guard inbound != nil, outbound != nil else { throw .noCipher }
+    }
+
+    func open(_ datagram: ByteBuffer, isControl: Bool, on path: Path) -> ByteBuffer? {
+        guard let ssrc: UInt32 = datagram.getInteger(at: datagram.readerIndex + (isControl ? 4 : 8)),
+            senders.count < MediaLimits.senders || senders.contains(ssrc),
+            let packet = inbound?.unprotect(datagram, isControl: isControl)
+        else { return nil }
+        senders.insert(ssrc)
+        // The browser has its keys, so it needs no flight again, and the handshake's buffers can go.
+        handshake = nil
+        hear(on: path)
+        return packet
+    }
+
+    func send(_ packet: inout ByteBuffer, isControl: Bool) {
+        if let path, outbound?.protect(&packet, isControl: isControl) == true { turn.send(packet, on: path) }
+    }
+
+    func send(_ packets: [RTCPPacket]) {
+        var rest = packets[...]
+        while !rest.isEmpty {
+            var datagram = ByteBuffer()
+            // The largest packet has 940 bytes, and the whole must fit every path.
+            while datagram.writerIndex < 256, let packet = rest.popFirst() { packet.write(to: &datagram) }
+            send(&datagram, isControl: true)
+        }
+    }
+
+    func forget(_ ssrc: UInt32) { outbound?.forget(ssrc) }
+
+    func tick() throws(MediaRefusal) {
+        guard turn.now - lastHeard < MediaLimits.silence else { throw .silent }
+        if !isOpen { sendFlight() }
+    }
+
+    private func sendFlight() {
+        if let path, let flight = handshake?.nextDatagram() { turn.send(ByteBuffer(bytes: flight), on: path) }
+    }
+
+    /// The browser uses this path. If media go elsewhere, it is checked, so that they can follow.
+    private func hear(on path: Path) {
+        guard let current = self.path, path != current else {
+            lastHeard = turn.now
+            return
+        }
+        if let check, turn.now - check.at < 200_000 { return }
+        // A repeated check keeps its name, because the first answer may take longer than the pause.
+        let transaction = check.flatMap { $0.path == path ? $0.transaction : nil } ?? SecureRandom.bytes(12)
+        check = (path, transaction, turn.now)
+        let username = "\(remote.username):\(own.username)"
+        turn.send(
+            STUNMessage.request(transaction: transaction, username: username, password: remote.password), on: path)
+    }
+}

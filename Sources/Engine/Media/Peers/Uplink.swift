@@ -1,0 +1,113 @@
+import NIOCore
+
+/// Everything that one browser sends. It sorts packets into inlets, and gives the feedback that the browser steers by.
+final class Uplink {
+    /// An inlet, with the numbers that its section gave to things.
+    private struct Route {
+        var inlet: Inlet
+        var codecType: UInt8
+        var repairType: UInt8?
+        var levelID: UInt8?
+    }
+
+    private let sender: Participant
+    private let connection: SecureConnection
+    private var sources: [String: (section: Offer.Section, feed: Feed)] = [:]
+    /// The section and layer of each SSRC. Browsers name them only in their first packets, so they outlast a pause of the section.
+    private var names: [UInt32: (mid: String, layer: Int)] = [:]
+    private var routes: [UInt32: Route] = [:]
+    private var arrivals = ArrivalLog()
+    private var transportSequenceID: UInt8?
+
+    init(from sender: Participant, over connection: SecureConnection) {
+        (self.sender, self.connection) = (sender, connection)
+    }
+
+    /// Starts and ends sources, so that they are the ones that `tracks` lists as the sender's own.
+    func arrange(_ sections: [Offer.Section], tracks: [String: Track]) {
+        routes = [:]
+        for (mid, source) in sources where tracks[mid] != Track(source: source.feed.track.source) {
+            sender.room.stopSending(source.feed)
+            sources[mid] = nil
+        }
+        for section in sections {
+            guard let track = tracks[section.mid], track.user == nil else { continue }
+            let feed = sender.room.feed(track.source, of: sender.user)
+            while feed.layers.count < max(1, section.layers.count) {
+                feed.layers.append(Inlet(from: sender, into: feed))
+            }
+            sources[section.mid] = (section, feed)
+        }
+        transportSequenceID = sections.lazy.compactMap { $0.extensions[.transportSequence] }.first
+    }
+
+    func take(_ packet: RTPPacket) {
+        let (header, now) = (packet.header, sender.turn.now)
+        if let sequence: UInt16 = packet.value(ofExtension: transportSequenceID)?.peekInteger() {
+            arrivals.note(sequence, of: header.ssrc, at: now)
+        }
+        guard let route = routes[header.ssrc] ?? findRoute(of: packet) else { return }
+        let isRepair = header.payloadType == route.repairType
+        guard isRepair || header.payloadType == route.codecType else { return }
+        if route.inlet.feed.track.source.isVideo {
+            route.inlet.takeVideo(packet, isRepair: isRepair)
+            connection.send(route.inlet.requests(at: now))
+        } else {
+            route.inlet.takeSound(
+                packet, isRedundant: isRepair, level: packet.value(ofExtension: route.levelID)?.peekInteger())
+        }
+    }
+
+    func takeSenderReport(of ssrc: UInt32, time: UInt64, timestamp: UInt32) {
+        guard let inlet = routes[ssrc]?.inlet, inlet.ssrc == ssrc else { return }
+        inlet.senderReport = (time, timestamp, sender.turn.now)
+    }
+
+    func feedback(at now: Microseconds) -> [RTCPPacket] {
+        var packets: [RTCPPacket] = arrivals.feedback().map { [.arrivals($0)] } ?? []
+        for source in sources.values {
+            for inlet in source.feed.layers { packets += inlet.requests(at: now) }
+        }
+        return packets
+    }
+
+    func reports(at now: Microseconds) -> [RTCPPacket] {
+        let reports = sources.values.flatMap(\.feed.layers).compactMap { $0.report(at: now) }
+        if reports.isEmpty { sender.line.note(upwardLoss: 0) }
+        return reports
+    }
+
+    private func findRoute(of packet: RTPPacket) -> Route? {
+        let ssrc = packet.header.ssrc
+        guard let name = name(in: packet) ?? names[ssrc], let (section, feed) = sources[name.mid],
+            name.layer < feed.layers.count
+        else { return nil }
+        names[ssrc] = name
+        if !section.isVideo || packet.header.payloadType == section.codecType {
+            if let former = feed.layers[name.layer].ssrc, former != ssrc {
+                // A new SSRC has new numbers, so receivers must switch to it as to another layer.
+                feed.layers[name.layer] = Inlet(from: sender, into: feed)
+                (names[former], routes) = (nil, [:])
+            }
+            feed.layers[name.layer].ssrc = ssrc
+        }
+        routes[ssrc] = Route(
+            inlet: feed.layers[name.layer], codecType: section.codecType, repairType: section.repairType,
+            levelID: section.extensions[.audioLevel])
+        return routes[ssrc]
+    }
+
+    private func name(in packet: RTPPacket) -> (mid: String, layer: Int)? {
+        // Chromium probes its line under SSRC 0, with the names of any stream.
+        guard packet.header.ssrc != 0 else { return nil }
+        for (section, _) in sources.values {
+            func text(_ name: HeaderExtension) -> String? {
+                packet.value(ofExtension: section.extensions[name]).map { String(buffer: $0) }
+            }
+            guard text(.mid) == section.mid || section.ssrcs.contains(packet.header.ssrc) else { continue }
+            if section.layers.isEmpty { return (section.mid, 0) }
+            return (text(.layer) ?? text(.repairedLayer)).flatMap(section.layers.firstIndex).map { (section.mid, $0) }
+        }
+        return nil
+    }
+}

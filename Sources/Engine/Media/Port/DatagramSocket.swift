@@ -1,0 +1,45 @@
+import NIOCore
+
+#if canImport(Glibc)
+    import Glibc
+#else
+    import Darwin
+#endif
+
+/// A bound UDP socket that sends at once or not at all.
+///
+/// NIO only reads from it. NIO's writes would queue sound that is useless when late, and close the socket of all participants when
+/// one address cannot be reached.
+final class DatagramSocket: Sendable {
+    private let descriptor: CInt
+
+    init(boundTo address: SocketAddress) throws {
+        #if canImport(Glibc)
+            descriptor = socket(address.protocol.rawValue, CInt(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
+        #else
+            descriptor = socket(address.protocol.rawValue, SOCK_DGRAM, 0)
+        #endif
+        // NIO passes an address with its own length, and the system copies it.
+        guard descriptor >= 0, address.withSockAddr({ bind(descriptor, $0, socklen_t($1)) }) == 0 else {
+            throw IOError(errnoCode: errno, reason: "bind")
+        }
+    }
+
+    deinit { if descriptor >= 0 { close(descriptor) } }
+
+    /// A second descriptor, which its taker closes.
+    func duplicate() throws -> CInt {
+        let copy = fcntl(descriptor, F_DUPFD_CLOEXEC, 0)
+        guard copy >= 0 else { throw IOError(errnoCode: errno, reason: "dup") }
+        return copy
+    }
+
+    func send(_ datagram: ByteBuffer, to address: SocketAddress) -> Bool {
+        // Both pointers come with their lengths, and are only read during the call.
+        datagram.withUnsafeReadableBytes { bytes in
+            address.withSockAddr {
+                sendto(descriptor, bytes.baseAddress, bytes.count, CInt(MSG_DONTWAIT), $0, socklen_t($1))
+            }
+        } >= 0
+    }
+}

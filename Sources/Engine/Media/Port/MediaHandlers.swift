@@ -1,0 +1,80 @@
+import NIOCore
+
+/// Passes one UDP socket's datagrams to the port.
+final class DatagramHandler: ChannelInboundHandler {
+    typealias InboundIn = AddressedEnvelope<ByteBuffer>
+
+    private let port: MediaPort
+    private let socket: Int
+
+    init(port: MediaPort, socket: Int) { (self.port, self.socket) = (port, socket) }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        let envelope = Self.unwrapInboundIn(data)
+        port.take(envelope.data, on: Path(socket: socket, remote: envelope.remoteAddress))
+    }
+}
+
+/// Datagrams over TCP, each behind its length (RFC 4571).
+struct StreamFraming: ByteToMessageDecoder {
+    typealias InboundOut = ByteBuffer
+
+    static func frame(_ datagram: ByteBuffer) -> ByteBuffer {
+        var frame = ByteBufferAllocator().buffer(capacity: datagram.readableBytes + 2)
+        frame.writeInteger(UInt16(clamping: datagram.readableBytes))
+        frame.writeImmutableBuffer(datagram)
+        return frame
+    }
+
+    func decode(context: ChannelHandlerContext, buffer: inout ByteBuffer) throws -> DecodingState {
+        guard let length: UInt16 = buffer.peekInteger() else { return .needMoreData }
+        guard length <= MediaLimits.datagramBytes else { throw ByteToMessageDecoderError.PayloadTooLargeError() }
+        guard let datagram = buffer.readLengthPrefixedSlice(as: UInt16.self) else { return .needMoreData }
+        context.fireChannelRead(Self.wrapInboundOut(datagram))
+        return .continue
+    }
+}
+
+/// Passes one TCP connection's datagrams to the port. The connection lasts as long as it belongs to a browser.
+final class StreamHandler: ChannelInboundHandler {
+    typealias InboundIn = ByteBuffer
+
+    private let port: MediaPort
+    private var path: Path?
+    private var isStranger = true
+    private var review: Scheduled<Void>?
+
+    init(port: MediaPort) { self.port = port }
+
+    func channelActive(context: ChannelHandlerContext) {
+        path = context.remoteAddress.map { port.open(context.channel, from: $0) }
+        scheduleReview(of: context.channel)
+    }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        guard let path else { return }
+        port.take(Self.unwrapInboundIn(data), on: path)
+        guard isStranger else { return }
+        isStranger = false
+        port.strangers.removeAll { $0 === context.channel }
+        if !port.knows(path) { context.close(promise: nil) }
+    }
+
+    func channelInactive(context: ChannelHandlerContext) {
+        path.map(port.close)
+        path = nil
+        review?.cancel()
+    }
+
+    func errorCaught(context: ChannelHandlerContext, error: any Error) { context.close(promise: nil) }
+
+    private func scheduleReview(of channel: any Channel) {
+        review = channel.eventLoop.assumeIsolated().scheduleTask(in: .seconds(5)) {
+            if self.path.map(self.port.knows) == true {
+                self.scheduleReview(of: channel)
+            } else {
+                channel.close(promise: nil)
+            }
+        }
+    }
+}

@@ -1,0 +1,132 @@
+import FluxCore
+import NIOCore
+
+/// One RTP stream from a participant. It drops repeats and forbidden packets, and passes the rest to its feed's outlets.
+final class Inlet {
+    let sender: Participant
+    let feed: Feed
+    let clockRate: Int
+    var reception: Reception
+    /// Known from the first packet.
+    var ssrc: UInt32?
+    /// Louder microphones have taken the room's places.
+    var isDrowned = false
+    /// A receiver needs a key frame.
+    var wantsKeyFrame = false
+    var senderReport: (time: UInt64, timestamp: UInt32, at: Microseconds)?
+    private(set) var newest: (timestamp: UInt32, at: Microseconds)?
+    private(set) var height = 0
+    private(set) var meter = BitrateMeter()
+    private var nextKeyFrameRequest: Microseconds = 0
+    private var soundLimit = BitrateLimit(MediaLimits.soundBitrate)
+    private var peak = (level: 0, at: 0)
+    /// The last frames of sound, for receivers that get them again.
+    private var earlier: [AudioFrame] = []
+    /// Frames that were held back on purpose. Receivers must not take them for lost.
+    private var withheld = 0
+
+    init(from sender: Participant, into feed: Feed) {
+        (self.sender, self.feed) = (sender, feed)
+        clockRate = feed.track.source.isVideo ? 90_000 : 48_000
+        reception = Reception(clockRate: clockRate)
+    }
+
+    var isAllowed: Bool { feed.track.source.isAllowed(by: sender.grant) }
+
+    // MARK: Sound
+
+    /// In decibels above silence. It fades slowly, and a voice that is heard has a lead, so that places do not change between words.
+    func loudness(at now: Microseconds) -> Int { fadedPeak(at: now) + (isDrowned ? 0 : 3) }
+
+    private func fadedPeak(at now: Microseconds) -> Int { max(0, peak.level - (now - peak.at) / 100_000) }
+
+    /// - Parameters:
+    ///   - isRedundant: the payload is RED.
+    ///   - level: decibels below full scale (RFC 6464). A sender that does not say counts as speaking.
+    func takeSound(_ packet: RTPPacket, isRedundant: Bool, level: UInt8?) {
+        let (now, header) = (sender.turn.now, packet.header)
+        guard soundLimit.admits(bytes: packet.payload.readableBytes, at: now) else {
+            return sender.refuse(bitrateOver: MediaLimits.soundBitrate)
+        }
+        let loudness = 127 - Int((level ?? 25) & 0x7F)
+        if loudness > fadedPeak(at: now) { peak = (loudness, now) }
+        newest = (header.timestamp, now)
+        guard isRedundant else {
+            return take(AudioFrame(timestamp: header.timestamp, sound: packet.payload), header, age: 0)
+        }
+        let frames = RedundantAudio.frames(in: packet.payload, at: header.timestamp).suffix(3)
+        for index in frames.indices { take(frames[index], header, age: UInt16(frames.endIndex - 1 - index)) }
+    }
+
+    private func take(_ frame: AudioFrame, _ header: RTPHeader, age: UInt16) {
+        guard
+            let sequence = reception.take(
+                header.sequence &- age, timestamp: frame.timestamp, isRepair: age > 0, at: sender.turn.now)
+        else { return }
+        guard isAllowed, !isDrowned else {
+            withheld += 1
+            return
+        }
+        for outlet in feed.outlets {
+            outlet.send(
+                frame, after: earlier, sequence: sequence - withheld, marker: header.marker && age == 0, from: self)
+        }
+        if feed.track.source == .microphone {
+            for bot in sender.room.bots { bot.send(frame, sequence: sequence - withheld, from: sender) }
+        }
+        if earlier.count == 2 { earlier.removeFirst() }
+        earlier.append(frame)
+    }
+
+    // MARK: Video
+
+    /// - Parameter isRepair: the payload is RTX, which begins with the original number (RFC 4588, 4).
+    func takeVideo(_ packet: RTPPacket, isRepair: Bool) {
+        var payload = packet.payload
+        let (now, header) = (sender.turn.now, packet.header)
+        guard let number = isRepair ? payload.readInteger() : header.sequence, !isRepair || newest != nil,
+            let sequence = reception.take(number, timestamp: header.timestamp, isRepair: isRepair, at: now)
+        else { return }
+        // Padding has no picture, but it takes a number, so receivers must get it too.
+        let picture = VP8Payload(payload)
+        if picture != nil, !isRepair { newest = (header.timestamp, now) }
+        if let height = picture?.keyFrameHeight { (self.height, wantsKeyFrame) = (height, false) }
+        meter.add(bytes: payload.readableBytes + Outlet.overhead, at: now)
+        guard isAllowed else { return }
+        for outlet in feed.outlets { outlet.send(picture, header, sequence: sequence, from: self) }
+    }
+
+    // MARK: Feedback
+
+    /// The requests for a video's sender. However many receivers want a key frame, it is asked twice a second at most.
+    func requests(at now: Microseconds) -> [RTCPPacket] {
+        guard let ssrc, feed.track.source.isVideo else { return [] }
+        let missing = reception.missing(at: now, roundTrip: sender.line.roundTrip ?? 100_000)
+        var requests: [RTCPPacket] = missing.isEmpty ? [] : [.missing(ssrc: ssrc, sequences: missing)]
+        if wantsKeyFrame, now >= nextKeyFrameRequest {
+            (wantsKeyFrame, nextKeyFrameRequest) = (false, now + 500_000)
+            requests.append(.keyFrameRequest(ssrc: ssrc))
+            sender.turn.metrics.keyFrameRequests.increment()
+        }
+        return requests
+    }
+
+    /// Ends a period, and counts its losses against the sender's line.
+    func report(at now: Microseconds) -> RTCPPacket? {
+        guard let ssrc, var block = reception.report(on: ssrc) else { return nil }
+        if let senderReport {
+            block.lastReport = UInt32(truncatingIfNeeded: senderReport.time >> 16)
+            block.sinceLastReport = UInt32(clamping: (now - senderReport.at) * 65_536 / 1_000_000)
+        }
+        let loss = Double(block.fractionLost) / 256
+        sender.line.note(upwardLoss: loss)
+        sender.turn.metrics.upwardLoss.record(loss)
+        return .receiverReport(block)
+    }
+
+    /// The timestamp of this moment. The sender's report is preferred, because packets also carry the encoder's delay.
+    func timestamp(at now: Microseconds) -> UInt32? {
+        guard let (timestamp, at) = senderReport.map({ ($0.timestamp, $0.at) }) ?? newest else { return nil }
+        return timestamp &+ ticks(in: now - at, rate: clockRate)
+    }
+}

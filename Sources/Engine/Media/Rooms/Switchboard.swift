@@ -1,0 +1,187 @@
+import FluxCore
+import FluxSecurity
+import NIOCore
+
+/// All rooms of a node. It takes datagrams, requests and ticks, and leaves the results in its turn. It has no socket and no timer.
+final class Switchboard {
+    static let tickInterval: Microseconds = 50_000
+
+    let turn: MediaTurn
+    private let configuration: MediaConfiguration
+    private let addresses: [SocketAddress]
+    private let dtls: DTLSContext
+    private var rooms: [ChannelID: Room] = [:]
+    private var bySSRC: [UInt32: Participant] = [:]
+    private var byUsername: [String: BrowserPeer] = [:]
+    private var byPath: [Path: BrowserPeer] = [:]
+
+    /// - Parameter addresses: the ones that clients are told.
+    init(_ configuration: MediaConfiguration, addresses: [SocketAddress], turn: MediaTurn) throws(TLSError) {
+        (self.configuration, self.addresses, self.turn, dtls) = (configuration, addresses, turn, try DTLSContext())
+    }
+
+    var isEmpty: Bool { rooms.isEmpty }
+
+    subscript(seat: MediaSeat) -> Participant? { rooms[seat.room]?.participants[seat.user] }
+
+    // MARK: Seats
+
+    func admit(_ seat: MediaSeat, grant: MediaGrant, signal: @escaping @Sendable (MediaSignal) -> Void) {
+        self[seat].map(remove)
+        let room = rooms[seat.room] ?? Room(seat.room)
+        rooms[seat.room] = room
+        // The SSRC is random, because it is all that a bot's first packet has to show. Some libraries read it as signed.
+        var ssrc: UInt32
+        repeat { ssrc = .random(in: 1...0x7FFF_FFFF) } while bySSRC[ssrc] != nil
+        let participant = Participant(seat.user, in: room, ssrc: ssrc, grant: grant, turn: turn, signal: signal)
+        bySSRC[ssrc] = participant
+        room.add(participant)
+        let address = addresses.first { $0.protocol == .inet } ?? addresses.first
+        let relays = configuration.relays.map { [$0.access(for: seat.user, at: turn.date)] } ?? []
+        let modes = BotCipher.Mode.allCases.map { JSON.string($0.rawValue) }
+        participant.tell(
+            .ready,
+            [
+                "ssrc": JSON(Int(ssrc)), "ip": .string(address?.ipAddress ?? ""), "port": JSON(address?.port ?? 0),
+                "modes": .array(modes), "ice_servers": .array(relays), "bitrate": JSON(grant.bitrate),
+            ])
+    }
+
+    func resume(_ seat: MediaSeat, grant: MediaGrant, signal: @escaping @Sendable (MediaSignal) -> Void) {
+        guard let participant = self[seat] else {
+            return turn.signals.append((signal, MediaRefusal.nothingToResume.signal))
+        }
+        (participant.grant, participant.signal) = (grant, signal)
+        participant.tell(.resumed, nil)
+        participant.bot?.brief()
+    }
+
+    func remove(_ participant: Participant) {
+        forgetConnection(of: participant)
+        bySSRC[participant.ssrc] = nil
+        participant.room.remove(participant)
+        if participant.room.participants.isEmpty { rooms[participant.room.id] = nil }
+    }
+
+    func refuse(_ participant: Participant, _ refusal: MediaRefusal) {
+        remove(participant)
+        turn.signals.append((participant.signal, refusal.signal))
+    }
+
+    private func forgetConnection(of participant: Participant) {
+        guard let connection = participant.browser?.connection else { return }
+        byUsername[connection.own.username] = nil
+        for path in connection.paths { byPath[path] = nil }
+    }
+
+    // MARK: Requests
+
+    func perform(_ request: MediaRequest, for participant: Participant) throws(MediaRefusal) {
+        switch request {
+        case .offer(let offer, let tracks):
+            let answer = try browser(of: participant, with: offer.credentials).answer(
+                offer, tracks: tracks, addresses: addresses)
+            participant.tell(.sessionDescription, ["sdp": .string(answer.text)])
+        case .plainUDP(let mode, let port):
+            forgetConnection(of: participant)
+            participant.disconnect()
+            let path = participant.discovery.flatMap { Int($0.port) == port ? $0.path : nil }
+            participant.discovery = nil
+            participant.bot = try BotPeer(participant, mode: mode, path: path)
+            participant.bot?.brief()
+        case .heights(let heights): participant.browser?.heights = heights
+        case .speaking(let flags):
+            guard participant.grant.speaks else { return }
+            for bot in participant.room.bots where bot !== participant.bot { bot.introduce(participant, flags: flags) }
+        }
+    }
+
+    /// An offer with other credentials is a new connection.
+    private func browser(of participant: Participant, with credentials: Credentials) throws(MediaRefusal) -> BrowserPeer
+    {
+        if let peer = participant.browser, peer.connection.remote == credentials { return peer }
+        forgetConnection(of: participant)
+        participant.disconnect()
+        let peer = BrowserPeer(participant, over: try SecureConnection(with: credentials, context: dtls, turn: turn))
+        (participant.browser, byUsername[peer.connection.own.username]) = (peer, peer)
+        participant.room.showMarks(to: participant)
+        return peer
+    }
+
+    // MARK: Datagrams
+
+    /// Sorts a datagram by its first byte (RFC 7983). False if it proves nothing; it then gets no answer.
+    func take(_ datagram: ByteBuffer, on path: Path) -> Bool {
+        guard datagram.readableBytes <= MediaLimits.datagramBytes, let first: UInt8 = datagram.peekInteger() else {
+            return false
+        }
+        switch first {
+        case 0...3:
+            if let ssrc = AddressDiscovery.ssrc(askingIn: datagram) { return discover(ssrc, on: path) }
+            return STUNMessage(datagram).map { take($0, on: path) } ?? false
+        case 20...63:
+            guard let peer = byPath[path] else { return false }
+            do { try peer.connection.take(handshake: datagram, on: path) } catch { refuse(peer.participant, error) }
+            return true
+        case 128...191:
+            if let peer = byPath[path] { return peer.take(datagram, on: path) }
+            return datagram.getInteger(at: datagram.readerIndex + 8).flatMap { bySSRC[$0]?.bot?.take(datagram) }
+                ?? false
+        default: return false
+        }
+    }
+
+    /// Whether a browser has shown its password on this path, and is still there.
+    func knows(_ path: Path) -> Bool { byPath[path] != nil }
+
+    func forget(_ path: Path) { byPath.removeValue(forKey: path)?.connection.paths.removeAll { $0 == path } }
+
+    private func take(_ message: STUNMessage, on path: Path) -> Bool {
+        guard message.isRequest else { return byPath[path]?.connection.take(success: message, on: path) != nil }
+        if message.receiver == MediaProbe.username, message.isSigned(with: configuration.probePassword) {
+            turn.send(message.success(for: path.remote, password: configuration.probePassword), on: path)
+            return true
+        }
+        guard let peer = byUsername[message.receiver], message.isSigned(with: peer.connection.own.password) else {
+            return false
+        }
+        if byPath[path] == nil, peer.connection.paths.count < MediaLimits.paths {
+            byPath[path] = peer
+            peer.connection.paths.append(path)
+        }
+        guard byPath[path] === peer else { return false }
+        peer.connection.answer(message, on: path)
+        return true
+    }
+
+    /// A bot repeats the port that it is told in op 1, and has no other use for it. A random number there proves that it receives at
+    /// this address. Otherwise a forged question could send a room's sound to a stranger.
+    private func discover(_ ssrc: UInt32, on path: Path) -> Bool {
+        guard let participant = bySSRC[ssrc], participant.bot == nil, participant.browser == nil else { return false }
+        let port = participant.discovery.flatMap { $0.path == path ? $0.port : nil } ?? .random(in: 1_024 ... .max)
+        participant.discovery = (path, port)
+        turn.send(AddressDiscovery.answer(ssrc: ssrc, address: path.remote.ipAddress ?? "", port: port), on: path)
+        return true
+    }
+
+    // MARK: Time
+
+    func tick() {
+        for participant in bySSRC.values {
+            participant.bot?.tick()
+            do { try participant.browser?.tick() } catch { refuse(participant, error) }
+        }
+        var (incoming, outgoing) = (0, 0)
+        for room in rooms.values {
+            room.chooseVoices(at: turn.now)
+            for feed in room.feeds.values where !feed.layers.isEmpty {
+                incoming += feed.layers.count
+                outgoing += feed.outlets.count
+            }
+        }
+        turn.metrics.rooms.record(rooms.count)
+        turn.metrics.participants.record(bySSRC.count)
+        turn.metrics.incomingStreams.record(incoming)
+        turn.metrics.outgoingStreams.record(outgoing)
+    }
+}
