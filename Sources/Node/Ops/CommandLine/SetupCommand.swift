@@ -64,6 +64,9 @@ struct SetupCommand: AsyncParsableCommand {
                 throw CommandFailure(.noNode, "the node has stopped; see its log")
             }
             try await makeAdministrator(AdminClient(card.admin), password: password)
+            if let port = card.voice.first?.port {
+                dialogue.say("Voice and video use port \(port). Open it in the firewall, for UDP and TCP.")
+            }
             try await check(card.url, of: installation)
         }
     }
