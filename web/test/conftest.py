@@ -70,10 +70,10 @@ def people(chromium: Browser, chromium_type: BrowserType, request: pytest.Fixtur
     """
     here: list[Person] = []
 
-    def come(name: str, node: Node, *, bare: bool = False, keeps: bool = False, **options) -> Person:
+    def come(name: str, node: Node, *, bare: bool = False, keeps: bool = False, browser: Browser = chromium, **options) -> Person:
         unique = f"{name}.{os.getpid()}.{next(number)}"
         own = chromium_type if keeps else None
-        person = Person(unique, node.port, chromium, bare=BARE if bare else None, keeps=own, **options)
+        person = Person(unique, node.port, browser, bare=BARE if bare else None, keeps=own, **options)
         here.append(person)
         return person
 

@@ -50,6 +50,7 @@ export function App() {
         )}
       </Part>
       {phase === "in" && <Overlays />}
+      {phase === "in" && <Slot name="over" props={{}} />}
       <Opened />
       <Tips />
       <Toasts />

@@ -73,6 +73,7 @@ export function ChannelPage({ guild, channel: id, message, members }: ChannelPag
         </button>
       </header>
       <Strips />
+      <Slot name="room" props={{ channel }} />
       <ChannelView channel={id} message={message} beginning={<Beginning channel={channel} />} />
     </>
   );

@@ -8,7 +8,7 @@ import { ChannelList } from "../features/channels/list";
 import { GuildHeader } from "../features/guilds/header";
 import { Rail } from "../features/guilds/rail";
 import { Me } from "../features/profile/me";
-import { panel } from "../features/slots/slots";
+import { panel, Slot } from "../features/slots/slots";
 import { go } from "../ui/address";
 import { Link } from "../ui/link";
 import { sideBySide, useMedia } from "../ui/media";
@@ -139,6 +139,7 @@ function Side({ guild, channel, isFriends, isPage }: SideProps) {
           <DirectList open={isFriends ? "friends" : channel} isPage={isPage} />
         )}
       </Part>
+      <Slot name="side" props={{}} />
       <Me />
     </section>
   );

@@ -1,4 +1,5 @@
 import type { Api } from "./api/api";
+import type { Payload } from "./gateway/payloads";
 import type { Histories } from "./history/histories";
 import type { Id } from "./model/types";
 import type { Notices } from "./notices/notices";
@@ -60,6 +61,8 @@ export interface Client {
    * refuses the deed, whoever foresaw it tells the opposite: `foresee("CHANNEL_UPDATE", changed)`, then `foresee("CHANNEL_UPDATE", former)`.
    */
   foresee(event: string, data: unknown): void;
+  /** Sends a payload on the gateway, if the line is open. */
+  tell(payload: Payload): void;
   /** Tries the line at once: the page woke, became visible, or the person asked. */
   wake(): void;
   /** Brings members of a large guild into `store.members`. */

@@ -6,6 +6,7 @@ import type { Client, Limits, Phase, WhichMembers } from "./client";
 import { Database } from "./database/database";
 import { FollowUps } from "./follow-ups";
 import { Gateway } from "./gateway/gateway";
+import type { Payload } from "./gateway/payloads";
 import { announce } from "./hear";
 import { ChannelHistories } from "./history/channel-histories";
 import { DatabaseHistoryKeep } from "./history/history-keep";
@@ -179,6 +180,10 @@ export class FluxClient implements Client {
   foresee(event: string, data: unknown): void {
     apply(this.store, event, data);
     this.histories.ephemeral.take(event, data as Message);
+  }
+
+  tell(payload: Payload): void {
+    this.#gateway.tell(payload);
   }
 
   wake(): void {

@@ -5,7 +5,8 @@ const listeners = new Set<Handlers>();
 
 /**
  * Calls the handlers for each later event, after the store has taken it, until the returned function is called. READY means that events
- * may have been missed. LOGGED_OUT is the client's own event: forget everything about the person.
+ * may have been missed. The client has two events of its own. LOGGED_OUT: forget everything about the person. CHANNEL_PRESSED: they
+ * pressed a channel in the list.
  */
 export function hear(handlers: Handlers): () => void {
   listeners.add(handlers);

@@ -6,7 +6,6 @@ const strokes = {
   bell: "M5.5 13.5V9a4.5 4.5 0 0 1 9 0v4.5l1.5 1.5H4zM8.5 17.5h3",
   bellOff: "M5.5 13.5V9c0-.9.3-1.8.7-2.5M8 5a4.5 4.5 0 0 1 6.5 4v3M14 15H4l1.5-1.5M8.5 17.5h3M3.5 3.5l13 13",
   bot: "M6 7h8a2 2 0 0 1 2 2v4.5a2 2 0 0 1-2 2H6a2 2 0 0 1-2-2V9a2 2 0 0 1 2-2zM10 7V4M7.7 10.5v1M12.3 10.5v1",
-  camera: "M4.5 5.5h6a2 2 0 0 1 2 2v5a2 2 0 0 1-2 2h-6a2 2 0 0 1-2-2v-5a2 2 0 0 1 2-2zM12.5 9l5-2.5v7L12.5 11",
   category:
     "M3 6.5a1.5 1.5 0 0 1 1.5-1.5H8l2 2h5.5A1.5 1.5 0 0 1 17 8.5v5a1.5 1.5 0 0 1-1.5 1.5h-11A1.5 1.5 0 0 1 3 13.5z",
   check: "m4.5 10.5 3.5 3.5 7.5-8",
@@ -26,7 +25,6 @@ const strokes = {
   file: "M5.5 2.5h6l4 4v11h-10zM11.5 2.5v4h4",
   flag: "M5 17V4h10l-2 3.5 2 3.5H5",
   forward: "m8 5 5 5-5 5",
-  hangUp: "M3 12.5c0-1 .5-2 1.5-2.6 3.3-2 7.7-2 11 0 1 .6 1.5 1.6 1.5 2.6v1l-4 .5-.5-2.5a9 9 0 0 0-5 0L7 14l-4-.5z",
   image:
     "M4.5 4h11A1.5 1.5 0 0 1 17 5.5v9a1.5 1.5 0 0 1-1.5 1.5h-11A1.5 1.5 0 0 1 3 14.5v-9A1.5 1.5 0 0 1 4.5 4zM3 13.5l4-4 3 3 2.5-2.5 4.5 4M12.8 7.5v.01",
   info: "M3 10a7 7 0 1 0 14 0 7 7 0 1 0-14 0zM10 9.5v4M10 6.7v.01",
@@ -37,10 +35,6 @@ const strokes = {
   members:
     "M5 7a3 3 0 1 0 6 0 3 3 0 1 0-6 0zM2.5 16c.6-3 2.8-4.5 5.5-4.5s4.9 1.5 5.5 4.5M13 4.3a3 3 0 0 1 0 5.4M15 11.8c1.5.7 2.4 2 2.8 4.2",
   mention: "M7 10a3 3 0 1 0 6 0 3 3 0 1 0-6 0zM13 7v4.2c0 1.2.8 1.9 1.8 1.9 1.3 0 2.2-1.2 2.2-3.1a7 7 0 1 0-2.8 5.6",
-  microphone:
-    "M10 3a2.5 2.5 0 0 1 2.5 2.5v4a2.5 2.5 0 0 1-5 0v-4A2.5 2.5 0 0 1 10 3zM4.5 10a5.5 5.5 0 0 0 11 0M10 15.5V18",
-  microphoneOff:
-    "M10 3a2.5 2.5 0 0 1 2.5 2.5v4a2.5 2.5 0 0 1-5 0v-4A2.5 2.5 0 0 1 10 3zM4.5 10a5.5 5.5 0 0 0 11 0M10 15.5V18M3.5 3.5l13 13",
   more: "M4.6 10a.4.4 0 1 0 .8 0 .4.4 0 1 0-.8 0zM9.6 10a.4.4 0 1 0 .8 0 .4.4 0 1 0-.8 0zM14.6 10a.4.4 0 1 0 .8 0 .4.4 0 1 0-.8 0z",
   news: "M3.5 8.5v3H6l8 4v-11l-8 4zM6 11.5l1 4.5h2l-.8-3.7M16.5 8.5v3",
   passOn: "M12 5l4.5 4.5L12 14M16 9.5H8.5c-3 0-5 1.8-5 5",
@@ -58,6 +52,7 @@ const strokes = {
     "M7.5 10a2.5 2.5 0 1 0 5 0 2.5 2.5 0 1 0-5 0zM10 3v2M10 15v2M3 10h2M15 10h2M5 5l1.5 1.5M13.5 13.5 15 15M15 5l-1.5 1.5M6.5 13.5 5 15",
   shield: "M10 3l6 2v4.5c0 3.5-2.3 6-6 7.5-3.7-1.5-6-4-6-7.5V5z",
   sound: "M4 8v4h3l4 3.5v-11L7 8zM14 7.5a3.5 3.5 0 0 1 0 5M16.3 5a7 7 0 0 1 0 10",
+  stage: "M8 8a2 2 0 1 0 4 0 2 2 0 1 0-4 0zM7 17a3 3 0 0 1 6 0M5 13a6.5 6.5 0 1 1 10 0",
   star: "m10 3.5 2 4.2 4.5.6-3.3 3.2.8 4.5-4-2.2L6 16l.8-4.5L3.5 8.3 8 7.7z",
   text: "M7.5 3.5 6 16.5M14 3.5l-1.5 13M3.5 7.5h14M2.5 12.5h14",
   thread: "M4 4.5h12M5.5 8v4.5a2 2 0 0 0 2 2H16M10 9.5h6",
@@ -65,7 +60,8 @@ const strokes = {
   warning: "M10 3.5 17.5 16h-15zM10 8.5v3.5M10 14v.01",
 } as const;
 
-export type IconName = keyof typeof strokes;
+/** A shared icon's name, or the strokes of a feature's own icon, which the first page then need not load. */
+export type IconName = keyof typeof strokes | `M${string}`;
 
 /** These point along the line of writing, and turn round with it. */
 const turning: ReadonlySet<IconName> = new Set(["answer", "back", "forward", "leave", "passOn"]);
@@ -74,7 +70,7 @@ const turning: ReadonlySet<IconName> = new Set(["answer", "back", "forward", "le
 export function Icon({ name }: { name: IconName }) {
   return (
     <svg className={turning.has(name) ? "icon turns" : "icon"} viewBox="0 0 20 20" aria-hidden="true">
-      <path d={strokes[name]} />
+      <path d={strokes[name as keyof typeof strokes] ?? name} />
     </svg>
   );
 }

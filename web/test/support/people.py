@@ -15,7 +15,10 @@ from .nodes import ORIGIN
 PASSWORD = "correct horse"
 # Milliseconds. A crowded machine takes its time; what is broken takes for ever.
 PATIENCE = 60_000
-CHROMIUM = {"executable_path": "/usr/bin/chromium", "args": ["--no-sandbox", "--disable-dev-shm-usage"]}
+FLAGS = ["--no-sandbox", "--disable-dev-shm-usage", "--allow-loopback-in-peer-connection"]
+# A microphone that beeps, and a camera and a screen that move. Each is granted without a question.
+DEVICES = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream"]
+CHROMIUM = {"executable_path": "/usr/bin/chromium", "args": FLAGS + DEVICES}
 SCREENSHOTS = Path(__file__).parents[2] / "screenshots"
 # Messages that the browser logs by itself when tests cut the network, or about features that it has only on HTTPS.
 EXPECTED = re.compile(

@@ -92,6 +92,11 @@ export class Gateway {
     await this.#ask({ op: Op.members, d }, nonce);
   }
 
+  /** Sends a payload that has no answer. It is dropped while there is no session. */
+  tell(payload: Payload): void {
+    if (this.isOpen) this.#post(payload);
+  }
+
   get isOpen(): boolean {
     return this.#connection.state.at === "open";
   }

@@ -11,6 +11,7 @@ export const Op = {
   heartbeat: 1,
   identify: 2,
   presence: 3,
+  voiceState: 4,
   resume: 6,
   reconnect: 7,
   members: 8,

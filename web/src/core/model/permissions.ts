@@ -12,6 +12,7 @@ export const Permission = {
   manageGuild: bit(5),
   addReactions: bit(6),
   viewAuditLog: bit(7),
+  stream: bit(9),
   viewChannel: bit(10),
   sendMessages: bit(11),
   sendSpoken: bit(12),
@@ -32,6 +33,7 @@ export const Permission = {
   manageWebhooks: bit(29),
   manageEmoji: bit(30),
   useCommands: bit(31),
+  requestToSpeak: bit(32),
   manageThreads: bit(34),
   createThreads: bit(35),
   createPrivateThreads: bit(36),
@@ -45,12 +47,12 @@ export const Permission = {
 const named = [...Array(39).keys(), 40, 46, 49, 50, 51, 52];
 export const allPermissions = named.reduce((all, place) => all | bit(place), 0n);
 /** The permissions of `@everyone` in a new guild. */
-export const usualPermissions = [0, 6, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 35, 36, 38, 49].reduce(
+export const usualPermissions = [0, 6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 35, 36, 38, 49].reduce(
   (a, b) => a | bit(b),
   0n,
 );
 /** The permissions of the people in a direct message. */
-export const directPermissions = [6, 10, 11, 14, 15, 16, 18, 20, 21, 25, 31, 49].reduce((a, b) => a | bit(b), 0n);
+export const directPermissions = [6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 31, 49].reduce((a, b) => a | bit(b), 0n);
 
 const whileTimedOut = Permission.viewChannel | Permission.readHistory;
 const needSending = Permission.sendSpoken | Permission.attachFiles | Permission.embedLinks | Permission.mentionEveryone;

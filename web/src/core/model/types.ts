@@ -59,6 +59,7 @@ export const ChannelType = {
   news: 5,
   thread: 11,
   privateThread: 12,
+  stage: 13,
 } as const;
 
 export interface Channel {
@@ -72,6 +73,8 @@ export interface Channel {
   permission_overwrites?: Overwrite[];
   nsfw?: boolean;
   rate_limit_per_user?: number;
+  bitrate?: number;
+  user_limit?: number;
   last_message_id?: Id | null;
   last_pin_timestamp?: string | null;
   recipients?: User[];
@@ -90,6 +93,11 @@ export interface Channel {
   /** Present when the person has joined the thread. */
   member?: object | undefined;
   message_count?: number;
+}
+
+/** Whether it is a voice channel or a stage. */
+export function isVoice({ type }: Channel): boolean {
+  return type === ChannelType.voice || type === ChannelType.stage;
 }
 
 export function isThread(channel: Channel | undefined): boolean {
@@ -218,11 +226,23 @@ export interface Presence {
 export interface VoiceState {
   user_id: Id;
   channel_id: Id | null;
-  guild_id?: Id;
+  guild_id?: Id | null;
+  session_id: string;
   mute: boolean;
   deaf: boolean;
   self_mute: boolean;
   self_deaf: boolean;
+  self_video?: boolean;
+  self_stream?: boolean;
+  /** The person listens only, as a stage's audience does. */
+  suppress?: boolean;
+  request_to_speak_timestamp?: string | null;
+}
+
+/** A stage that is live. */
+export interface StageInstance {
+  channel_id: Id;
+  topic: string;
 }
 
 export const RelationshipType = { friend: 1, blocked: 2, incoming: 3, outgoing: 4 } as const;

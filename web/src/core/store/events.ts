@@ -15,6 +15,7 @@ import {
   RelationshipType,
   type Role,
   type Settings,
+  type StageInstance,
   type User,
   type VoiceState,
 } from "../model/types";
@@ -32,6 +33,7 @@ const changes: Record<string, (store: Memory, d: never) => void> = {
   READY(store, d: Ready) {
     store.clear();
     store.me.set(d.user);
+    store.session.set(d.session_id ?? "");
     store.origin.set(d.resume_gateway_url?.replace(/^ws(.*?)\/*$/, "http$1") ?? "");
     learn(store, d.user);
     for (const user of d.users) learn(store, user);
@@ -173,6 +175,15 @@ const changes: Record<string, (store: Memory, d: never) => void> = {
   PRESENCE_UPDATE: putPresence,
 
   VOICE_STATE_UPDATE: putVoice,
+  CALL_CREATE: putCall,
+  CALL_UPDATE: putCall,
+  CALL_DELETE(store, d: { channel_id: Id }) {
+    store.ringing.delete(d.channel_id);
+    dropVoices(store, d.channel_id);
+  },
+  STAGE_INSTANCE_CREATE: putStage,
+  STAGE_INSTANCE_UPDATE: putStage,
+  STAGE_INSTANCE_DELETE: (store, d: StageInstance) => store.stageTopics.delete(d.channel_id),
 
   USER_UPDATE(store, d: OwnUser) {
     store.me.set(d);
@@ -281,6 +292,9 @@ function putGuild(store: Memory, d: GuildCreate | { id: Id; unavailable: true })
   replaceThreads(store, [...kept], d.threads ?? []);
   for (const member of d.members) putMember(store, d.id, member);
   for (const presence of d.presences) putPresence(store, presence);
+  for (const id of kept) store.stageTopics.delete(id);
+  for (const stage of d.stage_instances ?? []) putStage(store, stage);
+  dropVoices(store, d.id);
   for (const state of d.voice_states) putVoice(store, { ...state, guild_id: d.id });
 }
 
@@ -298,7 +312,7 @@ const unknownGuild: Omit<Guild, "id"> = {
 
 /** The guild without what has tables of its own. */
 function guildOnly(d: Guild & Partial<GuildCreate>): Guild {
-  const { roles, channels, threads, members, presences, voice_states, unavailable, ...guild } = d;
+  const { roles, channels, threads, members, presences, voice_states, stage_instances, unavailable, ...guild } = d;
   return guild;
 }
 
@@ -384,22 +398,27 @@ function putPresence(store: Memory, d: WirePresence): void {
   else store.presences.put(d.user.id, presence);
 }
 
-/** One is in one voice channel at a time. */
-function putVoice(store: Memory, d: VoiceState & { member?: Member }): void {
-  if (d.guild_id && d.member) putMember(store, d.guild_id, d.member);
-  const { member, ...state } = d;
-  for (const [channel, speakers] of [...store.speakers.entries()]) {
-    if (channel === state.channel_id || !speakers.some(({ user_id: id }) => id === state.user_id)) continue;
-    store.speakers.put(
-      channel,
-      speakers.filter(({ user_id: id }) => id !== state.user_id),
-    );
+function putVoice(store: Memory, { member, ...state }: VoiceState & { member?: Member }): void {
+  if (state.guild_id && member) putMember(store, state.guild_id, member);
+  const key = `${state.guild_id ?? ""} ${state.user_id}`;
+  if (state.channel_id) store.voiceStates.put(key, state);
+  else store.voiceStates.delete(key);
+}
+
+/** Forgets the voice states of a guild or a call. */
+function dropVoices(store: Memory, place: Id): void {
+  for (const [key, state] of store.voiceStates.entries()) {
+    if ((state.guild_id ?? state.channel_id) === place) store.voiceStates.delete(key);
   }
-  if (!state.channel_id) return;
-  const speakers = store.speakers.peek(state.channel_id) ?? [];
-  const place = speakers.findIndex(({ user_id: id }) => id === state.user_id);
-  const next = place < 0 ? [...speakers, state] : speakers.map((speaker, index) => (index === place ? state : speaker));
-  store.speakers.put(state.channel_id, next);
+}
+
+function putCall(store: Memory, d: { channel_id: Id; ringing: Id[]; voice_states?: VoiceState[] }): void {
+  store.ringing.put(d.channel_id, d.ringing);
+  for (const state of d.voice_states ?? []) putVoice(store, state);
+}
+
+function putStage(store: Memory, d: StageInstance): void {
+  store.stageTopics.put(d.channel_id, d.topic);
 }
 
 function putRelationship(store: Memory, relationship: Relationship): void {

@@ -5,6 +5,7 @@ import {
   ChannelType,
   type Guild,
   type Id,
+  isVoice,
   type Member,
   type NoticeChoice,
   type OwnUser,
@@ -50,12 +51,12 @@ function callsOf(unread: boolean, mentions: number): Calls {
 }
 
 const noId: readonly Id[] = [];
-const nobody: readonly VoiceState[] = [];
 
 /** The tables of the store, and what follows from them. Only `store/events.ts` writes them. */
 export class Memory extends LiveTables implements Store {
   readonly me = new Cell<OwnUser | undefined>(undefined);
   readonly origin = new Cell("");
+  readonly session = new Cell("");
   readonly users = new Table<User>();
   readonly guilds = new Table<Guild>();
   readonly channels = new Table<Channel>();
@@ -66,8 +67,9 @@ export class Memory extends LiveTables implements Store {
 
   readonly heads = new Table<Head>();
   readonly typists = new Table<readonly Id[]>();
-  /** Who is in each voice channel, in the order of coming. */
-  readonly speakers = new Table<readonly VoiceState[]>();
+  readonly voiceStates = new Table<VoiceState>();
+  readonly ringing = new Table<readonly Id[]>();
+  readonly stageTopics = new Table<string>();
   /** The channels of each guild, and under "" the direct messages. */
   readonly places = new Table<readonly Id[]>();
   /** The known threads of each channel. */
@@ -102,10 +104,6 @@ export class Memory extends LiveTables implements Store {
 
   typing(channel: Id): readonly Id[] {
     return this.typists.get(channel) ?? noId;
-  }
-
-  voices(channel: Id): readonly VoiceState[] {
-    return this.speakers.get(channel) ?? nobody;
   }
 
   lastMessage(channel: Id): Id | null {
@@ -290,10 +288,6 @@ function madeOnce<V>(map: Map<Id, V>, key: Id, make: () => V): V {
     map.set(key, value);
   }
   return value;
-}
-
-function isVoice({ type }: Channel): boolean {
-  return type === ChannelType.voice;
 }
 
 function byPosition(a: Channel, b: Channel): number {

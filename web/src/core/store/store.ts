@@ -38,6 +38,14 @@ export interface Store extends LiveTables {
   readonly presences: Table<Presence>;
   readonly readStates: Table<ReadState>;
   readonly settings: Value<Settings>;
+  /** The id of this page's session on the gateway. */
+  readonly session: Value<string>;
+  /** Everybody in a voice channel or a call, by "GUILD USER". A call's guild is "". */
+  readonly voiceStates: Table<VoiceState>;
+  /** The people whom a call rings, by its channel. */
+  readonly ringing: Table<readonly Id[]>;
+  /** The topics of live stages, by channel. */
+  readonly stageTopics: Table<string>;
 
   roles(guild: Id): Table<Role>;
   members(guild: Id): Table<Member>;
@@ -45,8 +53,6 @@ export interface Store extends LiveTables {
   lastMessage(channel: Id): Id | null;
   /** Who writes in the channel at this moment, without oneself. */
   typing(channel: Id): readonly Id[];
-  /** Who is in a voice channel, in the order of coming. */
-  voices(channel: Id): readonly VoiceState[];
   /** How far the others have read, in a direct message. */
   receipts(channel: Id): Table<Receipt>;
 

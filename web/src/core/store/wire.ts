@@ -9,6 +9,7 @@ import type {
   Relationship,
   Role,
   Settings,
+  StageInstance,
   Status,
   User,
   VoiceState,
@@ -29,11 +30,13 @@ export interface GuildCreate extends Guild {
   members: Member[];
   presences: WirePresence[];
   voice_states: VoiceState[];
+  stage_instances?: StageInstance[];
 }
 
 export interface Ready {
   /** The server's public origin, as a WebSocket's. */
   resume_gateway_url: string;
+  session_id?: string;
   user: OwnUser;
   guilds: (GuildCreate | { id: Id; unavailable: true })[];
   private_channels: Channel[];

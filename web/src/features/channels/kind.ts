@@ -7,6 +7,7 @@ export function iconOf(channel: Channel): IconName {
   if (channel.type === ChannelType.category) return "category";
   if (channel.thread_metadata) return channel.type === ChannelType.privateThread ? "lock" : "thread";
   if (channel.type === ChannelType.voice) return "sound";
+  if (channel.type === ChannelType.stage) return "stage";
   if (isPrivate(channel)) return "lock";
   return channel.type === ChannelType.news ? "news" : "text";
 }

@@ -8,7 +8,6 @@ inGerman(channelListWords, {
   draft: "etwas ist noch nicht gesendet",
   locked: "nur für manche",
   voice: "Sprache",
-  inVoice: (name: string) => `In ${name}`,
   muted: "stumm",
   notMoved: "Es blieb, wo es war",
   newIn: (category: string) => `Neuer Kanal in ${category}`,

@@ -7,7 +7,6 @@ export const channelListWords = table({
   draft: "something is not sent yet",
   locked: "only for some",
   voice: "voice",
-  inVoice: (name: string) => `In ${name}`,
   muted: "muted",
   notMoved: "It stayed where it was",
   newIn: (category: string) => `New channel in ${category}`,

@@ -1,6 +1,7 @@
 import type { MouseEvent } from "react";
+import { announce } from "../../core/hear";
 import { Permission } from "../../core/model/permissions";
-import { type Channel, ChannelType, type Id } from "../../core/model/types";
+import { type Channel, ChannelType, type Id, isVoice } from "../../core/model/types";
 import { show, spotOf } from "../../core/overlays";
 import { channelAddress } from "../../core/places";
 import { readList, remembered } from "../../core/remembered";
@@ -12,7 +13,7 @@ import { Link } from "../../ui/link";
 import { useOrder } from "../../ui/order";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { MemberFace } from "../faces/member-face";
+import { Slot } from "../slots/slots";
 import { iconOf } from "./kind";
 import { channelListWords } from "./list-words";
 
@@ -129,7 +130,7 @@ function ChannelLink({ channel, isOpen, isFolded }: ChannelLinkProps) {
   const icon = iconOf(channel);
   const notes = [
     icon === "lock" && words.locked,
-    icon === "sound" && words.voice,
+    isVoice(channel) && words.voice,
     isMuted && words.muted,
     calls ? words.mentions(mentions) : isNew && words.unread,
     hasDraft && !isOpen && words.draft,
@@ -141,6 +142,7 @@ function ChannelLink({ channel, isOpen, isFolded }: ChannelLinkProps) {
         className={`channel ${isNew ? "unread" : ""} ${calls ? "called" : ""} ${isMuted ? "muted" : ""}`}
         aria-current={isOpen ? "page" : undefined}
         draggable={false}
+        onClick={(event) => event.ctrlKey || event.metaKey || event.shiftKey || announce("CHANNEL_PRESSED", channel)}
       >
         <Icon name={icon} />
         <span className="name" dir="auto">
@@ -154,39 +156,8 @@ function ChannelLink({ channel, isOpen, isFolded }: ChannelLinkProps) {
           </span>
         )}
       </Link>
-      {channel.type === ChannelType.voice && <Voices channel={channel} />}
+      <Slot name="channel-link" props={{ channel }} />
     </>
-  );
-}
-
-/** Who is in a voice channel. */
-function Voices({ channel }: { channel: Channel }) {
-  const words = useWords(channelListWords);
-  const voices = useValue(() => client.store.voices(channel.id), [channel.id]);
-  if (voices.length === 0) return null;
-  return (
-    <ul className="talking" aria-label={words.inVoice(channel.name ?? "")}>
-      {voices.map((voice) => (
-        <Voice
-          key={voice.user_id}
-          user={voice.user_id}
-          guild={channel.guild_id}
-          isMute={voice.mute || voice.self_mute}
-        />
-      ))}
-    </ul>
-  );
-}
-
-function Voice({ user: id, guild, isMute }: { user: Id; guild: Id | undefined; isMute: boolean }) {
-  const user = useValue(() => client.store.users.get(id), [id]);
-  const name = useValue(() => client.store.nameOf(id, guild), [id, guild]);
-  return (
-    <li>
-      {user && <MemberFace guild={guild} user={user} size="tiny" />}
-      <span dir="auto">{name}</span>
-      {isMute && <Icon name="microphoneOff" />}
-    </li>
   );
 }
 

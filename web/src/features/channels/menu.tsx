@@ -1,4 +1,5 @@
 import { markRead, saveChannelSettings } from "../../core/deeds";
+import { deleteChannel } from "../../core/deletions";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id } from "../../core/model/types";
 import { show } from "../../core/overlays";
@@ -86,11 +87,7 @@ export function ChannelMenu({ id, at, onClose }: ChannelMenuProps) {
 
 function DeleteChannel({ channel, onClose }: { channel: Channel; onClose(): void }) {
   const words = useWords(channelWords);
-  const remove = () =>
-    attempt(words.notDeleted, async () => {
-      await client.api.delete(`/channels/${channel.id}`);
-      client.foresee("CHANNEL_DELETE", channel);
-    });
+  const remove = () => void attempt(words.notDeleted, () => deleteChannel(channel));
   return (
     <Ask title={words.deleteTitle(channel.name ?? "")} answer={words.delete} hard onAnswer={remove} onClose={onClose}>
       <p>{channel.type === ChannelType.category ? words.deleteCategoryText : words.deleteText}</p>

@@ -11,7 +11,7 @@ import { Choices, Field, Switch } from "../../ui/field";
 import { useWords } from "../../ui/words";
 import { channelWords } from "./words";
 
-type Kind = "text" | "voice";
+type Kind = "text" | "voice" | "stage";
 
 interface NewChannelProps {
   guild: Id;
@@ -76,6 +76,7 @@ export function NewChannel({ guild, parent, kind, onClose }: NewChannelProps) {
           options={[
             { value: "text", label: words.text, hint: words.textHint },
             { value: "voice", label: words.voiceKind, hint: words.voiceHint },
+            { value: "stage", label: words.stage, hint: words.stageHint },
           ]}
         />
       )}

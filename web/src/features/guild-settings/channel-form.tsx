@@ -1,6 +1,7 @@
 import { useState } from "react";
+import { deleteChannel } from "../../core/deletions";
 import { Permission } from "../../core/model/permissions";
-import { type Channel, ChannelType, type Guild } from "../../core/model/types";
+import { type Channel, ChannelType, type Guild, isVoice } from "../../core/model/types";
 import { addressOf } from "../../core/places";
 import { client } from "../../core/start";
 import { go } from "../../ui/address";
@@ -34,6 +35,8 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
     topic: channel.topic ?? "",
     parent_id: channel.parent_id ?? "",
     rate_limit_per_user: channel.rate_limit_per_user ?? 0,
+    bitrate: channel.bitrate ?? 64_000,
+    user_limit: channel.user_limit ?? 0,
     nsfw: channel.nsfw ?? false,
     permission_overwrites: channel.permission_overwrites ?? [],
   });
@@ -59,12 +62,15 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
       { ...next, guild_id: guild.id },
     ]);
   };
-  const remove = () =>
-    attempt(words.notDeleted, async () => {
-      await client.api.delete(`/channels/${channel.id}`);
-      client.foresee("CHANNEL_DELETE", channel);
-      go(list);
-    });
+  const remove = () => {
+    void attempt(words.notDeleted, () => deleteChannel(channel));
+    go(list);
+  };
+  const isStage = channel.type === ChannelType.stage;
+  const mostPeople = isStage ? 10_000 : 99;
+  const bitrates = [...new Set([16_000, 32_000, 64_000, ...(isStage ? [] : [96_000]), value.bitrate])].sort(
+    (a, b) => a - b,
+  );
   const slow = String(value.rate_limit_per_user);
   return (
     <div className="sheet">
@@ -116,6 +122,28 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
             ]}
           />
         </div>
+      )}
+      {isVoice(channel) && (
+        <>
+          <div className="short">
+            <Select
+              label={words.bitrate}
+              hint={words.bitrateHint}
+              value={String(value.bitrate)}
+              onChange={(bits) => edit.change({ bitrate: Number(bits) })}
+              options={bitrates.map((bits) => ({ value: String(bits), label: `${bits / 1000} kbit/s` }))}
+            />
+          </div>
+          <div className="short">
+            <Field
+              label={words.userLimit}
+              hint={words.userLimitHint(mostPeople)}
+              inputMode="numeric"
+              value={value.user_limit || ""}
+              onChange={(text) => edit.change({ user_limit: Math.min(mostPeople, Number(text.replace(/\D/g, ""))) })}
+            />
+          </div>
+        </>
       )}
       <div className="options">
         {!isCategory && (

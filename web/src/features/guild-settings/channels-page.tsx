@@ -56,5 +56,6 @@ function List({ guild }: { guild: Id }) {
 
 function iconOf({ type }: Channel): IconName {
   if (type === ChannelType.category) return "category";
+  if (type === ChannelType.stage) return "stage";
   return type === ChannelType.voice ? "sound" : type === ChannelType.news ? "news" : "text";
 }

@@ -1,3 +1,4 @@
+import { deleteRole } from "../../core/deletions";
 import { dangerous, permissionGroups, permissionWords } from "../../core/model/permission-words";
 import { Permission } from "../../core/model/permissions";
 import type { Guild, Role } from "../../core/model/types";
@@ -37,12 +38,10 @@ export function RoleForm({ guild, role }: { guild: Guild; role: Role }) {
       { guild_id: guild.id, role: next },
     ]);
   };
-  const remove = () =>
-    attempt(words.notDeleted, async () => {
-      await client.api.delete(`/guilds/${guild.id}/roles/${role.id}`);
-      client.foresee("GUILD_ROLE_DELETE", { guild_id: guild.id, role_id: role.id });
-      go(list);
-    });
+  const remove = () => {
+    void attempt(words.notDeleted, () => deleteRole(guild.id, role));
+    go(list);
+  };
   return (
     <div className="sheet">
       <p>

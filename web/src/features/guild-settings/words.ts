@@ -86,6 +86,10 @@ export const guildSettingsWords = table(
     topic: "What it is for",
     topicHint: "Stands beside the name, above the messages.",
     slow: "Pause between messages",
+    bitrate: "Sound quality",
+    bitrateHint: "More sounds better, and needs a better connection.",
+    userLimit: "Most people at once",
+    userLimitHint: (most: number) => `Up to ${most}. Leave it empty to set no limit of your own.`,
     slowHint: "So long each person waits before writing again.",
     slows: {
       "0": "none",
@@ -244,6 +248,10 @@ export const guildSettingsWords = table(
     topic: "Wofür er ist",
     topicHint: "Steht neben dem Namen, über den Nachrichten.",
     slow: "Pause zwischen Nachrichten",
+    bitrate: "Tonqualität",
+    bitrateHint: "Mehr klingt besser und braucht eine bessere Verbindung.",
+    userLimit: "Höchstens so viele Leute",
+    userLimitHint: (most: number) => `Bis zu ${most}. Ohne Angabe gilt keine eigene Grenze.`,
     slowHint: "So lange wartet jede Person, bevor sie wieder schreibt.",
     slows: {
       "0": "keine",

@@ -100,7 +100,12 @@ export function Sign({ target }: { target: Target }) {
   const { channel } = target;
   const peer = channel.type === ChannelType.direct ? channel.recipients?.[0] : undefined;
   if (peer) return <Face user={peer} size="little" />;
-  const icons = { [ChannelType.voice]: "sound", [ChannelType.news]: "news", [ChannelType.group]: "members" } as const;
+  const icons = {
+    [ChannelType.voice]: "sound",
+    [ChannelType.stage]: "stage",
+    [ChannelType.news]: "news",
+    [ChannelType.group]: "members",
+  } as const;
   return <Icon name={icons[channel.type as keyof typeof icons] ?? "text"} />;
 }
 

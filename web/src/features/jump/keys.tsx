@@ -22,6 +22,8 @@ export function KeyList() {
     ["Alt Shift ↑ ↓", words.unreadChannel],
     ["Alt ↑ ↓", words.move],
     ["↑ ↓", words.list],
+    ["Ctrl Shift M", words.mute],
+    ["Ctrl Shift D", words.deafen],
     ["Esc", words.close],
   ] as const;
   const messages = [

@@ -1,5 +1,5 @@
 import type { ComponentType, ReactNode } from "react";
-import type { Id, Message } from "../../core/model/types";
+import type { Channel, Id, Message } from "../../core/model/types";
 import { Cell } from "../../core/reactive";
 import { Table } from "../../core/store/table";
 import type { MenuItems } from "../../ui/menu";
@@ -24,6 +24,14 @@ export interface Slots {
   "composer-tool": InChannel;
   /** Among the buttons above a channel. */
   header: InChannel;
+  /** Between a channel's header and its messages. */
+  room: { channel: Channel };
+  /** Below a channel's link in the list. */
+  "channel-link": { channel: Channel };
+  /** Below the list of channels or conversations. */
+  side: object;
+  /** Over every screen of somebody who is logged in. */
+  over: object;
   /** Above a channel's first message. */
   beginning: InChannel;
   /** A line above the messages. */

@@ -1,0 +1,35 @@
+let context: AudioContext | undefined;
+let meters = 0;
+/** About a tenth of a second, so that a look every `meterInterval` misses little. */
+const samples = new Float32Array(4096);
+
+export const meterInterval = 80;
+
+/** Measures how loud a track is. */
+export class Meter {
+  readonly #source: MediaStreamAudioSourceNode;
+  readonly #analyser: AnalyserNode;
+
+  constructor(track: MediaStreamTrack) {
+    context ??= new AudioContext({ latencyHint: "playback" });
+    meters += 1;
+    void context.resume();
+    this.#analyser = new AnalyserNode(context, { fftSize: samples.length });
+    this.#source = context.createMediaStreamSource(new MediaStream([track]));
+    this.#source.connect(this.#analyser);
+  }
+
+  /** From 0 at -60 dB to 1 at full scale. */
+  get level(): number {
+    this.#analyser.getFloatTimeDomainData(samples);
+    let energy = 0;
+    for (const sample of samples) energy += sample * sample;
+    return Math.max(0, 1 + Math.log10(energy / samples.length) / 6);
+  }
+
+  close(): void {
+    this.#source.disconnect();
+    meters -= 1;
+    if (meters === 0) void context?.suspend();
+  }
+}

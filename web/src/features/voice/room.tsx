@@ -1,0 +1,144 @@
+import { useEffect, useRef, useState } from "react";
+import { Permission } from "../../core/model/permissions";
+import { type Channel, ChannelType } from "../../core/model/types";
+import { client } from "../../core/start";
+import { Button, Tool } from "../../ui/button";
+import { useValue } from "../../ui/value";
+import { useWords } from "../../ui/words";
+import { join, playback, ring } from "./call";
+import { Controls, Hindrance, TalkButton } from "./controls";
+import { icons } from "./icons";
+import { featured } from "./layout";
+import { useSpeakers } from "./people";
+import { Audience, FloorButton, StageTopic } from "./stage";
+import { myId, peopleIn, seat } from "./state";
+import { Tiles } from "./tiles";
+import type { TrackKey } from "./tracks";
+import { voiceWords } from "./words";
+
+/** A voice channel, a stage or a call, above the channel's messages. */
+export function Room({ channel }: { channel: Channel }) {
+  return <OneRoom key={channel.id} channel={channel} />;
+}
+
+function OneRoom({ channel }: { channel: Channel }) {
+  const words = useWords(voiceWords);
+  const { id } = channel;
+  const element = useRef<HTMLElement>(null);
+  const speakers = useSpeakers(channel);
+  const status = useValue(() => (seat.get()?.channel === id ? seat.get()?.status : undefined), [id]);
+  const mayJoin = useValue(() => Boolean(client.store.permissions({ channel: id }) & Permission.connect), [id]);
+  const isFull = useFullScreen(Boolean(status));
+  const isStage = channel.type === ChannelType.stage;
+
+  const [view, setView] = useState<{ isSpeaker: boolean; pressed?: TrackKey }>();
+  // Until the person chooses a view, a shared screen is shown large.
+  const isSpeaker =
+    Boolean(status) && (view?.isSpeaker ?? speakers.some((one) => one.self_stream && one.user_id !== myId()));
+  const large = useValue(
+    () => (isSpeaker ? featured(speakers, myId(), view?.pressed, playback.speaker.get()) : undefined),
+    [isSpeaker, speakers, view],
+  );
+  // A pressed tile may be drawn anew in another row.
+  useEffect(() => element.current?.querySelector<HTMLElement>(`[data-tile="${view?.pressed}"]`)?.focus(), [view]);
+
+  return (
+    <section ref={element} className="voice-room" data-joined={status} aria-label={words.room} tabIndex={-1}>
+      <div className="voice-head">
+        {status && status !== "connected" ? (
+          <p>{words.status[status]}</p>
+        ) : isStage ? (
+          <StageTopic channel={id} />
+        ) : (
+          <Summary channel={channel} isIn={Boolean(status)} />
+        )}
+        {status && (
+          <Tool
+            icon={icons.speakerView}
+            label={words.speakerView}
+            aria-pressed={isSpeaker}
+            onClick={() => setView({ isSpeaker: !isSpeaker })}
+          />
+        )}
+        {status && document.fullscreenEnabled && (
+          <Tool
+            icon={icons.fullScreen}
+            label={words.fullScreen}
+            aria-pressed={isFull}
+            onClick={() => (isFull ? document.exitFullscreen() : element.current?.requestFullscreen())}
+          />
+        )}
+      </div>
+      {speakers.length > 0 ? (
+        <Tiles
+          states={speakers}
+          large={large}
+          onChoose={(pressed) => setView({ isSpeaker: pressed !== large, pressed })}
+        />
+      ) : (
+        <p className="voice-empty">{isStage ? words.noSpeaker : !status && words.nobody}</p>
+      )}
+      {isStage && <Audience channel={id} />}
+      {status && <Hindrance />}
+      <div className="voice-controls">
+        {status && isStage && <FloorButton channel={id} />}
+        {status && <TalkButton />}
+        {status && (
+          <div>
+            <Controls />
+          </div>
+        )}
+        {!status && !mayJoin && <p>{words.mayNotJoin}</p>}
+        {!status && mayJoin && (
+          <Button
+            icon={isStage ? icons.headphones : icons.call}
+            onClick={() => {
+              join(channel);
+              element.current?.focus();
+            }}
+          >
+            {isStage ? words.listen : words.join}
+          </Button>
+        )}
+      </div>
+    </section>
+  );
+}
+
+/** Says how many are there, or whom a call rings. */
+function Summary({ channel: { id, recipients, user_limit }, isIn }: { channel: Channel; isIn: boolean }) {
+  const words = useWords(voiceWords);
+  const count = useValue(() => peopleIn(id).length, [id]);
+  const rung = useValue(
+    () =>
+      client.store.ringing
+        .get(id)
+        ?.map((user) => client.store.nameOf(user))
+        .join(", "),
+    [id],
+  );
+  const isCaller = isIn && recipients !== undefined;
+  const present = isCaller && count === 1 ? words.alone : count > 0 && words.present(count, user_limit);
+  return (
+    <>
+      <p aria-live="polite">{rung ? words.ringing(rung) : present}</p>
+      {isCaller && !rung && count <= recipients.length && (
+        <Tool icon="bell" label={words.ringAgain} onClick={() => ring(id)} />
+      )}
+    </>
+  );
+}
+
+/** Whether the room fills the screen. That ends with the call. */
+function useFullScreen(isIn: boolean): boolean {
+  const [isFull, setFull] = useState(false);
+  useEffect(() => {
+    const look = () => setFull(Boolean(document.fullscreenElement?.matches(".voice-room")));
+    document.addEventListener("fullscreenchange", look);
+    return () => document.removeEventListener("fullscreenchange", look);
+  }, []);
+  useEffect(() => {
+    if (isFull && !isIn) void document.exitFullscreen();
+  }, [isFull, isIn]);
+  return isFull;
+}

@@ -1,0 +1,38 @@
+import type { Id, VoiceState } from "../../core/model/types";
+import { Cell, Derived } from "../../core/reactive";
+import { client } from "../../core/start";
+import type { Seat } from "./membership";
+
+/** The place where this page talks. */
+export const seat = new Cell<Seat | undefined>(undefined);
+
+/** Computed once for all events of a frame, however many people came in it. */
+const rooms = new Derived(() => {
+  const found = new Map<Id | null, VoiceState[]>();
+  for (const state of client.store.voiceStates.values()) {
+    const room = found.get(state.channel_id);
+    if (room) room.push(state);
+    else found.set(state.channel_id, [state]);
+  }
+  return found;
+});
+
+export function peopleIn(channel: Id): readonly VoiceState[] {
+  return rooms.get().get(channel) ?? [];
+}
+
+export function myId(): Id {
+  return client.store.me.get()?.id ?? "";
+}
+
+export function ownState(): VoiceState | undefined {
+  const here = seat.get();
+  const state = here && client.store.voiceStates.get(`${here.guild ?? ""} ${myId()}`);
+  return state?.channel_id === here?.channel ? state : undefined;
+}
+
+/** The channel of a call that rings for the person. */
+export function incomingCall(): Id | undefined {
+  const calls = [...client.store.ringing.entries()];
+  return calls.find(([channel, people]) => people.includes(myId()) && channel !== seat.get()?.channel)?.[0];
+}

@@ -1,0 +1,89 @@
+import { useLayoutEffect, useRef } from "react";
+import type { VoiceState } from "../../core/model/types";
+import { useValue } from "../../ui/value";
+import { useWords } from "../../ui/words";
+import { received } from "./call";
+import { tilesOf, tileWidth } from "./layout";
+import { useName, useSpeaking, VoiceFace } from "./marks";
+import { Person } from "./people";
+import { camera, screen } from "./sending";
+import { myId, seat } from "./state";
+import type { TrackKey } from "./tracks";
+import { Video } from "./video";
+import { voiceWords } from "./words";
+
+interface TilesProps {
+  states: readonly VoiceState[];
+  /** The large tile of the speaker view. Without one, all stand in a grid. */
+  large: TrackKey | undefined;
+  onChoose(key: TrackKey): void;
+}
+
+const gap = 8;
+
+export function Tiles({ states, large, onChoose }: TilesProps) {
+  const element = useRef<HTMLDivElement>(null);
+  const tiles = states.flatMap((state) =>
+    tilesOf(state).map((key) => <Tile key={key} id={key} state={state} isLarge={key === large} onChoose={onChoose} />),
+  );
+  const main = tiles.filter(({ key }) => !large || key === large);
+  const count = main.length;
+  useLayoutEffect(() => {
+    const box = element.current;
+    if (!box) return;
+    const fit = () =>
+      box.style.setProperty("--tile", `${tileWidth(count, box.offsetWidth - 1, box.offsetHeight - 1, gap)}px`);
+    const watcher = new ResizeObserver(fit);
+    watcher.observe(box, { box: "border-box" });
+    return () => watcher.disconnect();
+  }, [count]);
+  return (
+    <>
+      <div ref={element} className="voice-tiles">
+        {main}
+      </div>
+      {tiles.length > count && <div className="voice-others">{tiles.filter(({ key }) => key !== large)}</div>}
+    </>
+  );
+}
+
+function Tile({
+  id,
+  state,
+  isLarge,
+  onChoose,
+}: Pick<TilesProps, "onChoose"> & { id: TrackKey; state: VoiceState; isLarge: boolean }) {
+  const words = useWords(voiceWords);
+  const name = useName(state);
+  const isSpeaking = useSpeaking(state);
+  const isScreen = id.endsWith("screen");
+  const isOwn = state.user_id === myId();
+  const track = useValue(() => {
+    if (seat.get()?.channel !== state.channel_id) return undefined;
+    if (isOwn) return isScreen ? screen.get()?.getVideoTracks()[0] : camera.track.get();
+    return received.get().get(id);
+  }, [id, state.channel_id]);
+  const title = isScreen ? words.screenOf(name) : name;
+  return (
+    <div className="voice-tile" data-speaking={isScreen ? undefined : isSpeaking}>
+      <button
+        type="button"
+        className="voice-picture"
+        data-tile={id}
+        aria-label={words.enlarge(title)}
+        aria-pressed={isLarge}
+        onClick={() => onChoose(id)}
+      >
+        <VoiceFace state={state} size="big" />
+        {track && <Video track={track} reportAs={id} isMirrored={isOwn && !isScreen} />}
+      </button>
+      {isScreen ? (
+        <span className="voice-person">
+          <bdi>{title}</bdi>
+        </span>
+      ) : (
+        <Person state={state} />
+      )}
+    </div>
+  );
+}

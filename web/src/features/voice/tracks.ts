@@ -1,0 +1,62 @@
+import type { Id, VoiceState } from "../../core/model/types";
+
+export type Source = "microphone" | "camera" | "screen" | "screen_sound";
+export type Kind = "audio" | "video";
+
+/** Names one source of one person. */
+export type TrackKey = `${Id} ${Source}`;
+
+export function partsOf(key: string): { user_id: Id; source: Source } {
+  const [user_id, source] = key.split(" ") as [Id, Source];
+  return { user_id, source };
+}
+
+export function kindOf(source: Source): Kind {
+  return source === "camera" || source === "screen" ? "video" : "audio";
+}
+
+/** The tracks to receive. Muted people are included, so that their first word needs no negotiation. An audience costs nothing. */
+export function wantedTracks(states: readonly VoiceState[], me: Id): TrackKey[] {
+  const keys: TrackKey[] = [];
+  for (const { user_id: user, suppress, self_video, self_stream } of states) {
+    if (user === me) continue;
+    if (!suppress) keys.push(`${user} microphone`);
+    if (self_video) keys.push(`${user} camera`);
+    if (self_stream) keys.push(`${user} screen`, `${user} screen_sound`);
+  }
+  return keys;
+}
+
+/** A receiving section of the session description. One without a key is free. */
+export interface Section {
+  readonly kind: Kind;
+  readonly key?: TrackKey;
+}
+
+/** Gives each wanted track a section. Tracks stay where they are, and free sections are used first, since none can be removed. */
+export function assigned(sections: readonly Section[], wanted: readonly TrackKey[]): Section[] {
+  const missing = new Set(wanted);
+  const next = sections.map((one): Section => (one.key && missing.delete(one.key) ? one : { kind: one.kind }));
+  for (const key of missing) {
+    const kind = kindOf(partsOf(key).source);
+    const free = next.findIndex((one) => !one.key && one.kind === kind);
+    next[free < 0 ? next.length : free] = { kind, key };
+  }
+  return next;
+}
+
+/**
+ * The simulcast layers for a picture of so many pixels, lowest first. Browsers drop the top layers of a small picture, so there the full
+ * size moves down to a layer that is sent.
+ */
+export function layersOf(source: Source, pixels: number): RTCRtpEncodingParameters[] {
+  const rids = source === "screen" ? ["l", "h"] : ["l", "m", "h"];
+  const count = Math.min(rids.length, pixels >= 960 * 540 ? 3 : pixels >= 480 * 270 ? 2 : 1);
+  const bitrates = source === "screen" ? [400_000, 2_500_000] : [150_000, 500_000, 1_500_000];
+  return rids.map((rid, index) => ({
+    rid,
+    active: index < count,
+    scaleResolutionDownBy: 2 ** Math.max(0, count - 1 - index),
+    maxBitrate: bitrates[index] ?? 0,
+  }));
+}

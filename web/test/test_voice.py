@@ -1,0 +1,327 @@
+"""Voice channels, calls and stages, with Chromium's fake devices. With `-s`, the failover tests print their gaps."""
+
+import json
+import re
+import signal
+import time
+
+import pytest
+from playwright.sync_api import expect
+from support.hands import Keys, Mouse
+from support.people import CHROMIUM, DEVICES, FLAGS
+from test_daily import look
+from voices import button, gather, hears, join, link, media_nodes, panel, room, sees, stands_still, stats
+
+keys = Keys()
+
+
+@pytest.fixture
+def two(server, people):
+    return people("ada", server.nodes[0]), people("ben", server.nodes[-1])
+
+
+def row(person, other, channel="Lounge"):
+    return person.page.get_by_role("list", name=f"In {channel}").get_by_role("button", name=other.name)
+
+
+def choose(target, name, hands=Mouse()):
+    hands.press(target)
+    hands.press(target.page.get_by_role("dialog").get_by_role("button", name=name, exact=True))
+
+
+def open_devices(person):
+    return person.page.evaluate("captures.filter((one) => one.readyState === 'live').length")
+
+
+def test_two_people_hear_and_see_each_other(two):
+    ada, ben = two
+    gather(ada, ben)
+    for one in two:
+        join(one, camera=True)
+    for one in two:
+        hears(one)
+        sees(one)
+    button(ben, "Hang up").click()
+    expect(row(ada, ben)).to_have_count(0)
+    assert open_devices(ben) == 0
+
+
+# Notes when sound and picture last came on the present connection, and when they first come on a later one.
+GAPS = """() => {
+  const first = peers.length, last = {};
+  window.gaps = {};
+  setInterval(async () => {
+    const isLater = peers.length > first;
+    for (const { kind, framesDecoded, packetsReceived, timestamp } of await stats("inbound-rtp")) {
+      const count = kind === "video" ? framesDecoded : packetsReceived;
+      if (isLater && count) gaps[kind] ??= Math.round(timestamp - last[kind].timestamp);
+      else if (!isLater && count !== last[kind]?.count) last[kind] = { count, timestamp };
+    }
+  }, 50);
+}"""
+
+
+@pytest.mark.parametrize("ending", [signal.SIGKILL, signal.SIGTERM], ids=["killed", "drained"])
+def test_they_go_on_without_the_node_of_their_media(cluster, people, ending):
+    two = ada, ben = people("ada", cluster.nodes[0]), people("ben", cluster.nodes[1])
+    gather(ada, ben)
+    join(ada)
+    ada.until(lambda: len(media_nodes(cluster)), 1)
+    [home] = media_nodes(cluster)
+    others = [node for node in cluster.nodes if node is not home]
+    # Ada will lose her main gateway too. Ben keeps his.
+    for one, node in ((ada, home), (ben, others[0])):
+        one.line.cut()
+        one.line.lead_to(node.port)
+        one.line.mend()
+        one.page.reload()
+        join(one, camera=True)
+        one.page.evaluate(GAPS)
+    for one in two:
+        hears(one)
+        sees(one)
+    ada.line.lead_to(others[1].port)
+    home.process.send_signal(ending)
+    for one in two:
+        one.until(lambda: len(one.page.evaluate("gaps")), 2)
+        print(f"{ending.name}: {one.name} missed, in ms: {one.page.evaluate('gaps')}")
+    home.process.wait(60)
+    for one in two:
+        hears(one)
+        sees(one)
+        assert one.page.evaluate("captures.length") == 2
+
+
+def test_ones_own_switches_by_keyboard(two):
+    ada, ben = two
+    gather(ada, ben)
+    page = ada.page
+    join(ada, hands=keys)
+    join(ben)
+    expect(row(ben, ada)).to_have_attribute("data-speaking", "true")
+    page.keyboard.press("Control+Shift+M")
+    expect(row(ben, ada).get_by_role("img", name="Muted")).to_be_visible()
+    stands_still(ben)
+    expect(row(ben, ada)).not_to_have_attribute("data-speaking", "true")
+    keys.press(button(ada, "Deafen"))
+    stands_still(ada, field="packetsReceived")
+    keys.press(button(ada, "Mute"))
+    hears(ada)
+    hears(ben)
+
+    keys.press(row(ada, ben))
+    expect(page.get_by_role("slider", name="Volume")).to_be_focused()
+    page.keyboard.press("Home")
+    stands_still(ada)
+    look(ada, "voice-person")
+    page.keyboard.press("End")
+    page.keyboard.press("Escape")
+    hears(ada)
+
+    keys.press(panel(ada).get_by_role("link", name="Devices"))
+    page.get_by_label("Microphone", exact=True).select_option(label="Fake Audio Input 2")
+    keys.press(page.get_by_role("switch", name="Noise suppression"))
+    sent = "(({ track }) => [track?.label, track?.getSettings().noiseSuppression])(peers.at(-1).getSenders()[0])"
+    ada.until(lambda: page.evaluate(sent), ["Fake Audio Input 2", True])
+    page.keyboard.press("Space")
+    keys.press(page.get_by_role("switch", name="Push to talk"))
+    page.get_by_label("Key to hold").press("t")
+    keys.press(page.get_by_role("button", name="Test the microphone"))
+    expect(page.get_by_role("meter")).not_to_have_js_property("value", 0)
+    stands_still(ben)
+    look(ada, "voice-settings")
+    page.keyboard.down("t")
+    hears(ben)
+    page.keyboard.up("t")
+    stands_still(ben)
+
+    ada.page = ada.tab(ben.page.url)
+    keys.press(button(ada, "Join"))
+    expect(page.get_by_text("You joined from another tab")).to_be_visible()
+    hears(ada)
+
+
+def test_moderators_and_limits(two):
+    ada, ben = two
+    lounge = gather(ada, ben)
+    guild, page = lounge["guild_id"], ada.page
+    ada.go(f"/channels/{guild}/settings/channels")
+    page.get_by_role("button", name="New channel").click()
+    page.get_by_role("radio", name="Voice").check()
+    page.get_by_label("Name", exact=True).fill("Booth")
+    page.keyboard.press("Enter")
+    link(ada, "Booth").click(button="right")
+    page.get_by_role("menuitem", name="Settings").click()
+    page.get_by_label("Most people at once").fill("1")
+    page.get_by_label("Sound quality").select_option("32000")
+    with page.expect_response(lambda answer: answer.request.method == "PATCH"):
+        page.get_by_role("button", name="Save").click()
+    page.go_back()
+    join(ada, "Booth")
+    ada.until(lambda: page.evaluate("peers.at(-1).getSenders()[0].getParameters().encodings[0].maxBitrate"), 32000)
+    join(ben)
+    link(ben, "Booth").click()
+    expect(ben.page.get_by_text("This channel is full.")).to_be_visible()
+    expect(panel(ben)).to_contain_text("ConnectedLounge")
+
+    join(ada)
+    for deed, undo, note, listener in (
+        ("Mute for everybody", "Let them speak again", "has muted you", ada),
+        ("Deafen them", "Let them hear again", "has deafened you", ben),
+    ):
+        hears(listener)
+        choose(row(ada, ben), deed, keys)
+        expect(ben.page.get_by_text(note)).to_be_visible()
+        stands_still(listener, field="packetsReceived")
+        choose(row(ada, ben), undo)
+        hears(listener)
+    choose(row(ada, ben), "Move to Booth")
+    expect(panel(ben)).to_contain_text("ConnectedBooth")
+    choose(row(ada, ben, "Booth"), "Disconnect")
+    expect(ben.page.get_by_text("You were disconnected")).to_be_visible()
+    assert open_devices(ben) == 0
+
+    rules = f"/channels/{lounge['id']}/permissions/{guild}"
+    ada.call("PUT", rules, {"type": 0, "allow": "0", "deny": str(1 << 21 | 1 << 9)})
+    join(ben)
+    expect(room(ben)).to_contain_text("lack the permission to speak")
+    expect(button(ben, "Camera")).to_have_count(0)
+    hears(ben)
+    button(ben, "Hang up").click()
+    ada.call("PUT", rules, {"type": 0, "allow": "0", "deny": str(1 << 20)})
+    expect(room(ben)).to_contain_text("lack the permission to join")
+
+
+def test_a_call_rings_is_declined_and_is_answered(two):
+    ada, ben = two
+    gather(ada, ben)
+    direct = ada.call("POST", "/users/@me/channels", {"recipient_id": ben.call("GET", "/users/@me")["id"]})["id"]
+    keys.press(ada.go(f"/channels/@me/{direct}").get_by_role("button", name="Start a call"))
+    ringing = ben.page.get_by_role("dialog", name=f"Call from {ada.name}")
+    expect(room(ada)).to_contain_text(f"Ringing {ben.name}")
+    expect(ringing).to_be_visible()
+    look(ben, "voice-ringing")
+    keys.press(ringing.get_by_role("button", name="Decline"))
+    expect(room(ada)).to_contain_text("Nobody else is in the call.")
+    button(ada, "Ring again").click()
+    ben.page.reload()
+    keys.press(ringing.get_by_role("button", name="Answer"))
+    button(ada, "Camera").click()
+    hears(ada)
+    hears(ben)
+    sees(ben)
+    for one in two:
+        button(one, "Hang up").click()
+    expect(room(ada)).to_have_count(0)
+
+    ada.call("POST", "/users/@me/relationships", {"username": ben.name})
+    ben.call("PUT", f"/users/@me/relationships/{ada.call('GET', '/users/@me')['id']}", {})
+    group = ada.call("POST", "/users/@me/channels", {"recipients": []})["id"]
+    ada.call("PUT", f"/channels/{group}/recipients/{ben.call('GET', '/users/@me')['id']}", {})
+    ada.go(f"/channels/@me/{group}").get_by_role("button", name="Start a call").click()
+    ringing.get_by_role("button", name="Answer").click()
+    hears(ada)
+
+
+def test_a_stage(two):
+    ada, ben = two
+    gather(ada, ben, kind=13)
+    for one in two:
+        join(one)
+    keys.press(button(ada, "Start the stage"))
+    keys.write(ada.page.get_by_label("Topic"), "Winter routes\n")
+    expect(room(ben)).to_contain_text("Winter routes")
+    keys.press(button(ada, "Go on stage"))
+    hears(ben)
+    assert open_devices(ben) == 0
+
+    keys.press(button(ben, "Ask to speak"))
+    listener = room(ada).get_by_role("list", name="Audience").get_by_role("button", name=ben.name)
+    expect(listener.get_by_role("img", name="Asks to speak")).to_be_visible()
+    look(ada, "voice-stage")
+    choose(listener, "Invite to speak", keys)
+    hears(ada)
+    choose(row(ada, ben), "Move to the audience")
+    ben.until(lambda: open_devices(ben), 0)
+
+    # An invitation that he did not ask for leaves his microphone off.
+    choose(listener, "Invite to speak")
+    expect(button(ben, "Mute")).to_have_attribute("aria-pressed", "true")
+    stands_still(ada)
+    button(ben, "Mute").click()
+    hears(ada)
+    choose(button(ada, "Change or end the stage"), "End the stage")
+    expect(room(ben)).not_to_contain_text("Winter routes")
+
+
+def test_a_large_audience_costs_few_rows_and_no_tracks(server, people):
+    """The listeners are events put into the page's gateway: this is about the client alone."""
+    ada = people("ada", server.nodes[0])
+    ada.context.add_init_script("WebSocket = class extends WebSocket { constructor(url) { super(url); window.gateway ??= this; } }")
+    stage = gather(ada, kind=13)
+    join(ada)
+    place = {"guild_id": stage["guild_id"], "channel_id": stage["id"], "suppress": True}
+    users = [{"id": str(number), "username": f"guest{number}"} for number in range(1, 1001)]
+    states = [{**place, "user_id": user["id"], "member": {"user": user, "roles": []}} for user in users]
+    start = time.monotonic()
+    ada.page.evaluate("(data) => gateway.onmessage({ data })", json.dumps([{"op": 0, "t": "VOICE_STATE_UPDATE", "d": one} for one in states]))
+    expect(room(ada)).to_contain_text("1,001 listening")
+    print(f"1,000 listeners were shown after {time.monotonic() - start:.2f} s")
+    expect(room(ada).get_by_role("listitem")).to_have_count(24)
+    room(ada).get_by_role("searchbox").fill("guest999")
+    expect(room(ada).get_by_role("listitem")).to_have_count(1)
+    assert ada.page.evaluate("peers.at(-1).getTransceivers().length") == 1
+
+
+def test_a_screen_with_sound_and_layers_that_follow_the_view(two):
+    ada, ben = two
+    gather(ada, ben, cameraHeight=360, isMuted=True)
+    join(ben)
+    join(ada, camera=True)
+    face = button(ben, f"Show large: {ada.name}")
+    shared = button(ben, f"Show large: Screen of {ada.name}")
+    expect(face.locator("video")).to_have_js_property("videoHeight", 360)
+    keys.press(button(ada, "Share your screen"))
+    expect(shared).to_have_attribute("aria-pressed", "true")
+    expect(shared.locator("video")).to_have_js_property("videoHeight", 360)
+    expect(face.locator("video")).to_have_js_property("videoHeight", 180)
+    hears(ben)
+    button(ada, "Camera").click()
+    look(ben, "voice-screen")
+    keys.press(button(ben, "Full screen"))
+    expect(ben.page.locator(":fullscreen")).to_have_class(re.compile("voice-room"))
+    keys.press(button(ben, "Full screen"))
+
+    link(ben, "general").click()
+    stands_still(ben, "video", "framesDecoded")
+    hears(ben)
+    panel(ben).get_by_role("link", name="Lounge").click()
+    sees(ben)
+    button(ada, "Share your screen").click()
+    expect(shared).to_have_count(0)
+    button(ada, "Camera").click()
+    sees(ben)
+    assert len(stats(ben, kind="video")) <= 2
+
+
+@pytest.mark.parametrize(("flags", "options", "reason"), [
+    ([DEVICES[1]], {}, "No microphone was found"),
+    ([DEVICES[0], "--deny-permission-prompts"], {}, "The microphone is blocked"),
+    (DEVICES, {"base_url": "http://flux.test"}, "only over HTTPS"),
+], ids=["missing", "denied", "insecure"])
+def test_without_a_microphone_one_listens(server, other_browser, people, flags, options, reason):
+    ada, ben = people("ada", server.nodes[0]), people("ben", server.nodes[-1], browser=other_browser, **options)
+    gather(ada, ben)
+    join(ada)
+    join(ben)
+    expect(room(ben).get_by_role("alert")).to_contain_text(reason)
+    expect(row(ada, ben).get_by_role("img", name="Muted")).to_be_visible()
+    hears(ben)
+
+
+@pytest.fixture
+def other_browser(chromium_type, flags):
+    # Without a device, Chromium would announce its addresses to the local network.
+    browser = chromium_type.launch(**{**CHROMIUM, "args": [*FLAGS, *flags, "--disable-features=WebRtcHideLocalIpsWithMdns"]})
+    yield browser
+    browser.close()
