@@ -17,6 +17,7 @@ enum ActorRegistration {
         }
         system.register(.budget) { _, _, _ in BudgetActor(clock: services.clock, system: services.system) }
         system.register(.session, node: { NodeID(rawValue: SessionKey(rawValue: $0).nodeID) })
+        OnlineList.register(services)
         GuildCalls.register(in: system)
         ChannelCalls.register(in: system)
         UserCalls.register(in: system)
