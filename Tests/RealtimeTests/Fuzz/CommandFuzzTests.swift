@@ -263,7 +263,7 @@ import Testing
             .onBehalf(
                 WebhookSender(face: WebhookFace(name: "w"), interaction: ["a": 1]),
                 .edit(MessageID(5), attachments: [file])),
-            .changeGroup(.edit), .changeGroup(.add(UserID(3))), .changeGroup(.remove(UserID(3))),
+            .setRinging(true), .changeGroup(.edit), .changeGroup(.add(UserID(3))), .changeGroup(.remove(UserID(3))),
             .voters(MessageID(5), answer: 2, after: UserID(3), limit: 25), .expunge(MessageID(5), file: file.id),
         ] {
             add(ChannelCommand(caller: caller, operation: operation, body: ["content": "c"]))
@@ -302,6 +302,21 @@ import Testing
         let node = NodeID(rawValue: 1)!
         add(SessionNews(session: key, home: SessionHome(node: node, moves: 3), news: .ended))
         add(SessionQuestion(session: key))
+        let voice = VoiceState(
+            userID: UserID(7), session: key, channelID: ChannelID(4), requestedToSpeakAt: Timestamp(milliseconds: 5))
+        add(VoiceRequest.wish(VoiceWish(state: voice, guildID: GuildID(9))))
+        add(VoiceRequest.yield(UserID(7), before: voice.wishedAt))
+        add(VoiceClaim(host: .guild(GuildID(9)), session: key, wishedAt: voice.wishedAt))
+        add(CallNews(channelID: ChannelID(4), states: [voice], ringing: [UserID(8)], opening: [1]))
+        add(GuildOperation.voice(.openStage, ChannelID(4)))
+        add(MediaSignal.message(op: 2, ["ssrc": 1]))
+        add(MediaSignal.close(code: 4014, reason: "r"))
+        for content in [VoiceFrame.Content.identify(token: "t", resuming: true), .message(op: 1, [:]), .leaving] {
+            add(
+                VoiceFrame(
+                    socket: VoiceSocketID(node: node, loop: 1, number: 2), hostID: GuildID(9), userID: UserID(7),
+                    content: content))
+        }
         add(SessionWhereabouts(node: node))
         add(GuildWatch(userID: UserID(1), node: node))
         let head = ChannelHead(channelID: ChannelID(3), sequence: 4, epoch: 5)
