@@ -1,13 +1,15 @@
 import FluxCore
 
-/// Answers searches from the index. The total is exact, so a search costs time in proportion to its hits.
+/// Answers searches from the index. An exact total costs time in proportion to the hits.
 public struct MessageSearch: Sendable {
     public struct Hits: Sendable {
         public var total = 0
+        /// False if there may be more hits than `total`.
+        public var isCounted = true
         public var page: [Mentions.Place] = []
     }
 
-    private let database: Database
+    let database: Database
 
     public init(_ database: Database) { self.database = database }
 
@@ -16,6 +18,7 @@ public struct MessageSearch: Sendable {
         -> Hits
     {
         guard !query.findsNothing, !channels.isEmpty else { return Hits() }
+        if !query.needsTotal, let hits = try await walk(query, in: channels, of: guild) { return hits }
         let answers = try await database.transaction([
             Statement(Self.settings),
             Statement(

@@ -16,6 +16,8 @@ public struct SearchQuery: Sendable {
     public var order = Order.newest
     public var offset = 0
     public var limit = 25
+    /// Without it, the search may stop counting when its page is certain.
+    public var needsTotal = true
 
     /// Up to this many channels are looked up one by one. For more, their guild's tag is cheaper.
     private static let channelTagLimit = 8

@@ -17,6 +17,7 @@ extension SearchQuery {
         mentions = try query.filterIDs("mentions")
         traits = try query.filterChoices("has", SearchTrait.allCases.map(\.rawValue)).compactMap(SearchTrait.init)
         isPinned = try query.flag("pinned")
+        needsTotal = try query.flag("exact_total") ?? true
         after = try query.snowflake("min_id") ?? after
         before = try query.snowflake("max_id") ?? before
         offset = try query.integer("offset", in: 0...9_975) ?? offset

@@ -48,6 +48,7 @@ public struct SearchRoutes: Sendable {
         let messages = try await boundedMap(hits.page, width: 16) { try await hit(at: $0, call) }.compactMap(\.self)
         let body: JSON = [
             "total_results": JSON(hits.total - hits.page.count + messages.count),
+            "exact_total": .bool(hits.isCounted),
             "messages": .array(messages.map { [$0] }), "doing_deep_historical_index": .bool(!behind.isEmpty),
         ]
         return .json(body)

@@ -1,4 +1,5 @@
 """Search finds the messages that the caller may read, as they stand."""
+import itertools
 import json
 import random
 import subprocess
@@ -14,6 +15,7 @@ def search(who, place, content="", **filters):
 def found(who, place, content="", **filters):
     answer = search(who, place, content, **filters)
     assert answer["total_results"] == len(answer["messages"]) and all(hit["hit"] for hit, in answer["messages"])
+    assert search(who, place, content, exact_total=False, **filters)["messages"] == answer["messages"]
     return [hit["content"] for hit, in answer["messages"]]
 
 
@@ -55,6 +57,22 @@ def test_filters_pages_and_order(club):
     for offset, ids in [(1, [second["id"]]), (9, [])]:
         page = search(member, place, "tea", offset=offset, limit=1)
         assert (page["total_results"], [hit["id"] for hit, in page["messages"]]) == (3, ids)
+
+
+@pytest.mark.long
+def test_a_page_without_the_total_is_the_same_page(club):
+    owner, place, chance = club.owner, f"/guilds/{club.guild}", random.Random(1)
+    # With so many channels, the first round reads only 40 messages of each.
+    channels = [owner.post(f"{place}/channels", {"name": "c"})["id"] for _ in range(48)]
+    for _ in range(300):
+        owner.send(chance.choice(channels[:2] * 100 + channels), chance.choice(["tea", "tea", "tea and cake"]))
+    cut_short = 0
+    for words, order, offset in itertools.product(["tea", "cake", "none"], ["desc", "asc"], [0, 60, 290]):
+        exact, quick = (search(owner, place, words, sort_order=order, offset=offset, exact_total=flag) for flag in (True, False))
+        assert quick["messages"] == exact["messages"] and exact["exact_total"]
+        assert (exact["total_results"] if quick["exact_total"] else offset + 26) <= quick["total_results"] <= exact["total_results"]
+        cut_short += not quick["exact_total"]
+    assert cut_short
 
 
 def test_edits_and_deletions_are_followed(club):

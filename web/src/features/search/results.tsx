@@ -11,6 +11,8 @@ import { searchWords } from "./words";
 
 interface Found {
   total_results: number;
+  /** False while there may be more hits than the total says. */
+  exact_total?: boolean;
   messages: Message[][];
   doing_deep_historical_index: boolean;
 }
@@ -21,15 +23,37 @@ const lastHit = 10_000;
 const orders = { newest: "sort_order=desc", oldest: "sort_order=asc", best: "sort_by=relevance" };
 type Order = keyof typeof orders;
 
-/** Asks for one page, and again while the index is being built. Nothing is cached: a search that is repeated wants news. */
+async function pathOf(text: string, scope: Scope) {
+  const parameters = await parametersOf(text, (filter, name) => idsOf(filter, name, scope));
+  return `${scope.guild ? `/guilds/${scope.guild}` : `/channels/${scope.channel}`}/messages/search?${parameters}`;
+}
+
+/** Counts all hits, once for all pages. If that fails, the pages still work. */
+function useTotal(text: string, { guild, channel }: Scope, isNeeded: boolean) {
+  const [total, setTotal] = useState<number>();
+  useEffect(() => {
+    setTotal(undefined);
+    if (!isNeeded) return;
+    const stop = new AbortController();
+    pathOf(text, { guild, channel })
+      .then((path) => client.api.get<Partial<Found>>(`${path}&limit=1`, {}, stop.signal))
+      .then((answer) => setTotal(answer.total_results))
+      .catch(() => {});
+    return () => stop.abort();
+  }, [text, guild, channel, isNeeded]);
+  return total;
+}
+
+/**
+ * Asks for one page, and again while the index is being built. Nothing is cached: a search that is repeated wants news.
+ * Counting a common word takes far longer than finding its page, so the total may follow.
+ */
 function useFound(text: string, { guild, channel }: Scope, order: Order, offset: number) {
   const [state, setState] = useState<{ found?: Found; error?: unknown; isBuilding?: boolean }>({});
   useEffect(() => {
     const stop = new AbortController();
     const ask = async () => {
-      const parameters = await parametersOf(text, (filter, name) => idsOf(filter, name, { guild, channel }));
-      const place = guild ? `/guilds/${guild}` : `/channels/${channel}`;
-      const path = `${place}/messages/search?${parameters}&${orders[order]}&offset=${offset}`;
+      const path = `${await pathOf(text, { guild, channel })}&${orders[order]}&offset=${offset}&exact_total=false`;
       while (!stop.signal.aborted) {
         const answer = await client.api.get<Found | { retry_after: number }>(path, {}, stop.signal);
         if ("messages" in answer) return setState({ found: answer });
@@ -48,6 +72,10 @@ export function Results({ text, scope, onClose }: { text: string; scope: Scope; 
   const words = useWords(searchWords);
   const [{ order, offset }, setPage] = useState({ order: "newest" as Order, offset: 0 });
   const { found, error, isBuilding } = useFound(text, scope, order, offset);
+  const isCutShort = found?.exact_total === false;
+  const counted = useTotal(text, scope, isCutShort);
+  const total = counted ?? found?.total_results ?? 0;
+  const describe = isCutShort && counted === undefined ? words.foundAtLeast : words.found;
   const status = useRef<HTMLOutputElement>(null);
   if (error) {
     return (
@@ -58,7 +86,7 @@ export function Results({ text, scope, onClose }: { text: string; scope: Scope; 
       </p>
     );
   }
-  const reach = Math.min(found?.total_results ?? 0, lastHit);
+  const reach = Math.min(total, lastHit);
   const turn = (by: number) => {
     setPage({ order, offset: offset + by });
     status.current?.focus();
@@ -68,7 +96,7 @@ export function Results({ text, scope, onClose }: { text: string; scope: Scope; 
     <>
       <div className="search-line">
         <output ref={status} tabIndex={-1}>
-          {found ? words.found(found.total_results) : waiting}
+          {found ? describe(total) : waiting}
         </output>
         {reach > 1 && (
           <select
