@@ -14,6 +14,8 @@ class Line:
 
     def __init__(self, target: int):
         self.target = target
+        # The port for connections that ask for 127.0.0.1, as media over TCP do. Without it they go to `target`, and fail.
+        self.media: int | None = None
         self._open = True
         self._flowing = asyncio.Event()
         self._writers: set[asyncio.StreamWriter] = set()
@@ -35,8 +37,8 @@ class Line:
             writer.transport.abort()
             return
         try:
-            await self._greet(reader, writer)
-            far_reader, far_writer = await asyncio.open_connection("127.0.0.1", self.target)
+            is_media = await self._greet(reader, writer) == b"127.0.0.1"
+            far_reader, far_writer = await asyncio.open_connection("127.0.0.1", is_media and self.media or self.target)
         except (OSError, EOFError):
             writer.transport.abort()
             return
@@ -50,14 +52,14 @@ class Line:
         await asyncio.gather(self._carry(reader, far_writer), self._carry(far_reader, writer))
         self._writers -= {writer, far_writer}
 
-    async def _greet(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def _greet(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> bytes:
         """Reads whom the browser wants to reach, by name or by number."""
         _, methods = await reader.readexactly(2)
         await reader.readexactly(methods)
         writer.write(b"\x05\0")
         kind = (await reader.readexactly(4))[3]
         length = {1: 4, 4: 16}.get(kind) or (await reader.readexactly(1))[0]
-        await reader.readexactly(length + 2)
+        return (await reader.readexactly(length + 2))[:-2]
 
     async def _carry(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         try:
