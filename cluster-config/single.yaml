@@ -87,6 +87,25 @@ web:
   # or web/dist of the checkout that the program was built or is run in. Allowed: a path, or nothing.
   directory:
 
+# Voice, camera and screen share.
+voice:
+  # Opens the media port. Set it alike on all nodes. Allowed: on or off.
+  enabled: on
+  # The media port, UDP and TCP; 0.0.0.0 includes IPv6. Nothing: 7402, or a free port if that is taken, on the
+  # address of listen, or on all addresses behind a proxy. Allowed: host:port, with port 0 for any free one, or
+  # nothing.
+  listen:
+  # The addresses that clients are told instead, behind NAT. Allowed: a list, each an IP address, with a port if
+  # that differs.
+  public_addresses: []
+  # Relays for clients that cannot reach the media port. Allowed: a list, each a URL such as turn:HOST:3478 or
+  # turns:HOST:443.
+  turn_urls: []
+  # coturn's static-auth-secret. Allowed: a secret, or nothing.
+  turn_secret:
+  # A file that holds it, instead of turn_secret. Allowed: a path, or nothing.
+  turn_secret_file:
+
 # Bounds on what one client or one node may use.
 limits:
   # Characters (Unicode scalar values) of a message. Allowed: a whole number from 1 to 16000.
