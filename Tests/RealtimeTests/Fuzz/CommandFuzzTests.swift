@@ -265,6 +265,7 @@ import Testing
                 .edit(MessageID(5), attachments: [file])),
             .setRinging(true), .changeGroup(.edit), .changeGroup(.add(UserID(3))), .changeGroup(.remove(UserID(3))),
             .voters(MessageID(5), answer: 2, after: UserID(3), limit: 25), .expunge(MessageID(5), file: file.id),
+            .expungeMany([MessageID(5), MessageID(6)]),
         ] {
             add(ChannelCommand(caller: caller, operation: operation, body: ["content": "c"]))
         }
