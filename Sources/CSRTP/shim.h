@@ -1,1 +1,3 @@
 #include <srtp2/srtp.h>
+
+#include "openssl_gcm.h"

@@ -6,7 +6,7 @@ final class SRTPSession {
     /// libsrtp2 may write this far behind a packet.
     static let trailerLength = Int(SRTP_MAX_TAG_LEN + SRTP_MAX_MKI_LEN) + 4
 
-    private static let isAvailable = srtp_init() == srtp_err_status_ok
+    private static let isAvailable = flux_srtp_init() == srtp_err_status_ok
 
     private let session: srtp_t
 
