@@ -178,6 +178,9 @@ let package = Package(
             name: "SecurityTests", dependencies: ["FluxSecurity", "FluxFuzzing", nioCore, nioPosix, nioEmbedded],
             path: "Tests/SecurityTests", swiftSettings: strict),
         .testTarget(
+            name: "MediaTests", dependencies: ["FluxMedia", "FluxCore", "FluxFuzzing", nioCore],
+            path: "Tests/MediaTests", swiftSettings: strict),
+        .testTarget(
             name: "ClusterTests",
             dependencies: [
                 "FluxCluster", "FluxCore", "FluxSecurity", "FluxSimulation", "FluxFuzzing", nioCore, nioPosix,
