@@ -9,7 +9,7 @@ die() { say "$*"; exit 1; }
 
 # The Debian packages that each step needs.
 build_packages=(libpq-dev libssl-dev libargon2-dev libnghttp2-dev libsrtp2-dev zlib1g-dev libzstd-dev libturbojpeg0-dev libpng-dev libwebp-dev pkg-config git ca-certificates)
-test_packages=(python3 python3-venv)
+test_packages=(python3 python3-venv libopus0)
 # The packages needed by the first steps that scripts/run prints.
 example_packages=(curl python3-venv)
 

@@ -15,6 +15,8 @@ final class Participant {
     var bot: BotPeer?
     /// A bot's question for its address, and the number that it was told as its port.
     var discovery: (path: Path, port: UInt16)?
+    /// When that question is due its answer.
+    var discoveryDue: Microseconds?
     var line = LineQuality()
     private(set) var mark = QualityMark()
     private var limit = BitrateLimit(MediaLimits.bitrate)

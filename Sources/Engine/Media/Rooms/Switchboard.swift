@@ -160,14 +160,24 @@ final class Switchboard {
         guard let participant = bySSRC[ssrc], participant.bot == nil, participant.browser == nil else { return false }
         let port = participant.discovery.flatMap { $0.path == path ? $0.port : nil } ?? .random(in: 1_024 ... .max)
         participant.discovery = (path, port)
-        turn.send(AddressDiscovery.answer(ssrc: ssrc, address: path.remote.ipAddress ?? "", port: port), on: path)
+        // discord.py listens for the answer only after it has asked, and never asks again. A bot that records loses a quick one.
+        participant.discoveryDue = participant.discoveryDue ?? turn.now + 50_000
         return true
+    }
+
+    private func answerDiscovery(of participant: Participant) {
+        guard let due = participant.discoveryDue, turn.now >= due else { return }
+        participant.discoveryDue = nil
+        guard let (path, port) = participant.discovery else { return }
+        let address = path.remote.ipAddress ?? ""
+        turn.send(AddressDiscovery.answer(ssrc: participant.ssrc, address: address, port: port), on: path)
     }
 
     // MARK: Time
 
     func tick() {
         for participant in bySSRC.values {
+            answerDiscovery(of: participant)
             participant.bot?.tick()
             do { try participant.browser?.tick() } catch { refuse(participant, error) }
         }
