@@ -192,7 +192,7 @@ def test_moderators_and_limits(two):
     expect(room(ben)).to_contain_text("lack the permission to join")
 
 
-def test_a_call_rings_is_declined_and_is_answered(two):
+def test_a_call_rings_is_declined_and_is_answered(two, server, people):
     ada, ben = two
     gather(ada, ben)
     direct = ada.call("POST", "/users/@me/channels", {"recipient_id": ben.call("GET", "/users/@me")["id"]})["id"]
@@ -214,10 +214,9 @@ def test_a_call_rings_is_declined_and_is_answered(two):
         button(one, "Hang up").click()
     expect(room(ada)).to_have_count(0)
 
-    ada.call("POST", "/users/@me/relationships", {"username": ben.name})
-    ben.call("PUT", f"/users/@me/relationships/{ada.call('GET', '/users/@me')['id']}", {})
-    group = ada.call("POST", "/users/@me/channels", {"recipients": []})["id"]
-    ada.call("PUT", f"/channels/{group}/recipients/{ben.call('GET', '/users/@me')['id']}", {})
+    cem = people("cem", server.nodes[0])
+    cem.make_account()
+    group = ada.call("POST", "/users/@me/channels", {"recipients": [ada.befriend(ben), ada.befriend(cem)]})["id"]
     ada.go(f"/channels/@me/{group}").get_by_role("button", name="Start a call").click()
     ringing.get_by_role("button", name="Answer").click()
     hears(ada)

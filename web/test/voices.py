@@ -7,7 +7,7 @@ import urllib.request
 from playwright.sync_api import Locator, expect
 from support.hands import Mouse
 from support.nodes import Node, Server
-from support.people import PASSWORD, PLAIN, Person
+from support.people import Person
 
 # Collects the page's connections as `peers` and its opened devices as `captures`. Encoding is dear, so a shared screen is kept small.
 WATCH = """(choices, configuration) => {
@@ -44,8 +44,7 @@ def gather(owner: Person, *guests: Person, kind: int = 2, configuration: dict | 
     """Registers and equips everybody, and opens a new guild's text channel. Returns its voice channel, "Lounge"."""
     for person in (owner, *guests):
         equip(person, configuration, **choices)
-        person.page.goto(PLAIN)
-        person.call("POST", "/auth/register", {"username": person.name, "password": PASSWORD})
+        person.make_account()
     guild = owner.call("POST", "/guilds", {"name": "Club"})["id"]
     text = owner.call("GET", f"/guilds/{guild}/channels")[0]["id"]
     lounge = owner.call("POST", f"/guilds/{guild}/channels", {"name": "Lounge", "type": kind})

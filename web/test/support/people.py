@@ -118,11 +118,21 @@ class Person:
             shelf,
         )
 
-    def register(self) -> None:
-        """Makes an account without the form, and opens the page with it."""
+    def make_account(self) -> None:
+        """Makes an account without the form, and without loading the client."""
         self.page.goto(PLAIN)
         self.call("POST", "/auth/register", {"username": self.name, "password": PASSWORD})
+
+    def register(self) -> None:
+        """Makes an account, and opens the page with it."""
+        self.make_account()
         self.go()
+
+    def befriend(self, other: "Person") -> str:
+        """Returns the new friend's id."""
+        self.call("POST", "/users/@me/relationships", {"username": other.name})
+        other.call("PUT", f"/users/@me/relationships/{self.call('GET', '/users/@me')['id']}", {})
+        return other.call("GET", "/users/@me")["id"]
 
     def set_offline(self, offline: bool) -> None:
         """Takes the network away, and the browser knows it."""
