@@ -2,6 +2,7 @@
 import os
 import pty
 import secrets
+import signal
 from concurrent.futures import ThreadPoolExecutor
 
 import httpx
@@ -9,7 +10,8 @@ import pytest
 from websockets.exceptions import ConnectionClosed, InvalidStatus
 from websockets.sync.client import connect
 
-from client import Client, until
+from client import TRANSPORT, Client, until
+from machine import new_channel, sql
 from operating import admin, attempt, metric
 
 
@@ -123,8 +125,158 @@ def test_announcement_reaches_every_node(node, person):
     made = admin(node, "announce", "Down at ten", "--for", "1h")["announcement"]
     for session in sessions:
         assert session.expect("ANNOUNCEMENT_UPDATE")["announcement"] == made
-    assert people[0].get("/users/@me/server") == {"administrator": False, "announcement": made}
+    assert people[0].get("/users/@me/server") == {"administrator": False, "announcement": made, "notices": []}
     assert admin(node, "announce", "--clear") == {"announcement": None}
+
+
+def test_a_profile_is_edited(node, club):
+    ada, ben, session = club.owner, club.member, club.owner.connect()
+    ben.patch("/users/@me", {"bio": "rude", "pronouns": "he", "avatar": "data:image/gif;base64,R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7"})
+    edit = ("user", "edit", ben.name, "--username", f"{ben.name}.2", "--display-name", "Ben", "--bio", "", "--remove-avatar")
+    assert "overwrites username, global_name, bio, avatar" in attempt(node, *edit).stderr
+    assert admin(node, *edit, "--yes")["bio"] == ""
+    until(lambda: session.expect("GUILD_MEMBER_UPDATE")["user"]["global_name"] == "Ben")
+
+    admin(node, "user", "promote", ada.name)
+    path = f"/admin/users/{ben.id}/profile"
+    for wrong in ({"username": ada.name}, {"email": "nonsense"}, {"bio": "x" * 191}, {"password": "long enough"}, {"avatar": "x"}, []):
+        assert ada.refusal("PATCH", path, wrong) == (400, 50035), wrong
+    assert ada.refusal("PATCH", f"/admin/users/{ada.id}/profile", {"email": None}) == (400, 910006)
+    account = ada.patch(path, {"email": f"{ben.name}@example.org"})
+    assert (account["username"], account["avatar"], account["pronouns"]) == (f"{ben.name}.2", None, "he")
+    assert ben.get("/users/@me")["email"] == f"{ben.name}@example.org"
+
+
+def test_a_notice_waits_for_one_person(node, person):
+    ada, ben = person(), person()
+    first = admin(node, "user", "notice", ben.name, "While you were away")
+    session = ben.connect()
+    admin(node, "user", "promote", ada.name)
+    path = f"/admin/users/{ben.id}/notices"
+    second = ada.post(path, {"text": "Be kind"})
+    session.expect("ANNOUNCEMENT_UPDATE", notices=[first, second])
+    ada.delete(f"/users/@me/notices/{second['id']}")
+    ben.delete(f"/users/@me/notices/{first['id']}")
+    session.expect("ANNOUNCEMENT_UPDATE", notices=[second])
+    assert [one.get("/users/@me/server")["notices"] for one in (ada, ben)] == [[], [second]]
+    for wrong in (" ", "x" * 1001, "a\0b", None):
+        assert ada.refusal("POST", path, {"text": wrong})[0] == 400
+    assert [ada.request("POST", path, {"text": "Again"}).status_code for _ in range(20)] == [200] * 19 + [400]
+    ada.delete(f"/admin/users/{ben.id}")
+    assert sql(node.cluster.database, f"SELECT count(*) FROM server_notices WHERE user_id = {ben.id}") == "0"
+
+
+def test_who_is_online_on_all_nodes(node, cluster, person):
+    ada, away, ben = sorted((person() for _ in range(3)), key=lambda one: int(one.id))
+    for one in cluster.nodes:
+        Client(one.url, ada.token).connect()
+    session = Client(cluster.nodes[0].url, ben.token).connect()
+
+    def online(before, limit):
+        answer = admin(node, "user", "online", "--before", str(before), "--limit", str(limit))
+        assert answer["silent_nodes"] == []
+        return [(user["id"], user["nodes"]) for user in answer["users"]]
+
+    everywhere = (ada.id, [one.name for one in cluster.nodes])
+    assert online(int(ben.id) + 1, 2) == [(ben.id, [cluster.nodes[0].name]), everywhere]
+    assert online(away.id, 1) == [everywhere]
+    session.socket.close()
+    until(lambda: online(int(ben.id) + 1, 1) == [everywhere])
+
+
+def statuses(cluster, file):
+    """The answers of all nodes to each way of asking for a file."""
+    http, path = httpx.Client(transport=TRANSPORT), httpx.URL(file["proxy_url"]).path
+    ways = [("GET", "", {}), ("HEAD", "", {}), ("GET", "?width=64&height=64", {}), ("GET", "", {"Range": "bytes=0-1"})]
+    return {http.request(method, one.url + path + query, headers=headers).status_code for one in cluster.nodes for method, query, headers in ways}
+
+
+def test_a_file_is_quarantined_and_released(node, cluster, club):
+    message = upload(club.member, club.channel, 20, 10).json()
+    file, other = message["attachments"]
+    club.owner.send(club.channel, "", message_reference={"type": 1, "channel_id": club.channel, "message_id": message["id"]})
+    admin(node, "file", "quarantine", file["url"], "--reason", "reported")
+    assert [one["quarantined"] for one in admin(node, "file", "find", "--guild", club.guild)["files"]] == [True, False]
+    assert [(one["filename"], one["reason"]) for one in admin(node, "file", "quarantine")["files"]] == [("f20.bin", "reported")]
+    # The forward keeps both files.
+    club.member.delete(f"/channels/{club.channel}/messages/{message['id']}")
+    until(lambda: statuses(cluster, file) == {404})
+    assert statuses(cluster, other) == {200, 206}
+    admin(node, "file", "quarantine", file["id"])
+    admin(node, "file", "release", file["id"])
+    until(lambda: statuses(cluster, file) == {200, 206})
+    assert "Unknown File" in attempt(node, "file", "quarantine", message["id"]).stderr
+
+
+def test_a_stored_nul_does_not_hide_the_files_of_a_message(cluster):
+    extras = r'{"embeds":[{"title":"\u0000"}],"attachments":[{"id":"7","filename":"a\\u0000"}]}'
+    assert sql(cluster.database, f"SELECT name, filename FROM files_of_message(convert_to('{extras}', 'UTF8'))") == r"7|a\u0000"
+
+
+def test_messages_are_deleted_by_age(node, club):
+    ada, ben, channel = club.owner, club.member, club.channel
+    direct = ben.post("/users/@me/channels", {"recipient_id": ada.id})["id"]
+    pinned, old, private = ben.send(channel, "pinned"), upload(ben, channel, 10).json(), ben.send(direct, "private")
+    ada.send(channel, "of another")
+    ada.put(f"/channels/{channel}/pins/{pinned['id']}")
+    session = ada.connect()
+    admin(node, "user", "promote", ada.name)
+    for wide in ("", f"user={ben.id}", "before=1&usr=ben", "before=1&user=", "before=1&before=2", "before=1&cursor=x", "older_than_seconds=0"):
+        assert ada.refusal("DELETE", f"/admin/messages?{wide}")[0] == 400, wide
+    clean = ("message", "clean", "--user", ben.name, "--older-than")
+    assert admin(node, *clean, "1d", "--yes") == {"deleted": 0}
+    until(lambda: ada.get(f"/admin/messages?older_than_seconds=1&channel_id={direct}")["direct_count"] == 1)
+    assert "1 of them in DMs. Pinned messages stay" in attempt(node, *clean, "1s").stderr
+    assert admin(node, *clean, "1s", "--channel", channel, "--yes") == {"deleted": 1}
+    session.expect("MESSAGE_DELETE_BULK", ids=[old["id"]])
+
+    def texts(where):
+        return [one["content"] for one in ada.get(f"/channels/{where}/messages") if one["type"] == 0]
+
+    assert texts(channel) == ["of another", "pinned"]
+    young = ben.send(channel, "young")
+    choice = f"/admin/messages?user={ben.id}&before={young['id']}&include_pinned=true"
+    ada.delete(f"{choice}&guild_id={club.guild}")
+    assert (texts(channel), texts(direct), ada.get(f"/channels/{channel}/pins")) == (["young", "of another"], ["private"], [])
+    assert ada.delete(choice) == {"deleted": 1, "cursor": None}
+    session.expect("MESSAGE_DELETE_BULK", ids=[private["id"]])
+    assert texts(direct) == []
+    until(lambda: statuses(node.cluster, old["attachments"][0]) == {404})
+
+
+@pytest.mark.long
+def test_many_messages_go_in_batches(node, club):
+    ada, session = club.owner, club.member.connect()
+    admin(node, "user", "promote", ada.name)
+    thread = ada.post(f"/channels/{club.channel}/threads", {"name": "aside", "type": 11})["id"]
+    with ThreadPoolExecutor(8) as pool:
+        list(pool.map(lambda channel: ada.send(channel, "old"), [club.channel, thread] * 510))
+    ada.patch(f"/channels/{thread}", {"archived": True})
+    choice = f"/admin/messages?guild_id={club.guild}"
+    count = ada.get(f"{choice}&before={2 ** 63 - 1}")["count"]
+    until(lambda: ada.get(f"{choice}&older_than_seconds=1")["count"] == count >= 1020)
+    done = attempt(node, "message", "clean", "--guild", club.guild, "--older-than", "1s", "--yes")
+    assert f"500 of {count}\n1000 of {count}\n" in done.stderr and done.stdout == f"Deleted {count} messages.\n"
+    assert len(session.expect("MESSAGE_DELETE_BULK", channel_id=club.channel)["ids"]) == 100
+    assert ada.get(f"/channels/{club.channel}/messages") == ada.get(f"/channels/{thread}/messages") == []
+
+
+@pytest.mark.long
+def test_a_dead_node_is_named_and_returns_with_the_quarantine(own_cluster):
+    cluster = own_cluster(2)
+    first, second = cluster.nodes
+    ada = Client(first.url).register()
+    file = upload(ada, new_channel(ada), 10).json()["attachments"][0]
+    second.end(signal.SIGKILL)
+    assert admin(first, "user", "online") == {"users": [], "silent_nodes": [second.name]}
+    admin(first, "file", "quarantine", file["id"])
+    second.start()
+    assert statuses(cluster, file) == {404}
+
+    cluster.wait_until_whole()
+    admin(first, "file", "clean", "--id", file["id"], "--yes")
+    # A removed file is remembered for an hour.
+    until(lambda: sql(cluster.database, "UPDATE files SET due = now() WHERE removal = 2") and not admin(first, "file", "quarantine")["files"])
 
 
 @pytest.mark.long

@@ -15,6 +15,7 @@ from client import PATIENCE, Client
 from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 from invoker import Invoker, fields, options
+from operating import admin
 
 INVALID = (400, 50035)
 FORBIDDEN = (403, 50013)
@@ -310,6 +311,22 @@ def test_an_endpoint_gets_signed_interactions(app, cluster):
             app.user.expect("INTERACTION_FAILURE", nonce=app.user.run("ping"))
         set_endpoint(app, None)
     assert app.user.expect("INTERACTION_CREATE", nonce=app.user.run("ping"))["id"] == app.hear()["id"]
+
+
+def test_administrators_stop_the_calls_to_an_endpoint(app, club, cluster):
+    node = cluster.nodes[0]
+    with Endpoint("127.0.0.1") as endpoint:
+        endpoint.key = Ed25519PublicKey.from_public_bytes(bytes.fromhex(app.bot.get("/applications/@me")["verify_key"]))
+        assert set_endpoint(app, endpoint.url).is_success
+        endpoint.reply = (200, {"type": 4, "data": {"content": "Pong"}})
+        admin(node, "user", "lock", club.owner.id)
+        app.user.expect("INTERACTION_FAILURE", nonce=app.user.run("ping"))
+        admin(node, "user", "unlock", club.owner.id)
+        assert app.user.answer(app.user.run("ping"))["content"] == "Pong"
+        follow_up = f"/webhooks/{app.bot.id}/{endpoint.heard.get_nowait()['token']}"
+        admin(node, "user", "logout", app.bot.id, "--yes")
+        app.user.expect("INTERACTION_FAILURE", nonce=app.user.run("ping"))
+        assert endpoint.heard.empty() and app.anyone.request("POST", follow_up, {"content": "Still here"}).is_client_error
 
 
 def test_an_endpoint_cannot_lead_into_the_private_network(app):
