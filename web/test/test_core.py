@@ -9,7 +9,7 @@ def settle(person: Person, condition: str) -> None:
     try:
         person.page.wait_for_function(condition)
     except TimeoutError:
-        seen = person.page.evaluate(condition.split(" === ")[0])
+        seen = person.page.evaluate(condition.rsplit(" === ", 1)[0].removesuffix(".length"))
         raise AssertionError(f"{person.name} waits for {condition}, and sees {seen}") from None
 
 

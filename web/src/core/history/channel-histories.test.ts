@@ -185,3 +185,32 @@ test("a page and a gap whose requests failed are repaired without another event"
   await histories.repair();
   assert.deepEqual(channel.asked, []);
 });
+
+/** A client that shows "a", and a second message that died with its owner. */
+async function afterDeath() {
+  const made = world();
+  const { channel, histories, ready, deliver } = made;
+  channel.write("a");
+  await ready();
+  await histories.open(channel.id);
+  deliver(channel.write("never committed"));
+  channel.log.pop();
+  channel.epoch = 2;
+  return { ...made, lost: channel.messages.pop()?.id };
+}
+
+test("a retraction without a number removes its message", async () => {
+  const { channel, histories, shown, lost } = await afterDeath();
+  histories.take("MESSAGE_DELETE", { id: lost, channel_id: channel.id });
+  assert.deepEqual(shown(), ["a"]);
+});
+
+test("a new owner's events do not hide a rollback that could not be asked about", async () => {
+  const { channel, histories, deliver, shown } = await afterDeath();
+  channel.fail = 1;
+  deliver(channel.write("b"));
+  deliver(channel.write("c"));
+  await settled();
+  await histories.repair();
+  assert.deepEqual(shown(), ["a", "b", "c"]);
+});

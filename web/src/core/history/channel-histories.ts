@@ -160,6 +160,10 @@ export class ChannelHistories implements Histories {
     const event = loggedEvent(t, d);
     const history = event && this.#histories.get(event.d.channel_id);
     if (event && history?.take(event, this.#me)) void this.#catchUp([event.d.channel_id]);
+    if (event || t !== "MESSAGE_DELETE") return;
+    // After an owner's death, a retraction has no number.
+    const { id, channel_id } = d as Message;
+    if (this.#histories.get(channel_id)?.retract(id, this.#me)) void this.#catchUp([channel_id]);
   }
 
   /** Shows what is known to have happened, if its event has not come yet. */

@@ -6,7 +6,7 @@ import type { KeptHistory } from "./history-keep";
 import { follows, type LogAnswer, type Place } from "./log";
 
 /** `isLog`: the log told it afterwards, which leaves out numbers that were never committed. */
-type Step = { event: Logged; isLog: boolean } | { place: Place };
+type Step = { event: Logged; isLog: boolean } | { place: Place } | { retracted: Id };
 
 /** The data to fetch now that no request is in flight any more. */
 export interface Doubts {
@@ -107,6 +107,8 @@ export class ChannelHistory {
     const unsure = new Set<Id>();
     let gap = false;
     for (const step of waiting) {
+      // The log will tell the events behind a gap. A new owner's may seem to follow a number that it has given again.
+      if (gap && "event" in step && !step.isLog) continue;
       if ("event" in step && isReaction(step.event)) {
         const id = messageOf(step.event);
         if (this.#loaded.has(id)) unsure.add(id);
@@ -119,7 +121,15 @@ export class ChannelHistory {
 
   /** Takes in an event. Returns true when there must have been others before it, which have to be asked for. */
   take(event: Logged, me: Id): boolean {
-    const step = { event, isLog: false };
+    return this.#take({ event, isLog: false }, me);
+  }
+
+  /** Removes a message that was shown and never stored. Returns true when the log has to say where the channel stands. */
+  retract(id: Id, me: Id): boolean {
+    return this.#take({ retracted: id }, me);
+  }
+
+  #take(step: Step, me: Id): boolean {
     if (this.#requests === 0) return this.#apply(step, me);
     this.#waiting.push(step);
     return false;
@@ -136,10 +146,16 @@ export class ChannelHistory {
       this.#place = step.place;
       return false;
     }
+    if ("retracted" in step) {
+      const former = this.#block;
+      this.renew(step.retracted, undefined);
+      return this.#block !== former;
+    }
     const { epoch, seq } = step.event.d;
     const order = follows(this.#place, { epoch, seq });
     if (order === "known") return false;
-    if (order === "gap" && !step.isLog) return true;
+    const isDoubtful = order === "gap" || (this.isBehind && epoch !== this.#place.epoch);
+    if (isDoubtful && !step.isLog) return true;
     this.#place = { epoch, seq };
     if (this.#block) this.setBlock(changed(this.#block, step.event, me, this.following));
     return false;
