@@ -19,8 +19,10 @@ from playwright.sync_api import Browser, Page, sync_playwright
 
 sys.path.insert(0, str(Path(__file__).parent))
 
+from feature_screens import community_screens, voice_screens  # noqa: E402
 from support.nodes import PROJECT, Node  # noqa: E402
 from support.people import CHROMIUM, PASSWORD, PLAIN, SCREENSHOTS, Person  # noqa: E402
+from voices import equip  # noqa: E402
 
 SIZES = {360: 740, 768: 940, 1280: 800, 1920: 1000}
 THEMES = ("light", "dark")
@@ -54,10 +56,12 @@ class Visit:
     def __init__(self, person: Person):
         self.person, self.page = person, person.page
         self.places: dict[str, str] = {}
+        self.id = ""
+        equip(person)
 
     def log_in(self, name: str) -> None:
         self.page.goto(PLAIN)
-        self.person.call("POST", "/auth/login", {"login": name, "password": PASSWORD})
+        self.id = self.person.call("POST", "/auth/login", {"login": name, "password": PASSWORD})["user"]["id"]
         for guild in self.person.call("GET", "/users/@me/guilds"):
             self.places[guild["name"]] = f"/channels/{guild['id']}"
             for channel in self.person.call("GET", f"/guilds/{guild['id']}/channels"):
@@ -189,10 +193,10 @@ def make_sheet(browser: Browser, name: str, pictures: list[tuple[int, Path]]) ->
 
 
 def run(browser: Browser, node: Node, wanted: list[str], widths: list[int], readme: bool) -> None:
-    people = [Person(name, node.port, browser, color_scheme="light") for name in ("nia", "guest", "newcomer", "crowd")]
+    people = [Person(name, node.port, browser, color_scheme="light") for name in ("nia", "guest", "newcomer", "crowd", "maren")]
     people.append(Person("greta", node.port, browser, color_scheme="light", locale="de-DE"))
     try:
-        nia, guest, newcomer, crowd, greta = (Visit(person) for person in people)
+        nia, guest, newcomer, crowd, maren, greta = (Visit(person) for person in people)
         crowd.page.goto(PLAIN)
         crowd.page.evaluate(STAY, [ONLINE, PASSWORD])
         nia.log_in("nia")
@@ -210,7 +214,10 @@ def run(browser: Browser, node: Node, wanted: list[str], widths: list[int], read
         greta.log_in("greta")
         newcomer.page.goto(PLAIN)
         newcomer.person.call("POST", "/auth/register", {"username": f"robin{time.time():.0f}", "password": PASSWORD})
-        for name, (visit, show) in screens(nia, greta, guest, newcomer).items():
+        maren.log_in("maren")
+        further = community_screens(nia, greta, node) | voice_screens(nia, maren)
+        every = screens(nia, greta, guest, newcomer) | {name: (nia, show) for name, show in further.items()}
+        for name, (visit, show) in every.items():
             if wanted and name not in wanted:
                 continue
             pictures = []

@@ -221,6 +221,25 @@ def test_a_pin_shows_before_the_answer_and_goes_with_a_refusal(server, people):
     expect(message(ada.page, "The key").get_by_role("img", name="Pinned")).to_be_visible()
 
 
+@pytest.mark.parametrize("kind", ["role", "channel"])
+def test_a_deletion_shows_before_the_answer_and_is_undone_by_a_refusal(server, people, kind):
+    ada = people("ada", server.nodes[0], service_workers="block")
+    ada.register()
+    guild = club(ada)["guild"]
+    made = ada.call("POST", f"/guilds/{guild}/{kind}s", {"name": "guides"})["id"]
+    page = ada.go(f"/channels/{guild}/settings/{kind}s/{made}")
+    held = []
+    page.route(f"**/api/**/{made}", lambda route: held.append(route), times=1)
+    press(page, f"Delete the {kind}", f"Delete the {kind}")
+    expect(page).to_have_url(re.compile(f"{kind}s$"))
+    expect(page.get_by_role("link", name="guides")).to_have_count(0)
+    ada.until(lambda: len(held), 1)
+    held[0].abort()
+    expect(page.get_by_role("link", name="guides")).to_be_visible()
+    press(page, "Try again")
+    ada.until(lambda: len(ada.call("GET", f"/guilds/{guild}/{kind}s")), 1)
+
+
 def test_dropped_sound_and_video_play_and_channels_are_dragged(two, tmp_path):
     ada, ben = two
     place = club(ada, ben)

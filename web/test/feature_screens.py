@@ -1,0 +1,144 @@
+"""The screens of screens.py that need more than the demo has: bots, polls, threads, safety, administration and voice."""
+
+import runpy
+import subprocess
+import tempfile
+from collections.abc import Callable
+from contextlib import closing
+from functools import cache
+from http.client import HTTPConnection
+from pathlib import Path
+
+from support.nodes import PROJECT, Node
+from support.talk import ask
+from test_commands import CARD, COMMANDS
+from test_daily import PICTURE, press
+from voices import button, hears, room, sees
+
+Screens = dict[str, Callable[[], object]]
+
+
+def community_screens(nia, greta, node: Node) -> Screens:
+    page, call = nia.page, nia.person.call
+    club = nia.places["Larch Hut Club"]
+    guild = club.split("/")[-1]
+
+    @cache
+    def furnish() -> None:
+        channel = call("POST", f"/guilds/{guild}/channels", {"name": "plans", "type": 0})["id"]
+        path = f"/channels/{channel}"
+        first = greta.person.call("POST", f"{path}/messages", {"content": "Who brings a rope?"})["id"]
+        thread = call("POST", f"{path}/messages/{first}/threads", {"name": "Ropes"})["id"]
+        call("POST", f"/channels/{thread}/messages", {"content": "I have sixty metres."})
+        nia.places |= {"plans": f"{club}/{channel}", "Ropes": f"{club}/{thread}"}
+        answers = [{"poll_media": {"text": day}} for day in ("Saturday", "Sunday")]
+        call("POST", f"{path}/messages", {"poll": {"question": {"text": "When do we walk?"}, "answers": answers, "duration": 24}})
+        call("POST", f"{path}/webhooks", {"name": "Weather"})
+        call("POST", f"/guilds/{guild}/emojis", {"name": "summit", "image": PICTURE})
+        bot = call("POST", "/applications", {"name": "Ranger"})["id"]
+        call("POST", f"/oauth2/authorize?client_id={bot}&scope=bot", {"guild_id": guild})
+        call("PUT", f"/applications/{bot}/commands", COMMANDS)
+        with closing(HTTPConnection("127.0.0.1", node.port)) as line:
+            token = call("POST", f"/applications/{bot}/bot", {})["token"]
+            ask(line, f"Bot {token}", f"{path}/messages", {"flags": 1 << 15, "components": CARD})
+        call("POST", f"{path}/messages/{first}/reports", {"category": "spam", "queue": "guild"})
+        call("POST", f"/users/{greta.id}/reports", {"category": "spam", "queue": "server"})
+        subprocess.run([node.flux, "admin", "user", "promote", "nia", "--admin", f"127.0.0.1:{node.admin}"], check=True)
+        page.reload()
+
+    @cache
+    def imported() -> str:
+        export = runpy.run_path(str(PROJECT / "scripts/discord_export.py"))
+        old = export["snowflake"]()
+        with tempfile.TemporaryDirectory() as folder:
+            messages = [export["message"](0, export["author"]("robert"), "The footbridge is closed")]
+            export["write"](Path(folder) / "talk.json", old, export["channel"]("talk"), messages)
+            subprocess.run([node.flux, "import", "discord", folder, "--owner", "nia", "--data-dir", node.home], check=True)
+        return f"/channels/{old}"
+
+    def at(place: str, *buttons: str) -> Callable[[], None]:
+        def show() -> None:
+            furnish()
+            press(nia.go(place) if place.startswith("/") else nia.talk(place), *buttons)
+
+        return show
+
+    def commands() -> None:
+        at("plans")()
+        page.get_by_label("Message to").clear()
+        page.keyboard.type("/")
+        page.get_by_role("option").first.wait_for()
+
+    def search() -> None:
+        at("plans", "Search messages")()
+        page.get_by_role("searchbox").fill("hut")
+        page.keyboard.press("Enter")
+        page.get_by_role("list", name="Results").wait_for()
+
+    menu = "Menu of the community"
+    return {
+        "poll-and-components": at("plans"),
+        "new-poll": at("plans", "Start a poll"),
+        "thread": at("Ropes"),
+        "threads": at("plans", "Threads"),
+        "search": search,
+        "commands": commands,
+        "guild-profile": at(club, menu, "Your name and picture here"),
+        "notifications": at(club, menu, "Notifications"),
+        "claims": lambda: at(imported(), menu, "Imported authors")(),
+        "new-filter": at(f"{club}/settings/filters", "Filter words and links"),
+        **{f"guild-{name}": at(f"{club}/settings/{name}") for name in ("emoji", "webhooks", "commands", "safety", "audit", "reports")},
+        **{name: at(f"/settings/{name}") for name in ("account", "security", "logins", "bots", "push")},
+        "two-step": at("/settings/security", "Set it up"),
+        **{f"admin-{name}": at(f"/admin/{name}") for name in ("overview", "users", "guilds", "reports", "files", "addresses", "settings")},
+        "admin-user": at(f"/admin/users/{greta.id}"),
+        "admin-guild": at(f"/admin/guilds/{guild}"),
+    }
+
+
+def voice_screens(nia, maren) -> Screens:
+    club = nia.places["Larch Hut Club"]
+
+    @cache
+    def channel(name: str, kind: int) -> str:
+        return nia.person.call("POST", f"/guilds/{club.split('/')[-1]}/channels", {"name": name, "type": kind})["id"]
+
+    def offered(visit, name: str) -> None:
+        """Presses a button, unless that was done for an earlier width."""
+        found = button(visit.person, name)
+        if found.count() and found.get_attribute("aria-pressed") != "true":
+            found.click()
+
+    def meet(name: str = "Fireside", kind: int = 2) -> None:
+        for visit in (maren, nia):
+            visit.go(f"{club}/{channel(name, kind)}").get_by_role("heading", name=name, level=1).wait_for()
+            room(visit.person).wait_for()
+            offered(visit, "Join" if kind == 2 else "Listen")
+            visit.page.locator("[data-joined=connected]").wait_for()
+
+    def showing(what: str) -> None:
+        meet()
+        offered(maren, what)
+        sees(nia.person)
+
+    def stage() -> None:
+        meet("Winter talk", 13)
+        offered(nia, "Go on stage")
+        offered(maren, "Ask to speak")
+        hears(maren.person)
+
+    def ringing() -> None:
+        page = maren.talk("nia")
+        page.get_by_role("button", name="Start a call").or_(button(maren.person, "Ring again")).click()
+        nia.page.get_by_role("button", name="Decline").wait_for()
+
+    return {
+        "voice-settings": lambda: nia.go("/settings/voice").get_by_role("meter").wait_for(),
+        "voice-empty": lambda: nia.go(f"{club}/{channel('Fireside', 2)}").get_by_role("button", name="Join").wait_for(),
+        "voice-elsewhere": lambda: (meet(), nia.talk("saturday tour")),
+        "voice-person": lambda: (meet(), room(nia.person).locator("button.voice-person").first.click()),
+        "voice": lambda: showing("Camera"),
+        "voice-screen": lambda: showing("Share your screen"),
+        "stage": stage,
+        "ringing": ringing,
+    }

@@ -1,0 +1,143 @@
+"""A community's tools, one's account and the administration, by keyboard alone. Bots' commands are in test_commands.py."""
+
+import subprocess
+
+import pytest
+from playwright.sync_api import expect
+from support.hands import Keys
+from support.people import PASSWORD
+from support.pictures import png
+from test_accounts import code_of
+from test_talk import club, field, message, say
+
+keys = Keys()
+
+
+def press(page, *names):
+    """Presses buttons, links, menu items or boxes, one after the other."""
+    for name in names:
+        found = page.get_by_role("button", name=name, exact=True)
+        for role in ("link", "menuitem", "menuitemcheckbox", "switch"):
+            found = found.or_(page.get_by_role(role, name=name, exact=True))
+        keys.press(found.last)
+
+
+def write(page, label, text):
+    keys.write(page.get_by_label(label, exact=True).last, text)
+
+
+def shows(page, text):
+    expect(page.get_by_text(text).first).to_be_visible()
+
+
+@pytest.fixture
+def two(server, people):
+    """Ada owns a community, in which Ben has written."""
+    ada, ben = people("ada", server.nodes[0]), people("ben", server.nodes[-1])
+    ada.make_account()
+    ben.make_account()
+    say(ben, club(ada, ben), "Who brings a rope?")
+    return ada, ben
+
+
+def test_daily_life(two, server, people):
+    ada, ben = two
+    page = ada.page
+    press(page, "Start a poll")
+    write(page, "Question", "When?")
+    for day in ("Friday", "Sunday\n"):
+        page.keyboard.press("Tab")
+        page.keyboard.type(day)
+    keys.press_on(message(page, "When?"), "Friday")
+    shows(page, "1 vote")
+
+    page.keyboard.press("Control+f")
+    keys.write(page.get_by_role("searchbox"), "rope\n")
+    press(page, "Show it in #tour")
+    keys.press_on(message(page, "a rope"), "More")
+    press(page, "Start a thread")
+    write(page, "Name of the thread", "Ropes\n")
+    expect(page.get_by_role("heading", name="Ropes", level=1)).to_be_visible()
+    keys.write(field(page), "I do\n")
+
+    press(page, "Menu of the community", "Your name and picture here")
+    write(page, "Name in this community", "Captain\n")
+    expect(message(page, "I do")).to_contain_text("Captain")
+    press(page, "Menu of the community", "Notifications")
+    with page.expect_response("**/settings"):
+        keys.press(page.get_by_role("radio", checked=True))
+        page.keyboard.press("ArrowDown")
+    page.keyboard.press("Escape")
+
+    cem = people("cem", server.nodes[0])
+    cem.make_account()
+    for friend in (ben, cem):
+        ada.befriend(friend)
+    keys.press(page.locator(".rail").get_by_role("link").first)
+    press(page, "Start a group")
+    for friend in (ben, cem):
+        keys.press(page.get_by_role("checkbox", name=friend.name))
+    keys.press(page.locator("dialog .button.main"))
+    expect(page.get_by_role("heading", name=ben.name, level=1)).to_be_visible()
+
+
+def test_settings_of_a_community_and_an_account(two):
+    page = two[0].page
+    press(page, "Menu of the community")
+    keys.press(page.get_by_role("menuitem", name="Settings"))
+    press(page, "Webhooks", "Make a webhook")
+    write(page, "Name", "Weather\n")
+    press(page, "Delete Weather", "Delete the webhook")
+    shows(page, "There are no webhooks yet.")
+    press(page, "Emoji")
+    with page.expect_file_chooser() as chooser:
+        keys.press(page.get_by_role("button", name="Add an emoji"))
+    chooser.value.set_files({"name": "sun.png", "mimeType": "image/png", "buffer": png(64, 64)})
+    keys.press(page.locator("dialog .button.main"))
+    expect(page.locator("img[src*='/emojis/']")).to_be_visible()
+    press(page, "Filters", "Filter words and links")
+    write(page, "Words", "spam")
+    write(page, "Name", "Manners\n")
+    expect(page.get_by_role("button", name="Edit Manners")).to_be_visible()
+    press(page, "Raids and new members")
+    with page.expect_response(lambda answer: answer.request.method != "GET"):
+        press(page, "Lockdown")
+    press(page, "Audit log")
+    keys.press(page.locator("summary").first)
+    shows(page, "Lockdown for members since")
+
+    page.keyboard.press("Control+,")
+    press(page, "Account", "Download my data")
+    with page.expect_download():
+        write(page, "Your password", PASSWORD + "\n")
+    press(page, "Security", "Set it up")
+    write(page, "Your password", PASSWORD)
+    write(page, "Code", code_of(page.locator(".two-step-key code").inner_text()) + "\n")
+    press(page, "I have saved them", "Logins")
+    shows(page, "Where you are logged in.")
+
+
+def test_reports_and_administration(two, server):
+    ada, ben = two
+    page, node = ada.page, server.nodes[0]
+    subprocess.run([node.flux, "admin", "user", "promote", ada.name, "--admin", f"127.0.0.1:{node.admin}"], check=True)
+    page.reload()
+    page.get_by_role("button", name="Search messages").wait_for()
+    keys.press_on(message(page, "a rope"), "More")
+    press(page, "Report", "Send report")
+    keys.press(page.get_by_role("link", name="Look at reports").first)
+    press(page, "Delete message", "Delete message")
+    shows(page, "There is nothing here.")
+    page.go_back()
+    keys.press(page.locator(".me > button").first)
+    keys.press(page.get_by_role("menuitem", name="Administ"))
+    write(page, "Text for everybody", "We move at ten.")
+    press(page, "Announce", "Take down", "Banned addresses")
+    write(page, "Address or network", "192.0.2.8\n")
+    press(page, "Lift: 192.0.2.8", "Accounts")
+    keys.write(page.get_by_role("searchbox"), ben.name)
+    press(page, ben.name, "Change: Quota")
+    write(page, "Quota in MB", "1\n")
+    shows(page, "1 MB")
+    press(page, f"Lock: {ben.name}", "Lock")
+    expect(page.get_by_role("button", name="Unlock")).to_be_visible()
