@@ -9,6 +9,7 @@ from functools import cache
 from http.client import HTTPConnection
 from pathlib import Path
 
+from playwright.sync_api import expect
 from support.nodes import PROJECT, Node
 from support.talk import ask
 from test_commands import CARD, COMMANDS
@@ -120,6 +121,7 @@ def voice_screens(nia, maren) -> Screens:
         meet()
         offered(maren, what)
         sees(nia.person)
+        expect(room(nia.person).locator("video").first).not_to_have_js_property("videoWidth", 0)
 
     def stage() -> None:
         meet("Winter talk", 13)

@@ -92,6 +92,23 @@ def test_they_go_on_without_the_node_of_their_media(cluster, people, ending):
         assert one.page.evaluate("captures.length") == 2
 
 
+def test_a_connection_whose_ice_fails_is_replaced(two):
+    ada, ben = two
+    gather(ada, ben)
+    # The server answers no check that has a wrong password.
+    ben.page.evaluate("""() => {
+      const { prototype } = RTCPeerConnection, { setRemoteDescription } = prototype;
+      prototype.setRemoteDescription = function ({ type, sdp }) {
+        window.broken ??= this;
+        return setRemoteDescription.call(this, { type, sdp: this === broken ? sdp.replaceAll("ice-pwd:", "ice-pwd:x") : sdp });
+      };
+    }""")
+    join(ada)
+    join(ben)
+    hears(ada)
+    assert ben.page.evaluate("[broken.connectionState, captures.length]") == ["closed", 1]
+
+
 def test_ones_own_switches_by_keyboard(two):
     ada, ben = two
     gather(ada, ben)
@@ -224,7 +241,7 @@ def test_a_call_rings_is_declined_and_is_answered(two, server, people):
 
 def test_a_stage(two):
     ada, ben = two
-    gather(ada, ben, kind=13)
+    guild = gather(ada, ben, kind=13)["guild_id"]
     for one in two:
         join(one)
     keys.press(button(ada, "Start the stage"))
@@ -251,6 +268,13 @@ def test_a_stage(two):
     hears(ada)
     choose(button(ada, "Change or end the stage"), "End the stage")
     expect(room(ben)).not_to_contain_text("Winter routes")
+
+    # A move out of the audience leaves his microphone off too.
+    button(ben, "Hang up").click()
+    join(ben)
+    ada.call("POST", f"/guilds/{guild}/channels", {"name": "Booth", "type": 2})
+    choose(listener, "Move to Booth")
+    expect(row(ada, ben, "Booth").get_by_role("img", name="Muted")).to_be_visible()
 
 
 def test_a_large_audience_costs_few_rows_and_no_tracks(server, people):

@@ -13,7 +13,7 @@ import { type Quality, VoiceLink } from "./link";
 import { type Deed, Membership, type Place, type Signal } from "./membership";
 import type { Wishes } from "./peer";
 import { Playback, type Sound } from "./playback";
-import { choices, volumes } from "./preferences";
+import { choices, choose, volumes } from "./preferences";
 import { camera, flags, microphone, screen, stopVideo } from "./sending";
 import { myId, peopleIn, seat } from "./state";
 import { type TrackKey, wantedTracks } from "./tracks";
@@ -61,12 +61,15 @@ function take(signal: Signal): void {
     const former = membership.seat;
     const deeds = membership.take(signal, Date.now());
     const { seat: next, due } = membership;
+    const isMoved = former && next && former.channel !== next.channel && signal.is !== "joined";
+    // A listener has never opened their microphone, and a moderator's move must not do it for them.
+    if (isMoved && !microphone.track.get() && signal.is !== "refused") choose({ isMuted: true });
     seat.set(next);
     if (former && former.channel !== next?.channel) {
       hangUp();
       stopVideo();
       // The page follows a person who is moved while they look at their room.
-      if (next && signal.is !== "joined" && address.get() === addressOf(former)) go(addressOf(next));
+      if (isMoved && address.get() === addressOf(former)) go(addressOf(next));
     }
     for (const deed of deeds) perform(deed);
     clearTimeout(timer);
