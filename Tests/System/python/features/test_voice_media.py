@@ -1,0 +1,125 @@
+"""The media port, tried with aiortc: a WebRTC implementation that shares no code with browsers."""
+import asyncio
+import json
+import os
+import socket
+import subprocess
+
+import pytest
+from aioice import stun
+from aiortc import AudioStreamTrack, RTCBundlePolicy, RTCConfiguration, RTCPeerConnection, RTCSessionDescription, VideoStreamTrack
+from client import PATIENCE, until
+from nodes import free_port
+from test_voice_states import Talker, VoiceSocket, room
+
+
+class Buzz(AudioStreamTrack):
+    async def recv(self):
+        frame = await super().recv()
+        frame.planes[0].update((b"\0\x20" * 10 + b"\0\xe0" * 10) * (frame.samples // 20))
+        return frame
+
+
+class Caller:
+    """Somebody who sends a buzz and a picture, and receives the sources of `other`."""
+
+    def __init__(self, client, guild, channel, other):
+        self.voice = VoiceSocket(Talker(client, guild).join(channel, self_video=True)).admitted()
+        self.peer = RTCPeerConnection(RTCConfiguration(iceServers=[], bundlePolicy=RTCBundlePolicy.MAX_BUNDLE))
+        self.peer.addTransceiver(Buzz(), "sendonly")
+        self.peer.addTransceiver(VideoStreamTrack(), "sendonly")
+        self.ears, self.eyes = (self.peer.addTransceiver(kind, "recvonly").receiver for kind in ("audio", "video"))
+        self.tracks = [{"source": source, "user_id": user} for user in (None, other) for source in ("microphone", "camera")]
+
+    async def connect(self, change=lambda sdp: sdp):
+        await self.peer.setLocalDescription(await self.peer.createOffer())
+        tracks = [{"mid": one.mid, **track} for one, track in zip(self.peer.getTransceivers(), self.tracks)]
+        self.voice.send(1, {"protocol": "webrtc", "sdp": change(self.peer.localDescription.sdp), "tracks": tracks})
+        await self.peer.setRemoteDescription(RTCSessionDescription(self.voice.expect(4)["d"]["sdp"], "answer"))
+
+    async def hears(self):
+        while max(memoryview(bytes((await self.ears.track.recv()).planes[0])).cast("h")[:960]) < 1000:
+            pass
+
+    async def sees(self):
+        return (await self.eyes.track.recv()).height
+
+    async def hears_nothing(self):
+        with pytest.raises(TimeoutError):
+            while True:
+                await asyncio.wait_for(self.ears.track.recv(), 0.4)
+
+
+def talk(scene, *callers):
+    """Runs `scene` with a Caller for each tuple of arguments."""
+
+    async def run():
+        made = [Caller(*arguments) for arguments in callers]
+        try:
+            await asyncio.wait_for(scene(*made), PATIENCE)
+        finally:
+            for one in made:
+                await one.peer.close()
+
+    asyncio.run(run())
+
+
+def test_two_hear_and_see_each_other_until_a_moderator_steps_in(club):
+    async def scene(owner, member):
+        for one in (owner, member):
+            await one.connect()
+        for one in (owner, member):
+            await one.hears()
+            assert await one.sees() == 480
+        # aiortc knows nothing of voice states, so only the server can make these hold.
+        for flag, listener in (("mute", owner), ("deaf", member)):
+            club.owner.patch(f"/guilds/{club.guild}/members/{club.member.id}", {flag: True})
+            await listener.hears_nothing()
+            club.owner.patch(f"/guilds/{club.guild}/members/{club.member.id}", {flag: False})
+            await listener.hears()
+
+    channel = room(club)
+    talk(scene, (club.owner, club.guild, channel, club.member.id), (club.member, club.guild, channel, club.owner.id))
+
+
+def test_a_certificate_that_the_offer_did_not_name_is_refused(club):
+    async def scene(caller):
+        await caller.connect(lambda sdp: sdp.replace("a=fingerprint:sha-256", f"a=fingerprint:sha-256 {'00' * 32}\r\na=other:"))
+        assert await asyncio.to_thread(caller.voice.close_code) == 4004
+
+    talk(scene, (club.owner, club.guild, room(club), club.member.id))
+
+
+def test_strangers_get_no_answer(club):
+    ready = VoiceSocket(Talker(club.owner, club.guild).join(room(club))).expect(2)["d"]
+    address = ready["ip"], ready["port"]
+    check = stun.Message(stun.Method.BINDING, stun.Class.REQUEST)
+    plain = bytes(check)
+    check.attributes["USERNAME"] = "probe:someone"
+    check.add_message_integrity(b"a guess")
+
+    def discovery(ssrc):
+        return b"\0\1\0\x46" + ssrc.to_bytes(4) + bytes(66)
+
+    with socket.socket(type=socket.SOCK_DGRAM) as udp:
+        udp.settimeout(PATIENCE)
+        for packet in (b"", plain, bytes(check), b"\x16\xfe\xfd" + bytes(200), b"\x80" + bytes(4000), discovery(ready["ssrc"] ^ 1)):
+            udp.sendto(packet, address)
+        # Answers keep their order, so the first one shows that nothing before it was answered.
+        udp.sendto(discovery(ready["ssrc"]), address)
+        assert udp.recv(2048)[:8] == b"\0\2\0\x46" + ready["ssrc"].to_bytes(4)
+    for frame in (len(bytes(check)).to_bytes(2) + bytes(check), b"GET / HTTP/1.1\r\n"):
+        with socket.create_connection(address, PATIENCE) as tcp:
+            tcp.sendall(frame)
+            assert tcp.recv(2048) == b""
+
+
+@pytest.mark.long
+def test_the_doctor_tries_each_address_that_clients_are_told(own_cluster):
+    wrong = f"127.0.0.1:{free_port()}"
+    [node] = own_cluster(1, "--set", f"voice.public_addresses=127.0.0.1,{wrong}").nodes
+    until((node.data / "node.json").exists)
+    done = subprocess.run([os.environ["FLUX"], "doctor", "--json", "--data-dir", node.data], capture_output=True, text=True)
+    right, other = (one for one in json.loads(done.stdout)["findings"] if one["check"] == "voice")
+    assert right["level"] == "ok"
+    assert (other["level"], other["text"]) == ("problem", f"{wrong} does not answer by UDP and TCP")
