@@ -1,6 +1,7 @@
 """Reports, the administrator's pages, push and the status page."""
 
 import json
+import re
 import subprocess
 
 import pytest
@@ -120,6 +121,79 @@ def test_the_administrators_day(club):
     press(dialog, "New password")
     password = page.get_by_role("textbox", name="New password").input_value()
     assert ben.call("POST", "/auth/login", {"login": ben.name, "password": password})["user"]["username"] == ben.name
+
+
+def test_somebody_online_gets_a_new_name_and_a_notice(club):
+    ada, ben = club
+    expect(ben.page.get_by_role("article").filter(has_text="pills")).to_be_visible()
+    page = ada.go("/admin/online")
+    dialog = page.get_by_role("dialog")
+    expect(page.get_by_role("link", name=ben.name)).to_be_visible()
+    look(ada, "online")
+    follow(page, ben.name)
+    press(page, "Edit profile")
+    dialog.get_by_label("Display name").fill("Benjamin")
+    look(ada, "edit-profile")
+    press(dialog, "Save")
+    expect(ben.page.get_by_role("article").filter(has_text="pills")).to_contain_text("Benjamin")
+
+    press(page, f"Send a notice: {ben.name}")
+    dialog.get_by_label("Text").fill("No <b>advertising</b>, please.")
+    press(dialog, "Send a notice")
+    notice = ben.page.get_by_text("No <b>advertising</b>, please.")
+    expect(notice).to_be_visible()
+    look(ada, "notice-sent")
+    ben.page.reload()
+    expect(notice).to_be_visible()
+    look(ben, "notice")
+    press(ben.page, "Got it")
+    expect(notice).to_have_count(0)
+
+
+def test_a_file_is_quarantined_and_released(club):
+    ada, ben = club
+    ben.page.locator("input[type=file]").set_input_files({"name": "odd.bin", "mimeType": "text/plain", "buffer": b"odd"})
+    press(ben.page, "Send")
+    link = ben.page.locator("a[href$='/odd.bin']").first.get_attribute("href")
+
+    def status():
+        return ben.page.evaluate("async (link) => (await fetch(link, { cache: 'no-store' })).status", link)
+
+    page = ada.go("/admin/files")
+    for button, text in ("Quarantine: odd.bin", "A virus?"), ("Quarantine by link", link):
+        press(page, button)
+        page.get_by_role("dialog").get_by_role("textbox").fill(text)
+        press(page.get_by_role("dialog"), "Quarantine")
+        ben.until(status, 404)
+        look(ada, "quarantine")
+        page.get_by_role("button", name="Release: odd.bin").first.click()
+        ben.until(status, 200)
+
+
+def test_old_messages_are_counted_and_deleted(club):
+    ada, ben = club
+    message = ben.page.get_by_role("article").filter(has_text="pills")
+    expect(message).to_be_visible()
+    page = ada.go("/admin/guilds/" + ada.call("GET", "/users/@me/guilds")[0]["id"])
+    page.get_by_role("main").get_by_role("link", name="Old messages").click()
+    page.get_by_label("Username or id").fill(ben.name)
+    page.get_by_label("Older than").fill("30")
+    expect(page.get_by_text("Messages: 0.")).to_be_visible()
+
+    # The test cannot wait for a day, so the request for one day asks for all up to the newest message.
+    channel = ben.page.url.split("/")[-1]
+    end = int(ben.call("GET", f"/channels/{channel}/messages")[0]["id"]) + 1
+    page.route(re.compile("older_than_seconds=86400&"), lambda route: route.continue_(
+        url=route.request.url.replace("older_than_seconds=86400&", f"before={end}&" if route.request.method == "GET" else "")))
+    ben.call("POST", f"/channels/{channel}/messages", {"content": "Still young"})
+    page.get_by_label("Older than").fill("1")
+    expect(page.get_by_role("button", name="Delete these messages")).to_be_visible()
+    look(ada, "old-messages")
+    press(page, "Delete these messages")
+    press(page.get_by_role("dialog"), "Delete these messages")
+    expect(message).to_have_count(0)
+    expect(page.get_by_text("Messages: 0.")).to_be_visible()
+    expect(ben.page.get_by_role("article").filter(has_text="Still young")).to_be_visible()
 
 
 # Chromium subscribes only at its maker's service, so this stands in for that one step. The keys are real.

@@ -10,12 +10,15 @@ import { open } from "../../ui/over";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { sizeText } from "../files/size";
-import { type Account, drawPassword, factsOf } from "./account";
+import { drawPassword, factsOf } from "./account";
 import { Facts, List, Loaded, Prompt, QuotaRow, Row, when } from "./parts";
+import { type Profile, ProfileDialog } from "./profile-dialog";
 import { change } from "./requests";
+import type { Notice } from "./standing";
 import { adminWords } from "./words";
 
-interface Details extends Account {
+interface Details extends Profile {
+  notices?: Notice[];
   online: boolean;
   file_bytes: number;
   quota_bytes: number | null;
@@ -58,6 +61,16 @@ export function AccountPage({ id }: { id: string }) {
               onSave={(body) => client.api.patch(path, body)}
             />
           </ul>
+          {account.notices?.[0] && (
+            <section>
+              <h2>{words.notices}</h2>
+              <List>
+                {account.notices.map((notice) => (
+                  <Row key={notice.id} title={notice.text} facts={[when(notice.created_at)]} />
+                ))}
+              </List>
+            </section>
+          )}
           <section>
             <h2>{words.logins}</h2>
             <List>
@@ -96,11 +109,23 @@ export function AccountPage({ id }: { id: string }) {
   );
 }
 
-function Actions({ account, path }: { account: Account; path: string }) {
+function Actions({ account, path }: { account: Profile; path: string }) {
   const words = useWords(adminWords);
   const name = account.username;
   return (
     <div className="start-line">
+      <Button kind="plain" onClick={() => open((close) => <ProfileDialog account={account} onClose={close} />)}>
+        {words.editProfile}
+      </Button>
+      {!account.bot && (
+        <Prompt
+          label={words.sendNotice}
+          subject={name}
+          field={words.noticeText}
+          hint={words.noticeHint}
+          onAnswer={(text) => client.api.post(`${path}/notices`, { text })}
+        />
+      )}
       {account.locked && (
         <Button kind="plain" onClick={() => change(() => client.api.patch(path, { locked: false }))}>
           {words.unlock}

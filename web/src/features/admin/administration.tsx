@@ -7,6 +7,8 @@ import { AccountsPage } from "./accounts-page";
 import { AddressesPage } from "./addresses-page";
 import { FilesPage } from "./files-page";
 import { GuildPage, GuildsPage } from "./guild-pages";
+import { MessagesPage } from "./messages-page";
+import { OnlinePage } from "./online-page";
 import { OverviewPage } from "./overview-page";
 import { ReportsPage } from "./reports-page";
 import { SettingsPage } from "./settings-page";
@@ -47,6 +49,7 @@ export function Administration({ address, home }: { address: string; home: strin
               icon: "person",
               view: () => (id ? <AccountPage id={id} /> : <AccountsPage />),
             },
+            { id: "online", label: words.online, icon: "eye", view: () => <OnlinePage /> },
             {
               id: "guilds",
               label: words.guilds,
@@ -55,6 +58,12 @@ export function Administration({ address, home }: { address: string; home: strin
             },
             { id: "reports", label: words.reports, icon: "flag", view: () => <ReportsPage /> },
             { id: "files", label: words.files, icon: "file", view: () => <FilesPage key={id} user={id ?? ""} /> },
+            {
+              id: "messages",
+              label: words.oldMessages,
+              icon: "clock",
+              view: () => <MessagesPage key={id} guild={id ?? ""} />,
+            },
             { id: "addresses", label: words.addresses, icon: "lock", view: () => <AddressesPage /> },
             { id: "settings", label: words.settings, icon: "settings", view: () => <SettingsPage /> },
           ],

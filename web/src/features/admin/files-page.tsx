@@ -6,6 +6,7 @@ import { Link } from "../../ui/link";
 import { useWords } from "../../ui/words";
 import { sizeText } from "../files/size";
 import { List, Loaded, QuotaRow, Row, when } from "./parts";
+import { QuarantineButton, QuarantineList, type StoredFile } from "./quarantine";
 import { amount, change, megabyte, useSettled, withQuery } from "./requests";
 import { adminWords } from "./words";
 
@@ -17,7 +18,7 @@ interface Usage {
 interface Found {
   count: number;
   bytes: number;
-  files: { id: string; filename: string | null; bytes: number; username: string | null; created_at: string }[];
+  files: (StoredFile & { bytes: number; quarantined: boolean })[];
 }
 
 /** Who stores how much, the default quota, and the removal of files. With a user, only their files. */
@@ -56,6 +57,7 @@ export function FilesPage({ user }: { user: string }) {
           )}
         </Loaded>
       )}
+      {!user && <QuarantineList />}
       <CleanUp initialUser={user} />
     </div>
   );
@@ -100,8 +102,14 @@ function CleanUp({ initialUser }: { initialUser: string }) {
                   <Row
                     key={file.id}
                     title={file.filename ?? words.privateFile}
-                    facts={[sizeText(file.bytes), file.username, when(file.created_at)]}
+                    facts={[
+                      file.quarantined && words.quarantined,
+                      sizeText(file.bytes),
+                      file.username,
+                      when(file.created_at),
+                    ]}
                   >
+                    <QuarantineButton file={file} isThere={file.quarantined} />
                     <Remove
                       label={words.remove}
                       subject={file.filename ?? words.privateFile}

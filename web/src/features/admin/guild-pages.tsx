@@ -66,6 +66,9 @@ export function GuildPage({ id }: { id: string }) {
                 hint={words.transferHint}
                 onAnswer={(owner) => client.api.patch(path, { owner })}
               />
+              <Link className="button plain" to={`/admin/messages/${id}`}>
+                {words.oldMessages}
+              </Link>
               <AskButton
                 hard
                 icon="delete"

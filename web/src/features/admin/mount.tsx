@@ -9,7 +9,7 @@ import { lazily } from "../../ui/part";
 import { mount, offer } from "../slots/slots";
 import { mountWords, reasons } from "./mount-words";
 import { moderates, type Standing, standing } from "./standing";
-import { AnnouncementStrip, ReportsStrip } from "./strips";
+import { AnnouncementStrip, NoticeStrip, ReportsStrip } from "./strips";
 
 const Administration = lazily(() => import("./later").then((all) => all.Administration));
 const ReportDialog = lazily(() => import("./later").then((all) => all.ReportDialog));
@@ -21,13 +21,15 @@ explain(reasons);
 hear({
   READY: () => client.queries.invalidate("admin"),
   REPORT_UPDATE: () => client.queries.invalidate("admin"),
-  ANNOUNCEMENT_UPDATE({ announcement }: Standing) {
+  ANNOUNCEMENT_UPDATE(news: Partial<Standing>) {
     const known = standing().data;
-    if (known) client.queries.set("admin standing", { ...known, announcement });
+    if (known) client.queries.set("admin standing", { ...known, ...news });
+    else client.queries.invalidate("admin standing");
   },
 });
 
 mount("strip", AnnouncementStrip);
+mount("strip", NoticeStrip);
 mount("strip", ReportsStrip);
 mount("screen", Administration, ({ address }) => /^\/admin(\/|$)/.test(address));
 mount(

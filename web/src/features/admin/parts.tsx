@@ -58,13 +58,15 @@ export function Row({ title, facts, children }: RowProps) {
 
 const pageSize = 50;
 
-/** A list by falling id, a page at a time. The answer names it like the path's last segment. */
+/** A list by falling id, a page at a time. The answer names it `list`, by default the path's last segment. */
 export function Paged<T extends { id: string }>({
   path,
+  list = path.split("/").at(-1) ?? "",
   query = {},
   children,
 }: {
   path: string;
+  list?: string;
   query?: Record<string, string>;
   children(row: T): ReactNode;
 }) {
@@ -75,7 +77,7 @@ export function Paged<T extends { id: string }>({
   return (
     <Loaded<Record<string, T[]>> path={withQuery(path, { ...query, before, limit: `${pageSize}` })}>
       {(answer) => {
-        const rows = answer[path.split("/").at(-1) ?? ""] ?? [];
+        const rows = answer[list] ?? [];
         const last = rows[pageSize - 1];
         return (
           <>

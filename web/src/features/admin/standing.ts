@@ -9,9 +9,17 @@ export interface Order {
   expires_at: string | null;
 }
 
+export interface Notice {
+  id: Id;
+  text: string;
+  created_at: string;
+}
+
 export interface Standing {
   administrator: boolean;
   announcement: Order | null;
+  /** Older nodes leave them out. */
+  notices?: Notice[];
 }
 
 /** Events keep the answers below fresh, so they are seldom asked again. */

@@ -33,6 +33,24 @@ export function AnnouncementStrip() {
   );
 }
 
+/** The oldest notice that waits for this person. */
+export function NoticeStrip() {
+  const words = useWords(mountWords);
+  const notice = useValue(() => standing().data?.notices?.[0], []);
+  if (!notice) return null;
+  const reload = () => client.queries.invalidate("admin standing");
+  return (
+    <div className="strip admin-strip">
+      <p>
+        <b>{words.notice}</b> <bdi>{notice.text}</bdi>
+      </p>
+      <Button kind="quiet" onClick={() => client.api.delete(`/users/@me/notices/${notice.id}`).then(reload, reload)}>
+        {words.hide}
+      </Button>
+    </div>
+  );
+}
+
 /** Tells administrators, and the moderators of the open guild, that reports wait. */
 export function ReportsStrip() {
   const words = useWords(mountWords);

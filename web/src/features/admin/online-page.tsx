@@ -1,0 +1,26 @@
+import { Link } from "../../ui/link";
+import { useWords } from "../../ui/words";
+import type { Account } from "./account";
+import { Paged, Row } from "./parts";
+import { useAnswer } from "./requests";
+import { adminWords } from "./words";
+
+/** The accounts that are connected to any node. */
+export function OnlinePage() {
+  const words = useWords(adminWords);
+  const silent = useAnswer<{ silent_nodes: string[] }>("/admin/online?limit=1").data?.silent_nodes.join(", ");
+  return (
+    <div className="sheet">
+      {silent && <p role="alert">{words.silent(silent)}</p>}
+      <Paged<Account & { nodes: string[] }> path="/admin/online" list="users">
+        {(account) => (
+          <Row
+            key={account.id}
+            title={<Link to={`/admin/users/${account.id}`}>{account.username}</Link>}
+            facts={[account.bot && words.bot, account.global_name, ...account.nodes]}
+          />
+        )}
+      </Paged>
+    </div>
+  );
+}

@@ -1,0 +1,69 @@
+import { useState } from "react";
+import { client } from "../../core/start";
+import { Button } from "../../ui/button";
+import { Dialog } from "../../ui/dialog";
+import { Field, Switch, TextField } from "../../ui/field";
+import { useWords } from "../../ui/words";
+import type { Account } from "./account";
+import { change } from "./requests";
+import { adminWords } from "./words";
+
+export interface Profile extends Account {
+  bio: string;
+  pronouns: string;
+  avatar: string | null;
+  banner: string | null;
+}
+
+const lines = ["global_name", "email", "pronouns"] as const;
+const pictures = ["avatar", "banner"] as const;
+
+/** Edits somebody else's profile. Only the fields that were touched are sent. */
+export function ProfileDialog({ account, onClose }: { account: Profile; onClose(): void }) {
+  const words = useWords(adminWords);
+  const [edits, setEdits] = useState<Partial<Profile>>({});
+  const shown = { ...account, ...edits };
+  const edit = (key: keyof Profile, value: string | null | undefined) => setEdits({ ...edits, [key]: value });
+  const save = async () => {
+    if (await change(() => client.api.patch(`/admin/users/${account.id}/profile`, edits))) onClose();
+  };
+  return (
+    <Dialog title={`${words.editProfile}: ${account.username}`} onClose={onClose} onSubmit={save}>
+      <Field
+        label={words.username}
+        value={shown.username}
+        onChange={(text) => edit("username", text)}
+        autoComplete="off"
+        data-autofocus
+      />
+      {!account.bot && (
+        <>
+          {lines.map((key) => (
+            <Field
+              key={key}
+              label={words[key]}
+              value={shown[key] ?? ""}
+              onChange={(text) => edit(key, text || null)}
+              autoComplete="off"
+            />
+          ))}
+          <TextField label={words.bio} maxLength={190} value={shown.bio} onChange={(text) => edit("bio", text)} />
+        </>
+      )}
+      {pictures
+        .filter((key) => account[key])
+        .map((key) => (
+          <div key={key} className="options">
+            <Switch
+              label={words[key]}
+              checked={edits[key] === null}
+              onChange={(isOn) => edit(key, isOn ? null : undefined)}
+            />
+          </div>
+        ))}
+      <div className="answers">
+        <Button submit>{words.save}</Button>
+      </div>
+    </Dialog>
+  );
+}
