@@ -1,4 +1,4 @@
-"""The packages in a fresh Debian without Swift. It needs root, mmdebstrap and umoci, and the tools of web/test/run.
+"""The packages in a fresh Debian without Swift. It needs root, mmdebstrap, umoci and qemu-system-x86, and the tools of web/test/run.
 
 FLUX_PACKAGES and FLUX_FORMER_PACKAGES name two outputs of scripts/package. FLUX_BENCH names flux-bench, if it is not beside flux.
 """
@@ -143,6 +143,28 @@ def test_three_nodes_go_from_deb_to_deb_under_load(root, home):
     finally:
         load.kill()
         cluster.stop()
+
+
+def test_systemd_restarts_the_node_on_upgrade_and_stops_it_on_removal(root, home):
+    """A copy of the root boots in an emulator without a network, so this machine needs no systemd."""
+    root.install(FORMER)
+    run("cp", "-a", root.path, home / "booted")
+    booted, disk, console = Root(home / "booted"), home / "disk", home / "console"
+    shutil.copy(next(NEW.glob("*.deb")), booted.path / "new.deb")
+    shutil.copy(Path(__file__).with_name("under_systemd.sh"), booted.path)
+    booted.run("sh", "-ec", """
+        apt-get satisfy -y --no-install-recommends "$(dpkg -f /new.deb Depends)" systemd-sysv tiny-initramfs linux-image-cloud-amd64
+        rm /usr/sbin/policy-rc.d""")
+    (booted.path / "etc/systemd/system/steps.service").write_text(
+        "[Unit]\nSuccessAction=poweroff-immediate\nFailureAction=poweroff-immediate\n"
+        "[Service]\nExecStart=/bin/sh /under_systemd.sh\nEnvironment=SYSTEMD_PAGER=\nStandardOutput=tty\nTTYPath=/dev/ttyS0\n")
+    run("mke2fs", "-q", "-t", "ext4", "-d", booted.path, disk, "4G")
+    run("qemu-system-x86_64", "-accel", "tcg", "-m", "1500", "-nic", "none", "-display", "none", "-serial", f"file:{console}", "-no-reboot",
+        "-drive", f"file={disk},format=raw,if=none,id=disk,cache=unsafe", "-device", "nvme,drive=disk,serial=1",
+        "-kernel", next(booted.path.glob("boot/vmlinuz*")),
+        "-append", "root=/dev/nvme0n1 rootwait rw console=ttyS0 quiet panic=-1 mitigations=off systemd.unit=steps.service")
+    print(console.read_text())
+    assert "All steps hold." in console.read_text()
 
 
 def test_the_tarball_and_its_upgrade(root):

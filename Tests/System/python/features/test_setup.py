@@ -14,7 +14,8 @@ import pytest
 import yaml
 from client import Client, until
 from machine import Machine, log_in, make_certificate, new_channel, run, sql, upload
-from nodes import free_port
+from nodes import ROOT, free_port
+from websockets.sync.client import connect
 
 
 @pytest.fixture
@@ -37,7 +38,7 @@ def test_wrong_answers_are_asked_again_with_their_reasons(machine):
         ("ada\nshort", "8 characters"), ("ada\nlong and hidden", ""),
     ]
     said = machine.flux("setup", input="".join(answer + "\n" for answer, _ in answers)).stdout
-    assert re.search(".*".join(reason for _, reason in answers if reason) + f".*Open {url}", said, re.S), said
+    assert re.search(".*".join(reason for _, reason in answers if reason) + f".*for UDP and TCP.*Open {url}", said, re.S), said
     assert "long and hidden" not in said and machine.config.stat().st_mode & 0o077 == 0
     assert [user["username"] for user in log_in(url, "ada", "long and hidden").get("/admin/users")["users"]] == ["ada"]
     assert Client(url).request("POST", "/auth/register", {"username": "lin", "password": "long enough"}).is_client_error
@@ -93,7 +94,7 @@ def proxy(name, home, port, change=lambda text: text):
         options = [f"--providers.file.filename={file}", f"--entryPoints.websecure.address=127.0.0.1:{port}",
                    "--global.checkNewVersion=false", "--global.sendAnonymousUsage=false"]
     file.write_text(text)
-    process = subprocess.Popen([name, *options], env={**os.environ, "HOME": str(home)})
+    process = subprocess.Popen([find_proxy(name), *options], env={**os.environ, "HOME": str(home)})
 
     def answers():
         with contextlib.suppress(httpx.TransportError):
@@ -107,10 +108,18 @@ def proxy(name, home, port, change=lambda text: text):
         process.wait()
 
 
+def find_proxy(name):
+    """The program's path. Debian has no Traefik, so that comes from conda-forge where micromamba is installed."""
+    home = ROOT / ".build/traefik"
+    search = f"{os.environ['PATH']}:{home}/bin"
+    if name == "traefik" and not shutil.which(name, path=search) and shutil.which("micromamba"):
+        run("micromamba", "create", "-y", "-p", home, "-c", "conda-forge", "traefik=3")
+    return shutil.which(name, path=search) or pytest.skip(f"{name} is not installed")
+
+
 def set_up_behind(name, machine, request):
     """Returns the proxy's port and the administrator's password."""
-    if not shutil.which(name):
-        pytest.skip(f"{name} is not installed")
+    find_proxy(name)
     port = free_port()
     said = machine.flux("setup", "--yes", "--address", f"localhost:{port}", "--front", name, status=69, cwd=request.path.parents[4]).stdout
     return port, re.search(r"with the password (\S+)", said)[1]
@@ -129,6 +138,8 @@ def test_a_websocket_and_25_mib_pass_the_proxy(machine, request, name):
         http = httpx.Client(transport=client.TRANSPORT, timeout=client.PATIENCE)
         assert http.get(event["attachments"][0]["url"]).content == content
         assert http.get(f"{person.url}/proxyz", headers={"X-Forwarded-For": "192.0.2.1"}).json()["client"] == "127.0.0.1"
+        with connect(f"wss://localhost:{port}/voice?v=8", proxy=None) as voice:
+            assert json.loads(voice.recv(client.PATIENCE))["op"] == 8
 
 
 @pytest.mark.long
