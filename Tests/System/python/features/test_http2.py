@@ -69,12 +69,15 @@ class Line:
     def status(self, stream):
         return int(dict(self.expect(h2.events.ResponseReceived, stream).headers)[b":status"])
 
-    def identify(self, token):
-        self.tunnel = self.open("CONNECT", "/?v=10", (":protocol", "websocket"), ("sec-websocket-version", "13"), end=False)
+    def begin(self, path, payload):
+        self.tunnel = self.open("CONNECT", path, (":protocol", "websocket"), ("sec-websocket-version", "13"), end=False)
         assert self.status(self.tunnel) == 200
         self.web = Protocol(Side.CLIENT)
-        self.web.send_text(json.dumps({"op": 2, "d": {"token": token}}).encode())
+        self.web.send_text(json.dumps(payload).encode())
         self.h2.send_data(self.tunnel, b"".join(self.web.data_to_send()))
+
+    def identify(self, token):
+        self.begin("/?v=10", {"op": 2, "d": {"token": token}})
         self.payload(t="READY")
 
     def payload(self, **wanted):
@@ -102,6 +105,12 @@ def test_curl_sends_and_fetches_a_file_larger_than_every_window(node, api, tmp_p
     url = json.loads(message)["attachments"][0]["url"]
     assert version == "2" and curl(url) == ("2", content) and curl("--http1.1", url) == ("1.1", content)
     assert b"content-length: 3145728" in curl("--head", url)[1]
+
+
+def test_the_voice_gateway_answers(node):
+    line = Line(node)
+    line.begin("/voice/?v=8", {"op": 3, "d": {"t": 7}})
+    assert line.payload(op=6) == {"t": 7}
 
 
 def test_a_websocket_without_window_loses_nothing_and_holds_up_no_request(node, api):

@@ -1,0 +1,90 @@
+"""Two unpatched discord.py voice clients hear each other over TLS, through a move and through the end of the media's node."""
+import itertools
+import math
+import select
+import signal
+import socket
+import socketserver
+import ssl
+import threading
+import time
+from array import array
+from contextlib import ExitStack, suppress
+
+import httpx
+import pytest
+from client import Client, until
+from invoker import running
+from test_voice_states import Talker, hosted_on, new_room
+
+RATE, SECOND = 48_000, 4 * 48_000
+
+
+def tone(hertz):
+    return array("h", (int(9000 * math.sin(2 * math.pi * hertz * (index // 2) / RATE)) for index in range(2 * RATE))).tobytes()
+
+
+def hears(recording, hertz):
+    """Waits for a new half second of this tone."""
+    start = recording.stat().st_size
+
+    def has_tone():
+        left = array("h", recording.read_bytes()[start:][-SECOND // 2:])[::2]
+        return abs(sum((one < 0) != (other < 0) for one, other in itertools.pairwise(left)) - hertz) < 5
+
+    until(has_tone)
+
+
+class Forwarding(socketserver.BaseRequestHandler):
+    def handle(self):
+        node = next(node for node in self.server.nodes if node.get("/readyz") is not None)
+        with suppress(OSError), socket.create_connection(("127.0.0.1", node.client)) as inner:
+            other = {inner: self.request, self.request: inner}
+            while data := (source := select.select(other, [], [])[0][0]).recv(65536):
+                other[source].sendall(data)
+
+
+@pytest.fixture
+def balancer():
+    """Gives each connection to the first ready one of its `nodes`."""
+    with socketserver.ThreadingTCPServer(("127.0.0.1", 0), Forwarding) as server:
+        server.daemon_threads, server.url = True, f"https://127.0.0.1:{server.server_address[1]}"
+        threading.Thread(target=server.serve_forever).start()
+        yield server
+        server.shutdown()
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("how", "lost"), [(signal.SIGKILL, "media"), (signal.SIGKILL, "sessions"), (signal.SIGTERM, "sessions")])
+def test_bots_play_and_record(own_cluster, balancer, monkeypatch, tmp_path, how, lost):
+    """The node that ends has the media, or the sessions and voice sockets too."""
+    cluster = own_cluster(3, "--set", f"public_url={balancer.url}", tls=True)
+    monkeypatch.setenv("SSL_CERT_FILE", str(cluster.certificate))
+    monkeypatch.setattr("client.TRANSPORT", httpx.HTTPTransport(verify=ssl.create_default_context()))
+    *others, last = cluster.nodes
+    balancer.nodes = others if lost == "media" else [last, *others]
+    ada = Client(others[0].url).register()
+    adas = Talker(ada)
+    lounge = hosted_on(last, adas, lambda: new_room(ada))
+    hall = ada.post(f"/guilds/{adas.guild}/channels", {"name": "hall", "type": 2})["id"]
+    bots = {hertz: ada.make_bot(adas.guild, 0) for hertz in (440, 660)}
+
+    def hear_each_other():
+        for hertz in bots:
+            hears(tmp_path / f"{hertz}.heard", 440 + 660 - hertz)
+
+    with ExitStack() as stack:
+        for (hertz, bot), node in zip(bots.items(), others, strict=True):
+            bot.url = balancer.url if lost == "sessions" else node.url
+            tune, recording = tmp_path / f"{hertz}.pcm", tmp_path / f"{hertz}.heard"
+            tune.write_bytes(tone(hertz) * 120)
+            recording.touch()
+            stack.enter_context(running("voice", "Tests/System/python/features/voice_bot.py", bot, lounge, tune, recording))
+        hear_each_other()
+        for bot in bots.values():
+            ada.patch(f"/guilds/{adas.guild}/members/{bot.id}", {"channel_id": hall})
+        hear_each_other()
+        last.end(how)
+        began = time.monotonic()
+        hear_each_other()
+        print(f"half a second of each tone is recorded {time.monotonic() - began:.2f} s after the node's end")
