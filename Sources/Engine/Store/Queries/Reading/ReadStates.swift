@@ -96,6 +96,7 @@ public struct ReadStates: Sendable {
             """
         }
 
+        // OFFSET 0 fixes the order of the join. Without statistics the planner would read every channel for each person.
         static let list = PreparedQuery.forEach(
             "readStates.list", order: 1, [.int4, .int4],
             """
@@ -124,7 +125,7 @@ public struct ReadStates: Sendable {
                 END,
                 newest.id, newest.seq, newest.epoch, logged.seq, logged.epoch, f.last_message_id, f.seq, f.epoch,
                 c.last_pin_at, c.guild_id
-            FROM known k JOIN channels c ON c.id = k.channel_id AND c.deleted_at IS NULL
+            FROM known k CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = k.channel_id AND deleted_at IS NULL OFFSET 0) c
             \(ChannelRow.heads)
             LEFT JOIN members member ON member.guild_id = c.guild_id AND member.user_id = wanted.id
             WHERE c.guild_id IS NULL OR member.user_id IS NOT NULL
