@@ -300,14 +300,20 @@ public final class Realtime: SessionService, Sendable {
 
     private func reconnectAll(perSecond: Int) async {
         let services = services
+        // Small portions, because the clients of one portion wait for each other at the next node.
+        let least = min(perSecond, 10)
+        var previous = ContinuousClock.now
         for loop in loops {
             while !Task.isCancelled {
+                // An overloaded loop has few turns, and must keep the rate all the same.
+                let due = Int((.now - exchange(&previous, with: .now)) * perSecond / .seconds(1))
+                let portion = min(max(least, due), perSecond)
                 let round = loop.executor.eventLoop.submit {
                     // Asked on the loop: who comes once the node takes clients again is told nothing.
-                    services.isDraining ? loop.sessions.reconnectAll(atMost: perSecond) : 0
+                    services.isDraining ? loop.sessions.reconnectAll(atMost: portion) : 0
                 }
-                guard let told = try? await round.get(), told == perSecond else { break }
-                try? await Task.sleep(for: .seconds(1))
+                guard let told = try? await round.get(), told == portion else { break }
+                try? await Task.sleep(for: .seconds(least) / perSecond)
             }
         }
     }

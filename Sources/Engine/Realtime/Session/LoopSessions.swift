@@ -365,7 +365,8 @@ final class LoopSessions {
     /// The node drains: every client is told to come back, a few at a time.
     func reconnectAll(atMost count: Int) -> Int {
         var told = 0
-        for session in sessions.values where !session.isDetached && told < count {
+        for session in sessions.values where !session.isDetached {
+            guard told < count else { break }
             session.releaseTransport()?.reconnect()
             waitForClient(session)
             told += 1
