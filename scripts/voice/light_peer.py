@@ -17,6 +17,8 @@ ADDRESS = "10.77.0.1"
 SO_TIMESTAMPNS = 35
 CERTIFICATE = RTCCertificate.generateCertificate()
 CONTEXT = SSL.Context(SSL.DTLS_METHOD)
+# DTLS 1.2. The key shares of 1.3 would not fit into one datagram.
+CONTEXT.set_max_proto_version(0xFEFD)
 CONTEXT.use_certificate(CERTIFICATE._cert)
 CONTEXT.use_privatekey(CERTIFICATE._key)
 # The two that browsers offer. The server chooses.
@@ -76,6 +78,15 @@ class LightPeer:
                 return dtls
             if 20 <= (datagram := self.socket.recv(2048))[0] < 64:
                 dtls.bio_write(datagram)
+            elif datagram.startswith(b"\0\1"):
+                self.answer_check(datagram)
+
+    def answer_check(self, request: bytes) -> None:
+        """Janus checks back, even when it calls itself ICE-lite."""
+        answer = stun.Message(stun.Method.BINDING, stun.Class.RESPONSE, request[8:20])
+        answer.attributes["XOR-MAPPED-ADDRESS"] = self.socket.getpeername()
+        answer.add_message_integrity(self.password.encode())
+        self.socket.send(bytes(answer))
 
     def consent(self) -> None:
         self.socket.send(bytes(self.check))

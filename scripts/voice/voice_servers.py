@@ -9,6 +9,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
+from socket import AF_UNIX, socket as make_socket
 from typing import Any
 
 import httpx
@@ -84,6 +85,11 @@ async def flux(count: int, is_stage: bool) -> AsyncIterator[Room]:
         cluster.stop()
 
 
+def accepts(path: str) -> bool:
+    with make_socket(AF_UNIX) as probe:
+        return probe.connect_ex(path) == 0
+
+
 @asynccontextmanager
 async def janus(count: int) -> AsyncIterator[Room]:
     """Each person has one connection that sends, and one that receives all the others."""
@@ -93,7 +99,7 @@ async def janus(count: int) -> AsyncIterator[Room]:
         Path(home, "janus.plugin.videoroom.jcfg").write_text(f"room-1: {{ publishers = {count} }}\n")
         process = subprocess.Popen(["janus", "-F", home], stdout=subprocess.DEVNULL)
         try:
-            wait_for("Janus", Path(home, "socket").exists)
+            wait_for("Janus", lambda: accepts(f"{home}/socket"))
             protocols: Any = ["janus-protocol"]
             socket = await unix_connect(f"{home}/socket", subprotocols=protocols, max_queue=None, ping_interval=None)
             numbers = itertools.count()
