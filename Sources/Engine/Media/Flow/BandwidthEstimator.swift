@@ -100,8 +100,10 @@ struct BandwidthEstimator {
         emptyLine.current = min(emptyLine.current, period.leastDelay, previous.leastDelay)
         let queue = period.leastDelay - min(emptyLine.current, emptyLine.former)
         let delivered = period.bits * 1_000_000 / max(period.lastArrival - previous.lastArrival, 100_000)
-        let isGrowing = period.leastDelay > previous.leastDelay + 5_000
-        if loss > Self.heavyLoss || (queue > Self.fullQueue && isGrowing) {
+        // A longer route looks like a queue too, but one that neither grows nor overflows.
+        let growth = period.leastDelay - previous.leastDelay
+        let isFilling = growth > 5_000 || (growth > -20_000 && loss > 0.02)
+        if loss > Self.heavyLoss || (queue > Self.fullQueue && isFilling) {
             lower(to: delivered * 85 / 100, at: now)
         } else if queue < Self.fullQueue / 2, let rate = trial {
             estimate = max(estimate, min(delivered, rate) * 85 / 100)
