@@ -45,7 +45,7 @@ struct MetricCatalogTests {
         )
         #expect(metric.help.hasSuffix("."))
         guard metric.kind == .histogram else { return }
-        #expect(metric.name.wholeMatch(of: /.*_(seconds|bytes|rows)/) != nil)
+        #expect(metric.name.wholeMatch(of: /.*_(seconds|ratio|bytes|rows)/) != nil)
     }
 
     @Test("What an operator is promised is there")

@@ -102,7 +102,7 @@ extension RouteDescription {
             "POST /admin/users/{user}/notices", "Send a notice", path: ["user": .text],
             body: ["text": .string(1, 1000)], answer: .serverNotice),
         Self(
-            "GET /admin/online", "List connected accounts", query: ["before?": .id, "limit?": .range(1, 200)],
+            "GET /admin/online", "List who is online", query: ["before?": .id, "limit?": .range(1, 200)],
             answer: ["users": .list(.all(.account, ["nodes": .list(.text)])), "silent_nodes": .list(.text)]),
         Self("DELETE /admin/users/{user}", "Delete an account", path: ["user": .text], answer: .deleted),
         Self(
