@@ -7,61 +7,10 @@ import subprocess
 
 import pytest
 from aioice import stun
-from aiortc import AudioStreamTrack, RTCBundlePolicy, RTCConfiguration, RTCPeerConnection, RTCSessionDescription, VideoStreamTrack
+from caller import talk
 from client import PATIENCE, until
 from nodes import free_port
 from test_voice_states import Talker, VoiceSocket, room
-
-
-class Buzz(AudioStreamTrack):
-    async def recv(self):
-        frame = await super().recv()
-        frame.planes[0].update((b"\0\x20" * 10 + b"\0\xe0" * 10) * (frame.samples // 20))
-        return frame
-
-
-class Caller:
-    """Somebody who sends a buzz and a picture, and receives the sources of `other`."""
-
-    def __init__(self, client, guild, channel, other):
-        self.voice = VoiceSocket(Talker(client, guild).join(channel, self_video=True)).admitted()
-        self.peer = RTCPeerConnection(RTCConfiguration(iceServers=[], bundlePolicy=RTCBundlePolicy.MAX_BUNDLE))
-        self.peer.addTransceiver(Buzz(), "sendonly")
-        self.peer.addTransceiver(VideoStreamTrack(), "sendonly")
-        self.ears, self.eyes = (self.peer.addTransceiver(kind, "recvonly").receiver for kind in ("audio", "video"))
-        self.tracks = [{"source": source, "user_id": user} for user in (None, other) for source in ("microphone", "camera")]
-
-    async def connect(self, change=lambda sdp: sdp):
-        await self.peer.setLocalDescription(await self.peer.createOffer())
-        tracks = [{"mid": one.mid, **track} for one, track in zip(self.peer.getTransceivers(), self.tracks)]
-        self.voice.send(1, {"protocol": "webrtc", "sdp": change(self.peer.localDescription.sdp), "tracks": tracks})
-        await self.peer.setRemoteDescription(RTCSessionDescription(self.voice.expect(4)["d"]["sdp"], "answer"))
-
-    async def hears(self):
-        while max(memoryview(bytes((await self.ears.track.recv()).planes[0])).cast("h")[:960]) < 1000:
-            pass
-
-    async def sees(self):
-        return (await self.eyes.track.recv()).height
-
-    async def hears_nothing(self):
-        with pytest.raises(TimeoutError):
-            while True:
-                await asyncio.wait_for(self.ears.track.recv(), 0.4)
-
-
-def talk(scene, *callers):
-    """Runs `scene` with a Caller for each tuple of arguments."""
-
-    async def run():
-        made = [Caller(*arguments) for arguments in callers]
-        try:
-            await asyncio.wait_for(scene(*made), PATIENCE)
-        finally:
-            for one in made:
-                await one.peer.close()
-
-    asyncio.run(run())
 
 
 def test_two_hear_and_see_each_other_until_a_moderator_steps_in(club):

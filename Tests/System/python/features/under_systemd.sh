@@ -3,7 +3,7 @@ set -eux
 state() { systemctl show flux --value -p "$1"; }
 trap 'journalctl -u flux -o cat --no-pager -n 30' EXIT
 
-flux setup --yes --administrator ada >/dev/null
+flux setup --yes --administrator ada
 former=$(state MainPID)
 # On all addresses, as behind a proxy. The node then has to ask for them.
 echo "voice: {listen: '0.0.0.0:7402'}" >>/etc/flux/node.yaml
