@@ -17,3 +17,12 @@ CREATE TABLE stage_instances (
     topic      text   NOT NULL,
     PRIMARY KEY (guild_id, channel_id)
 );
+
+-- An older node cannot load a guild that has a stage channel. From the first one on it therefore refuses to start, and says why.
+CREATE FUNCTION require_stage_readers() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    UPDATE schema_migrations SET oldest_reader = 27 WHERE number = 27 AND oldest_reader < 27;
+    RETURN NEW;
+END
+$$;
+CREATE TRIGGER first_stage BEFORE INSERT ON channels FOR EACH ROW WHEN (NEW.kind = 13) EXECUTE FUNCTION require_stage_readers();

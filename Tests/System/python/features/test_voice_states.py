@@ -6,6 +6,7 @@ import time
 import pytest
 from client import PATIENCE, Client, Gateway, until
 from test_groups import befriend, begin
+from test_search import sql
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import connect
 
@@ -305,3 +306,8 @@ def test_a_new_owner_invites_everybody(own_cluster, how):
     assert guild["stage_instances"] == [live]
     dans.wish(None)
     dans.expect("CALL_DELETE", channel_id=direct)
+
+
+def test_a_stage_bars_builds_that_could_not_load_it(cluster, club):
+    room(club, type=13)
+    assert sql(cluster, "SELECT oldest_reader FROM schema_migrations WHERE number = 27") == "27"
