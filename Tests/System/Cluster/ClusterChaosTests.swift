@@ -199,7 +199,8 @@ extension HeavyTests {
         @Test func postgresIsAway() async throws {
             try await ClusterProcess.with(3) { cluster in
                 let run = try await ChaosRun("postgres", on: cluster)
-                try await run.strike("stop Postgres") {
+                // A lane may wait two seconds before it connects again, and the load must outlast that.
+                try await run.strike("stop Postgres", then: .seconds(8)) {
                     try await cluster.postgres.stop()
                     try await Task.sleep(for: .seconds(10))
                     try await cluster.postgres.restart()
