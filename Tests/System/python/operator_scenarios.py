@@ -168,7 +168,7 @@ def metrics(site):
         assert name.endswith("_total") == (kind == "counter"), f"{name} is a {kind}"
         assert not re.search(r"_(milliseconds|ms|microseconds|us|minutes|kilobytes|kb|mb|percent)(_|$)", name), name
         if kind == "histogram":
-            assert re.search(r"_(seconds|bytes|rows)$", name), f"{name}: a histogram without a unit"
+            assert re.search(r"_(seconds|bytes|rows|ratio)$", name), f"{name}: a histogram without a unit"
     names = {re.sub(r"_(bucket|sum|count)$", "", name) if name not in kinds else name for name, _ in seen}
     assert not set(WANTED) - names, f"missing: {set(WANTED) - names}"
 

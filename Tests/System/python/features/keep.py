@@ -8,10 +8,11 @@ import json
 import shutil
 import sys
 import tarfile
+import time
 from pathlib import Path
 from string import Template
 
-from client import Client
+from client import Client, until
 from machine import Machine, run, sql, upload
 
 KEPT = Path(__file__).parent / "kept"
@@ -63,9 +64,15 @@ def play(steps, ada, lin):
             names[name] = value.get("code") or value["id"]
         outcomes.append({"status": answer.status_code, "answer": value, "event": event and gateway.expect(event)})
     gateway.socket.close()
-    gateway = ada.connect()
-    gateway.socket.close()
-    return gateway.ready, outcomes, names
+
+    def settled():
+        """READY, once it has the read mark that sending leaves. That mark is stored a little later."""
+        time.sleep(0.2)
+        again = ada.connect()
+        again.socket.close()
+        return any(entry["last_message_id"] != "0" for entry in again.ready["read_state"]["entries"]) and again.ready
+
+    return until(settled), outcomes, names
 
 
 def keep(machine):
