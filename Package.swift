@@ -12,7 +12,8 @@ let nioPosix: Target.Dependency = .product(name: "NIOPosix", package: "swift-nio
 let nioEmbedded: Target.Dependency = .product(name: "NIOEmbedded", package: "swift-nio")
 let nioHTTP1: Target.Dependency = .product(name: "NIOHTTP1", package: "swift-nio")
 let concurrencyHelpers: Target.Dependency = .product(name: "NIOConcurrencyHelpers", package: "swift-nio")
-let collections: Target.Dependency = .product(name: "Collections", package: "swift-collections")
+let deque: Target.Dependency = .product(name: "DequeModule", package: "swift-collections")
+let orderedCollections: Target.Dependency = .product(name: "OrderedCollections", package: "swift-collections")
 let logging: Target.Dependency = .product(name: "Logging", package: "swift-log")
 let metrics: Target.Dependency = .product(name: "Metrics", package: "swift-metrics")
 let hummingbird: Target.Dependency = .product(name: "Hummingbird", package: "hummingbird")
@@ -36,7 +37,8 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-metrics.git", from: "2.13.0"),
         .package(url: "https://github.com/apple/swift-argument-parser.git", from: "1.8.0"),
         .package(url: "https://github.com/swift-server/swift-service-lifecycle.git", from: "2.13.0"),
-        .package(url: "https://github.com/hummingbird-project/hummingbird.git", from: "2.28.0"),
+        .package(
+            url: "https://github.com/hummingbird-project/hummingbird.git", from: "2.28.0", traits: ["FullFoundation"]),
         .package(url: "https://github.com/HdrHistogram/hdrhistogram-swift.git", from: "0.2.0"),
         .package(url: "https://github.com/jpsim/Yams.git", from: "6.2.0"),
     ],
@@ -86,12 +88,16 @@ let package = Package(
         .target(
             name: "FluxCluster",
             dependencies: [
-                "FluxCore", "FluxSecurity", nioCore, nioPosix, concurrencyHelpers, collections, logging, metrics,
+                "FluxCore", "FluxSecurity", nioCore, nioPosix, concurrencyHelpers, deque, orderedCollections, logging,
+                metrics,
             ],
             path: "Sources/Engine/Cluster", swiftSettings: strict),
         .target(
             name: "FluxStore",
-            dependencies: ["FluxCore", "CPostgres", concurrencyHelpers, collections, logging, metrics],
+            dependencies: [
+                "FluxCore", "CPostgres", concurrencyHelpers, deque, orderedCollections,
+                .product(name: "HeapModule", package: "swift-collections"), logging, metrics,
+            ],
             path: "Sources/Engine/Store", resources: [.embedInCode("Migrations")], swiftSettings: strict),
         // Virtual time, a network and nodes that fail on purpose, around the state machines that run in production. For
         // tests and for `flux-bench sim`; nothing of the node uses it.
@@ -101,7 +107,8 @@ let package = Package(
         .target(
             name: "FluxRealtime",
             dependencies: [
-                "FluxCore", "FluxCluster", "FluxStore", nioCore, concurrencyHelpers, collections, logging, metrics,
+                "FluxCore", "FluxCluster", "FluxStore", nioCore, concurrencyHelpers, deque, orderedCollections, logging,
+                metrics,
             ],
             path: "Sources/Engine/Realtime", swiftSettings: strict),
 
@@ -111,7 +118,7 @@ let package = Package(
             dependencies: [
                 "FluxCore", "FluxSecurity", "FluxCluster", "FluxRealtime", "CNghttp2", "CZlib", "CZstd", nioCore,
                 nioPosix, nioHTTP1,
-                concurrencyHelpers, collections, logging, metrics,
+                concurrencyHelpers, deque, logging, metrics,
                 .product(name: "HummingbirdCore", package: "hummingbird"),
                 .product(name: "NIOHTTPTypes", package: "swift-nio-extras"),
                 .product(name: "NIOHTTPTypesHTTP1", package: "swift-nio-extras"),
@@ -122,7 +129,7 @@ let package = Package(
             name: "FluxAPI",
             dependencies: [
                 "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxRealtime", hummingbird, nioCore,
-                concurrencyHelpers, collections, logging, metrics,
+                concurrencyHelpers, logging, metrics,
                 .product(name: "HummingbirdCore", package: "hummingbird"),
                 .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
@@ -134,7 +141,7 @@ let package = Package(
             dependencies: [
                 "CCrash", "CMalloc", "CPNG", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxRealtime",
                 "FluxMedia", "FluxGateway", "FluxAPI",
-                hummingbird, lifecycle, nioCore, nioPosix, concurrencyHelpers, collections, logging, metrics,
+                hummingbird, lifecycle, nioCore, nioPosix, concurrencyHelpers, deque, logging, metrics,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
@@ -148,7 +155,7 @@ let package = Package(
             dependencies: [
                 "FluxCore", "FluxSecurity", "FluxSimulation", "FluxStore", "CZlib", hummingbird, logging, nioCore,
                 nioPosix, nioHTTP1, concurrencyHelpers,
-                collections,
+                deque,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "Histogram", package: "hdrhistogram-swift"),
             ],

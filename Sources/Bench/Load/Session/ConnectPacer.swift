@@ -1,4 +1,4 @@
-import Collections
+import DequeModule
 
 /// Lets connections begin at a pace, first come, first served: so many a second, and so many under way at a time. A value; the
 /// shell tells it the time.

@@ -1,4 +1,4 @@
-import Collections
+import DequeModule
 import FluxCore
 import NIOCore
 import NIOPosix

@@ -1,4 +1,4 @@
-import Collections
+import DequeModule
 import Distributed
 import FluxCluster
 import FluxCore

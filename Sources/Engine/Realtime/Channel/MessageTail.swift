@@ -1,4 +1,4 @@
-import Collections
+import DequeModule
 import FluxCore
 
 /// The newest messages of a channel, oldest first, so that the newest page needs no Postgres. Bounded.

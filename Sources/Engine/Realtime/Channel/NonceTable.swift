@@ -1,4 +1,4 @@
-import Collections
+import DequeModule
 import FluxCore
 
 /// The nonces of one channel of the last ten minutes, and the edge's own keys of writes: a repeat by the same author is the same

@@ -1,6 +1,6 @@
-import Collections
 import FluxCore
 import FluxStore
+import OrderedCollections
 
 /// The reactions of one message: who used which emoji, in order of first use. Bounded by 20 kinds (protocol 3.5, 30010).
 package struct ReactionTable {

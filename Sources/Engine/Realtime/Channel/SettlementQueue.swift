@@ -1,4 +1,4 @@
-import Collections
+import DequeModule
 import FluxCore
 
 /// Which changes of a channel are live but not final yet, in order of seq, and who waits until those before a point are.

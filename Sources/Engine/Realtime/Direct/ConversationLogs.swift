@@ -1,4 +1,4 @@
-import Collections
+import DequeModule
 import FluxCore
 
 /// How far a user's sessions have been shown the logs of the user's conversations.

@@ -1,4 +1,4 @@
-import Collections
+import DequeModule
 
 /// Lets one task at a time into a part of an actor that spans waits, in order of arrival. Confined to its actor; bounded.
 ///

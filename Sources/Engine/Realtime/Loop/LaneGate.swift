@@ -1,4 +1,4 @@
-import Collections
+import DequeModule
 import FluxCore
 
 /// One loop's queue for room in full lanes. Senders wait in order of arrival until the lane has committed something. They are

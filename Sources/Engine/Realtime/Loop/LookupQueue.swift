@@ -1,4 +1,4 @@
-import Collections
+import OrderedCollections
 
 /// Gathers questions of one sort, without I/O: those that come while earlier ones are under way are asked together. Nothing
 /// waits for a time: a question alone is asked at once. Bounded.

@@ -1,4 +1,4 @@
-import Collections
+import DequeModule
 import FluxCore
 
 /// A session's unanswered member requests (op 8): one request after the other, a chunk at a time.

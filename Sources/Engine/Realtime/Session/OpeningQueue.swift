@@ -1,4 +1,4 @@
-import Collections
+import DequeModule
 
 /// Paces the opening of sessions when thousands come back at once: so many at a time, the rest in order of arrival. Once there
 /// is no place left, the next begin when three quarters are free again: sessions that begin together ask Postgres together.

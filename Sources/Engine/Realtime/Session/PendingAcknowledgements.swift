@@ -1,4 +1,4 @@
-import Collections
+import DequeModule
 import FluxCore
 
 /// Keeps the answers to op 100 in the order of the sends, per channel (protocol 10.2). Bounded by the session's sends in flight.

@@ -1,4 +1,4 @@
-import Collections
+import DequeModule
 
 /// The dispatches of a session that its client may not have, by sequence number (protocol 7.5). Holds references to the
 /// shared bytes; bounded, oldest dropped first.

@@ -1,4 +1,4 @@
-import Collections
+import DequeModule
 
 /// The newest events of a stream, for those that come back after a short absence. Bounded by count and bytes, oldest dropped first.
 package struct EventRing {

@@ -1,6 +1,6 @@
-import Collections
 import FluxCluster
 import FluxCore
+import OrderedCollections
 
 /// The presences that a user's sessions report, and the merged presence that others see (protocol 7.9, 9.3). A value without I/O.
 ///

@@ -1,7 +1,7 @@
-import Collections
 import FluxCore
 import FluxStore
 import NIOConcurrencyHelpers
+import OrderedCollections
 
 /// The node's copy of people's public faces, for messages of those who are not in the conversation (any more).
 ///

@@ -1,5 +1,5 @@
-import Collections
 import FluxCore
+import OrderedCollections
 
 /// The voice states that wait to be stored and then announced: the latest of each user. A value without I/O.
 ///

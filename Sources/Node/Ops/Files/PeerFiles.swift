@@ -1,4 +1,4 @@
-import Collections
+import DequeModule
 import FluxAPI
 import FluxCluster
 import NIOCore

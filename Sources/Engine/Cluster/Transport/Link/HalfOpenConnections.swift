@@ -1,6 +1,6 @@
-import Collections
 import NIOConcurrencyHelpers
 import NIOCore
+import OrderedCollections
 
 /// The accepted connections whose handshake is not done, and their bound: one more, and the oldest is closed.
 final class HalfOpenConnections: Sendable {

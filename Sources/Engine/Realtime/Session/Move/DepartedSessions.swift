@@ -1,4 +1,4 @@
-import Collections
+import DequeModule
 import FluxCluster
 
 /// Where the sessions went that have left a node, so that whoever comes for them later is sent on.
