@@ -56,6 +56,16 @@ import Testing
         }
     }
 
+    @Test func aLastResponseLargerThanTheSocketArrivesWhole() async throws {
+        try await RunningPort.run { port in
+            let client = try await RawClient(port: port.port, group: port.group)
+            try await client.send("GET /large HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n")
+            let count = try await client.response().body.utf8.count
+            #expect(count == 16 << 20)
+            try await client.waitForClose()
+        }
+    }
+
     @Test func tooManyPipelinedRequestsAreRefused() async throws {
         try await RunningPort.run { port in
             let client = try await RawClient(port: port.port, group: port.group)

@@ -57,6 +57,7 @@ struct RunningPort {
             for try await chunk in request.body { count += chunk.readableBytes }
             return String(count)
         }
+        router.get("large") { _, _ in ByteBuffer(repeating: 0x78, count: 16 << 20) }
         router.post("refuse") { _, _ -> String in throw HTTPError(.contentTooLarge) }
         return router
     }

@@ -91,10 +91,10 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
         switch event {
         case ChannelEvent.inputClosed:
             isInputClosed = true
-            if state.isFinished {
+            if state.isFinished || state.isReceiving {
                 close(context)
-            } else if state.isReceiving || (waiting.isEmpty && state.finishAfterExchange()) {
-                close(context)
+            } else if waiting.isEmpty, state.finishAfterExchange() {
+                finish(context)
             } else {
                 context.fireUserInboundEventTriggered(event)
             }
@@ -317,6 +317,8 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
         promise?.succeed()
         // The router's half lives on behind the gateway's handler, and has nothing to say about the connection.
         guard !isUpgraded, mode != .input else { return }
+        // The last response is whole, and may still be on its way to a slow reader.
+        guard !isClosingWhenWritten else { return }
         if state.isResponseStarted, state.isBusy || state.isReceiving {
             close(context)
         } else {
@@ -337,7 +339,12 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
     /// connection on which the client is still sending, and the reset would overtake the response.
     private func linger(_ context: ChannelHandlerContext) {
         guard !state.isFinished else { return }
-        guard !isSecure, !isInputClosed else {
+        guard !isSecure else {
+            state.closed()
+            // This may run inside a flush, where the channel would only queue the close_notify, and drop it with the close.
+            return context.eventLoop.assumeIsolated().execute { context.close(promise: nil) }
+        }
+        guard !isInputClosed else {
             close(context)
             return
         }
