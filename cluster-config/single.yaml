@@ -52,6 +52,8 @@ tls:
   cert:
   # PEM: private key. Allowed: a path, or nothing.
   key:
+  # Lets Linux encrypt the output of TLS 1.3 connections, if it has the module tls. Allowed: on or off.
+  kernel: off
 
 # Where uploaded files are kept.
 storage:

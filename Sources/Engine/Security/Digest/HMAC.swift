@@ -9,6 +9,9 @@ public enum HMAC {
         code(EVP_sha256(), key: key, message: message)
     }
 
+    /// The HMAC-SHA-384 of `message`: 48 bytes.
+    static func sha384(key: [UInt8], message: [UInt8]) -> [UInt8] { code(EVP_sha384(), key: key, message: message) }
+
     /// The HMAC-SHA-1 of `message`: 20 bytes. Only for TOTP, STUN and TURN, which prescribe it.
     public static func sha1(key: some Collection<UInt8>, message: some Collection<UInt8>) -> [UInt8] {
         code(EVP_sha1(), key: key, message: message)

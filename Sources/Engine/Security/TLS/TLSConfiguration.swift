@@ -40,6 +40,9 @@ public struct TLSConfiguration: Sendable {
     /// each 1 to 254. Empty: the extension is not used.
     public var applicationProtocols: [String] = []
 
+    /// Whether a server lets the kernel encrypt its output. Where the kernel or the cipher does not allow it, OpenSSL goes on.
+    public var usesKernel = false
+
     /// A handshake that takes longer ends the connection.
     public var handshakeTimeout: TimeAmount = .seconds(10)
 

@@ -38,6 +38,9 @@ final class TLSConnection {
     private let input: OpaquePointer
     private var output: OpaquePointer
 
+    /// Set if the kernel may take over the sending.
+    let sentRecords: SentRecords?
+
     /// Keeps the context, and with it the ALPN list, alive.
     private let context: TLSContextHandle
 
@@ -57,6 +60,7 @@ final class TLSConnection {
         self.ssl = ssl
         self.input = input
         self.output = output
+        sentRecords = context.usesKernel ? SentRecords(of: ssl) : nil
         switch role {
         case .server: SSL_set_accept_state(ssl)
         case .client:
@@ -121,6 +125,15 @@ final class TLSConnection {
 
     /// Whether one direction may end before the other: not so in TLS 1.2, whose close_notify ends both.
     var allowsHalfClosure: Bool { SSL_version(ssl) >= TLS1_3_VERSION }
+
+    /// The key of the next record, for a writer that takes OpenSSL's place. Only the cipher that servers prefer has one.
+    func takeSendingKey() -> SentRecords.Key? {
+        guard let key = sentRecords?.takeKey(), !owesKeyUpdate else { return nil }
+        return summary.cipherSuite == "TLS_AES_256_GCM_SHA384" ? key : nil
+    }
+
+    /// Whether the peer has asked this side to change its key before it writes again.
+    var owesKeyUpdate: Bool { SSL_get_key_update_type(ssl) != SSL_KEY_UPDATE_NONE }
 
     /// Number of encrypted bytes for the peer.
     var outputByteCount: Int { Int(BIO_ctrl_pending(output)) }

@@ -6,6 +6,7 @@ import COpenSSL
 /// `SSL_new` from any thread, and its reference count is atomic.
 final class TLSContextHandle: @unchecked Sendable {
     let pointer: OpaquePointer
+    let usesKernel: Bool
 
     /// The protocol list that the ALPN callback reads; lives as long as the context.
     private let protocols: UnsafeMutablePointer<flux_alpn_protocols>
@@ -15,6 +16,8 @@ final class TLSContextHandle: @unchecked Sendable {
             throw .configuration(OpenSSLError.takeReason(otherwise: "no context"))
         }
         self.pointer = pointer
+        usesKernel = if case .server = configuration.role { configuration.usesKernel } else { false }
+        if usesKernel { SentRecords.prepare(pointer) }
         self.protocols = .allocate(capacity: 1)
         self.protocols.initialize(to: flux_alpn_protocols())
         try setVersionsAndOptions(configuration)

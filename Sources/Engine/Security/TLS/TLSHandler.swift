@@ -38,6 +38,8 @@ public final class TLSHandler: ChannelDuplexHandler {
     private let configuration: TLSConfiguration
     private var state = State.idle
     private var writes = TLSWriteQueue()
+    /// Once it is set, none of OpenSSL's output may leave: it would repeat the kernel's nonces.
+    private var kernel: KernelEncryption?
 
     /// A read was asked for that no plain bytes have answered yet.
     private var readIsDue = false
@@ -138,6 +140,10 @@ public final class TLSHandler: ChannelDuplexHandler {
         case .closedByPeer: inputEnded(context)
         case .failure(let error): fail(context, with: error)
         case nil: break
+        }
+        // Many kernels cannot change a key. The client connects again, and gets a new one that way.
+        if kernel != nil, case .open = state, connection.owesKeyUpdate {
+            close(context: context, mode: .all, promise: nil)
         }
         encryptFlushed(context)
         // Tickets, key updates and warnings are answered without a write of the pipeline.
@@ -272,6 +278,7 @@ public final class TLSHandler: ChannelDuplexHandler {
 
     private func encryptFlushed(_ context: ChannelHandlerContext) {
         guard case .open(let directions) = state, directions.output, writes.hasFlushed else { return }
+        if kernel == nil { kernel = KernelEncryption(takingOver: connection, on: context) }
         while context.channel.isWritable, writes.hasFlushed {
             guard encryptBatch(context) else { return }
         }
@@ -282,6 +289,13 @@ public final class TLSHandler: ChannelDuplexHandler {
     /// Encrypts and writes one batch; false when that ended the connection.
     private func encryptBatch(_ context: ChannelHandlerContext) -> Bool {
         var batch = writes.nextBatch()
+        if kernel != nil {
+            // One write, because another batch may begin inside it.
+            var plain = batch.popFirst() ?? ByteBuffer()
+            while let record = batch.popFirst() { plain.writeImmutableBuffer(record) }
+            context.write(wrapOutboundOut(plain), promise: batch.combinedPromise(on: context.eventLoop))
+            return true
+        }
         while let record = batch.popFirst() {
             // A memory BIO takes every byte and renegotiation is off, so a write is whole or the connection is broken.
             guard case .advanced(record.readableBytes) = connection.write(record.readableBytesView) else {
@@ -296,7 +310,7 @@ public final class TLSHandler: ChannelDuplexHandler {
 
     /// Writes and flushes what OpenSSL has for the peer of its own accord.
     private func sendOutput(_ context: ChannelHandlerContext) {
-        guard connection.outputByteCount > 0 else { return }
+        guard kernel == nil, connection.outputByteCount > 0 else { return }
         writeOutput(context, promise: nil)
         connection.trimOutput()
         context.flush()
@@ -328,7 +342,12 @@ public final class TLSHandler: ChannelDuplexHandler {
         case (.output, _), (.input, _):
             break
         }
-        context.close(mode: mode, promise: promise)
+        closeSocket(context, mode: mode, promise: promise)
+    }
+
+    private func closeSocket(_ context: ChannelHandlerContext, mode: CloseMode, promise: EventLoopPromise<Void>?) {
+        guard let kernel else { return context.close(mode: mode, promise: promise) }
+        kernel.close(context, mode: mode, promise: promise)
     }
 
     private func sayGoodbye(_ context: ChannelHandlerContext) {
@@ -345,7 +364,7 @@ public final class TLSHandler: ChannelDuplexHandler {
         failure = error
         sendOutput(context)
         end(context)
-        context.close(promise: nil)
+        closeSocket(context, mode: .all, promise: nil)
     }
 
     /// From now on nothing is read, encrypted or taken.

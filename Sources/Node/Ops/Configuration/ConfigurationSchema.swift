@@ -90,6 +90,9 @@ public enum ConfigurationSchema {
     private static let tls: [ConfigurationKey] = [
         ConfigurationKey("tls.cert", optional: .path, \.tls.certificate, "PEM: certificate and chain."),
         ConfigurationKey("tls.key", optional: .path, \.tls.key, "PEM: private key."),
+        ConfigurationKey(
+            "tls.kernel", .flag, \.tls.usesKernel,
+            "Lets Linux encrypt the output of TLS 1.3 connections, if it has the module tls."),
     ]
 
     private static let storage: [ConfigurationKey] = [

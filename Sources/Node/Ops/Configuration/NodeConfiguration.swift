@@ -76,6 +76,7 @@ extension NodeConfiguration {
         public var certificate: String?
         /// PEM file: the private key.
         public var key: String?
+        public var usesKernel = false
 
         /// No TLS.
         public init() {}

@@ -132,6 +132,7 @@ struct NodeEdge: Sendable {
         do {
             return try TLSContext(certificateFile: certificate, privateKeyFile: key) {
                 $0.applicationProtocols = ClientPortConfiguration.applicationProtocols
+                $0.usesKernel = settings.usesKernel
             }
         } catch {
             throw CommandFailure(.configuration, "tls.cert \(certificate), tls.key \(key): \(error)")
