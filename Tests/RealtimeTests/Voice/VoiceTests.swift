@@ -57,6 +57,19 @@ import Testing
         #expect(journal.isEmpty)
     }
 
+    @Test func aQuietNoteIsStoredAndHidesNoAnnouncement() {
+        var journal = VoiceJournal()
+        journal.note(state(1))
+        journal.noteQuietly(state(1))
+        journal.noteQuietly(state(2))
+        let batch = journal.takeBatch()
+        #expect(batch.states.count == 2)
+        #expect(batch.news == [state(1)])
+        journal.noteQuietly(state(1))
+        journal.failed(batch)
+        #expect(journal.takeBatch().news.contains(state(1)))
+    }
+
     @Test func theOlderOfAPersonsStatesYieldsInEitherOrder() {
         let claims = [1, 2].map { (number: Int64) in
             VoiceClaim(

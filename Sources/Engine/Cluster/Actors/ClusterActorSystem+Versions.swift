@@ -1,6 +1,9 @@
 import FluxCore
 
 extension ClusterActorSystem {
+    /// Whether the node is this one, or has agreed on a version over a link that still stands.
+    public func reaches(_ node: NodeID) -> Bool { node == identity.id || transport.version(of: node) != nil }
+
     /// Whether a linked node that owns a slot speaks only versions below this one. It may take over any actor, so nothing may be
     /// stored that it cannot read.
     public func hasOwner(olderThan version: WireVersion) -> Bool {

@@ -8,7 +8,7 @@ final class BotPeer {
     /// The body of op 4, with the key.
     private let description: JSON
     /// Nil for a bot that has not proved its address. It can speak, but does not hear.
-    private let path: Path?
+    let path: Path?
     private let microphone: Inlet
     private var cipher: BotCipher
     /// The SSRCs whose people it has been told.

@@ -29,6 +29,8 @@ final class Participant {
         (self.user, self.room, self.ssrc, self.grant, self.turn, self.signal) = (user, room, ssrc, grant, turn, signal)
     }
 
+    var seat: MediaSeat { MediaSeat(room: room.id, user: user) }
+
     func tell(_ op: MediaOpcode, _ body: JSON) { turn.signals.append((signal, .message(op: op.rawValue, body))) }
 
     /// Counts an authentic packet against the participant's bit rate.

@@ -14,6 +14,7 @@ final class Switchboard {
     private var bySSRC: [UInt32: Participant] = [:]
     private var byUsername: [String: BrowserPeer] = [:]
     private var byPath: [Path: BrowserPeer] = [:]
+    private var formerPaths = FormerPaths()
 
     /// - Parameter addresses: the ones that clients are told.
     init(_ configuration: MediaConfiguration, addresses: [SocketAddress], turn: MediaTurn) throws(TLSError) {
@@ -57,6 +58,7 @@ final class Switchboard {
     }
 
     func remove(_ participant: Participant) {
+        if let path = participant.bot?.path { formerPaths.note(path, of: participant.seat, at: turn.now) }
         forgetConnection(of: participant)
         bySSRC[participant.ssrc] = nil
         participant.room.remove(participant)
@@ -171,6 +173,9 @@ final class Switchboard {
         guard let (path, port) = participant.discovery else { return }
         let address = path.remote.ipAddress ?? ""
         turn.send(AddressDiscovery.answer(ssrc: participant.ssrc, address: address, port: port), on: path)
+        if let former = formerPaths.take(of: participant.seat, at: turn.now), former != path {
+            turn.send(ByteBuffer(), on: former)
+        }
     }
 
     // MARK: Time

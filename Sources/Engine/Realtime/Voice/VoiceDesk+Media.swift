@@ -1,5 +1,6 @@
 import FluxCluster
 import FluxCore
+import NIOCore
 
 /// The desk between the voice gateway's sockets and the media engine.
 extension VoiceDesk {
@@ -64,14 +65,33 @@ extension VoiceDesk {
         if let former = seat.socket { relay.close(former, .disconnected) }
         seats[frame.userID]?.socket = frame.socket
         seats[frame.userID]?.detachedAt = nil
-        media?.admit(seat.place, grant: seat.grant, resuming: resuming) { signal in
-            if !relay.send(signal, to: frame.socket) { relay.deliver(frame.with(.leaving)) }
+        seats[frame.userID]?.awaitsBot = false
+        noteSocket(on: frame.socket.node, of: seat.place)
+        media?.admit(seat.place, grant: seat.grant, resuming: resuming) { [index = loop.index] signal in
+            guard !relay.send(signal, to: frame.socket) else { return }
+            relay.mesh.run(on: index) { $0.voice[frame.hostID]?.lose(frame.socket, of: frame.userID) }
         }
     }
 
     /// Signals may have been lost with the link, so the clients behind it connect afresh.
     func linkWasLost(to node: NodeID) {
-        for (userID, seat) in seats where seat.socket?.node == node { inviteAgain(userID) }
+        for (userID, seat) in seats where seat.socket?.node == node { lose(seat.socket, of: userID) }
+    }
+
+    private func lose(_ socket: VoiceSocketID?, of userID: UserID) {
+        guard let seat = seats[userID], seat.socket == socket else { return }
+        if seat.botNode == nil { inviteAgain(userID) } else { awaitBot(userID) }
+    }
+
+    /// Holds back the invitation of a bot whose socket has probably died. Its media go on meanwhile.
+    /// discord.py pauses and then asks by itself, and an invitation during that pause makes it stop playing.
+    func awaitBot(_ userID: UserID) {
+        guard let seat = seats[userID], !seat.awaitsBot else { return }
+        seats[userID]?.awaitsBot = true
+        seats[userID]?.needsInvitation = false
+        loop.executor.eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(VoiceSeat.botPause)) {
+            if let later = self.seats[userID], later.secret == seat.secret, later.awaitsBot { self.inviteAgain(userID) }
+        }
     }
 
     private func inviteAgain(_ userID: UserID) {

@@ -37,11 +37,13 @@ final class VoiceDesk {
 
     /// Takes up the rows of an earlier owner: announces them again, and invites the participants here.
     func restore(_ states: [VoiceState]) {
-        for state in states {
+        for var state in states {
+            state.botNode = nil
             journal.restore(state)
             table.put(state)
         }
         reviewAll()
+        for state in states where state.botNode.map(loop.services.system.reaches) == false { awaitBot(state.userID) }
         storeSoon()
     }
 
@@ -79,7 +81,7 @@ final class VoiceDesk {
         do {
             let rights = try rights(of: userID, in: channelID)
             let (state, refusal) = try table.decide(wish.state, rights)
-            if wish.reconnects { unseat(userID) }
+            if wish.reconnects || seats[userID]?.awaitsBot == true { unseat(userID) }
             // Libraries repeat op 4 when they have lost their socket, and wait for both events.
             if wish.isBot, seats[userID]?.socket == nil { seats[userID]?.needsInvitation = true }
             set(state)
@@ -131,6 +133,16 @@ final class VoiceDesk {
         }
     }
 
+    /// Stores the node of a participant's socket, if it is a bot.
+    func noteSocket(on node: NodeID, of place: MediaSeat) {
+        guard let state = table.states[place.user], (try? rights(of: place.user, in: place.room))?.isBot == true else {
+            return
+        }
+        seats[place.user]?.botNode = node
+        journal.noteQuietly(state)
+        storeSoon()
+    }
+
     private func storeSoon() {
         guard journal.hasWork, !isStoring else { return }
         isStoring = true
@@ -142,8 +154,9 @@ final class VoiceDesk {
         let (batch, host) = (journal.takeBatch(), venue.voiceHost)
         for state in batch.states { committing[state.userID] = waiters.removeValue(forKey: state.userID) ?? [] }
         var statements: [Statement] = batch.expired.isEmpty ? [] : [.deleteVoiceStates(of: batch.expired, in: host.id)]
-        statements += batch.states.map {
-            Statement.putVoiceState($0.stored, of: $0.userID, in: host.id, isGuild: host.isGuild)
+        for var state in batch.states {
+            state.botNode = seats[state.userID]?.botNode
+            statements.append(.putVoiceState(state.stored, of: state.userID, in: host.id, isGuild: host.isGuild))
         }
         let finished = { (result: LaneOutcome.Result) in
             if !self.isClosed { self.stored(batch, result) }
@@ -159,8 +172,8 @@ final class VoiceDesk {
         // The next round tries again.
         guard result == .committed else { return journal.failed(batch) }
         journal.committed(batch, at: loop.now)
-        if !batch.states.isEmpty { venue.show(batch.states) }
-        for state in batch.states { inviteIfNeeded(state) }
+        if !batch.news.isEmpty { venue.show(batch.news) }
+        for state in batch.news { inviteIfNeeded(state) }
         storeSoon()
     }
 

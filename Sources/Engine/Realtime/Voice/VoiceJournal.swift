@@ -14,9 +14,12 @@ struct VoiceJournal {
     struct Batch: Equatable {
         var states: [VoiceState]
         var expired: [UserID]
+        /// The states to announce.
+        var news: [VoiceState]
     }
 
     private var waiting: OrderedDictionary<UserID, VoiceState> = [:]
+    private var quiet: Set<UserID> = []
     private var shownIn: [UserID: ChannelID] = [:]
     private var departures: [UserID: UInt64] = [:]
     private var expired: Set<UserID> = []
@@ -26,7 +29,15 @@ struct VoiceJournal {
 
     func isWaiting(_ userID: UserID) -> Bool { waiting[userID] != nil }
 
-    mutating func note(_ state: VoiceState) { waiting[state.userID] = state }
+    mutating func note(_ state: VoiceState) {
+        waiting[state.userID] = state
+        quiet.remove(state.userID)
+    }
+
+    /// Has an unchanged state stored again, without an announcement.
+    mutating func noteQuietly(_ state: VoiceState) {
+        if waiting.updateValue(state, forKey: state.userID) == nil { quiet.insert(state.userID) }
+    }
 
     /// Takes a row of an earlier owner.
     mutating func restore(_ state: VoiceState) {
@@ -43,7 +54,8 @@ struct VoiceJournal {
         var states = Array(waiting.values.prefix(Self.batchLimit))
         waiting.removeFirst(states.count)
         for index in states.indices { states[index].formerChannelID = shownIn[states[index].userID] }
-        return Batch(states: states, expired: exchange(&expired, with: []).sorted())
+        let news = states.filter { quiet.remove($0.userID) == nil }
+        return Batch(states: states, expired: exchange(&expired, with: []).sorted(), news: news)
     }
 
     mutating func committed(_ batch: Batch, at now: UInt64) {
@@ -56,6 +68,6 @@ struct VoiceJournal {
     }
 
     mutating func failed(_ batch: Batch) {
-        for state in batch.states where !isWaiting(state.userID) { note(state) }
+        for state in batch.states where !isWaiting(state.userID) || quiet.contains(state.userID) { note(state) }
     }
 }

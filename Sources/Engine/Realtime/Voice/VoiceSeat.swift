@@ -1,3 +1,4 @@
+import FluxCluster
 import FluxCore
 
 /// A host's unstored knowledge of one participant. A value without I/O; times are milliseconds of the engine's clock.
@@ -6,6 +7,8 @@ struct VoiceSeat {
     static let sessionGrace: UInt64 = 8_000
     /// How long media outlive their socket, for op 7.
     static let resumeTime: UInt64 = 30_000
+    /// How long a bot that lost its socket may take to ask again. discord.py pauses for up to 2 s, and 4 s the second time.
+    static let botPause: Int64 = 5_000
 
     let place: MediaSeat
     /// The secret part of the token.
@@ -15,6 +18,9 @@ struct VoiceSeat {
     var socket: VoiceSocketID?
     /// Set while the media wait for op 7.
     var detachedAt: UInt64?
+    /// The node of a bot's socket. It is stored, so that a new owner knows whether the socket has died too.
+    var botNode: NodeID?
+    var awaitsBot = false
     var doubtedAt: UInt64?
 
     var hasMedia: Bool { socket != nil || detachedAt != nil }

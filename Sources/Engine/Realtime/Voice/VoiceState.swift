@@ -19,6 +19,8 @@ struct VoiceState: Sendable, Equatable {
     var deaf = false
     var suppress = false
     var requestedToSpeakAt: Timestamp?
+    /// The seat's `botNode`. Only a stored row has it.
+    var botNode: NodeID?
 
     var isStreaming: Bool { selfVideo || selfStream }
 
@@ -84,6 +86,7 @@ extension VoiceState: WireCodable {
             writeFields(to: &writer)
             writer.field("former_channel_id", formerChannelID)
             writer.field("wished_at", wishedAt.microseconds)
+            if let botNode { writer.field("bot_node", Int(botNode.rawValue)) }
             writer.endObject()
         }
     }
@@ -101,6 +104,7 @@ extension VoiceState: WireCodable {
             selfStream: flag("self_stream"),
             mute: flag("mute"), deaf: flag("deaf"), suppress: flag("suppress"),
             requestedToSpeakAt: json["request_to_speak_timestamp"]?.stringValue.flatMap { Timestamp(iso8601: $0) })
+        botNode = json["bot_node"]?.intValue.flatMap { UInt16(exactly: $0) }.flatMap { NodeID(rawValue: $0) }
     }
 
     func encode(to writer: inout WireWriter) { writer.value(stored) }

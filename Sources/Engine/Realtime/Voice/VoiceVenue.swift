@@ -24,6 +24,7 @@ struct VoiceRights {
     /// Set by a moderator.
     var mute = false
     var deaf = false
+    var isBot = false
 
     var isStage: Bool { channel.kind == .stage }
 }

@@ -55,35 +55,42 @@ def balancer():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("how", "lost"), [(signal.SIGKILL, "media"), (signal.SIGKILL, "sessions"), (signal.SIGTERM, "sessions")])
+@pytest.mark.parametrize(("how", "lost"), [
+    (signal.SIGKILL, "media"), (signal.SIGKILL, "sockets"), (signal.SIGKILL, "media sockets"),
+    (signal.SIGKILL, "media sockets sessions"), (signal.SIGTERM, "media sockets sessions"),
+])
 def test_bots_play_and_record(own_cluster, balancer, monkeypatch, tmp_path, how, lost):
-    """The node that ends has the media, or the sessions and voice sockets too."""
+    """`lost` names what the ending node has: the room's media, the bots' voice sockets, their sessions."""
     cluster = own_cluster(3, "--set", f"public_url={balancer.url}", tls=True)
     monkeypatch.setenv("SSL_CERT_FILE", str(cluster.certificate))
     monkeypatch.setattr("client.TRANSPORT", httpx.HTTPTransport(verify=ssl.create_default_context()))
     *others, last = cluster.nodes
-    balancer.nodes = others if lost == "media" else [last, *others]
+    # A recording discord.py waits 30 s on the dead node's address in this case (protocol 9.6). So one bot only plays.
+    recorders = [660] if lost == "media sockets" else [440, 660]
     ada = Client(others[0].url).register()
     adas = Talker(ada)
-    lounge = hosted_on(last, adas, lambda: new_room(ada))
+    lounge = hosted_on(last if "media" in lost else others[0], adas, lambda: new_room(ada))
     hall = ada.post(f"/guilds/{adas.guild}/channels", {"name": "hall", "type": 2})["id"]
     bots = {hertz: ada.make_bot(adas.guild, 0) for hertz in (440, 660)}
 
     def hear_each_other():
-        for hertz in bots:
+        for hertz in recorders:
             hears(tmp_path / f"{hertz}.heard", 440 + 660 - hertz)
 
     with ExitStack() as stack:
         for (hertz, bot), node in zip(bots.items(), others, strict=True):
-            bot.url = balancer.url if lost == "sessions" else node.url
+            balancer.nodes = [last, *others] if "sockets" in lost and recorders != [hertz] else others
+            bot.url = balancer.url if "sessions" in lost else node.url
             tune, recording = tmp_path / f"{hertz}.pcm", tmp_path / f"{hertz}.heard"
             tune.write_bytes(tone(hertz) * 120)
             recording.touch()
-            stack.enter_context(running("voice", "Tests/System/python/features/voice_bot.py", bot, lounge, tune, recording))
+            files = tune, recording if hertz in recorders else ""
+            stack.enter_context(running("voice", "Tests/System/python/features/voice_bot.py", bot, lounge, *files))
         hear_each_other()
-        for bot in bots.values():
-            ada.patch(f"/guilds/{adas.guild}/members/{bot.id}", {"channel_id": hall})
-        hear_each_other()
+        if len(recorders) == 2:
+            for bot in bots.values():
+                ada.patch(f"/guilds/{adas.guild}/members/{bot.id}", {"channel_id": hall})
+            hear_each_other()
         last.end(how)
         began = time.monotonic()
         hear_each_other()

@@ -1,4 +1,5 @@
-"""The bot of test_voice_bots.py: plays a file of raw sound with discord.py's voice client, and records what it hears."""
+"""The bot of test_voice_bots.py: plays a file of raw sound with discord.py's voice client, and records what it hears if given a file."""
+import asyncio
 import logging
 import os
 import sys
@@ -28,9 +29,23 @@ def record(voice, packet):
 @bot.event
 async def on_ready():
     voice = await bot.get_channel(int(channel)).connect()
-    voice._connection.add_socket_listener(lambda packet: record(voice, packet))
+    if recording:
+        voice._connection.add_socket_listener(lambda packet: record(voice, packet))
     voice.play(discord.PCMAudio(open(tune, "rb")))
     print("playing")
+    # The library drops its song if a frame falls due within the moment of its own disconnect. A music bot then plays the next.
+    while voice in bot.voice_clients:
+        if voice.is_connected() and not voice.is_playing():
+            logging.getLogger("discord").info("next song")
+            voice.play(discord.PCMAudio(open(tune, "rb")))
+        await asyncio.sleep(0.2)
+
+
+@bot.event
+async def on_socket_event_type(name):
+    for voice in bot.voice_clients:
+        if name == "VOICE_SERVER_UPDATE" and voice.is_connected():
+            assert voice.ws.ws.close_code != 1006, "an invitation during the library's pause always ends its song"
 
 
 bot.run(os.environ["FLUX_BOT_TOKEN"])

@@ -11,7 +11,8 @@ extension GuildState {
         guard held.contains(.connect), let member = members[userID]?.member else { throw .missingPermissions }
         if let refusal = silence(of: userID, at: now) { throw refusal }
         if channelID == guild.afkChannelID { held.subtract([.speak, .stream]) }
-        return VoiceRights(channel: channel, permissions: held, mute: member.mute, deaf: member.deaf)
+        return VoiceRights(
+            channel: channel, permissions: held, mute: member.mute, deaf: member.deaf, isBot: botIDs.contains(userID))
     }
 
     mutating func plan(_ operation: VoiceOperation, _ id: Snowflake, _ request: GuildRequest) throws(APIError)
