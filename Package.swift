@@ -102,7 +102,7 @@ let package = Package(
         // Virtual time, a network and nodes that fail on purpose, around the state machines that run in production. For
         // tests and for `flux-bench sim`; nothing of the node uses it.
         .target(
-            name: "FluxSimulation", dependencies: ["FluxCore", "FluxCluster", "FluxStore", "FluxRealtime"],
+            name: "FluxSimulation", dependencies: ["FluxCore", "FluxCluster", "FluxStore", "FluxRealtime", deque],
             path: "Sources/Engine/Simulation", swiftSettings: strict),
         .target(
             name: "FluxRealtime",

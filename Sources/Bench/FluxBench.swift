@@ -8,6 +8,6 @@ import ArgumentParser
         subcommands: [
             FanoutCommand.self, RoomsCommand.self, DirectCommand.self, IdleCommand.self, StormCommand.self,
             HistoryCommand.self, RESTCommand.self, MixedCommand.self, ChaosCommand.self, SimulateCommand.self,
-            BareCommand.self,
+            ScaleCommand.self, BareCommand.self,
         ])
 }

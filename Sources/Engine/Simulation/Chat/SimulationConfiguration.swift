@@ -1,7 +1,7 @@
 import FluxStore
 
 /// The size of a simulated world.
-public struct SimulationConfiguration: Sendable {
+public struct SimulationConfiguration: Sendable, Equatable {
     /// How many nodes there are.
     public var nodes = 5
     /// How long clients work and faults happen; then everything is healed and looked through.
