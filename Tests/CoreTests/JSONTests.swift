@@ -36,6 +36,12 @@ import Testing
         let object = try #require(try parse("{\(many)}").objectValue)
         #expect(object.count == 10)
         #expect(object["k3"] == 993)
+        // The Kelvin sign equals K, and the other two are the same letter.
+        #expect(try parse(#"{"K":1,"\u212a":2,"\u00e9":3,"e\u0301":4}"#).objectValue?.count == 2)
+        for count in 1...70 {
+            let keys = (Array(0..<count) + [count / 2]).map { "\"k\($0)\":0" }.joined(separator: ",")
+            #expect(try parse("{\(keys)}").objectValue?.count == count)
+        }
     }
 
     @Test(arguments: [

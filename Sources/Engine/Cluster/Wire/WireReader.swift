@@ -1,3 +1,5 @@
+import FluxCore
+
 /// Reads the cluster's binary encoding; the counterpart of `WireWriter`.
 ///
 /// Total: every read either gives a value or throws a `WireError`, and memory taken is bounded by the input's size times
@@ -81,7 +83,7 @@ public struct WireReader: Sendable {
     /// Text behind its length; refused unless it is UTF-8.
     public mutating func string() throws(WireError) -> String {
         let length = try self.length()
-        guard let text = String(validating: bytes[position..<(position + length)], as: UTF8.self) else {
+        guard let text = String(checkingUTF8: bytes[position..<(position + length)]) else {
             throw .malformed("text is not UTF-8")
         }
         position += length

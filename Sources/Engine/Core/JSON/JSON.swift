@@ -187,9 +187,7 @@ public struct JSONObject: Sendable, Equatable {
     }
 
     private mutating func removeDuplicates() {
-        if members.count <= 8 {
-            guard hasDuplicatePair else { return }
-        }
+        guard mayHaveDuplicates else { return }
         // Hashing is seeded per process, so that no sender can choose keys that collide.
         var places: [String: Int] = [:]
         places.reserveCapacity(members.count)
@@ -206,9 +204,17 @@ public struct JSONObject: Sendable, Equatable {
         members = kept
     }
 
-    private var hasDuplicatePair: Bool {
-        for later in members.indices.dropFirst() {
-            for earlier in 0..<later where members[earlier].key == members[later].key { return true }
+    /// A quick look, which clears most objects without a table. Keys beyond ASCII can be equal with different bytes.
+    private var mayHaveDuplicates: Bool {
+        guard members.count <= 64 else { return true }
+        var seen: UInt128 = 0
+        for later in members.indices {
+            var key = members[later].key
+            // The bytes are only read, and only during the call.
+            let (sum, bits) = key.withUTF8 { $0.reduce((UInt8(0), UInt8(0))) { ($0.0 &* 31 &+ $1, $0.1 | $1) } }
+            let mark: UInt128 = 1 &<< UInt128(sum)
+            if bits >= 0x80 || seen & mark != 0 && members[..<later].contains(where: { $0.key == key }) { return true }
+            seen |= mark
         }
         return false
     }

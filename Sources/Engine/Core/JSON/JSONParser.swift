@@ -161,10 +161,9 @@ extension JSONParser {
         throw error(.endOfInput)
     }
 
-    /// Checked by the standard library while it copies, so that the bytes are read once more and no further.
     private func text(from start: Int, to stop: Int) throws(JSONError) -> String {
         let slice = UnsafeBufferPointer(rebasing: bytes[start..<stop])
-        guard let text = String(validating: slice, as: UTF8.self) else {
+        guard let text = String(checkingUTF8: slice) else {
             throw JSONError(reason: .invalidUTF8, offset: start)
         }
         return text
@@ -176,7 +175,7 @@ extension JSONParser {
             let byte = bytes[position]
             position += 1
             if byte == UInt8(ascii: "\"") {
-                guard let text = String(validating: buffer, as: UTF8.self) else {
+                guard let text = String(checkingUTF8: buffer) else {
                     throw JSONError(reason: .invalidUTF8, offset: start)
                 }
                 return text

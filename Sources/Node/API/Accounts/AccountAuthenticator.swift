@@ -73,7 +73,7 @@ public struct AccountAuthenticator: Authenticator {
 
     /// Scheme, in lower case, and token of `Scheme token`; nil without a space.
     private static func split(_ text: String) -> (scheme: String, token: String)? {
-        guard let space = text.firstIndex(of: " ") else { return nil }
+        guard let space = text.utf8.firstIndex(of: UInt8(ascii: " ")) else { return nil }
         let token = text[space...].drop { $0 == " " }
         return (text[..<space].lowercased(), String(token))
     }
