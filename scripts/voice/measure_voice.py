@@ -5,10 +5,15 @@ import gc
 import statistics
 import time
 
+from floor import floor_delays
 from nodes import Cluster, processor_seconds
 from voice_servers import Room, flux, janus
 
 FRAMES_A_SECOND = 50
+
+
+def percentiles(delays: list[float]) -> str:
+    return f"p50 {delays[len(delays) // 2]:.2f} ms, p99 {delays[len(delays) * 99 // 100]:.2f} ms"
 
 
 async def measure(name: str, room: Room, copies: int, seconds: int) -> float:
@@ -27,8 +32,7 @@ async def measure(name: str, room: Room, copies: int, seconds: int) -> float:
     await asyncio.sleep(0.2)
     heard += [(peer, list(peer.arrivals())) for peer in room.listeners]
     delays = sorted(peer.delay(*arrival) for peer, arrivals in heard for arrival in arrivals)
-    print(f"{name}: {share:.1%} of a core, {len(delays)} of {seconds * steps * copies} packets, "
-          f"p50 {delays[len(delays) // 2]:.2f} ms, p99 {delays[len(delays) * 99 // 100]:.2f} ms", flush=True)
+    print(f"{name}: {share:.1%} of a core, {len(delays)} of {seconds * steps * copies} packets, {percentiles(delays)}", flush=True)
     return share
 
 
@@ -42,6 +46,7 @@ async def stage(listeners: int, seconds: int) -> None:
     async with flux(listeners + 1, is_stage=True) as room:
         await asyncio.sleep(2)
         await measure("Flux", room, listeners, seconds)
+    print(f"the kernel alone: {percentiles(floor_delays(listeners, seconds * FRAMES_A_SECOND))}")
 
 
 if __name__ == "__main__":

@@ -22,7 +22,8 @@ extension LoadReport {
                 Recovery(
                     mark: mark.name, begin: timeline.begin, acknowledgements: acknowledgements,
                     window: mark.at..<max(next, mark.at),
-                    deliveries: sessions.compactMap { number < $0.silences.count ? $0.silences[number] : nil }))
+                    deliveries: sessions.compactMap { number < $0.silences.count ? $0.silences[number] : nil },
+                    aftermaths: verdict.evidence.compactMap { $0.aftermaths.dropFirst(number).first }))
         }
     }
 

@@ -17,15 +17,20 @@ struct Recovery: Sendable, Equatable {
     let deliveries: [UInt64]
     /// The same of those that had to connect again.
     let returns: [UInt64]
+    /// The times of all loops' `Aftermath`, growing.
+    let reopenings: [UInt64]
+    let bystanders: [UInt64]
 
     /// - Parameters:
     ///   - acknowledgements: by channel, growing; channels without any before the mark are left out.
     ///   - window: from the mark to the next one, or the end.
     init(
         mark: String, begin: UInt64, acknowledgements: [[UInt64]], window: Range<UInt64>,
-        deliveries: [DeliverySilence]
+        deliveries: [DeliverySilence], aftermaths: [Aftermath] = []
     ) {
         self.mark = mark
+        reopenings = aftermaths.flatMap(\.reopenings).sorted()
+        bystanders = aftermaths.flatMap(\.bystanders).sorted()
         at = Double(window.lowerBound - min(begin, window.lowerBound)) / 1e9
         var (gaps, silences, unrecovered): ([UInt64], [UInt64], Int) = ([], [], 0)
         for times in acknowledgements {
@@ -81,6 +86,7 @@ struct Recovery: Sendable, Equatable {
             "mark": .string(mark), "at": .number(.double(at)), "channels": JSON(gaps.count + unrecovered),
             "next_acknowledgement_ms": numbers(gaps), "silence_ms": numbers(silences), "unrecovered": JSON(unrecovered),
             "delivery_silence_ms": numbers(deliveries), "return_silence_ms": numbers(returns),
+            "reopened_ms": numbers(reopenings), "bystander_delivery_ms": numbers(bystanders),
         ]
     }
 }

@@ -11,13 +11,18 @@ final class LoggedEvent {
     let retracted: Place?
     /// When the message was due, on the clock of this machine; nil for what no load generator has sent.
     let due: UInt64?
+    let author: UInt64?
 
-    init(channel: Int, identity: EventIdentity, place: Place?, retracted: Place? = nil, due: UInt64? = nil) {
+    init(
+        channel: Int, identity: EventIdentity, place: Place?, retracted: Place? = nil, due: UInt64? = nil,
+        author: UInt64? = nil
+    ) {
         self.channel = channel
         self.identity = identity
         self.place = place
         self.retracted = retracted
         self.due = due
+        self.author = author
     }
 }
 

@@ -35,8 +35,9 @@ final class LoadLoop {
     var retries: [(at: UInt64, index: Int)] = []
     /// Sessions with bytes to flush at the end of a tick.
     var dirty: [LoadSession] = []
-    /// Marks that were set so far: which silence a delivery ends.
-    var markCount = 0
+    /// One for each mark so far.
+    var aftermaths: [Aftermath] = []
+    var markCount: Int { aftermaths.count }
     /// Nodes to which something is being done: their connections may end.
     private var troubled: Set<Target> = []
     /// Those who behave badly beside the sessions.
@@ -84,7 +85,7 @@ final class LoadLoop {
 
     /// Something is being done to the nodes; or a node is well again (`ready URL`).
     func heard(_ mark: Marks.Mark) {
-        if mark.isDeed { markCount += 1 }
+        if mark.isDeed { aftermaths.append(Aftermath(start: mark.at)) }
         for target in settings.targets where mark.name.hasSuffix(" \(target)") {
             if mark.isDeed { troubled.insert(target) } else { troubled.remove(target) }
         }
@@ -142,7 +143,7 @@ final class LoadLoop {
         if let other = catalogue.note(body.identity, at: place, in: channel) {
             violations.note(.conflict, "channel \(body.channelID) at \(place): \(other), then \(body.identity)")
         }
-        return LoggedEvent(channel: channel, identity: body.identity, place: place, due: body.due)
+        return LoggedEvent(channel: channel, identity: body.identity, place: place, due: body.due, author: body.author)
     }
 
     static func short(_ json: JSON) -> String { String(decoding: json.encoded().prefix(300), as: UTF8.self) }

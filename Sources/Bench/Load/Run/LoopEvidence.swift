@@ -42,6 +42,7 @@ struct LoopEvidence: Sendable {
     var violations: ViolationLog
     /// By channel, growing.
     var acknowledgedAt: [[UInt64]]
+    var aftermaths: [Aftermath] = []
 }
 
 extension LoadLoop {
@@ -63,6 +64,6 @@ extension LoadLoop {
                     channel: record.channel, author: sessions[record.sender].person.id, nonce: nonce.text(index),
                     state: record.state, keepsOrder: record.keepsOrder)
             },
-            catalogue: catalogue, violations: violations, acknowledgedAt: acknowledgedAt)
+            catalogue: catalogue, violations: violations, acknowledgedAt: acknowledgedAt, aftermaths: aftermaths)
     }
 }

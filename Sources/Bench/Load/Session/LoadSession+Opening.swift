@@ -8,7 +8,7 @@ extension LoadSession {
         guard machine.ready() else {
             return loop.violations.note(.malformed, "\(person.name): READY was not asked for")
         }
-        opened()
+        becameLive()
         sessionID = body["session_id"]?.stringValue ?? ""
         generation += 1
         let heads = heads(in: body)
@@ -65,7 +65,7 @@ extension LoadSession {
             return loop.violations.note(.malformed, "\(person.name): RESUMED was not asked for")
         }
         guard machine.resumptions > before else { return }
-        opened()
+        becameLive()
         loop.counters.resumptions += 1
         askForLogs()
         sendOpen()

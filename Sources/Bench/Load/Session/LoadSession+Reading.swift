@@ -124,6 +124,7 @@ extension LoadSession {
         if event.identity.kind == .created {
             loop.counters.deliveries += 1
             delivered(at: now)
+            if loop.markCount > 0 { noteAsBystander(event, behind: views[slot].head, at: now) }
             if let due = event.due { loop.measurement.delivered(due: due, at: now) }
         }
         if let finding = views[slot].take(event) { note(finding, of: event, slot) }

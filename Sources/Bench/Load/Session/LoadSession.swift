@@ -48,6 +48,8 @@ final class LoadSession {
     private(set) var lastDelivery: UInt64 = 0
     /// It has had to connect again since then.
     private var isComingBack = false
+    /// The mark after which it last opened, or one of its channels changed owners.
+    private var disturbedAfter = 0
     /// By mark.
     private(set) var silences: [DeliverySilence] = []
 
@@ -245,6 +247,20 @@ final class LoadSession {
     func flush() { connection?.flush() }
 
     // MARK: Silence
+
+    /// READY or RESUMED came.
+    func becameLive() {
+        opened()
+        disturbedAfter = loop.markCount
+        if loop.markCount > 0 { loop.aftermaths[loop.markCount - 1].reopened(at: Clock.now) }
+    }
+
+    /// Only its own messages count, because it cannot know whether another sender was away.
+    func noteAsBystander(_ event: LoggedEvent, behind head: Place, at now: UInt64) {
+        if event.place?.epoch != head.epoch { disturbedAfter = loop.markCount }
+        guard disturbedAfter < loop.markCount, event.author == person.id, let due = event.due else { return }
+        loop.aftermaths[loop.markCount - 1].deliveredToBystander(due: due, at: now)
+    }
 
     /// It was told a message. A silence counts for the mark behind which it ends.
     @inline(__always)

@@ -30,7 +30,7 @@ struct Dialler: Sendable {
     func connect(
         to target: Target, on eventLoop: any EventLoop, _ prepare: @escaping @Sendable (any Channel) throws -> Void
     ) -> EventLoopFuture<any Channel> {
-        ClientBootstrap(group: eventLoop)
+        let bootstrap = ClientBootstrap(group: eventLoop)
             .connectTimeout(.seconds(5))
             .channelOption(.tcpOption(.tcp_nodelay), value: 1)
             .channelInitializer { channel in
@@ -42,6 +42,10 @@ struct Dialler: Sendable {
                     try prepare(channel)
                 }
             }
-            .connect(host: target.host, port: target.port)
+        // The resolver costs a thread's work for each connection, even for a number.
+        if let address = try? SocketAddress(ipAddress: target.host, port: target.port) {
+            return bootstrap.connect(to: address)
+        }
+        return bootstrap.connect(host: target.host, port: target.port)
     }
 }
