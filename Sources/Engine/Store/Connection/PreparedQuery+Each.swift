@@ -3,8 +3,6 @@ import FluxCore
 extension PreparedQuery {
     /// A query that is asked for many ids at once: for each of the ids in `$1` the rows of `body`, a SELECT that knows the id as
     /// `wanted.id` and keeps its own order and limit. Behind its columns stands the id, as `wanted_id`.
-    ///
-    /// The subquery hides the array's length. Otherwise Postgres plans anew for every short array, which costs more than the reading.
     /// - Parameter order: the column of `body`, from 1, by which one id's rows are ordered.
     static func forEach(
         _ name: String, order: Int, _ types: [SQLType], _ body: String
@@ -12,7 +10,7 @@ extension PreparedQuery {
         PreparedQuery(
             name,
             """
-            SELECT found.*, wanted.id AS wanted_id FROM unnest((SELECT $1)) AS wanted (id) CROSS JOIN LATERAL (
+            SELECT found.*, wanted.id AS wanted_id FROM unnest($1) AS wanted (id) CROSS JOIN LATERAL (
             \(body)
             ) found ORDER BY wanted_id, \(order)
             """, [.int8Array] + types)

@@ -68,8 +68,7 @@ public struct Outbox: Sendable {
         static let pendingForKeys = PreparedQuery(
             "outbox.pendingForKeys",
             """
-            SELECT found.*, wanted.id AS wanted_id
-            FROM unnest((SELECT $1), (SELECT $2)) AS wanted (id, slot) CROSS JOIN LATERAL (
+            SELECT found.*, wanted.id AS wanted_id FROM unnest($1, $2) AS wanted (id, slot) CROSS JOIN LATERAL (
                 SELECT \(columns) FROM outbox
                 WHERE target_slot = wanted.slot AND target_key = wanted.id AND target_kind = $3 ORDER BY id LIMIT $4
             ) found ORDER BY wanted_id, 1
