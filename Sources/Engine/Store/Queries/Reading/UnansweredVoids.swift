@@ -1,5 +1,5 @@
-import Collections
 import FluxCore
+import OrderedCollections
 
 /// The corrections that the void entries of a channel's log still call for (I5). Their subjects were shown in a state that was never
 /// committed. No later entry gives the real state, because the owner that showed them died first. Entries are added in log order. A value
