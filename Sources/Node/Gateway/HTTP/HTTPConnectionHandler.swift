@@ -122,7 +122,7 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
 
     func channelWritabilityChanged(context: ChannelHandlerContext) {
         if !isUpgraded {
-            state.writability(context.channel.isWritable, at: .now())
+            state.writability(context.channel.isWritable && !isClosingWhenWritten, at: .now())
             schedule(context)
         }
         context.fireChannelWritabilityChanged()
@@ -330,6 +330,9 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
     private func finish(_ context: ChannelHandlerContext) {
         if unwrittenResponses > 0 {
             isClosingWhenWritten = true
+            // The rest may be too small to make the channel unwritable, and a peer that never reads it still needs a deadline.
+            state.writability(false, at: .now())
+            schedule(context)
         } else {
             linger(context)
         }
