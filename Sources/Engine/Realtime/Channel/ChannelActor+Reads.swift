@@ -78,6 +78,7 @@ extension ChannelActor {
         after: SequenceNumber, limit: Int, epoch: Epoch?, _ command: ChannelCommand
     ) async throws -> CommandReply {
         try requireHistory(of: command.caller)
+        let settled = state.lastSequence
         await settle()
         let page = try await page(after: after, epoch: epoch, limit: limit)
         var bodies = try await services.renderer.render(page, guildID: state.guildID)
@@ -89,7 +90,8 @@ extension ChannelActor {
             last = next.events.last
         }
         try checkMayStillRead(command.caller, storedUpTo: page.head.epoch)
-        let (lastSequence, currentEpoch) = (state.lastSequence, state.epoch)
+        // Events that came during the read are not in the page. A client that was told their number would pass over them.
+        let (lastSequence, currentEpoch) = (max(settled, page.head.seq, last?.seq ?? 0), state.epoch)
         return .ok { writer in
             writer.beginObject()
             writer.key("events")
