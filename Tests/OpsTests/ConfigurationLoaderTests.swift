@@ -115,7 +115,9 @@ struct ConfigurationLoaderTests {
             try problems("limits:\n  mesage_length: 5\n")
                 == ["FILE:2: unknown key limits.mesage_length; did you mean limits.message_length?"])
         #expect(
-            try problems("tls:\n  zzzzzzzz: 5\n") == ["FILE:2: unknown key tls.zzzzzzzz; known here: tls.cert, tls.kernel, tls.key"]
+            try problems("tls:\n  zzzzzzzz: 5\n") == [
+                "FILE:2: unknown key tls.zzzzzzzz; known here: tls.cert, tls.kernel, tls.key"
+            ]
         )
         #expect(
             try problems("databse:\n  url: x\n  lanes: 2\n") == ["FILE:1: unknown key databse; did you mean database?"])
