@@ -20,6 +20,26 @@ import Testing
         }
     }
 
+    /// The read states of a batch are one statement. One of them holds a number that its column cannot.
+    @Test func aRefusedReadStateTakesNoOtherAlong() async throws {
+        try await withLanes(lanes: 1) { fixture in
+            for number in UInt64(1)...200 {
+                let state = ReadState(
+                    userID: Snowflake(number), channelID: Snowflake(1), lastMessageID: Snowflake(number),
+                    mentionCount: number == 77 ? 1 << 40 : 0, updatedAt: .now())
+                try fixture.lanes.append(
+                    Mutation(
+                        id: MutationID(number), slot: LaneFixture.slot(2), epoch: 1, origin: 0,
+                        change: .counter(
+                            CounterKey(kind: 1, state.userID, state.channelID), .setReadState(state, version: 1))))
+            }
+            await fixture.outcomes.wait(for: 200)
+            #expect(fixture.outcomes.results.filter { $0.value != .committed }.keys.map(\.rawValue) == [77])
+            let stored = PreparedQuery("test.read", "SELECT count(*) FROM read_states WHERE last_message_id = user_id")
+            #expect(try await fixture.database.run(Statement(stored)).first?.int(0) == 199)
+        }
+    }
+
     // MARK: Owners change
 
     /// Node 2 takes slot 2 while node 1 writes to it and to slot 4, which shares its lane.

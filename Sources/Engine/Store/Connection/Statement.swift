@@ -11,6 +11,19 @@ public struct Statement: Sendable {
         self.parameters = parameters
     }
 
+    /// One statement with the rows of all these, which have one query. Nil unless every parameter is a column of numbers.
+    init?(joining statements: [Statement]) {
+        guard let query = statements.first?.query else { return nil }
+        var columns = [[Int64]](repeating: [], count: query.parameterTypes.count)
+        for statement in statements {
+            for (index, parameter) in zip(columns.indices, statement.parameters) {
+                guard case .intArray(let numbers) = parameter else { return nil }
+                columns[index] += numbers
+            }
+        }
+        self.init(query, columns.map(SQLValue.intArray))
+    }
+
     /// Bytes of the parameters, for bounds; an estimate that is never far below what travels.
     public var byteCount: Int {
         parameters.reduce(into: 64) { count, value in count += value.byteCount }

@@ -1,4 +1,5 @@
 import FluxCore
+import OrderedCollections
 
 /// A batch as statements: as few as possible, with rows as arrays, in an order that has the effect of the mutations one
 /// after the other.
@@ -18,10 +19,10 @@ struct BatchPlan {
     init(_ mutations: [Mutation]) {
         var stages: [Stage] = []
         var stageOfSlot: [Slot: Int] = [:]
-        var counters: [Step] = []
+        var counters: OrderedDictionary<String, [Step]> = [:]
         for (position, mutation) in mutations.enumerated() {
             if case .counter(_, let statement) = mutation.change {
-                counters.append(Step(statement: statement, mutations: [position]))
+                counters[statement.query.name, default: []].append(Step(statement: statement, mutations: [position]))
                 continue
             }
             let reached = stageOfSlot[mutation.slot] ?? 0
@@ -32,7 +33,11 @@ struct BatchPlan {
             stages[stage].add(mutation.change, at: position)
         }
         for stage in stages { steps += stage.steps }
-        steps += counters
+        for singles in counters.values {
+            // A batch holds each key once, so a joined statement meets no row twice.
+            let joined = Statement(joining: singles.map(\.statement))
+            steps += joined.map { [Step(statement: $0, mutations: singles.flatMap(\.mutations))] } ?? singles
+        }
     }
 }
 

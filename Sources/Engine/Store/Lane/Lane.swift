@@ -274,7 +274,7 @@ public struct Lane: ~Copyable {
     public mutating func refused(_ error: StoreError, suspects: [Int], at now: Duration) {
         guard case .committing(let batch) = state else { return }
         state = .ready(notBefore: .zero)
-        let known = suspects.filter(batch.entries.indices.contains).sorted()
+        let known = Set(suspects).filter(batch.entries.indices.contains).sorted()
         let suspects = known.isEmpty ? Array(batch.entries.indices) : known
         guard suspects.count > 1 else {
             var entries = batch.entries
@@ -282,10 +282,11 @@ public struct Lane: ~Copyable {
             putBack(entries, at: now)
             return
         }
-        // Cut so that both parts have fewer suspects than the whole: this comes to an end.
+        // Cut so that both parts have fewer suspects than the whole: this comes to an end. Coalesced values stay in their part,
+        // because among their like they would be joined again.
         let middle = suspects[suspects.count / 2]
-        putBack(Array(batch.entries[middle...]), at: now)
-        putBack(Array(batch.entries[..<middle]), at: now)
+        retries.prepend(Array(batch.entries[middle...]))
+        retries.prepend(Array(batch.entries[..<middle]))
     }
 
     /// Handles a transient failure of the work in flight, on a live connection. None of that work was committed.

@@ -3,18 +3,20 @@ import HeapModule
 
 /// Coalesced values of a lane: of each key only the latest waits, and a key is handed out at most once per interval.
 struct LaneCounters {
-    private struct Due: Comparable {
+    private struct Moment: Comparable {
         var at: Duration
         /// Breaks ties, so that the order does not depend on hashing.
         var serial: UInt64
         var key: CounterKey
 
-        static func < (left: Due, right: Due) -> Bool { (left.at, left.serial) < (right.at, right.serial) }
-        static func == (left: Due, right: Due) -> Bool { (left.at, left.serial) == (right.at, right.serial) }
+        static func < (left: Self, right: Self) -> Bool { (left.at, left.serial) < (right.at, right.serial) }
+        static func == (left: Self, right: Self) -> Bool { (left.at, left.serial) == (right.at, right.serial) }
     }
 
     private var waiting: [CounterKey: LaneEntry] = [:]
-    private var due = Heap<Due>()
+    private var due = Heap<Moment>()
+    /// When the waiting values were admitted. Those that have left stay in it until they come to the top.
+    private var admissions = Heap<Moment>()
     /// When keys were last handed out; entries older than the interval are forgotten.
     private var handedOut: [CounterKey: Duration] = [:]
     private var forgottenAt = Duration.zero
@@ -32,7 +34,7 @@ struct LaneCounters {
     var nextDue: Duration? { due.min?.at }
 
     /// When the oldest value that waits was admitted.
-    var oldest: Duration? { waiting.values.lazy.map(\.admittedAt).min() }
+    var oldest: Duration? { admissions.min?.at }
 
     /// Adds a value, in place of one that waits under the key. Returns the bytes that were freed by replacing.
     mutating func put(_ entry: LaneEntry, key: CounterKey, at now: Duration) -> Int {
@@ -46,12 +48,15 @@ struct LaneCounters {
             return freed
         }
         waiting[key] = entry
+        noteAdmission(of: entry, key: key)
         schedule(key, at: max(now, handedOut[key].map { $0 + interval } ?? now))
         return 0
     }
 
     /// Puts back what was handed out and did not get in. A newer value that came since wins.
     mutating func putBack(_ entry: LaneEntry, key: CounterKey, at now: Duration) -> Int {
+        noteAdmission(of: entry, key: key)
+        defer { dropPastAdmissions() }
         guard var newer = waiting[key] else {
             waiting[key] = entry
             schedule(key, at: now)
@@ -73,6 +78,7 @@ struct LaneCounters {
             handedOut[next.key] = now
             taken.append(entry)
         }
+        if !taken.isEmpty { dropPastAdmissions() }
         if handedOut.count > 1024, now >= forgottenAt + interval {
             forgottenAt = now
             handedOut = handedOut.filter { $0.value + interval > now }
@@ -100,6 +106,7 @@ struct LaneCounters {
         for key in removed.keys { waiting[key] = nil }
         let kept = due.unordered.filter { waiting[$0.key] != nil }
         due = Heap(kept)
+        dropPastAdmissions()
         return removed.values.sorted {
             ($0.admittedAt, $0.mutation.id.rawValue) < ($1.admittedAt, $1.mutation.id.rawValue)
         }
@@ -110,6 +117,14 @@ struct LaneCounters {
 
     private mutating func schedule(_ key: CounterKey, at time: Duration) {
         serial += 1
-        due.insert(Due(at: time, serial: serial, key: key))
+        due.insert(Moment(at: time, serial: serial, key: key))
+    }
+
+    private mutating func noteAdmission(of entry: LaneEntry, key: CounterKey) {
+        admissions.insert(Moment(at: entry.admittedAt, serial: entry.serial, key: key))
+    }
+
+    private mutating func dropPastAdmissions() {
+        while let first = admissions.min, waiting[first.key]?.admittedAt != first.at { admissions.removeMin() }
     }
 }

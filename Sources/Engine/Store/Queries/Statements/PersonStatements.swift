@@ -39,13 +39,13 @@ extension Statement {
     }
 
     /// How far the person has read; `state.mentionCount` is what was marked unread by hand. `version` grows with each
-    /// change, an older one that comes late changes nothing.
+    /// change, an older one that comes late changes nothing. The values are arrays, so that a lane joins those of a batch.
     public static func setReadState(_ state: ReadState, version: Int64) -> Statement {
         Statement(
             Queries.setReadState,
             [
-                .id(state.userID), .id(state.channelID), .id(state.lastMessageID), .int(state.mentionCount),
-                .int(version),
+                .ids([state.userID]), .ids([state.channelID]), .ids([state.lastMessageID]),
+                .intArray([Int64(state.mentionCount)]), .intArray([version]),
             ])
     }
 
@@ -112,11 +112,11 @@ extension Statement {
             "readStates.set",
             """
             INSERT INTO read_states AS r (user_id, channel_id, last_message_id, mention_count, version)
-            VALUES ($1, $2, $3, $4, $5)
+            SELECT * FROM unnest($1, $2, $3, $4, $5)
             ON CONFLICT (user_id, channel_id) DO UPDATE SET last_message_id = excluded.last_message_id,
                 mention_count = excluded.mention_count, version = excluded.version
             WHERE r.version < excluded.version
-            """, [.int8, .int8, .int8, .int4, .int8])
+            """, [.int8Array, .int8Array, .int8Array, .int4Array, .int8Array])
 
         static let setReceipt = PreparedQuery(
             "receipts.set",
