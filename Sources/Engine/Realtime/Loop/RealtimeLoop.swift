@@ -317,7 +317,6 @@ final class RealtimeLoop: @unchecked Sendable {
         relays.sweep(at: now, mayDeliver: services.links.mayDeliver)
         rollCall.sweep()
         voice.tick()
-        sentMarks.flush()
         tellOfMovedSlots()
         gate.expire(at: now)
         gate.open()

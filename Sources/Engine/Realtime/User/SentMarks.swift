@@ -1,13 +1,17 @@
 import FluxCluster
 import FluxCore
 
+import struct NIOCore.TimeAmount
+
 /// Tells authors' User actors how far they have read by what they sent themselves (protocol 9.2). Confined to its loop.
 ///
-/// Of each author and channel the newest message counts and is passed on once a second: a message costs an entry in a table
+/// Of each author and channel the newest message counts and is passed on a moment later: a message costs an entry in a table
 /// here, and nothing else. What waits when the node dies is lost; the next ack makes up for it.
 final class SentMarks {
     /// At this many they are passed on at once.
     static let bound = 10_000
+    /// A whole second's marks at once would hold up the loop's deliveries, and fill the lanes' batches.
+    private static let gathering = TimeAmount.milliseconds(100)
 
     private struct Key: Hashable {
         var author: UserID
@@ -20,11 +24,14 @@ final class SentMarks {
     init(loop: RealtimeLoop) { self.loop = loop }
 
     func note(_ mark: SentMark, by author: UserID) {
+        if waiting.isEmpty {
+            loop.executor.eventLoop.scheduleTask(in: Self.gathering) { [loop] in loop.sentMarks.flush() }
+        }
         waiting[Key(author: author, channel: mark.channelID)] = mark.messageID
         if waiting.count >= Self.bound { flush() }
     }
 
-    func flush() {
+    private func flush() {
         guard !waiting.isEmpty else { return }
         for (key, messageID) in waiting {
             loop.services.system.invoke(
