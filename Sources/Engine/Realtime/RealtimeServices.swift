@@ -37,6 +37,8 @@ public final class RealtimeServices: Sendable {
     let unopenedMentions: Lookups<UnopenedChannels, [ChannelID: Int]>
     /// People's conversations, open and closed.
     let conversationLists: Lookups<UserID, [DirectMessage]>
+    /// Tells an owner whether it still is one, before it answers from memory.
+    let leaseEpochs: Lookups<Slot, Epoch>
     let outbox: Outbox
     let performedCommands: PerformedCommands
     let guildLoading: GuildLoading
@@ -91,6 +93,7 @@ public final class RealtimeServices: Sendable {
             return Dictionary(uniqueKeysWithValues: questions.map { ($0, counts[$0.userID] ?? [:]) })
         }
         conversationLists = Lookups { ids throws(StoreError) in try await loading.directMessages(ids) }
+        leaseEpochs = Lookups { slots throws(StoreError) in try await LeaseStore(database).epochs(of: slots) }
         outbox = Outbox(database)
         performedCommands = PerformedCommands(database)
         guildLoading = GuildLoading(database)

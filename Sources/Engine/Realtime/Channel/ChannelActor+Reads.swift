@@ -80,7 +80,12 @@ extension ChannelActor {
         try requireHistory(of: command.caller)
         let settled = state.lastSequence
         await settle()
-        let page = try await page(after: after, epoch: epoch, limit: limit)
+        let page =
+            if let epoch, let held = state.page(after: after, seenIn: epoch, limit: limit), await isStillOwner() {
+                held
+            } else {
+                try await self.page(after: after, epoch: epoch, limit: limit)
+            }
         var bodies = try await services.renderer.render(page, guildID: state.guildID)
         var last = page.events.last
         // A client goes on from the last event that it was given, so a page of nothing but voids would hold it for ever.
@@ -110,6 +115,9 @@ extension ChannelActor {
             writer.endObject()
         }
     }
+
+    /// Whether memory holds all that was committed. The sessions of a dead node ask for their logs at once, and share this query.
+    private func isStillOwner() async -> Bool { (try? await services.leaseEpochs.value(of: slot)) == state.epoch }
 
     func page(
         after: SequenceNumber, epoch: Epoch?, limit: Int

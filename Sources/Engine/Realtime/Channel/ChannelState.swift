@@ -44,6 +44,23 @@ package struct ChannelState {
     /// Whether anything decided here may still fail.
     package var hasUnsettled: Bool { !settlement.isEmpty }
 
+    /// The final events after one that a client saw, if nothing but new messages has happened since and the tail holds them all.
+    package func page(after sequence: SequenceNumber, seenIn epoch: Epoch, limit: Int) -> ChannelEventPage? {
+        guard sequence >= 1, sequence <= settlement.finalSequence,
+            let messages = tail.messages(filling: sequence...lastSequence)?.filter({
+                $0.seq <= settlement.finalSequence
+            }),
+            // With a later epoch, the number was given again, and the client saw something else under it.
+            let seen = messages.first, seen.epoch <= epoch, let newest = messages.last
+        else { return nil }
+        return ChannelEventPage(
+            events: messages.dropFirst().prefix(limit).map {
+                ChannelEvent(seq: $0.seq, epoch: $0.epoch, body: .created($0))
+            },
+            head: LogHead(seq: newest.seq, epoch: newest.epoch, lastMessageID: newest.id), isTruncated: false,
+            rolledBackTo: nil)
+    }
+
     /// Takes the number of the next change. Its fate must be told to `settled`.
     package mutating func takeSequence() -> SequenceNumber {
         lastSequence += 1

@@ -28,6 +28,13 @@ package struct MessageTail {
         return messages.suffix(limit).reversed()
     }
 
+    /// The messages of these seqs, oldest first; nil unless they are the newest, and every one of the seqs is a message that stands.
+    func messages(filling sequences: ClosedRange<SequenceNumber>) -> [Message]? {
+        guard sequences.upperBound - sequences.lowerBound < messages.count else { return nil }
+        let newest = messages.suffix(sequences.count)
+        return newest.lazy.map(\.seq).elementsEqual(sequences) ? Array(newest) : nil
+    }
+
     package func hasReactions(_ id: MessageID) -> Bool { reacted.contains(id) }
 
     package mutating func append(_ message: Message) {

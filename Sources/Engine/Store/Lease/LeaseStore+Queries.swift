@@ -131,6 +131,9 @@ extension LeaseStore {
     static let allLeases = PreparedQuery(
         "leases.all", "SELECT slot, node, incarnation, epoch FROM leases ORDER BY slot")
 
+    static let epochs = PreparedQuery.forEach(
+        "leases.epochs", order: 1, [], "SELECT slot, epoch FROM leases WHERE slot = wanted.id")
+
     static let raiseEpochs = PreparedQuery("leases.raise", "UPDATE leases SET epoch = epoch + 1000000")
 
     static let renewEveryLane = PreparedQuery("leases.renewEveryLane", "UPDATE lanes SET gen = gen + 1")

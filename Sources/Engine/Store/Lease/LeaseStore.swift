@@ -108,6 +108,16 @@ public struct LeaseStore: Sendable {
         return leases
     }
 
+    /// The present epoch of each of these slots that has a lease.
+    public func epochs(of slots: [Slot]) async throws(StoreError) -> [Slot: Epoch] {
+        var epochs: [Slot: Epoch] = [:]
+        let numbers = slots.map { Int64($0.rawValue) }
+        for row in try await database.run(Statement(LeaseStore.epochs, [.intArray(numbers)])) {
+            epochs[try LeaseStore.slot(row)] = try row.int("epoch")
+        }
+        return epochs
+    }
+
     /// Raises every epoch by a million, after a backup was put back: whatever epochs the lost time has seen are below.
     /// Lanes of nodes that still run are fenced off and find out that their leases are of earlier epochs.
     public func raiseEveryEpoch() async throws(StoreError) {
