@@ -17,13 +17,24 @@ final class SendRouter {
         }
         if session.unroutedSends[channel] != nil {
             session.unroutedSends[channel]?.append((ticket, body))
-        } else if let location = loop.services.channels.known(channel) {
+        } else if let location = location(of: channel, for: session) {
             forward(
                 body, to: location.address(of: channel), channel: channel, ticket: ticket, nonce: nonce, from: session)
         } else {
             session.unroutedSends[channel] = [(ticket, body)]
             locate(channel, for: session.key)
         }
+    }
+
+    /// Where a channel lives, if the node or the session knows. A first send then does not queue for Postgres.
+    private func location(of channel: ChannelID, for session: Session) -> ChannelLocation? {
+        if let known = loop.services.channels.known(channel) { return known }
+        guard let guild = session.subscriptions.values.first(where: { $0.visibility?.contains(channel) == true }) else {
+            return nil
+        }
+        let location = ChannelLocation(guildID: guild.key.id)
+        loop.services.channels.learn(channel, location)
+        return location
     }
 
     private func forward(
