@@ -128,7 +128,7 @@ extension GatewayHandler {
         }
         loop.counters.flushes += 1
         loop.counters.bytesSent += frames.byteCount
-        switch socket.send(&frames.buffer, on: context.channel) {
+        switch socket.send(&frames.buffer) {
         case .sent:
             loop.giveBack(frames.exchangeBuffer(for: ByteBuffer()))
             sentEverything(context)

@@ -26,7 +26,8 @@ struct OutboundSocket {
         case failed
     }
 
-    private var descriptor: NIOBSDSocket.Handle?
+    /// The channel is held until `closed()`, because a context reaches it only by a weak reference, which is slow.
+    private var direct: (descriptor: NIOBSDSocket.Handle, channel: any Channel)?
 
     /// Bytes that the channel holds.
     private(set) var unsent = 0
@@ -35,10 +36,10 @@ struct OutboundSocket {
     var isBusy: Bool { unsent > 0 }
 
     /// Sends what is readable in `buffer`, as far as the socket takes it, and moves its reader index behind that.
-    mutating func send(_ buffer: inout ByteBuffer, on channel: any Channel) -> Outcome {
+    mutating func send(_ buffer: inout ByteBuffer) -> Outcome {
         // A channel closes its descriptor in the same step in which it becomes inactive, on this loop: while it is
         // active the number cannot belong to another connection.
-        guard let descriptor, channel.isActive else { return .useChannel }
+        guard let (descriptor, channel) = direct, channel.isActive else { return .useChannel }
         let count = buffer.readableBytes
         let sent = buffer.withUnsafeReadableBytes { bytes in
             sendWithoutWaiting(descriptor, bytes)
@@ -62,14 +63,15 @@ struct OutboundSocket {
     /// The channel has passed on what it was given.
     mutating func channelHasSent(on context: ChannelHandlerContext, isSecure: Bool) {
         unsent = 0
-        guard descriptor == nil, !isSecure else { return }
-        descriptor = try? context.pipeline.syncOperations.withUnsafeTransportIfAvailable(
+        guard direct == nil, !isSecure, context.channel.isActive else { return }
+        let descriptor = try? context.pipeline.syncOperations.withUnsafeTransportIfAvailable(
             of: NIOBSDSocket.Handle.self, { $0 })
+        direct = descriptor.map { ($0, context.channel) }
     }
 
     /// The channel is closed.
     mutating func closed() {
-        descriptor = nil
+        direct = nil
     }
 
     private func sendWithoutWaiting(_ descriptor: NIOBSDSocket.Handle, _ bytes: UnsafeRawBufferPointer) -> Int {

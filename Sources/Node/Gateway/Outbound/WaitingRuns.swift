@@ -5,23 +5,29 @@ import FluxRealtime
 /// They become frames only right before they are sent. So all connections of a loop use one buffer in turn, which stays in the
 /// processor's cache.
 struct WaitingRuns {
-    private var runs: [(run: EventRun, first: UInt64)] = []
+    private typealias Waiting = (run: EventRun, first: UInt64)
+
+    /// Most turns bring one run. It stands here, because reaching an array's storage would miss the cache.
+    private var oldest: Waiting?
+    private var later: [Waiting] = []
     /// About as many bytes as their frames will have.
     private(set) var byteCount = 0
 
     mutating func append(_ run: EventRun, first: UInt64) {
-        runs.append((run, first))
+        if oldest == nil { oldest = (run, first) } else { later.append((run, first)) }
         byteCount += run.cost
     }
 
     /// Writes all of them, and forgets them.
     mutating func move(to frames: inout OutboundFrames) {
         frames.expect(byteCount)
-        for (run, first) in runs {
-            for (index, event) in run.events.enumerated() { frames.append(event, sequence: first + UInt64(index)) }
+        func write(_ waiting: Waiting) {
+            for (index, event) in waiting.run.events.enumerated() {
+                frames.append(event, sequence: waiting.first + UInt64(index))
+            }
         }
-        // An idle connection keeps no memory of a burst.
-        runs.removeAll(keepingCapacity: runs.count <= 8)
-        byteCount = 0
+        if let oldest { write(oldest) }
+        for waiting in later { write(waiting) }
+        self = WaitingRuns()
     }
 }
