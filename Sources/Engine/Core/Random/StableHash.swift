@@ -2,12 +2,13 @@
 /// finaliser of SplitMix64 so that sums of such hashes differ where their items do. Not for secrets, nor against anybody who
 /// chooses what is hashed.
 public struct StableHash: Sendable {
-    private var state: UInt64 = 0xCBF2_9CE4_8422_2325
+    @usableFromInline var state: UInt64 = 0xCBF2_9CE4_8422_2325
 
     /// Of nothing yet.
     public init() {}
 
     /// Adds bytes, in their order. Where lengths may differ, something has to separate what follows.
+    @inlinable
     public mutating func add(_ bytes: some Sequence<UInt8>) {
         for byte in bytes { state = (state ^ UInt64(byte)) &* 0x0000_0100_0000_01B3 }
     }

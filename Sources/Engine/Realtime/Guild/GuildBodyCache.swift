@@ -15,7 +15,7 @@ struct GuildBodyCache {
     mutating func forgetChannelOrder() { channelOrder = nil }
 
     mutating func keepGuild(_ encoded: [UInt8]) -> [UInt8] {
-        guild = encoded
+        guild = encoded.fitted
         return encoded
     }
 
@@ -23,7 +23,7 @@ struct GuildBodyCache {
         if let known = channels[channel.id] { return known }
         var writer = JSONWriter()
         channel.write(to: &writer)
-        channels[channel.id] = writer.bytes
+        channels[channel.id] = writer.bytes.fitted
         return writer.bytes
     }
 
@@ -32,7 +32,7 @@ struct GuildBodyCache {
         guard let presence = all[id] else { return nil }
         var writer = JSONWriter()
         presence.write(to: &writer, guildID: guildID)
-        presences[id] = writer.bytes
+        presences[id] = writer.bytes.fitted
         return writer.bytes
     }
 

@@ -21,8 +21,9 @@ struct MemberEntry: Sendable {
         if let plain { return plain }
         var writer = JSONWriter()
         member.write(to: &writer, user: nil)
-        plain = writer.bytes
-        return writer.bytes
+        let body = writer.bytes.fitted
+        plain = body
+        return body
     }
 
     /// The member object with its user.
@@ -30,8 +31,9 @@ struct MemberEntry: Sendable {
         if let full { return full }
         var writer = JSONWriter()
         member.write(to: &writer, user: user)
-        full = writer.bytes
-        return writer.bytes
+        let body = writer.bytes.fitted
+        full = body
+        return body
     }
 
     private mutating func forgetBodies() {

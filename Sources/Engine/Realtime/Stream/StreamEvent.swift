@@ -27,7 +27,7 @@ public final class StreamEvent: Sendable {
     ) {
         self.position = position
         self.kind = kind
-        self.body = body
+        self.body = body.fitted
         self.audience = audience
         self.intents = intents
         self.subject = subject

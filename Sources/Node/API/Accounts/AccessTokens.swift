@@ -11,7 +11,8 @@ import NIOConcurrencyHelpers
 public final class AccessTokens: Sendable {
     private struct State: Sendable {
         var ring = SigningKeyRing()
-        var checked = GenerationCache<String, AccessClaims>(generationLimit: 8192)
+        /// By the token's SHA-256, which is a tenth of its length, and no secret.
+        var checked = GenerationCache<[UInt8], AccessClaims>(generationLimit: 8192)
         var lastRead: Timestamp?
     }
 
@@ -57,24 +58,27 @@ public final class AccessTokens: Sendable {
     public func verify(_ text: String) async throws -> AccessClaims? {
         guard text.utf8.count <= JSONWebToken.byteLimit else { return nil }
         let moment = now()
-        if let claims = state.withLockedValue({ $0.checked.find(text) }) {
+        let digest = Digest.sha256(text.utf8)
+        if let claims = state.withLockedValue({ $0.checked.find(digest) }) {
             return claims.isInDate(at: moment) ? claims : nil
         }
         do {
-            return try check(text, at: moment)
+            return try check(text, digest, at: moment)
         } catch JSONWebToken.Failure.unknownKey {
             guard mayRead(at: moment) else { return nil }
             try await readKeys()
-            return try? check(text, at: moment)
+            return try? check(text, digest, at: moment)
         } catch {
             return nil
         }
     }
 
-    private func check(_ text: String, at moment: Timestamp) throws(JSONWebToken.Failure) -> AccessClaims {
+    private func check(_ text: String, _ digest: [UInt8], at moment: Timestamp) throws(JSONWebToken.Failure)
+        -> AccessClaims
+    {
         let ring = state.withLockedValue(\.ring)
         let claims = try ring.verify(text, at: moment)
-        state.withLockedValue { $0.checked.insert(claims, for: text) }
+        state.withLockedValue { $0.checked.insert(claims, for: digest) }
         return claims
     }
 
