@@ -157,12 +157,14 @@ class Cluster:
         return {row["name"]: row["slots"] for row in (rows["nodes"] if isinstance(rows, dict) and rows else rows)}
 
     def wait_until_whole(self, names: list[str] | None = None) -> None:
+        """Waits until these nodes share all slots, and no more of them move."""
         names = names or [node.name for node in self.nodes]
+        seen: list[list[int]] = []
 
         def whole() -> bool:
             slots = self.slots()
-            owned = [slots.get(name, 0) for name in names]
-            return all(owned) and sum(owned) == 1024
+            seen.append(owned := [slots.get(name, 0) for name in names])
+            return sum(owned) == 1024 and min(owned) * len(owned) > 800 and seen[-3:] == [owned] * 3
 
         wait_for("the slots to be owned", whole, 120)
 
