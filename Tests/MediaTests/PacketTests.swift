@@ -120,7 +120,7 @@ import Testing
         """
 
     @Test func anOfferCannotAddLinesToItsAnswer() async throws {
-        #expect(try Offer(Self.offer).sections.first?.repairType == 97)
+        #expect(try SDPOffer(Self.offer).sections.first?.repairType == 97)
         var random = FuzzGenerator(seed: 1)
         for await _ in GivingWay(0..<FuzzBudget.inputs / 5) {
             let sdp = JSON.string(random.mutate(Self.offer, alphabet: "am=: /;\n\r019"))
@@ -142,7 +142,7 @@ import Testing
         ]
         for (line, count, limit) in cases {
             let refusal = #expect(throws: MediaRefusal.self) {
-                try Offer(Self.offer + String(repeating: line, count: count))
+                try SDPOffer(Self.offer + String(repeating: line, count: count))
             }
             #expect(refusal?.reason.contains(limit) == true)
         }

@@ -31,17 +31,17 @@ final class BrowserPeer {
 
     // MARK: Negotiating
 
-    func answer(_ offer: Offer, tracks: [String: Track], addresses: [SocketAddress]) -> Answer {
+    func answer(_ offer: SDPOffer, tracks: [String: Track], addresses: [SocketAddress]) -> SDPAnswer {
         arrange(offer.sections, tracks: tracks)
         answers += 1
-        return Answer(
+        return SDPAnswer(
             offer: offer, tracks: tracks, ssrcs: ssrcs, credentials: connection.own, addresses: addresses,
             bitrate: participant.grant.bitrate, version: answers)
     }
 
     func close() { arrange([], tracks: [:]) }
 
-    private func arrange(_ sections: [Offer.Section], tracks: [String: Track]) {
+    private func arrange(_ sections: [SDPOffer.Section], tracks: [String: Track]) {
         uplink.arrange(sections, tracks: tracks)
         for (mid, ssrc) in ssrcs where tracks[mid] != outlets[ssrc]?.feed.track {
             outlets.removeValue(forKey: ssrc).map(participant.room.unsubscribe)

@@ -12,7 +12,7 @@ final class Uplink {
 
     private let sender: Participant
     private let connection: SecureConnection
-    private var sources: [String: (section: Offer.Section, feed: Feed)] = [:]
+    private var sources: [String: (section: SDPOffer.Section, feed: Feed)] = [:]
     /// The section and layer of each SSRC. Browsers name them only in their first packets, so they outlast a pause of the section.
     private var names: [UInt32: (mid: String, layer: Int)] = [:]
     private var routes: [UInt32: Route] = [:]
@@ -24,7 +24,7 @@ final class Uplink {
     }
 
     /// Starts and ends sources, so that they are the ones that `tracks` lists as the sender's own.
-    func arrange(_ sections: [Offer.Section], tracks: [String: Track]) {
+    func arrange(_ sections: [SDPOffer.Section], tracks: [String: Track]) {
         routes = [:]
         for (mid, source) in sources where tracks[mid] != Track(source: source.feed.track.source) {
             sender.room.stopSending(source.feed)

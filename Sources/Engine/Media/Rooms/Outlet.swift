@@ -32,7 +32,7 @@ final class Outlet {
     private var repairSequence: UInt16 = 0
     private var sent: (packets: UInt32, bytes: UInt32) = (0, 0)
 
-    init(of feed: Feed, to peer: BrowserPeer, section: Offer.Section, ssrc: UInt32) {
+    init(of feed: Feed, to peer: BrowserPeer, section: SDPOffer.Section, ssrc: UInt32) {
         (self.feed, self.peer, self.ssrc) = (feed, peer, ssrc)
         (codecType, repairType) = (section.codecType, section.repairType)
         mid = section.extensions[.mid].map { ($0, section.mid) }

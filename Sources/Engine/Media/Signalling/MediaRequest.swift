@@ -51,7 +51,7 @@ struct Track: Hashable {
 /// A client's message to the media engine, checked.
 enum MediaRequest {
     /// The tracks are keyed by their sections' names.
-    case offer(Offer, tracks: [String: Track])
+    case offer(SDPOffer, tracks: [String: Track])
     case plainUDP(BotCipher.Mode, port: Int?)
     case heights([String: Int])
     case speaking(Int)
@@ -60,7 +60,7 @@ enum MediaRequest {
     init?(op: Int, _ body: JSON) throws(MediaRefusal) {
         switch MediaOpcode(rawValue: op) {
         case .selectProtocol where body["protocol"] == "webrtc":
-            let offer = try Offer(body["sdp"]?.stringValue ?? "")
+            let offer = try SDPOffer(body["sdp"]?.stringValue ?? "")
             self = .offer(offer, tracks: try Self.tracks(body["tracks"], in: offer))
         case .selectProtocol where body["protocol"] == "udp":
             guard let mode = body["data"]?["mode"]?.stringValue.flatMap(BotCipher.Mode.init) else {
@@ -86,7 +86,7 @@ enum MediaRequest {
         return heights
     }
 
-    private static func tracks(_ json: JSON?, in offer: Offer) throws(MediaRefusal) -> [String: Track] {
+    private static func tracks(_ json: JSON?, in offer: SDPOffer) throws(MediaRefusal) -> [String: Track] {
         guard let list = json?.arrayValue else { throw MediaRefusal(reason: "tracks: expected a list.") }
         var unused = Dictionary(uniqueKeysWithValues: offer.sections.map { ($0.mid, $0) })
         var tracks: [String: Track] = [:]

@@ -168,7 +168,7 @@ extension ChannelActor {
 
     /// The body of a MESSAGE_UPDATE.
     func updateBody(
-        of message: Message, by author: Participant, referenced: Message.Referenced, sequence: SequenceNumber
+        of message: Message, by author: ChatPerson, referenced: Message.Referenced, sequence: SequenceNumber
     ) -> [UInt8] {
         var writer = JSONWriter()
         var shown = message

@@ -9,7 +9,7 @@ extension ChannelActor {
     ///   - idempotencyKey: a repeat with the same key and author shows nothing (I4); 0 for none.
     ///   - fill: sets the notice's content, reference or embeds.
     func postNotice(
-        _ kind: MessageKind, by author: Participant, mentions: [User] = [], idempotencyKey: UInt64,
+        _ kind: MessageKind, by author: ChatPerson, mentions: [User] = [], idempotencyKey: UInt64,
         fill: (inout Message) -> Void = { _ in }
     ) async throws {
         while loop.isLaneFull(of: slot) {

@@ -103,7 +103,7 @@ extension ChannelActor {
         counted.hasBeenCounted = true
         guard
             let author = conversation.participant(caller.userID)
-                ?? send.admitted.map({ Participant(stranger: $0.author) })
+                ?? send.admitted.map({ ChatPerson(stranger: $0.author) })
         else { throw APIError.missingAccess }
         guard var composed = try compose(draft, send, permissions, reference) else {
             if let wanted = draft.reference { lookUp(wanted, for: counted) }
@@ -205,7 +205,7 @@ extension ChannelActor {
 
     /// Gives a new message its number, hands it to the lane and shows it to everyone. The broadcast does not wait for the commit.
     func show(
-        _ unnumbered: Message, by author: Participant, mentions: [User], referenced: Message.Referenced,
+        _ unnumbered: Message, by author: ChatPerson, mentions: [User], referenced: Message.Referenced,
         nonce: NonceTable.Key?, key: NonceTable.Key? = nil, answers: [SendAnswer]
     ) throws(CommitRefusal) {
         var message = unnumbered
@@ -222,7 +222,7 @@ extension ChannelActor {
             conversation.mentionsSomebody(shown.id, in: channelID)
         }
         services.measurements.messageAccepted()
-        var writer = JSONWriter()
+        var writer = JSONWriter(capacity: 896 + shown.content.utf8.count)
         shown.write(
             to: &writer, author: author.user, mentions: mentions, referenced: referenced,
             guildEvent: state.guildID.map { Message.GuildContext(guildID: $0, member: author.member) },

@@ -154,11 +154,11 @@ distributed actor ChannelActor: KeyedActor {
     }
 
     /// The author of a message, who may have left or be a webhook.
-    func author(of message: Message) async throws(APIError) -> Participant {
-        if let face = message.face { return Participant(stranger: face.user(message.authorID)) }
+    func author(of message: Message) async throws(APIError) -> ChatPerson {
+        if let face = message.face { return ChatPerson(stranger: face.user(message.authorID)) }
         if let participant = conversation.participant(message.authorID) { return participant }
         do {
-            return Participant(stranger: try await services.users.user(message.authorID) ?? .deleted(message.authorID))
+            return ChatPerson(stranger: try await services.users.user(message.authorID) ?? .deleted(message.authorID))
         } catch { throw .notCommitted }
     }
 

@@ -13,7 +13,7 @@ protocol Conversation: AnyObject {
     func channel(_ id: ChannelID) -> Channel?
 
     /// A person of the conversation; nil for strangers.
-    func participant(_ id: UserID) -> Participant?
+    func participant(_ id: UserID) -> ChatPerson?
 
     /// Whether a role can be mentioned by everybody; nil if there is no such role, or it is `@everyone`, which has a word of its own.
     func isMentionable(_ role: RoleID) -> Bool?
@@ -44,7 +44,7 @@ struct LogMark {
 }
 
 /// A person as a conversation knows them.
-struct Participant {
+struct ChatPerson {
     let user: User
     /// The member object without user, encoded; nil in a DM.
     let member: [UInt8]?
@@ -52,7 +52,7 @@ struct Participant {
     let memberWithUser: [UInt8]?
 }
 
-extension Participant {
+extension ChatPerson {
     /// Somebody who is no member.
     init(stranger user: User) { self.init(user: user, member: nil, memberWithUser: nil) }
 }

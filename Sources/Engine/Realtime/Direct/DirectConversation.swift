@@ -78,9 +78,9 @@ final class DirectConversation: Conversation {
 
     func channel(_ id: ChannelID) -> Channel? { value }
 
-    func participant(_ id: UserID) -> Participant? {
+    func participant(_ id: UserID) -> ChatPerson? {
         guard value.recipients.contains(id), let user = loop.services.users.cached(id) ?? people[id] else { return nil }
-        return Participant(user: user, member: nil, memberWithUser: nil)
+        return ChatPerson(user: user, member: nil, memberWithUser: nil)
     }
 
     func isMentionable(_ role: RoleID) -> Bool? { nil }

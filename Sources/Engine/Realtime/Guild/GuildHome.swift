@@ -20,7 +20,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
     private(set) var watchers: GuildWatchers
     /// Whether a look for idle threads is scheduled.
     var isWatchingThreads = false
-    private lazy var followUps = FollowUps(of: guildID, services: loop.services)
+    private lazy var ownCommands = OwnCommands(of: guildID, services: loop.services)
 
     init(guildID: GuildID, epoch: Epoch, state: GuildState?, version: UInt64, loop: RealtimeLoop) {
         self.guildID = guildID
@@ -85,7 +85,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
 
     /// Queues a command to the guild itself.
     func followUp(_ operation: GuildOperation, by caller: Caller, body: JSON = .null) {
-        followUps.add(
+        ownCommands.add(
             GuildCommand(caller: caller, idempotencyKey: .random(in: 1 ... .max), operation: operation, body: body))
     }
 
@@ -111,9 +111,9 @@ final class GuildHome: Conversation, @unchecked Sendable {
 
     func channel(_ id: ChannelID) -> Channel? { state?.channel(id) }
 
-    func participant(_ id: UserID) -> Participant? {
+    func participant(_ id: UserID) -> ChatPerson? {
         guard let user = state?.members[id]?.user else { return nil }
-        return Participant(user: user, member: state?.plainBody(of: id), memberWithUser: state?.fullBody(of: id))
+        return ChatPerson(user: user, member: state?.plainBody(of: id), memberWithUser: state?.fullBody(of: id))
     }
 
     func isMentionable(_ role: RoleID) -> Bool? { role == guildID ? nil : state?.roles[role]?.mentionable }

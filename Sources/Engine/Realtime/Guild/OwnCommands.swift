@@ -2,7 +2,7 @@ import FluxCore
 
 /// Commands that a guild gives itself, such as a filter's time-out. They run one at a time, so that a flood of them cannot hold up a
 /// moderator's command. At most 1,000 wait; further ones are dropped.
-final class FollowUps {
+final class OwnCommands {
     private let queue: AsyncStream<GuildCommand>.Continuation
 
     init(of guildID: GuildID, services: RealtimeServices) {

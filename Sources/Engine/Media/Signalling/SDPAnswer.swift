@@ -3,8 +3,8 @@ import FluxSecurity
 import NIOCore
 
 /// The server's SDP answer. The server is ICE-lite and DTLS-passive: the browser makes every first move.
-struct Answer {
-    var offer: Offer
+struct SDPAnswer {
+    var offer: SDPOffer
     var tracks: [String: Track]
     /// The SSRC of each section on which the server sends. Retransmissions use the next number.
     var ssrcs: [String: UInt32]
@@ -31,7 +31,7 @@ struct Answer {
         return lines.joined(separator: "\r\n") + "\r\n"
     }
 
-    private func head(of section: Offer.Section) -> [String] {
+    private func head(of section: SDPOffer.Section) -> [String] {
         // A browser sends the first type. For sound that is RED.
         let order =
             section.isVideo ? [section.codecType, section.repairType] : [section.repairType, section.codecType]
@@ -44,7 +44,7 @@ struct Answer {
         return lines
     }
 
-    private func audioCodecs(of section: Offer.Section) -> [String] {
+    private func audioCodecs(of section: SDPOffer.Section) -> [String] {
         let opus = section.codecType
         var lines = [
             "a=rtpmap:\(opus) opus/48000/2",
@@ -54,7 +54,7 @@ struct Answer {
         return lines
     }
 
-    private func videoCodecs(of section: Offer.Section) -> [String] {
+    private func videoCodecs(of section: SDPOffer.Section) -> [String] {
         let vp8 = section.codecType
         var lines = ["a=rtpmap:\(vp8) VP8/90000", "a=rtcp-fb:\(vp8) nack", "a=rtcp-fb:\(vp8) nack pli"]
         if section.extensions[.transportSequence] != nil { lines.append("a=rtcp-fb:\(vp8) transport-cc") }
@@ -62,7 +62,7 @@ struct Answer {
         return lines
     }
 
-    private func use(of section: Offer.Section) -> [String] {
+    private func use(of section: SDPOffer.Section) -> [String] {
         guard let track = tracks[section.mid], let user = track.user, let ssrc = ssrcs[section.mid] else {
             var lines = [tracks[section.mid] == nil ? "a=inactive" : "a=recvonly"]
             // An idle section keeps its layers, because a browser cannot get back the ones that an answer left out.

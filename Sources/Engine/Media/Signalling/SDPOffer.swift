@@ -18,7 +18,7 @@ struct Credentials: Equatable {
 }
 
 /// The parts of a browser's SDP offer (RFC 8829) that the engine uses. All sections share one connection.
-struct Offer {
+struct SDPOffer {
     struct Section {
         var mid: String
         var isVideo: Bool
@@ -89,7 +89,7 @@ private struct Part {
         return parts
     }
 
-    func section() throws(MediaRefusal) -> Offer.Section {
+    func section() throws(MediaRefusal) -> SDPOffer.Section {
         let isVideo = kind == "video"
         guard isVideo || kind == "audio", let codec = types(of: isVideo ? "vp8/90000" : "opus/48000/2").first else {
             throw .offer("each section needs Opus or VP8")
@@ -98,7 +98,7 @@ private struct Part {
             throw .offer("a mid needs 1 to 16 letters or digits")
         }
         let isActive = self["inactive"].isEmpty
-        var section = Offer.Section(
+        var section = SDPOffer.Section(
             mid: mid, isVideo: isVideo, sends: isActive && self["recvonly"].isEmpty,
             receives: isActive && self["sendonly"].isEmpty, codecType: codec,
             repairType: isVideo ? retransmissionType(of: codec) : types(of: "red/48000/2").first)
