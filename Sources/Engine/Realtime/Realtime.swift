@@ -238,13 +238,16 @@ public final class Realtime: SessionService, Sendable {
     /// Takes no sessions and tells every client to come back elsewhere, `perSecond` of them a second on each loop. The sessions
     /// stay until other nodes have taken them: `ClusterNode.handSessionsOver`. Returns when all are told, by whoever began it, or the
     /// node takes clients again.
-    public func drainSessions(perSecond: Int = 1000) async {
+    /// - Parameter perSecond: nil spreads them over three seconds, at 200 to 1,000 a second. Clients that come closer together
+    ///   than need be queue at the next node.
+    public func drainSessions(perSecond: Int? = nil) async {
         await beginDraining(perSecond: perSecond).value
     }
 
     /// The same, without waiting for its end.
     @discardableResult
-    func beginDraining(perSecond: Int = 1000) -> Task<Void, Never> {
+    func beginDraining(perSecond: Int? = nil) -> Task<Void, Never> {
+        let perSecond = perSecond ?? min(max(200, services.sessions.count / 3), 1000)
         services.setDraining(true)
         return farewell.begin { await self.reconnectAll(perSecond: perSecond) }
     }
