@@ -6,16 +6,16 @@ import subprocess
 import tempfile
 import time
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
-from socket import AF_UNIX, socket as make_socket
 from typing import Any
 
 import httpx
 from light_peer import ADDRESS, LightPeer
-from nodes import Cluster, wait_for
+from nodes import Cluster
 from websockets.asyncio.client import ClientConnection, connect, unix_connect
+from websockets.exceptions import InvalidMessage
 
 
 @dataclass
@@ -85,9 +85,14 @@ async def flux(count: int, is_stage: bool) -> AsyncIterator[Room]:
         cluster.stop()
 
 
-def accepts(path: str) -> bool:
-    with make_socket(AF_UNIX) as probe:
-        return probe.connect_ex(path) == 0
+async def reach_janus(path: str) -> ClientConnection:
+    """Janus listens before it serves, and drops the connections that come between."""
+    protocols: Any = ["janus-protocol"]
+    async with asyncio.timeout(60):
+        while True:
+            await asyncio.sleep(0.5)
+            with suppress(OSError, InvalidMessage):
+                return await unix_connect(path, subprotocols=protocols, max_queue=None, ping_interval=None)
 
 
 @asynccontextmanager
@@ -97,11 +102,9 @@ async def janus(count: int) -> AsyncIterator[Room]:
         Path(home, "janus.jcfg").write_text("general: { debug_level = 2; session_timeout = 0 }\nnat: { ice_lite = true }\n")
         Path(home, "janus.transport.websockets.jcfg").write_text(f'general: {{ ws = true; ws_unix = "{home}/socket" }}\n')
         Path(home, "janus.plugin.videoroom.jcfg").write_text(f"room-1: {{ publishers = {count} }}\n")
-        process = subprocess.Popen(["janus", "-F", home], stdout=subprocess.DEVNULL)
+        process = subprocess.Popen(["janus", "-F", home], cwd=home, stdout=subprocess.DEVNULL)
         try:
-            wait_for("Janus", lambda: accepts(f"{home}/socket"))
-            protocols: Any = ["janus-protocol"]
-            socket = await unix_connect(f"{home}/socket", subprotocols=protocols, max_queue=None, ping_interval=None)
+            socket = await reach_janus(f"{home}/socket")
             numbers = itertools.count()
 
             async def ask(kind: str, **fields: object) -> Any:
