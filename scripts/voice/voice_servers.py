@@ -6,16 +6,15 @@ import subprocess
 import tempfile
 import time
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 import httpx
 from light_peer import ADDRESS, LightPeer
-from nodes import Cluster
+from nodes import Cluster, wait_for
 from websockets.asyncio.client import ClientConnection, connect, unix_connect
-from websockets.exceptions import InvalidMessage
 
 
 @dataclass
@@ -86,13 +85,11 @@ async def flux(count: int, is_stage: bool) -> AsyncIterator[Room]:
 
 
 async def reach_janus(path: str) -> ClientConnection:
-    """Janus listens before it serves, and drops the connections that come between."""
+    """Janus listens before it serves, and can crash of a connection that comes between."""
     protocols: Any = ["janus-protocol"]
-    async with asyncio.timeout(60):
-        while True:
-            await asyncio.sleep(0.5)
-            with suppress(OSError, InvalidMessage):
-                return await unix_connect(path, subprotocols=protocols, max_queue=None, ping_interval=None)
+    wait_for("Janus", Path(path).exists)
+    await asyncio.sleep(2)
+    return await unix_connect(path, subprotocols=protocols, max_queue=None, ping_interval=None)
 
 
 @asynccontextmanager
