@@ -210,6 +210,8 @@ extension UserActor {
 
     /// The user has sent a message: everything up to it counts as read.
     func sent(_ mark: SentMark) {
+        // A mark comes a moment late, and would bring back the read state of a group that the user has left meanwhile.
+        guard !leftGroups.contains(mark.channelID) else { return }
         let plan = state.plan(sent: mark.messageID, in: mark.channelID)
         guard !plan.changes.isEmpty else { return }
         let pending = PendingCounters()
