@@ -66,8 +66,9 @@ let package = Package(
         .systemLibrary(
             name: "CSRTP", path: "Sources/CSRTP", pkgConfig: "libsrtp2", providers: [.apt(["libsrtp2-dev"])]),
 
-        // The part of the C library that gives freed memory back; Swift's own module leaves it out.
-        .systemLibrary(name: "CMalloc", path: "Sources/CMalloc"),
+        // jemalloc replaces the C library's allocator, which is slow for a loop that frees thousands of objects in a turn.
+        .systemLibrary(
+            name: "CJemalloc", path: "Sources/CJemalloc", pkgConfig: "jemalloc", providers: [.apt(["libjemalloc-dev"])]),
 
         // The crash reporter. It is C because it runs in a signal handler, where Swift's runtime may not.
         .target(name: "CCrash", path: "Sources/CCrash"),
@@ -139,7 +140,7 @@ let package = Package(
         .target(
             name: "FluxOps",
             dependencies: [
-                "CCrash", "CMalloc", "CPNG", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxRealtime",
+                "CCrash", "CJemalloc", "CPNG", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxRealtime",
                 "FluxMedia", "FluxGateway", "FluxAPI",
                 hummingbird, lifecycle, nioCore, nioPosix, concurrencyHelpers, deque, logging, metrics,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
@@ -153,7 +154,8 @@ let package = Package(
         .executableTarget(
             name: "flux-bench",
             dependencies: [
-                "FluxCore", "FluxSecurity", "FluxSimulation", "FluxStore", "CZlib", hummingbird, logging, nioCore,
+                "FluxCore", "FluxSecurity", "FluxSimulation", "FluxStore", "CJemalloc", "CZlib", hummingbird, logging,
+                nioCore,
                 nioPosix, nioHTTP1, concurrencyHelpers,
                 deque,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),

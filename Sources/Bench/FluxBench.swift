@@ -1,4 +1,6 @@
 import ArgumentParser
+// The import links the allocator.
+import CJemalloc
 
 /// Flux's tools for load, faults and proofs. A client of what it looks at: but for the simulator, which carries its nodes with
 /// it, it can be pointed at anything that speaks the contract.

@@ -1,18 +1,19 @@
-import CMalloc
+import CJemalloc
 import NIOPosix
 
 /// Gives freed memory back to the system.
 ///
-/// By itself glibc returns only the end of each heap, so a node would stay as large as its worst minute made it.
+/// By itself jemalloc returns memory only while a thread allocates, so a quiet node would stay as large as its worst minute made it.
 enum FreedMemory {
     private static let interval = Duration.seconds(30)
 
     /// Runs until the task is cancelled.
     static func keepReturning() async {
-        #if canImport(Glibc)
-            while (try? await Task.sleep(for: interval)) != nil {
-                _ = try? await NIOThreadPool.singleton.runIfActive { malloc_trim(0) }
+        while (try? await Task.sleep(for: interval)) != nil {
+            // This control neither reads nor writes a value, so it takes no pointers.
+            _ = try? await NIOThreadPool.singleton.runIfActive {
+                mallctl("arena.\(MALLCTL_ARENAS_ALL).purge", nil, nil, nil, 0)
             }
-        #endif
+        }
     }
 }
