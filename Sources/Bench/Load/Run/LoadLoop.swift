@@ -4,6 +4,9 @@ import NIOCore
 /// The part of a run that lives on one event loop: its sessions, what they sent, what they were told. Everything here is
 /// touched on that loop alone; nothing is done per session but what its own bytes ask for.
 final class LoadLoop {
+    /// Sockets are read between ticks. A tick that began thousands of connections would count as the server's delay.
+    private static let connectionsOfATick = 16
+
     let eventLoop: any EventLoop
     let settings: LoadSettings
     let channels: ChannelTable
@@ -62,8 +65,9 @@ final class LoadLoop {
         pacer = ConnectPacer(
             rate: settings.connectRate / Double(settings.loops), width: max(1, settings.connectWidth / settings.loops))
         for person in people {
-            let number = sessions.count
-            sessions.append(LoadSession(of: person, number: number, in: self, firstTarget: number))
+            // Person i begins at node i, modulo their number. With a loop for each node, one node's trouble stays on one loop.
+            let firstTarget = sessions.count * settings.loops + number
+            sessions.append(LoadSession(of: person, number: sessions.count, in: self, firstTarget: firstTarget))
         }
     }
 
@@ -111,7 +115,10 @@ final class LoadLoop {
     private func tick() {
         let now = Clock.now
         sendDue(at: now)
-        while let session = pacer.begin(at: now) { session.connect() }
+        for _ in 0..<Self.connectionsOfATick {
+            guard let session = pacer.begin(at: now) else { break }
+            session.connect()
+        }
         retryDue(at: now)
         // By the clock and not by counted ticks: a busy loop ticks less often, and hearts have to beat all the same.
         if Clock.elapsed(lookedAt, now) > 250_000_000 {

@@ -36,6 +36,8 @@ struct SessionMachine {
     /// How often RESUMED came, and how often a session could not be taken up again.
     private(set) var resumptions = 0
     private(set) var lostSessions = 0
+    /// Whether a connection was ever begun.
+    private(set) var hasTried = false
     private var failures = 0
     /// Whether this connection has taken a session up.
     private var hasResumed = false
@@ -49,6 +51,7 @@ struct SessionMachine {
     /// A connection is being made.
     mutating func connecting() {
         state = .connecting
+        hasTried = true
         hasResumed = false
     }
 
