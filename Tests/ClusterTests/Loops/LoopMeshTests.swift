@@ -41,6 +41,24 @@ import Testing
         }
     }
 
+    @Test func socketsAreServedWhileEachTurnBegetsTheNext() async throws {
+        try await withMesh(loops: 1) { mesh in
+            let loop = mesh.executors[0].eventLoop
+            let isAccepted = NIOLockedValueBox(false)
+            let server = try await ServerBootstrap(group: loop).childChannelInitializer { channel in
+                isAccepted.withLockedValue { $0 = true }
+                return channel.close()
+            }.bind(host: "127.0.0.1", port: 0).get()
+            let isOver = NIOLockedValueBox(false)
+            @Sendable func spin() { if !isOver.withLockedValue({ $0 }) { mesh.post(to: 0, spin) } }
+            await on(0, of: mesh, spin)
+            defer { isOver.withLockedValue { $0 = true } }
+            ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton).connect(to: try #require(server.localAddress))
+                .whenSuccess { $0.close(promise: nil) }
+            try await eventually("the connection is accepted") { isAccepted.withLockedValue { $0 } }
+        }
+    }
+
     @Test func orderIsKeptPerSource() async throws {
         try await withMesh { mesh in
             let seen = NIOLockedValueBox<[[Int]]>([[], [], [], []])

@@ -9,17 +9,29 @@ public typealias LoopWork = @Sendable () -> Void
 /// The end of a turn is one `execute`, scheduled by the first thing that is collected; NIO runs it after the socket events
 /// and the tasks that were there before. Then, in this order: local work, in the order it came; the hooks of
 /// `TurnPhase.relay`; one batch to each other loop that something was posted to; the hooks of `TurnPhase.flush`. What these
-/// steps collect belongs to the next turn, except that local work is run until there is none, up to a bound.
+/// steps collect belongs to the next turn, except that local work is run until there is none, up to a bound. After a
+/// streak of turns, the next one waits until the loop has read its sockets.
 ///
 /// `@unchecked Sendable`: every member that changes is touched only on `eventLoop`, which each entry point asserts.
 final class LoopTurn: @unchecked Sendable {
-    /// How much local work one turn runs before sockets get their chance again.
-    static let localBudget = 4_096
+    /// How much local work one turn runs before it writes to the sockets.
+    static let localBudget = 128
+    /// How long turns follow each other before the loop reads its sockets again. NIO runs tasks for as long as one is ready, and
+    /// in a busy node each turn makes the next one ready.
+    private static let longestStreak = TimeAmount.milliseconds(3)
+    /// With more local work waiting, the sockets stay unread. Their buffers then hold up the senders of an overloaded loop.
+    private static let readingBound = 1_024
+    /// A loop that was without a turn for this long is taken to have read its sockets.
+    private static let rest = TimeAmount.milliseconds(1)
+    /// Long enough for NIO to find no task ready.
+    private static let pause = TimeAmount.microseconds(20)
 
     private let eventLoop: any EventLoop
     private let index: Int
     private let counters: LoopCounters
     private var isScheduled = false
+    private var streakStart = NIODeadline.distantPast
+    private var lastEnd = NIODeadline.distantPast
     private var local = Deque<LoopWork>()
     private var outboxes: [[LoopWork]]
     /// Bytes of frames that the work in each outbox keeps in memory.
@@ -75,10 +87,24 @@ final class LoopTurn: @unchecked Sendable {
     private func schedule() {
         guard !isScheduled else { return }
         isScheduled = true
-        eventLoop.execute { self.end() }
+        guard areSocketsDue else { return eventLoop.execute { self.end() } }
+        // The pause begins behind the tasks that are ready, which could outlast it.
+        eventLoop.execute {
+            self.eventLoop.scheduleTask(in: Self.pause) {
+                self.streakStart = self.eventLoop.now
+                self.end()
+            }
+        }
+    }
+
+    private var areSocketsDue: Bool {
+        lastEnd - streakStart > Self.longestStreak && local.count < Self.readingBound
+            && eventLoop.now - lastEnd < Self.rest
     }
 
     private func end() {
+        let start = eventLoop.now
+        if start - lastEnd >= Self.rest { streakStart = start }
         var budget = Self.localBudget
         while budget > 0, let work = local.popFirst() {
             work()
@@ -89,6 +115,7 @@ final class LoopTurn: @unchecked Sendable {
         flushes.takeAll { $0() }
         handOver()
         isScheduled = false
+        lastEnd = eventLoop.now
         if !local.isEmpty || !relays.isEmpty || !flushes.isEmpty {
             schedule()
         }
