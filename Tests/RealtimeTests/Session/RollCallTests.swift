@@ -43,8 +43,27 @@ import Testing
         }
     }
 
+    private static func limits(grace milliseconds: UInt64) -> SessionLimits {
+        var limits = SessionLimits()
+        limits.offlineMilliseconds = milliseconds
+        return limits
+    }
+
+    @Test func theClientsOfADeadNodeGetTimeToReturn() async throws {
+        try await TestCluster.run(nodes: 2, limits: Self.limits(grace: 100_000)) { cluster in
+            let scene = try await Scene(in: cluster)
+            let (first, second) = (cluster.nodes[0], cluster.nodes[1])
+            cluster.network.cut(first.id, second.id)
+            first.realtime.services.setMembers([first.id: .alive, second.id: .dead])
+            // The roll call looks once a second.
+            try await Task.sleep(for: .milliseconds(2_500))
+            #expect(
+                scene.watcher.dispatches.count { $0.kind == .presenceUpdate && $0.body["status"] == "offline" } == 0)
+        }
+    }
+
     @Test func theSessionsOfADeadNodeCountNoMoreUntilItIsBack() async throws {
-        try await TestCluster.run(nodes: 2) { cluster in
+        try await TestCluster.run(nodes: 2, limits: Self.limits(grace: 200)) { cluster in
             let scene = try await Scene(in: cluster)
             let (first, second) = (cluster.nodes[0], cluster.nodes[1])
             cluster.network.cut(first.id, second.id)
@@ -62,7 +81,7 @@ import Testing
     }
 
     @Test(arguments: [0, 1]) func aNodeThatWasStartedAgainDoesNotHaveThem(loop: Int) async throws {
-        try await TestCluster.run(nodes: 2) { cluster in
+        try await TestCluster.run(nodes: 2, limits: Self.limits(grace: 200)) { cluster in
             let scene = try await Scene(in: cluster)
             let (first, second) = (cluster.nodes[0], cluster.nodes[1])
             let other = try await second.connect(scene.friend, loop: loop)

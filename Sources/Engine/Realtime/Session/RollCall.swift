@@ -10,24 +10,34 @@ final class RollCall {
     static let pageSize = 4_096
 
     private unowned let loop: RealtimeLoop
-    private var doubted: Set<NodeID> = []
+    /// When each node is to be asked, in milliseconds.
+    private var doubted: [NodeID: UInt64] = [:]
 
     init(loop: RealtimeLoop) { self.loop = loop }
 
     /// Marks the records of a node's sessions as possibly wrong.
-    func doubt(_ node: NodeID) { doubted.insert(node) }
+    func doubt(_ node: NodeID) { doubt(node, at: loop.now) }
+
+    /// The node may have died. Its clients get as long to return as any whose connection breaks, so that they are not all shown
+    /// offline and online again.
+    func linkLost(to node: NodeID) {
+        let limits = loop.services.limits
+        doubt(node, at: loop.now + min(limits.offlineMilliseconds, limits.resumeMilliseconds))
+    }
+
+    private func doubt(_ node: NodeID, at due: UInt64) { doubted[node] = min(doubted[node] ?? due, due) }
 
     /// Once a second.
     func sweep() {
-        for node in doubted {
+        for (node, due) in doubted where due <= loop.now {
             let entries = loop.userActors.values.flatMap { $0.assumeIsolated { $0.sessions(on: node) } }
             if node == loop.services.system.identity.id {
-                doubted.remove(node)
+                doubted[node] = nil
                 missing(loop.services.rollCalls.missing(of: entries), on: node)
             } else if ask(node, for: entries) {
-                doubted.remove(node)
+                doubted[node] = nil
             } else if loop.services.isOver(node) {
-                doubted.remove(node)
+                doubted[node] = nil
                 entries.forEach(end)
             }
         }

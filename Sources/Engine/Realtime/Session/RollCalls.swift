@@ -35,7 +35,7 @@ final class RollCalls: Sendable {
             mesh.run(on: call.loop) { $0.rollCall.missing(call.entries, on: peer) }
         }
         system.registerLinkObserver { [mesh] peer in
-            for loop in 0..<mesh.count { mesh.run(on: loop) { $0.rollCall.doubt(peer) } }
+            for loop in 0..<mesh.count { mesh.run(on: loop) { $0.rollCall.linkLost(to: peer) } }
         }
     }
 
