@@ -85,15 +85,19 @@ public final class RealtimeServices: Sendable {
         userSettings = Settings(database)
         let loading = UserLoading(database)
         let kind = StreamKey.Kind.user.rawValue
-        userLoading = Lookups { ids throws(StoreError) in try await loading.load(ids, outboxKind: kind) }
-        readyParts = Lookups { ids throws(StoreError) in try await loading.readyParts(ids, outboxKind: kind) }
+        userLoading = Lookups(gathers: true) { ids throws(StoreError) in try await loading.load(ids, outboxKind: kind) }
+        readyParts = Lookups(gathers: true) { ids throws(StoreError) in
+            try await loading.readyParts(ids, outboxKind: kind)
+        }
         let readStates = readStates
-        unopenedMentions = Lookups { questions throws(StoreError) in
+        unopenedMentions = Lookups(gathers: true) { questions throws(StoreError) in
             let counts = try await readStates.unopened(questions)
             return Dictionary(uniqueKeysWithValues: questions.map { ($0, counts[$0.userID] ?? [:]) })
         }
-        conversationLists = Lookups { ids throws(StoreError) in try await loading.directMessages(ids) }
-        leaseEpochs = Lookups { slots throws(StoreError) in try await LeaseStore(database).epochs(of: slots) }
+        conversationLists = Lookups(gathers: true) { ids throws(StoreError) in try await loading.directMessages(ids) }
+        leaseEpochs = Lookups(gathers: true) { slots throws(StoreError) in
+            try await LeaseStore(database).epochs(of: slots)
+        }
         outbox = Outbox(database)
         performedCommands = PerformedCommands(database)
         guildLoading = GuildLoading(database)

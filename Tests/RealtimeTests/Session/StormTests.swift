@@ -58,6 +58,16 @@ import Testing
 
 /// Questions that are gathered, without Postgres.
 @Suite struct LookupQueueTests {
+    @Test func onlyAShortBatchGathers() {
+        var queue = LookupQueue<Int, Int>(concurrent: 1, batchSize: 8, capacity: 100)
+        #expect(queue.gatheringTime(after: .milliseconds(1)) == nil)
+        _ = queue.add(1, 1)
+        #expect(queue.gatheringTime(after: .milliseconds(1)) == .milliseconds(2))
+        #expect(queue.gatheringTime(after: .seconds(5)) == .milliseconds(15))
+        _ = queue.add(2, 2)
+        #expect(queue.gatheringTime(after: .milliseconds(1)) == nil)
+    }
+
     @Test func whatComesMeanwhileIsAskedTogether() throws {
         var queue = LookupQueue<Int, String>(concurrent: 1, batchSize: 3, capacity: 10)
         #expect(queue.next() == nil)

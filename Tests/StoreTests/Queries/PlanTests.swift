@@ -47,6 +47,22 @@ struct PlanTests {
         }
     }
 
+    /// Postgres plans the first five calls, and later ones only if it expects that to pay.
+    @Test func shortBatchesAreNotPlannedAnew() async throws {
+        try await withDatabase { database in
+            try await fill(database)
+            let ids = [Snowflake(1)]
+            let statements = [
+                Statement(Users.Queries.batch, [.ids(ids)]), Settings.statement(of: ids),
+                Outbox.statement(of: ids, kind: 3),
+            ]
+            let count = PreparedQuery("plan.count", "SELECT max(custom_plans) FROM pg_prepared_statements")
+            let answers = try await database.transaction((0..<20).flatMap { _ in statements } + [Statement(count)])
+            let plans: [Int64] = try #require(answers.last).map { try $0.integer(0) }
+            #expect(plans == [5])
+        }
+    }
+
     /// The plan that is made without knowing the parameters, as a connection keeps it.
     private func plan(of query: PreparedQuery, in database: Database) async throws -> [String] {
         let types = query.parameterTypes.map { type -> String in

@@ -1,7 +1,7 @@
 import OrderedCollections
 
-/// Gathers questions of one sort, without I/O: those that come while earlier ones are under way are asked together. Nothing
-/// waits for a time: a question alone is asked at once. Bounded.
+/// Gathers questions of one sort, without I/O: those that come while earlier ones are under way are asked together. A
+/// question alone is asked at once. Bounded.
 struct LookupQueue<Key: Hashable, Waiter> {
     typealias Batch = [(key: Key, waiters: [Waiter])]
 
@@ -39,6 +39,12 @@ struct LookupQueue<Key: Hashable, Waiter> {
         waiting.removeFirst(batch.count)
         waiterCount -= batch.reduce(0) { $0 + $1.waiters.count }
         return batch
+    }
+
+    /// How long the next batch should gather, if a few questions came while the last one `took` its time. A short batch costs
+    /// nearly as much as a long one, so the slower Postgres answers, the less often it is asked.
+    func gatheringTime(after took: Duration) -> Duration? {
+        (1..<max(1, batchSize / 4)).contains(waiting.count) ? min(took * 2, .milliseconds(15)) : nil
     }
 
     mutating func finished() {

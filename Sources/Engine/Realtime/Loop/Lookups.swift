@@ -9,9 +9,15 @@ final class Lookups<Key: Hashable & Sendable, Value: Sendable>: Sendable {
 
     private let queue = NIOLockedValueBox(LookupQueue<Key, Waiter>(concurrent: 1, batchSize: 128, capacity: 65_536))
     private let load: Load
+    private let gathers: Bool
 
-    /// - Parameter load: asks for different keys; what is missing in its answer is not there.
-    init(_ load: @escaping Load) { self.load = load }
+    /// - Parameters:
+    ///   - gathers: whether a short batch may wait for more questions. For work that comes in storms and is not urgent.
+    ///   - load: asks for different keys; what is missing in its answer is not there.
+    init(gathers: Bool = false, _ load: @escaping Load) {
+        self.gathers = gathers
+        self.load = load
+    }
 
     /// The value of a key, nil if there is none, as of now or later.
     func value(of key: Key) async throws(StoreError) -> Value? {
@@ -27,7 +33,10 @@ final class Lookups<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     private func begin() {
         while let batch = queue.withLockedValue({ $0.next() }) {
             Task {
-                await self.ask(batch)
+                let took = await ContinuousClock().measure { await self.ask(batch) }
+                if self.gathers, let time = self.queue.withLockedValue({ $0.gatheringTime(after: took) }) {
+                    try? await Task.sleep(for: time)
+                }
                 self.queue.withLockedValue { $0.finished() }
                 self.begin()
             }

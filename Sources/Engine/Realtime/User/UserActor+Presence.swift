@@ -91,6 +91,10 @@ extension UserActor {
     func learnFriendPresences() async {
         guard !knowsFriendPresences else { return }
         if let friendsAsked { return await friendsAsked.value }
+        guard !state.friendIDs.isEmpty else {
+            knowsFriendPresences = true
+            return
+        }
         let asking = Task { await self.askFriends() }
         friendsAsked = asking
         await asking.value

@@ -1,6 +1,12 @@
 import FluxCore
 
 extension PreparedQuery {
+    /// An array parameter whose length the planner does not see. It assumes ten elements, and would plan anew for every shorter
+    /// array, which costs several times as much as the query.
+    static func unsized(_ parameter: String, of element: String = "bigint") -> String {
+        "(SELECT \(parameter))::\(element)[]"
+    }
+
     /// A query that is asked for many ids at once: for each of the ids in `$1` the rows of `body`, a SELECT that knows the id as
     /// `wanted.id` and keeps its own order and limit. Behind its columns stands the id, as `wanted_id`.
     /// - Parameter order: the column of `body`, from 1, by which one id's rows are ordered.
@@ -10,7 +16,7 @@ extension PreparedQuery {
         PreparedQuery(
             name,
             """
-            SELECT found.*, wanted.id AS wanted_id FROM unnest($1) AS wanted (id) CROSS JOIN LATERAL (
+            SELECT found.*, wanted.id AS wanted_id FROM unnest(\(unsized("$1"))) AS wanted (id) CROSS JOIN LATERAL (
             \(body)
             ) found ORDER BY wanted_id, \(order)
             """, [.int8Array] + types)

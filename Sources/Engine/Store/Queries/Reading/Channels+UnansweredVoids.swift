@@ -36,7 +36,7 @@ extension Channels {
         static let any = PreparedQuery(
             "channels.withVoids",
             """
-            SELECT wanted.channel_id FROM unnest($1) AS wanted (channel_id)
+            SELECT wanted.channel_id FROM unnest(\(PreparedQuery.unsized("$1"))) AS wanted (channel_id)
             CROSS JOIN LATERAL (
                 SELECT seq FROM channel_log WHERE channel_id = wanted.channel_id ORDER BY seq DESC LIMIT 1) AS newest
             CROSS JOIN LATERAL (

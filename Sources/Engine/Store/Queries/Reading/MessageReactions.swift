@@ -107,7 +107,7 @@ public struct MessageReactions: Sendable {
             "reactions.counts",
             """
             SELECT message_id, emoji, bool_or(emoji_animated), count(*), bool_or(user_id = $3) FROM reactions
-            WHERE channel_id = $1 AND message_id = ANY ($2)
+            WHERE channel_id = $1 AND message_id = ANY (\(PreparedQuery.unsized("$2")))
             GROUP BY message_id, emoji ORDER BY message_id, min(seq) LIMIT 10000
             """, [.int8, .int8Array, .int8])
 

@@ -40,7 +40,7 @@ public struct Outbox: Sendable {
         Statement(
             Queries.pendingForKeys,
             [
-                .ids(keys), .intArray(keys.map { Int64(Slot(of: $0).rawValue) }), .int(kind), .int(pageLimit),
+                .ids(keys), .intArray(keys.map { Int64(Slot(of: $0).rawValue) }), .int(kind),
             ])
     }
 
@@ -68,11 +68,13 @@ public struct Outbox: Sendable {
         static let pendingForKeys = PreparedQuery(
             "outbox.pendingForKeys",
             """
-            SELECT found.*, wanted.id AS wanted_id FROM unnest($1, $2) AS wanted (id, slot) CROSS JOIN LATERAL (
+            SELECT found.*, wanted.id AS wanted_id
+            FROM unnest(\(PreparedQuery.unsized("$1")), \(PreparedQuery.unsized("$2", of: "smallint"))) AS wanted (id, slot)
+            CROSS JOIN LATERAL (
                 SELECT \(columns) FROM outbox
-                WHERE target_slot = wanted.slot AND target_key = wanted.id AND target_kind = $3 ORDER BY id LIMIT $4
+                WHERE target_slot = wanted.slot AND target_key = wanted.id AND target_kind = $3 ORDER BY id LIMIT \(Outbox.pageLimit)
             ) found ORDER BY wanted_id, 1
-            """, [.int8Array, .int2Array, .int2, .int4])
+            """, [.int8Array, .int2Array, .int2])
 
         static let pendingForKey = PreparedQuery(
             "outbox.pendingForKey",

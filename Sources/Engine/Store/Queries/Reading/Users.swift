@@ -50,7 +50,8 @@ public struct Users: Sendable {
 
     enum Queries {
         static let batch = PreparedQuery(
-            "users.batch", "SELECT \(UserRow.columns) FROM users u WHERE u.id = ANY ($1)", [.int8Array])
+            "users.batch", "SELECT \(UserRow.columns) FROM users u WHERE u.id = ANY (\(PreparedQuery.unsized("$1")))",
+            [.int8Array])
 
         static let named = PreparedQuery(
             "users.named",
