@@ -129,6 +129,29 @@ import Testing
         }
     }
 
+    @Test func moreClientsOfADeadNodeThanAreSearchedForAtOnceAreAllAnswered() async throws {
+        try await TestCluster.run(nodes: 2) { cluster in
+            let (first, second) = (cluster.nodes[0], cluster.nodes[1])
+            var stage = try await Stage(cluster)
+            while try cluster.owner(of: Slot(of: stage.member.userID)) != 0 { stage = try await Stage(cluster) }
+            let (member, session) = (stage.member, try await second.connect(stage.member).sessionID)
+            cluster.network.cut(first.id, second.id)
+            first.realtime.services.setMembers([first.id: .alive, second.id: .dead])
+            await withTaskGroup { group in
+                for _ in 0..<LoopArrivals.concurrentSearches * 5 {
+                    group.addTask {
+                        let client = TestClient(node: first, caller: member, loop: 0)
+                        do {
+                            try await client.resume(session, after: 1)
+                            Issue.record("a session of a dead node was resumed")
+                        } catch SessionRefusal.invalidSession(resumable: false) {
+                        } catch { Issue.record(error) }
+                    }
+                }
+            }
+        }
+    }
+
     /// Wherever in a move the link between the two nodes breaks, the client gets its session at last, and nothing twice.
     @Test func aLinkThatBreaksInTheMiddleCostsNothing() async throws {
         try await TestCluster.run(nodes: 3) { cluster in

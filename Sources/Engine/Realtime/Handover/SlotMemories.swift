@@ -5,7 +5,7 @@ import NIOConcurrencyHelpers
 /// The state that former owners left to the actors of slots that this node owns or is about to own. Safe from every thread.
 ///
 /// Bounded by the hand-overs that a node accepts at a time, and by time: what no actor has asked for within a minute of the
-/// slot's arrival is of no use to anybody, as every listener turns to the new owner at once.
+/// slot's arrival is of no use to anybody, as every listener turns to the new owner within seconds.
 package final class SlotMemories: Sendable {
     /// How long it is kept, in milliseconds.
     static let lifetime: UInt64 = 60_000

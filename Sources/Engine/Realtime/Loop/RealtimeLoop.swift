@@ -30,6 +30,7 @@ final class RealtimeLoop: @unchecked Sendable {
     private(set) lazy var sessions = LoopSessions(loop: self)
     private(set) lazy var users = SessionAnnouncer(loop: self)
     private(set) lazy var sends = SendRouter(loop: self)
+    private(set) lazy var registrations = LoopRegistrations(loop: self)
     private(set) lazy var arrivals = LoopArrivals(loop: self)
     private(set) lazy var departures = LoopDepartures(loop: self)
     private(set) lazy var sentMarks = SentMarks(loop: self)
@@ -92,7 +93,7 @@ final class RealtimeLoop: @unchecked Sendable {
                 }
             },
             send: { [services] peer, events in services.links.send(events, to: peer) },
-            register: { [unowned self] key, relay in self.register(relay, of: key) },
+            register: { [unowned self] key, relay in self.registrations.register(relay, of: key) },
             unregister: { [services] owner, key, registration in
                 services.links.sendEnd(of: key, registration: registration, to: owner)
             },

@@ -31,6 +31,8 @@ package final class RelayHub {
     private var waiting: [StreamKey: [(Bool) -> Void]] = [:]
     /// Streams with events since their nodes were last told where they stand.
     private var moved: Set<StreamKey> = []
+    /// No idle relay expires before this, so a sweep need not look at them all.
+    private var nextExpiry: UInt64 = 0
 
     /// - Parameter loopCount: how many loops the node has.
     package init(loopCount: Int, node: NodeID, ways: Ways) {
@@ -202,6 +204,14 @@ package final class RelayHub {
         for key in keys where relays[key]?.standing == .following(peer) { registerAgain(key) }
     }
 
+    /// Returns a relay that has followed the stream before and has to ask its owner again.
+    func returning(_ key: StreamKey) -> Relay? {
+        relays[key].flatMap { $0.standing == .registering && $0.position != nil ? $0 : nil }
+    }
+
+    /// Whether somebody waits in `whenReady`.
+    func isAwaited(_ key: StreamKey) -> Bool { waiting[key] != nil }
+
     /// The owner has answered a registration.
     package func answered(_ key: StreamKey, registration: UInt64, _ welcome: RelayWelcome) {
         guard relays[key]?.registration == registration, relays[key]?.standing == .registering,
@@ -245,15 +255,16 @@ package final class RelayHub {
 
     /// The streams of these slots have another owner now, which may be on this node.
     package func ownersChanged(_ slots: Set<Slot>) {
-        for (key, relay) in relays where slots.contains(key.slot) {
-            if relay.standing == .home, ways.isHome(key.slot) { continue }
+        // The keys come first, because a change within a loop over the relays would copy them all.
+        for key in relays.keys.filter({ slots.contains($0.slot) }) {
+            if relays[key]?.standing == .home, ways.isHome(key.slot) { continue }
             registerAgain(key)
         }
     }
 
     /// The link to a node was lost, or its lease had run out: what came from there may be incomplete.
     package func mistrust(_ peer: NodeID) {
-        for (key, relay) in relays where relay.standing == .following(peer) { registerAgain(key) }
+        for key in relays.compactMap({ $1.standing == .following(peer) ? $0 : nil }) { registerAgain(key) }
     }
 
     /// The nodes that streams come from.
@@ -337,12 +348,15 @@ package final class RelayHub {
     /// - Parameter mayDeliver: whether a node may still show what it was sent. One that may not registers again, if it lives.
     package func sweep(at now: UInt64, mayDeliver: (_ peer: NodeID) -> Bool) {
         let gone = audience.filter { !mayDeliver($0) }
+        guard !gone.isEmpty || now >= nextExpiry else { return }
         audience.subtract(gone)
+        nextExpiry = now + Self.idleMilliseconds
         var idle: [StreamKey] = []
         for index in relays.values.indices {
             for peer in gone { relays.values[index].detach(peer, registration: nil, at: now) }
-            guard let since = relays.values[index].idleSince, now >= since + Self.idleMilliseconds else { continue }
-            idle.append(relays.keys[index])
+            guard let since = relays.values[index].idleSince else { continue }
+            let expiry = since + Self.idleMilliseconds
+            if now >= expiry { idle.append(relays.keys[index]) } else { nextExpiry = min(nextExpiry, expiry) }
         }
         for key in idle { leave(key) }
     }

@@ -1,3 +1,4 @@
+import DequeModule
 import FluxCluster
 import FluxCore
 import NIOCore
@@ -15,6 +16,8 @@ import NIOCore
 final class LoopArrivals {
     /// How many sessions may be on their way to one loop; beyond, clients are told to try again.
     static let maximum = 4_096
+    /// How many users' actors are asked for sessions at a time. Each may have to be read from Postgres.
+    static let concurrentSearches = 24
     /// How long an owner is waited for that cannot be asked now, before it is asked again.
     private static let pause: TimeAmount = .milliseconds(100)
 
@@ -41,6 +44,10 @@ final class LoopArrivals {
     private var node: NodeID { services.system.identity.id }
     private var arrivals: [UInt64: Arriving] = [:]
     private var claims: [UInt64: Claimed] = [:]
+    /// Clients whose node cannot be reached, in order of arrival. After a node's death they come by the thousand.
+    private var stranded: Deque<(key: SessionKey, client: ArrivingClient)> = []
+    /// Questions to users' actors that have no answer yet.
+    private var searches = 0
 
     init(loop: RealtimeLoop) { self.loop = loop }
 
@@ -50,9 +57,23 @@ final class LoopArrivals {
 
     /// A client wants a session that is not on this node.
     func bring(_ key: SessionKey, for client: ArrivingClient) {
-        guard count < Self.maximum else { return client.refuse(resumable: true) }
-        let holder = services.sessions.departure(of: key)?.node ?? NodeID(rawValue: key.nodeID)
-        begin(key, of: client.identity.userID, after: client.sequence, at: holder, for: client)
+        guard let holder = holder(of: key), !services.system.reaches(holder) else { return begin(key, for: client) }
+        guard stranded.count < services.limits.waitingOpenings else { return client.refuse(resumable: true) }
+        stranded.append((key, client))
+        beginStranded()
+    }
+
+    private func holder(of key: SessionKey) -> NodeID? {
+        services.sessions.departure(of: key)?.node ?? NodeID(rawValue: key.nodeID)
+    }
+
+    private func beginStranded() {
+        while searches < Self.concurrentSearches, let next = stranded.popFirst() { begin(next.key, for: next.client) }
+    }
+
+    private func begin(_ key: SessionKey, for client: ArrivingClient) {
+        guard count < Self.maximum, !services.isDraining else { return client.refuse(resumable: true) }
+        begin(key, of: client.identity.userID, after: client.sequence, at: holder(of: key), for: client)
     }
 
     /// A node that ends offers a session whose client is away.
@@ -107,6 +128,7 @@ final class LoopArrivals {
 
     private func askUser(_ way: SessionArrival) {
         let (ticket, index) = (way.ticket, loop.index)
+        searches += 1
         services.system.invoke(
             UserCalls.whereabouts, on: .user(way.userID), SessionQuestion(session: way.key),
             replyOn: index, deadline: .milliseconds(Int64(SessionArrival.searching))
@@ -116,6 +138,8 @@ final class LoopArrivals {
     }
 
     private func userAnswered(_ ticket: UInt64, _ result: Result<SessionWhereabouts, CallError>) {
+        searches -= 1
+        defer { beginStranded() }
         guard let key = arrivals[ticket]?.way.key else { return }
         switch result {
         case .success(let answer):

@@ -2,21 +2,63 @@ import FluxCluster
 import FluxCore
 import NIOCore
 
-/// How the relays of a loop ask the owners of their streams.
-extension RealtimeLoop {
+/// Asks the owners of streams on behalf of one loop's relays: the shell around `RegistrationQueue`. Confined to its loop.
+final class LoopRegistrations {
     /// How long a relay waits before it asks an owner again that could not answer.
     private static let pause: TimeAmount = .milliseconds(500)
+    /// How often the queue is looked at while streams wait.
+    private static let retryInterval: TimeAmount = .milliseconds(100)
+
+    private unowned let loop: RealtimeLoop
+    private let services: RealtimeServices
+    private var queue = RegistrationQueue(places: 32, patience: 250)
+    private var isRetryDue = false
+
+    init(loop: RealtimeLoop) {
+        self.loop = loop
+        services = loop.services
+    }
 
     /// Asks the owner of a stream to send it on from where the relay stands.
     func register(_ relay: Relay, of key: StreamKey) {
-        let (registration, position, view) = (relay.registration, relay.position, relay.view)
-        guard position != nil else {
-            // Nobody has been shown anything by a new relay.
-            return ask(key, registration, position, view, listeners: [])
+        guard relay.position != nil else {
+            // Nobody has been shown anything by a new relay. The session that made it has had its turn in `OpeningQueue`.
+            return ask(key, relay.registration, nil, relay.view, listeners: [])
         }
-        gatherListeners(of: key, loops: relay.loops) { loop, listeners in
-            loop.ask(key, registration, position, view, listeners: listeners)
+        queue.enqueue(key)
+        askNext()
+    }
+
+    private func askNext() {
+        while let key = queue.next(at: loop.now, { [loop] in Self.prospect(of: $0, on: loop) }) {
+            guard let relay = loop.relays.returning(key) else { continue }
+            let (registration, position, view) = (relay.registration, relay.position, relay.view)
+            gatherListeners(of: key, loops: relay.loops) { loop, listeners in
+                loop.registrations.ask(key, registration, position, view, listeners: listeners)
+            }
         }
+        guard queue.hasWaiting, !isRetryDue else { return }
+        isRetryDue = true
+        loop.executor.eventLoop.scheduleTask(in: Self.retryInterval) { [weak loop] in loop?.registrations.retry() }
+    }
+
+    private func retry() {
+        isRetryDue = false
+        queue.retry(at: loop.now)
+        askNext()
+    }
+
+    private static func prospect(of key: StreamKey, on loop: RealtimeLoop) -> RegistrationQueue.Prospect {
+        guard loop.relays.returning(key) != nil else { return .settled }
+        // Whoever waits for the relay learns from the call's failure that the stream cannot be had.
+        if loop.relays.isAwaited(key) { return .reachable }
+        let system = loop.services.system
+        return system.assignment(of: key.slot).node.map(system.reaches) == true ? .reachable : .unreachable
+    }
+
+    private func finished(_ key: StreamKey) {
+        queue.finished(key)
+        askNext()
     }
 
     private func ask(
@@ -25,14 +67,15 @@ extension RealtimeLoop {
         let request = RelayRegistration(
             node: services.system.identity.id, number: registration, position: position, view: view,
             listeners: listeners)
-        let (services, asked) = (services, now)
+        let (services, asked) = (services, loop.now)
         let finished: @Sendable (Result<RelayWelcome, CallError>) -> Void = { result in
             guard let loop = RealtimeLoop.current else { return }
+            defer { if position != nil { loop.registrations.finished(key) } }
             switch result {
             case .success(let welcome):
                 services.links.registered(with: welcome.owner, askedAt: asked, on: loop)
                 loop.relays.answered(key, registration: registration, welcome)
-                if position != nil, key.kind == .user { loop.announceListeners(of: key) }
+                if position != nil, key.kind == .user { loop.registrations.announceListeners(of: key) }
             case .failure(.refused(let failure as APIError)) where failure.status == 404:
                 loop.relays.refused(key, registration: registration)
             case .failure:
@@ -45,10 +88,10 @@ extension RealtimeLoop {
         switch key.kind {
         case .guild:
             services.system.invoke(
-                GuildCalls.register, on: .guild(key.id), request, replyOn: index, completion: finished)
+                GuildCalls.register, on: .guild(key.id), request, replyOn: loop.index, completion: finished)
         case .user:
             services.system.invoke(
-                UserCalls.register, on: .user(key.id), request, replyOn: index, completion: finished)
+                UserCalls.register, on: .user(key.id), request, replyOn: loop.index, completion: finished)
         }
     }
 
@@ -67,9 +110,9 @@ extension RealtimeLoop {
     private func gatherListeners(
         of key: StreamKey, loops: UInt64, _ completion: @escaping @Sendable (RealtimeLoop, [UserID]) -> Void
     ) {
-        let (services, home) = (services, index)
+        let (services, home) = (services, loop.index)
         let asked = (0..<services.mesh.count).filter { loops & (1 << UInt64($0)) != 0 }
-        guard !asked.isEmpty else { return completion(self, []) }
+        guard !asked.isEmpty else { return completion(loop, []) }
         let gathered = LoopConfined((remaining: asked.count, users: [UserID]()))
         for loop in asked {
             services.run(on: loop) { loop in

@@ -1,0 +1,50 @@
+import FluxCore
+import Testing
+
+@testable import FluxRealtime
+
+@Suite struct RegistrationQueueTests {
+    private let users = (1...10).map { StreamKey.user(Snowflake(UInt64($0))) }
+    private let guilds = (11...13).map { StreamKey.guild(Snowflake(UInt64($0))) }
+
+    private func begin(
+        _ queue: inout RegistrationQueue, at now: UInt64 = 0,
+        _ prospect: (StreamKey) -> RegistrationQueue.Prospect = { _ in .reachable }
+    ) -> [StreamKey] {
+        var keys: [StreamKey] = []
+        while let key = queue.next(at: now, prospect) { keys.append(key) }
+        return keys
+    }
+
+    @Test func guildsGoFirstAndEveryStreamIsAskedForOnce() {
+        var queue = RegistrationQueue(places: 8, patience: 100)
+        for key in users + guilds + users + guilds { queue.enqueue(key) }
+        #expect(begin(&queue) == Array(guilds[..<2]))
+        for key in guilds[..<2] { queue.finished(key) }
+        #expect(begin(&queue) == [guilds[2]] + users[..<4])
+        for key in [guilds[2]] + users[..<4] { queue.finished(key) }
+        #expect(begin(&queue) == Array(users[4...]))
+        #expect(!queue.hasWaiting)
+    }
+
+    @Test func anUnreachableOwnerTakesNoPlaceAndIsTriedAgain() {
+        var queue = RegistrationQueue(places: 2, patience: 100)
+        for key in users[..<4] { queue.enqueue(key) }
+        let prospects: [StreamKey: RegistrationQueue.Prospect] = [users[0]: .unreachable, users[1]: .settled]
+        #expect(begin(&queue) { prospects[$0] ?? .reachable } == [users[2], users[3]])
+        for key in users[2...3] { queue.finished(key) }
+        #expect(begin(&queue) == [] && queue.hasWaiting)
+        queue.retry(at: 1)
+        #expect(begin(&queue) == [users[0]])
+    }
+
+    @Test func anOwnerThatHangsLosesItsPlace() {
+        var queue = RegistrationQueue(places: 1, patience: 100)
+        for key in users[..<2] { queue.enqueue(key) }
+        #expect(begin(&queue) == [users[0]])
+        queue.retry(at: 99)
+        #expect(begin(&queue, at: 99) == [])
+        queue.retry(at: 100)
+        #expect(begin(&queue, at: 100) == [users[1]])
+    }
+}
