@@ -24,8 +24,8 @@ import Testing
         let token = try JSONWebToken(decoding: text)
         #expect(token.keyID == "k1")
         #expect(token.claims == Self.claims())
-        #expect(token.isSigned(by: key.publicKey))
-        #expect(try !token.isSigned(by: Ed25519PrivateKey.generate().publicKey))
+        #expect(token.isSigned(by: key))
+        #expect(try !token.isSigned(by: Ed25519PrivateKey.generate()))
     }
 
     @Test func checksTheSignatureOfRFC8037() throws {

@@ -52,9 +52,11 @@ public struct JSONWebToken: Sendable, Equatable {
         self.signature = signature
     }
 
-    /// Whether `key` signed it.
-    public func isSigned(by key: Ed25519PublicKey) -> Bool {
-        key.isValid(signature: signature, for: signedText)
+    /// Whether `key` signed it. Ed25519 gives a text one signature (RFC 8032), and signing takes less than half as long as
+    /// verifying. So the text is signed again, as with an HMAC. That signature must never leave this function.
+    public func isSigned(by key: Ed25519PrivateKey) -> Bool {
+        guard let expected = try? key.signature(for: signedText) else { return false }
+        return ConstantTime.equal(expected, signature)
     }
 
     /// The text of a new token.

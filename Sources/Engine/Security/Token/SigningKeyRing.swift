@@ -51,7 +51,7 @@ public struct SigningKeyRing: Sendable {
     ) throws(JSONWebToken.Failure) -> AccessClaims {
         let token = try JSONWebToken(decoding: text)
         guard let key = keys[token.keyID], key.checksUntil > now else { throw .unknownKey(token.keyID) }
-        guard token.isSigned(by: key.privateKey.publicKey) else { throw .badSignature }
+        guard token.isSigned(by: key.privateKey) else { throw .badSignature }
         guard token.claims.isInDate(at: now) else { throw .outOfDate }
         return token.claims
     }
