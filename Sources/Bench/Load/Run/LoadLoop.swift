@@ -46,7 +46,7 @@ final class LoadLoop {
     /// Those who behave badly beside the sessions.
     var crowd: HostileCrowd?
     private var lookedAt: UInt64 = 0
-    private var ticking: RepeatedTask?
+    private var ticking: Scheduled<Void>?
 
     init(
         on eventLoop: any EventLoop, number: Int, settings: LoadSettings, channels: ChannelTable, people: [Person],
@@ -74,9 +74,7 @@ final class LoadLoop {
     /// Begins to connect, and to look after time.
     func start() {
         for session in sessions { session.start() }
-        let loop = NIOLoopBound(self, eventLoop: eventLoop)
-        ticking = eventLoop.scheduleRepeatedTask(initialDelay: .zero, delay: .milliseconds(1)) { _ in loop.value.tick()
-        }
+        tick()
     }
 
     /// Ends everything.
@@ -126,6 +124,13 @@ final class LoadLoop {
             for session in sessions { session.lookAfterTime(now) }
         }
         flushDirty()
+        ticking = eventLoop.assumeIsolated().scheduleTask(in: pause) { self.tick() }
+    }
+
+    /// The time until the next tick. A loop with nothing due wakes less often, because the server shares its processor.
+    private var pause: TimeAmount {
+        let untilDue = pacer.hasWaiting ? 0 : Clock.elapsed(Clock.now, schedule?.nextDue ?? .max)
+        return .nanoseconds(Int64(min(max(untilDue, 1_000_000), 5_000_000)))
     }
 
     func flushDirty() {

@@ -19,6 +19,8 @@ struct ConnectPacer<Waiter> {
         self.width = max(1, width)
     }
 
+    var hasWaiting: Bool { !waiting.isEmpty }
+
     mutating func wait(_ waiter: Waiter) { waiting.append(waiter) }
 
     /// Whoever may begin at that time; nil if nobody may yet.
