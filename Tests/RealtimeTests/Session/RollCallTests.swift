@@ -55,10 +55,18 @@ import Testing
             let (first, second) = (cluster.nodes[0], cluster.nodes[1])
             cluster.network.cut(first.id, second.id)
             first.realtime.services.setMembers([first.id: .alive, second.id: .dead])
-            // The roll call looks once a second.
-            try await Task.sleep(for: .milliseconds(2_500))
-            #expect(
-                scene.watcher.dispatches.count { $0.kind == .presenceUpdate && $0.body["status"] == "offline" } == 0)
+            var counted = 0
+            for index in 0..<first.realtime.services.mesh.count {
+                counted += await withCheckedContinuation { continuation in
+                    first.realtime.services.run(on: index) { [dead = second.id, friend = scene.friend.userID] loop in
+                        loop.rollCall.linkLost(to: dead)
+                        loop.rollCall.sweep()
+                        continuation.resume(
+                            returning: loop.userActors[friend]?.assumeIsolated { $0.sessions(on: dead).count } ?? 0)
+                    }
+                }
+            }
+            #expect(counted == 1)
         }
     }
 
