@@ -41,7 +41,8 @@ public final class RealtimeServices: Sendable {
     let leaseEpochs: Lookups<Slot, Epoch>
     let outbox: Outbox
     let performedCommands: PerformedCommands
-    let guildLoading: GuildLoading
+    /// A node's death activates hundreds of guilds at once.
+    let smallGuilds: Lookups<GuildID, LoadedGuild>
     let invites: Invites
     let bans: Bans
     let sessions: SessionDirectory
@@ -100,7 +101,8 @@ public final class RealtimeServices: Sendable {
         }
         outbox = Outbox(database)
         performedCommands = PerformedCommands(database)
-        guildLoading = GuildLoading(database)
+        smallGuilds = Lookups(gathers: true) { ids throws(StoreError) in try await GuildLoading(database).loadSmall(ids)
+        }
         invites = Invites(database)
         bans = Bans(database)
         renderer = MessageRenderer(

@@ -62,9 +62,16 @@ import Testing
         var queue = LookupQueue<Int, Int>(concurrent: 1, batchSize: 8, capacity: 100)
         #expect(queue.gatheringTime(after: .milliseconds(1)) == nil)
         _ = queue.add(1, 1)
-        #expect(queue.gatheringTime(after: .milliseconds(1)) == .milliseconds(2))
-        #expect(queue.gatheringTime(after: .seconds(5)) == .milliseconds(15))
+        #expect(queue.gatheringTime(after: .milliseconds(1)) == .milliseconds(4))
+        #expect(queue.gatheringTime(after: .seconds(5)) == .milliseconds(40))
         _ = queue.add(2, 2)
+        #expect(queue.gatheringTime(after: .milliseconds(1)) == nil)
+        // After a batch of several, more are expected, though none waits yet.
+        _ = queue.next()
+        #expect(queue.gatheringTime(after: .milliseconds(1)) == .milliseconds(4))
+        queue.finished()
+        _ = queue.add(3, 3)
+        _ = queue.next()
         #expect(queue.gatheringTime(after: .milliseconds(1)) == nil)
     }
 

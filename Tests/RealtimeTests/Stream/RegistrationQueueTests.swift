@@ -17,13 +17,15 @@ import Testing
     }
 
     @Test func guildsGoFirstAndEveryStreamIsAskedForOnce() {
-        var queue = RegistrationQueue(places: 8, patience: 100)
+        var queue = RegistrationQueue(places: 4, patience: 100)
         for key in users + guilds + users + guilds { queue.enqueue(key) }
         #expect(begin(&queue) == Array(guilds[..<2]))
         for key in guilds[..<2] { queue.finished(key) }
-        #expect(begin(&queue) == [guilds[2]] + users[..<4])
-        for key in [guilds[2]] + users[..<4] { queue.finished(key) }
-        #expect(begin(&queue) == Array(users[4...]))
+        #expect(begin(&queue) == [guilds[2]] + users[..<2])
+        for key in [guilds[2]] + users[..<2] { queue.finished(key) }
+        #expect(begin(&queue) == Array(users[2..<6]))
+        for key in users[2..<6] { queue.finished(key) }
+        #expect(begin(&queue) == Array(users[6...]))
         #expect(!queue.hasWaiting)
     }
 

@@ -61,6 +61,31 @@ struct GuildTests {
         }
     }
 
+    @Test func smallGuildsAreLoadedTogether() async throws {
+        try await withDatabase { database in
+            try await make(database)
+            let (other, large, absent) = (Fixture.id(700), Fixture.id(800), Fixture.id(900))
+            try await database.apply(
+                LaneStatements.appendLog([LoggedEntry(voidIn: Fixture.id(610), seq: 1, epoch: 1)]),
+                .insertGuild(Fixture.guild(700, owner: Fixture.id(4))),
+                .insertMember(Fixture.member(4, guildID: other)),
+                .insertChannel(Fixture.channel(710, guildID: other)),
+                .insertGuild(Fixture.guild(800, owner: Fixture.id(4))))
+            let count = GuildLoading.smallLimit + 1
+            try await database.transaction(
+                (0..<count).map { .insertChannel(Fixture.channel(1_000 + UInt64($0), guildID: large)) })
+            let loading = GuildLoading(database)
+            let calls = database.callCount
+            let loaded = try await loading.loadSmall([other, large, absent, guildID])
+            #expect(database.callCount == calls + 1)
+            #expect(Set(loaded.keys) == [guildID, other])
+            for (id, guild) in loaded { #expect(try await loading.load(id) == guild) }
+            #expect(loaded[other]?.members.map(\.member.userID) == [Fixture.id(4)])
+            #expect(loaded[other]?.channelsWithVoids == [] && loaded[guildID]?.channelsWithVoids == [Fixture.id(610)])
+            #expect(try await loading.load(large)?.channels.count == count)
+        }
+    }
+
     @Test func everyChangeIsWritten() async throws {
         try await withDatabase { database in
             try await make(database)

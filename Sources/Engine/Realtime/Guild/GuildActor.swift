@@ -53,15 +53,15 @@ distributed actor GuildActor: KeyedActor {
         var owing: [ChannelID] = []
         let voiceRows: [JSON]
         do {
-            if let loaded = try await services.guildLoading.load(id) {
+            if let loaded = try await load(id, services) {
                 // A later owner has written already. What that has shown would be told once more by whoever comes from here (I2).
                 guard loaded.newestEpoch <= epoch else { throw SlotLoss.notBegun }
-                let invites = try await services.invites.list(guildID: id)
-                let bans = try await allBans(of: id, services)
+                let invites = loaded.inviteCount == 0 ? [] : try await services.invites.list(guildID: id)
+                let bans = loaded.banCount == 0 ? [] : try await allBans(of: id, services)
                 services.users.remember(loaded.members.map(\.user))
                 version = loaded.version
                 voiceRows = loaded.voiceStates
-                owing = try await services.channelReads.withVoids(among: (loaded.channels + loaded.threads).map(\.id))
+                owing = loaded.channelsWithVoids
                 state = GuildState(loaded, invites: invites, bans: bans)
             } else {
                 state = nil
@@ -102,6 +102,11 @@ distributed actor GuildActor: KeyedActor {
             Task { [owing] in for channel in owing { try? await services.channel(channel).wake() } }
         }
         return GuildActor(home, address: address, loop: loop, system: services.system)
+    }
+
+    private static func load(_ id: GuildID, _ services: RealtimeServices) async throws(StoreError) -> LoadedGuild? {
+        if let small = try await services.smallGuilds.value(of: id) { return small }
+        return try await GuildLoading(services.database).load(id)
     }
 
     private static func allBans(of id: GuildID, _ services: RealtimeServices) async throws(StoreError) -> [Ban] {

@@ -7,6 +7,7 @@ struct LookupQueue<Key: Hashable, Waiter> {
 
     private var waiting: OrderedDictionary<Key, [Waiter]> = [:]
     private var waiterCount = 0
+    private var lastBatchSize = 0
     private(set) var running = 0
     /// Batches that are asked at a time.
     let concurrent: Int
@@ -37,14 +38,16 @@ struct LookupQueue<Key: Hashable, Waiter> {
         running += 1
         let batch = waiting.elements.prefix(batchSize).map { (key: $0.key, waiters: $0.value) }
         waiting.removeFirst(batch.count)
+        lastBatchSize = batch.count
         waiterCount -= batch.reduce(0) { $0 + $1.waiters.count }
         return batch
     }
 
-    /// How long the next batch should gather, if a few questions came while the last one `took` its time. A short batch costs
+    /// How long the next batch should gather, when the last one `took` its time and questions come in numbers. A short batch costs
     /// nearly as much as a long one, so the slower Postgres answers, the less often it is asked.
     func gatheringTime(after took: Duration) -> Duration? {
-        (1..<max(1, batchSize / 4)).contains(waiting.count) ? min(took * 2, .milliseconds(15)) : nil
+        let isBusy = !waiting.isEmpty || lastBatchSize > 1
+        return isBusy && waiting.count < batchSize / 4 ? min(took * 4, .milliseconds(40)) : nil
     }
 
     mutating func finished() {

@@ -12,8 +12,8 @@ struct RegistrationQueue {
         case settled
     }
 
-    /// A guild is read with queries of its own, while users share theirs.
-    private static let placesOfAGuild = 4
+    /// A guild takes longer to load than a user.
+    private static let placesOfAGuild = 2
 
     /// How many users' streams are asked for at a time.
     let places: Int

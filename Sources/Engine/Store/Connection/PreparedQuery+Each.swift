@@ -9,16 +9,16 @@ extension PreparedQuery {
 
     /// A query that is asked for many ids at once: for each of the ids in `$1` the rows of `body`, a SELECT that knows the id as
     /// `wanted.id` and keeps its own order and limit. Behind its columns stands the id, as `wanted_id`.
-    /// - Parameter order: the column of `body`, from 1, by which one id's rows are ordered.
+    /// - Parameter order: the column of `body`, from 1, by which one id's rows are ordered; nil leaves their order open.
     static func forEach(
-        _ name: String, order: Int, _ types: [SQLType], _ body: String
+        _ name: String, order: Int?, _ types: [SQLType], _ body: String
     ) -> PreparedQuery {
         PreparedQuery(
             name,
             """
             SELECT found.*, wanted.id AS wanted_id FROM unnest(\(unsized("$1"))) AS wanted (id) CROSS JOIN LATERAL (
             \(body)
-            ) found ORDER BY wanted_id, \(order)
+            ) found \(order.map { "ORDER BY wanted_id, \($0)" } ?? "")
             """, [.int8Array] + types)
     }
 }

@@ -25,27 +25,7 @@ extension Channels {
         return voids
     }
 
-    /// Those of these channels that have voids among their newest entries, whether answered or not, ascending.
-    public func withVoids(among channels: [ChannelID]) async throws(StoreError) -> [ChannelID] {
-        guard !channels.isEmpty else { return [] }
-        let rows = try await database.run(Statement(VoidQueries.any, [.ids(channels), .int(Self.voidHorizon)]))
-        return try rows.map { row throws(StoreError) in try row.id(0) }
-    }
-
     enum VoidQueries {
-        static let any = PreparedQuery(
-            "channels.withVoids",
-            """
-            SELECT wanted.channel_id FROM unnest(\(PreparedQuery.unsized("$1"))) AS wanted (channel_id)
-            CROSS JOIN LATERAL (
-                SELECT seq FROM channel_log WHERE channel_id = wanted.channel_id ORDER BY seq DESC LIMIT 1) AS newest
-            CROSS JOIN LATERAL (
-                SELECT seq FROM channel_log
-                WHERE channel_id = wanted.channel_id AND kind = \(LoggedEntry.voidKind) ORDER BY seq DESC LIMIT 1
-            ) AS void
-            WHERE void.seq > newest.seq - $2 ORDER BY wanted.channel_id
-            """, [.int8Array, .int4])
-
         /// A MESSAGE_UPDATE or MESSAGE_DELETE is told by its message's id alone.
         static let sinceFirst = PreparedQuery(
             "channels.unansweredVoids",

@@ -26,6 +26,8 @@ public struct LoadedGuild: Sendable, Equatable {
     public var safety = GuildSafety()
     public var stages: [StageInstance] = []
     public var voiceStates: [JSON] = []
+    /// The channels and threads that have voids among their newest entries, whether answered or not.
+    public var channelsWithVoids: [ChannelID] = []
 
     public init(
         guild: Guild, roles: [Role], channels: [Channel], members: [GuildMember], emojis: [GuildEmoji] = [],

@@ -14,8 +14,7 @@ public struct StageInstance: Sendable, Equatable {
         self.topic = topic
     }
 
-    static let ofGuild = PreparedQuery(
-        "stages.ofGuild", "SELECT id, guild_id, channel_id, topic FROM stage_instances WHERE guild_id = $1", [.int8])
+    static let columns = "id, guild_id, channel_id, topic"
 
     init(_ row: Row) throws(StoreError) {
         self.init(id: try row.id(0), guildID: try row.id(1), channelID: try row.id(2), topic: try row.text(3))

@@ -2,26 +2,23 @@ import FluxCore
 
 /// The threads of a guild in rows.
 enum ThreadRow {
-    static let ofGuild = PreparedQuery(
-        "guildLoading.threads",
-        """
+    /// The guild is `wanted.id`, as in every `GuildPart`.
+    static let ofGuild = """
         SELECT \(ChannelRow.columns), t.created_at, t.changed_at, t.idle_minutes, t.archived, t.locked, t.invitable,
             t.message_count + later.standing, t.total_sent + later.sent
         FROM channels c JOIN threads t ON t.id = c.id \(ChannelRow.heads)
         CROSS JOIN LATERAL (
             SELECT count(*) AS sent, count(*) - count(deleted_seq) AS standing FROM messages
             WHERE newest.id > t.counted_up_to AND channel_id = c.id AND id > t.counted_up_to) later
-        WHERE c.guild_id = $1 AND c.deleted_at IS NULL ORDER BY c.id LIMIT $2
-        """, [.int8, .int4])
-
-    static let members = PreparedQuery(
-        "guildLoading.threadMembers",
+        WHERE c.guild_id = wanted.id AND c.deleted_at IS NULL ORDER BY c.id
         """
-        SELECT m.thread_id, m.user_id, m.joined_at FROM channels c JOIN thread_members m ON m.thread_id = c.id
-        WHERE c.guild_id = $1 AND c.deleted_at IS NULL
-        """, [.int8])
 
-    static func read(_ rows: Rows, members memberRows: Rows) throws(StoreError) -> [Channel] {
+    static let members = """
+        SELECT m.thread_id, m.user_id, m.joined_at FROM channels c JOIN thread_members m ON m.thread_id = c.id
+        WHERE c.guild_id = wanted.id AND c.deleted_at IS NULL
+        """
+
+    static func read(_ rows: [Row], members memberRows: [Row]) throws(StoreError) -> [Channel] {
         func at(_ offset: Int) -> Column { .position(ChannelRow.count + offset) }
         var members: [ChannelID: [UserID: Timestamp]] = [:]
         for row in memberRows { members[try row.id(0), default: [:]][try row.id(1)] = try row.timestamp(2) }

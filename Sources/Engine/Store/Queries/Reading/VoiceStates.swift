@@ -20,7 +20,7 @@ public struct VoiceStates: Sendable {
         return hosts
     }
 
-    static func read(_ rows: Rows) throws(StoreError) -> [JSON] {
+    static func read(_ rows: some Sequence<Row>) throws(StoreError) -> [JSON] {
         var states: [JSON] = []
         for row in rows {
             guard let json = try? JSON.parse(row.json(0)) else { throw .corrupt("voice state") }
