@@ -1,7 +1,7 @@
 import OrderedCollections
 
 /// Gathers questions of one sort, without I/O: those that come while earlier ones are under way are asked together. A
-/// question alone is asked at once. Bounded.
+/// question alone is asked at once, unless the next batch is gathering (`gatheringTime`). Bounded.
 struct LookupQueue<Key: Hashable, Waiter> {
     typealias Batch = [(key: Key, waiters: [Waiter])]
 
