@@ -4,14 +4,16 @@ import FluxCore
 struct GuildActing {
     let member: Member
     let place: HierarchyPlace
+    /// Never true of an administrator.
+    let isTimedOut: Bool
     /// In the guild as a whole.
     private let base: Permissions
 
     init(member: Member, place: HierarchyPlace, base: Permissions, isTimedOut: Bool) {
         self.member = member
         self.place = place
-        let isBound = isTimedOut && !base.contains(.administrator)
-        self.base = isBound ? base.intersection(.whileTimedOut) : base
+        self.isTimedOut = isTimedOut && !base.contains(.administrator)
+        self.base = self.isTimedOut ? base.intersection(.whileTimedOut) : base
     }
 
     var userID: UserID { member.userID }

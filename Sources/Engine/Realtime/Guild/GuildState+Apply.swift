@@ -69,15 +69,15 @@ extension GuildState {
         case .threadDeleted(let id): return delete(thread: id)
         case .threadJoined(let id, let users, let moment): return join(thread: id, users, at: moment)
         case .threadLeft(let id, let userID): return leave(thread: id, userID)
-        case .ruleChanged(let rule): return [apply(rule, isDeleted: false)]
-        case .ruleDeleted(let rule): return [apply(rule, isDeleted: true)]
+        case .ruleChanged(let rule): return [apply(rule, isDeleted: false, at: now)]
+        case .ruleDeleted(let rule): return [apply(rule, isDeleted: true, at: now)]
         case .safetyChanged(let changed):
             // Its audit entry is its event.
             safety = changed
             return []
         case .stageChanged(let stage): return [apply(stage, isClosed: false)]
         case .stageClosed(let stage): return [apply(stage, isClosed: true)]
-        case .audited(let entry): return [auditEvent(entry)]
+        case .audited(let entry): return [auditEvent(entry, at: now)]
         }
     }
 

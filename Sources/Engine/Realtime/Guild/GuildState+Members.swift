@@ -112,6 +112,10 @@ extension GuildState {
 
     func updateOwnMember(_ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
         guard let target = members[actor.userID] else { throw .missingAccess }
+        // A profile reaches the other members as a message would.
+        if actor.isTimedOut, ["avatar", "banner", "bio"].contains(where: { request.reader.has($0) }) {
+            throw .missingPermissions
+        }
         if request.reader.has("nick") {
             guard !actor.permissions.isDisjoint(with: [.changeNickname, .manageNicknames]) else {
                 throw .missingPermissions

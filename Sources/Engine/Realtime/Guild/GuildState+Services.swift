@@ -44,15 +44,22 @@ extension GuildState {
     /// The members who hold permissions in a channel, or in the guild as a whole.
     mutating func audience(holding needed: Permissions, in channelID: ChannelID?, at now: Timestamp) -> Audience {
         if let channelID { return .users(holders(of: needed.union(.viewChannel), in: channelID, at: now)) }
-        return needed.isEmpty ? .everyone : .users(memberIDs.filter { permissions(of: $0).isSuperset(of: needed) })
+        return needed.isEmpty ? .everyone : .users(memberIDs.filter { holds(needed, $0, at: now) })
     }
 
     /// The bots that hold permissions. As at Discord, only bots get the events of the audit log and of filters.
-    mutating func bots(holding needed: Permissions) -> Audience {
-        .users(botIDs.sorted().filter { permissions(of: $0).isSuperset(of: needed) })
+    mutating func bots(holding needed: Permissions, at now: Timestamp) -> Audience {
+        .users(botIDs.sorted().filter { holds(needed, $0, at: now) })
     }
 
-    mutating func auditEvent(_ entry: AuditEntry) -> GuildEvent {
-        GuildEvent(.guildAuditLogEntryCreate, body: entry.json.encoded(), audience: bots(holding: .viewAuditLog))
+    /// Whether a member may use guild-wide permissions now. A time-out takes their events, as it takes their routes.
+    private mutating func holds(_ needed: Permissions, _ userID: UserID, at now: Timestamp) -> Bool {
+        guard permissions(of: userID).isSuperset(of: needed) else { return false }
+        return !isTimedOut(userID, at: now) || Permissions.whileTimedOut.isSuperset(of: needed)
+    }
+
+    mutating func auditEvent(_ entry: AuditEntry, at now: Timestamp) -> GuildEvent {
+        GuildEvent(
+            .guildAuditLogEntryCreate, body: entry.json.encoded(), audience: bots(holding: .viewAuditLog, at: now))
     }
 }

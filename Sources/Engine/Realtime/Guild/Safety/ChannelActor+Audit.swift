@@ -33,7 +33,7 @@ extension ChannelActor {
 
     /// Sends the event of a stored entry.
     func announce(_ entry: AuditEntry?) {
-        guard let entry, let home, let event = home.state?.auditEvent(entry) else { return }
+        guard let entry, let home, let event = home.state?.auditEvent(entry, at: .now()) else { return }
         home.publish(event)
     }
 }

@@ -109,7 +109,7 @@ extension GuildState {
             plan.events.append(
                 GuildEvent(
                     .autoModerationActionExecution, body: JSON.object(body).encoded(),
-                    audience: bots(holding: .manageGuild)))
+                    audience: bots(holding: .manageGuild, at: request.now)))
         }
         return plan
     }
@@ -132,12 +132,12 @@ extension GuildState {
     }
 
     /// Applies a durable change of a rule and returns its event.
-    mutating func apply(_ rule: ModerationRule, isDeleted: Bool) -> GuildEvent {
+    mutating func apply(_ rule: ModerationRule, isDeleted: Bool, at now: Timestamp) -> GuildEvent {
         let index = filters.firstIndex { $0.rule.id == rule.id }
         if let index { filters.remove(at: index) }
         if !isDeleted { filters.insert(RuleFilter(rule), at: index ?? filters.count) }
         let kind: EventKind =
             isDeleted ? .autoModerationRuleDelete : index == nil ? .autoModerationRuleCreate : .autoModerationRuleUpdate
-        return GuildEvent(kind, body: rule.json.encoded(), audience: bots(holding: .manageGuild))
+        return GuildEvent(kind, body: rule.json.encoded(), audience: bots(holding: .manageGuild, at: now))
     }
 }
