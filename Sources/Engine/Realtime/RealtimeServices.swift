@@ -142,6 +142,9 @@ public final class RealtimeServices: Sendable {
     /// How the members are held to be.
     func setMembers(_ healths: [NodeID: Health]) { members.withLockedValue { $0 = healths } }
 
+    /// The other members of the cluster.
+    var peers: [NodeID] { members.withLockedValue { Array(($0 ?? [:]).keys) }.filter { $0 != system.identity.id } }
+
     /// Whether a node is no member, or its process held to be over: what lived there is not there any more.
     func isOver(_ node: NodeID) -> Bool {
         members.withLockedValue { $0.map { $0[node]?.isLiving != true } ?? false }

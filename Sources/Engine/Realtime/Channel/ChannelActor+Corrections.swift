@@ -51,11 +51,12 @@ extension ChannelActor {
     private func show(_ message: Message) async {
         let author = try? await author(of: message)
         let referenced = await referencedBody(of: message)
+        let renewed = await renewingUsers(of: message)
         correctionsWait = false
         guard case .state(let owed)? = state.owedCorrections.first, owed == message else { return payCorrections() }
         guard let author else { return payLater() }
         let isPaid = pay(.state(message), .messageUpdate) { sequence in
-            self.updateBody(of: message, by: author, referenced: referenced, sequence: sequence)
+            self.updateBody(of: renewed, by: author, referenced: referenced, sequence: sequence)
         }
         if isPaid { payCorrections() }
     }

@@ -157,10 +157,11 @@ extension ChannelActor {
     func store(_ changed: Message, in entry: ActiveMessage, by right: WriteRight?) async throws {
         let author = try await author(of: changed)
         let referenced = await referencedBody(of: changed)
+        let renewed = await renewingUsers(of: changed)
         guard !entry.isDeleted, let former = entry.message else { throw APIError.unknownMessage }
         try await record(
             .messageUpdate, about: changed.id, by: right,
-            makeBody: { self.updateBody(of: changed, by: author, referenced: referenced, sequence: $0) },
+            makeBody: { self.updateBody(of: renewed, by: author, referenced: referenced, sequence: $0) },
             makeChange: { .updateMessage(MessageRow(changed), $0) },
             messages: [MessageTransition(former: former, message: changed)],
             shown: { _ in entry.message = changed })
@@ -182,6 +183,13 @@ extension ChannelActor {
             guildEvent: state.guildID.map { Message.GuildContext(guildID: $0, member: author.member) },
             mediaBase: services.settings.mediaBase)
         return writer.bytes
+    }
+
+    /// The message with its copies of users as they are today. Most have none, and do not wait.
+    func renewingUsers(of message: Message) async -> Message {
+        let copied = message.copiedUsers
+        guard !copied.isEmpty else { return message }
+        return message.renewingUsers(from: (try? await services.users.users(copied)) ?? [:])
     }
 
     func referencedBody(of message: Message) async -> Message.Referenced {

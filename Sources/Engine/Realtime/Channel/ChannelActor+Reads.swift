@@ -86,12 +86,12 @@ extension ChannelActor {
             } else {
                 try await self.page(after: after, epoch: epoch, limit: limit)
             }
-        var bodies = try await services.renderer.render(page, guildID: state.guildID)
+        var bodies = try await render(page)
         var last = page.events.last
         // A client goes on from the last event that it was given, so a page of nothing but voids would hold it for ever.
         while bodies.isEmpty, let void = last {
             let next = try await self.page(after: void.seq, epoch: nil, limit: limit)
-            bodies = try await services.renderer.render(next, guildID: state.guildID)
+            bodies = try await render(next)
             last = next.events.last
         }
         try checkMayStillRead(command.caller, storedUpTo: page.head.epoch)
@@ -126,6 +126,10 @@ extension ChannelActor {
             return try await services.channelEvents.after(
                 after, epoch: epoch, in: channelID, guildID: state.guildID, limit: limit)
         } catch { throw APIError.notCommitted }
+    }
+
+    func render(_ page: ChannelEventPage) async throws -> [(event: ChannelEvent, kind: EventKind, body: [UInt8])] {
+        try await LoadedLog(page, of: channelID, guildID: state.guildID, services.renderer).events(in: conversation)
     }
 
     func render(_ message: Message, for viewer: UserID) async throws -> [UInt8] {

@@ -305,7 +305,12 @@ extension ChannelActor {
         guard let message = active[wanted.messageID]?.message ?? state.tail[wanted.messageID],
             let author = conversation.participant(message.authorID)?.user ?? services.users.cached(message.authorID)
         else { return nil }
-        return .found(message, author: author)
+        var people: [UserID: User] = [:]
+        for id in message.copiedUsers {
+            guard let user = services.users.cached(id) else { return nil }
+            people[id] = user
+        }
+        return .found(people.isEmpty ? message : message.renewingUsers(from: people), author: author)
     }
 
     private func lookUp(_ wanted: MessageDraft.Reference, for send: PendingSend) {
@@ -330,7 +335,7 @@ extension ChannelActor {
         await settle()
         guard let message = try await services.messages.find(id, in: channelID, guildID: state.guildID)
         else { return .missing }
-        return .found(message, author: try await author(of: message).user)
+        return .found(await renewingUsers(of: message), author: try await author(of: message).user)
     }
 
     private func encodeReferenced(_ message: Message, author: User) -> [UInt8] {

@@ -31,12 +31,9 @@ struct MessageRenderer: Sendable {
                 {
                     message.poll = poll.showing(tally)
                 }
-                var writer = JSONWriter()
-                message.renewingInteractionUsers(from: people).write(
-                    to: &writer, author: people[message.authorID] ?? .deleted(message.authorID),
-                    mentions: message.mentions.compactMap { people[$0] }, reactions: counts[message.id] ?? [],
-                    referenced: referenced[message.id] ?? .absent, mediaBase: mediaBase)
-                return writer.bytes
+                return message.encoded(
+                    with: people, reactions: counts[message.id] ?? [], referenced: referenced[message.id] ?? .absent,
+                    mediaBase: mediaBase)
             }
         } catch { throw .notCommitted }
     }
@@ -46,64 +43,50 @@ struct MessageRenderer: Sendable {
         let replies = page.filter { $0.reference != nil && $0.kind == .reply }
         guard let first = replies.first else { return [:] }
         let targets = Set(replies.compactMap(\.reference?.messageID))
-        let found = (try? await messages.batch(Array(targets), in: first.channelID, guildID: first.guildID)) ?? []
+        let found = (try? await standing(targets, in: first.channelID, guildID: first.guildID)) ?? []
         let people = (try? await users.users(found.accounts)) ?? [:]
         var bodies: [MessageID: [UInt8]] = [:]
-        for message in found {
-            var writer = JSONWriter()
-            message.renewingInteractionUsers(from: people).write(
-                to: &writer, author: people[message.authorID] ?? .deleted(message.authorID),
-                mentions: message.mentions.compactMap { people[$0] }, mediaBase: mediaBase)
-            bodies[message.id] = writer.bytes
+        for message in found { bodies[message.id] = message.encoded(with: people, mediaBase: mediaBase) }
+        var referenced: [MessageID: Message.Referenced] = [:]
+        for reply in replies {
+            let body = reply.reference.flatMap { bodies[$0.messageID] }
+            referenced[reply.id] = body.map { .message($0) } ?? .deleted
         }
-        return Dictionary(
-            uniqueKeysWithValues: replies.map { reply in
-                let body = reply.reference.flatMap { bodies[$0.messageID] }
-                return (reply.id, body.map { .message($0) } ?? .deleted)
-            })
+        return referenced
     }
 
-    /// The events of a page of a channel's log, oldest first (protocol 10.5). A create is written from its message, as it
-    /// stands now; voids have nothing to show.
-    func render(_ page: ChannelEventPage, guildID: GuildID?) async throws(APIError) -> [(
-        kind: EventKind, body: [UInt8]
-    )] {
-        try await renderEach(page, guildID: guildID).map { ($0.kind, $0.body) }
+    /// Those of the messages that are not deleted. A page of the log can name more than one query takes.
+    func standing(
+        _ ids: Set<MessageID>, in channelID: ChannelID, guildID: GuildID?
+    ) async throws(StoreError) -> [Message] {
+        let ids = Array(ids)
+        var found: [Message] = []
+        for start in stride(from: 0, to: ids.count, by: Messages.pageLimit) {
+            let piece = Array(ids[start...].prefix(Messages.pageLimit))
+            found += try await messages.batch(piece, in: channelID, guildID: guildID)
+        }
+        return found
     }
+}
 
-    /// As above, each with its entry.
-    func renderEach(_ page: ChannelEventPage, guildID: GuildID?) async throws(APIError) -> [(
-        event: ChannelEvent, kind: EventKind, body: [UInt8]
-    )] {
-        let created = page.events.compactMap { event in
-            if case .created(let message) = event.body { message } else { nil }
-        }
-        let referenced = await referenced(by: created)
-        let people: [UserID: User]
-        do { people = try await users.users(created.accounts) } catch {
-            throw .notCommitted
-        }
-        return page.events.compactMap { event in
-            switch event.body {
-            case .created(let message):
-                var writer = JSONWriter()
-                message.renewingInteractionUsers(from: people).write(
-                    to: &writer, author: people[message.authorID] ?? .deleted(message.authorID),
-                    mentions: message.mentions.compactMap { people[$0] }, referenced: referenced[message.id] ?? .absent,
-                    guildEvent: guildID.map { Message.GuildContext(guildID: $0, member: nil) }, mediaBase: mediaBase)
-                return (event, .messageCreate, writer.bytes)
-            case .logged(let kind, _, let body): return (event, kind, body)
-            case .void: return nil
-            }
-        }
+extension Message {
+    /// The message object, with every user in it taken from `people`.
+    func encoded(
+        with people: [UserID: User], reactions: [ReactionCount] = [], referenced: Referenced = .absent,
+        guildEvent: GuildContext? = nil, mediaBase: String
+    ) -> [UInt8] {
+        var writer = JSONWriter()
+        renewingUsers(from: people).write(
+            to: &writer, author: people[authorID] ?? .deleted(authorID), mentions: mentions.compactMap { people[$0] },
+            reactions: reactions, referenced: referenced, guildEvent: guildEvent, mediaBase: mediaBase)
+        return writer.bytes
     }
 }
 
 extension [Message] {
     /// The accounts that the messages show. A webhook has none.
-    fileprivate var accounts: Set<UserID> {
-        Set(lazy.filter { $0.face == nil }.map(\.authorID)).union(flatMap(\.mentions)).union(
-            flatMap(\.interactionUsers))
+    var accounts: Set<UserID> {
+        Set(lazy.filter { $0.face == nil }.map(\.authorID)).union(flatMap(\.mentions)).union(flatMap(\.copiedUsers))
     }
 }
 

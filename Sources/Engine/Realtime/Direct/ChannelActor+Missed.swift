@@ -19,7 +19,7 @@ extension ChannelActor {
         guard !isOver else { throw SlotLoss.notBegun }
         let head = question.head
         let page = try await page(after: head.sequence, epoch: head.epoch, limit: ChannelEvents.pageLimit)
-        let bodies = try await services.renderer.renderEach(page, guildID: nil)
+        let bodies = try await render(page)
         // The page may hold what was written after the recipient had to leave (I7).
         guard direct.participant(question.recipientID) != nil else { throw APIError.unknownChannel }
         return DirectCorrection(

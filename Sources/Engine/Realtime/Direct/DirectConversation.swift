@@ -69,6 +69,13 @@ final class DirectConversation: Conversation {
         reviewCall(without: removed)
     }
 
+    /// Takes in a recipient's changed account. Other users are ignored.
+    func replace(_ user: User) {
+        guard people[user.id] != nil else { return }
+        people[user.id] = user
+        announcements = [:]
+    }
+
     func setBlocked(_ blocked: Bool) { isBlocked = blocked }
 
     func permissions(of userID: UserID, in channelID: ChannelID) throws(APIError) -> Permissions {

@@ -56,7 +56,7 @@ extension GuildActor {
             let page = try await services.channelEvents.after(
                 shown?.sequence ?? 0, epoch: shown?.epoch, in: channelID, guildID: guildID,
                 limit: ChannelEvents.pageLimit)
-            let bodies = try await services.renderer.renderEach(page, guildID: guildID)
+            let bodies = try await LoadedLog(page, of: channelID, guildID: guildID, services.renderer).events(in: home)
             var correction = home.succession.correction(of: channelID, shown: shown, page: page, bodies: bodies)
             // No session has a thread among its visible channels.
             if let missed = correction?.missed, let audience = home.state?.audience(of: channelID) {

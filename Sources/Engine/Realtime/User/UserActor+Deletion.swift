@@ -76,7 +76,7 @@ extension UserActor {
         announcePresence()
         await credentialsRevoked()
         user = left
-        services.users.remember([left])
+        services.announceDeleted(left)
         state = UserState(LoadedUser(user: left, settings: UserSettings.closed(to: guildIDs).json.encoded()))
         directs = [:]
         openDirects = []

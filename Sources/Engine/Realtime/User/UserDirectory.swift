@@ -59,7 +59,11 @@ final class UserDirectory: Sendable {
     func remember(_ users: some Sequence<User>) {
         let now = ContinuousClock.now
         entries.withLockedValue { entries in
-            for user in users { entries[user.id] = Entry(user: user, readAt: now) }
+            for user in users {
+                // A read that began before a deletion may end after it.
+                if entries[user.id]?.user.isDeleted == true, !user.isDeleted { continue }
+                entries[user.id] = Entry(user: user, readAt: now)
+            }
             // The oldest quarter goes at once, so that a full directory does not shift its entries for every new one.
             if entries.count > Self.capacity { entries.removeFirst(Self.capacity / 4) }
         }

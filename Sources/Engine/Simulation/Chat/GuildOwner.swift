@@ -166,7 +166,7 @@ struct GuildSnapshot {
 }
 
 extension ChannelEventPage {
-    /// The events that are told, with their kinds and bodies: all but voids, as `MessageRenderer.renderEach` makes them.
+    /// The events that are told, with their kinds and bodies: all but voids, as `LoadedLog` makes them.
     var told: [(event: ChannelEvent, kind: EventKind, body: [UInt8])] {
         events.compactMap { event in
             switch event.body {

@@ -59,7 +59,7 @@ public struct LogEntry: Sendable {
     public var kind: EventKind
     /// The message that the event is about, if it is about one.
     public var messageID: MessageID?
-    /// JSON of the event's `d`.
+    /// JSON of the event's `d`. Triggers store it without names and quotes, and empty it when its words go.
     public var payload: [UInt8]
     /// Of a deletion by a moderator: stored in the same transaction.
     public var audit: AuditEntry?

@@ -103,12 +103,13 @@ struct AccountArchive {
             var messages = AuthoredMessages(system.database, authorID: user.id)
             var separator = ""
             while let page = try await messages.next() {
-                let people = try await Users(system.database).batch(Array(Set(page.flatMap(\.mentions))))
+                let people = try await Users(system.database).batch(
+                    Array(Set(page.flatMap { $0.mentions + $0.copiedUsers })))
                 // White space keeps a proxy waiting while nothing is found.
                 var buffer = ByteBuffer(string: " ")
                 for message in page {
                     var writer = JSONWriter()
-                    message.write(
+                    message.renewingUsers(from: people).write(
                         to: &writer, author: user, mentions: message.mentions.compactMap { people[$0] },
                         mediaBase: system.origin.text)
                     buffer.writeString(separator + "\n")

@@ -44,5 +44,7 @@ struct AccountDeletion: Sendable {
                 caller: Caller(userID: userID, isBot: false), idempotencyKey: .random(in: 1 ... .max),
                 operation: .delete))
         system.logins.haveEnded(logins)
+        // The account is gone even if this fails, and these copies expire within a day.
+        _ = try? await system.database.run(.forgetRecentCopies(of: userID))
     }
 }

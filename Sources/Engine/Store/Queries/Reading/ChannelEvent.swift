@@ -8,7 +8,7 @@ public struct ChannelEvent: Sendable, Equatable {
         /// since is still an entry, so that the numbers stay dense, but what it said is gone; its deletion has an entry
         /// of its own.
         case created(Message)
-        /// Anything else, with the JSON of the event's `d`.
+        /// Anything else, with the stored JSON of the event's `d`, which has no names or quotes.
         case logged(EventKind, messageID: MessageID?, payload: [UInt8])
         /// Nothing: the event of this number could not be committed.
         case void

@@ -191,11 +191,13 @@ public struct Maintenance: Sendable {
             purge(
                 "deletedReactions", table: "reactions", key: "channel_id, message_id, emoji, user_id",
                 where: "x.channel_id = ANY ($1)"),
+            purge("deletedLog", table: "channel_log", key: "channel_id, seq", where: "x.channel_id = ANY ($1)"),
             purge(
                 "deletedChannels", table: "channels", key: "id",
                 where: """
                     x.id = ANY ($1) AND NOT EXISTS (SELECT FROM messages m WHERE m.channel_id = x.id)
                     AND NOT EXISTS (SELECT FROM reactions r WHERE r.channel_id = x.id)
+                    AND NOT EXISTS (SELECT FROM channel_log l WHERE l.channel_id = x.id)
                     """),
         ]
 

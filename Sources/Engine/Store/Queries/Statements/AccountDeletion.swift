@@ -5,6 +5,27 @@ extension Statement {
     /// what others keep about the person.
     public static func forgetPerson(_ userID: UserID) -> Statement { Statement(forgetPersonQuery, [.id(userID)]) }
 
+    /// Replaces a deleted account in the rows that expire by themselves: interactions, ephemeral messages and commands' replies. It
+    /// reads these tables whole, so it is not for a lane.
+    public static func forgetRecentCopies(of userID: UserID) -> Statement {
+        Statement(forgetRecentCopiesQuery, [.id(userID)])
+    }
+
+    private static let forgetRecentCopiesQuery = PreparedQuery(
+        "users.forgetRecentCopies",
+        """
+        WITH person AS (
+            SELECT id::text AS key, username, convert_to('"id":"' || id || '"', 'UTF8') AS mark FROM users WHERE id = $1
+        ), interactions AS (
+            UPDATE interactions SET metadata = blank_users(metadata, key, username) FROM person
+            WHERE position(mark IN metadata) > 0
+        ), ephemeral AS (
+            UPDATE ephemeral_messages SET content = blank_users(content, key, username) FROM person
+            WHERE position(mark IN content) > 0
+        )
+        UPDATE performed_commands SET body = blank_users(body, key, username) FROM person WHERE position(mark IN body) > 0
+        """, [.int8], repeatable: true)
+
     // Receipts are found by their channels.
     private static let forgetPersonQuery = PreparedQuery(
         "users.forgetPerson",

@@ -1,0 +1,40 @@
+import FluxCluster
+import FluxCore
+
+/// Replaces a deleted account in the caches of every node. A node that misses the event reads the account again within a minute.
+extension RealtimeServices {
+    private static let accountDeleted = ClusterEvent(number: 25, since: WireVersion(rawValue: 5))
+
+    /// Before the system starts.
+    func registerDeletedAccounts() {
+        system.register(event: Self.accountDeleted) { [weak self] peer, reader in
+            do throws(WireError) {
+                let id: UserID = try reader.value()
+                let name: String = try reader.value()
+                self?.replaceCached(User(id: id, username: name))
+            } catch {
+                self?.logger.error("a deleted account from node \(peer) cannot be read: \(error)")
+            }
+        }
+    }
+
+    /// - Parameter user: what is left of the account.
+    func announceDeleted(_ user: User) {
+        replaceCached(user)
+        for peer in peers {
+            system.send(event: Self.accountDeleted, to: peer, over: .control) { writer in
+                writer.value(user.id)
+                writer.value(user.username)
+            }
+        }
+    }
+
+    private func replaceCached(_ user: User) {
+        users.remember([user])
+        for index in 0..<mesh.count {
+            run(on: index) { loop in
+                for conversation in loop.directs.values { conversation.replace(user) }
+            }
+        }
+    }
+}
