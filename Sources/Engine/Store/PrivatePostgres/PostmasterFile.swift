@@ -14,12 +14,31 @@ struct PostmasterFile: Sendable, Equatable {
     /// Whether it accepts connections.
     var isReady: Bool
 
-    /// Reads the file. Nil when there is none, or it is not whole yet.
-    init?(dataDirectory: String) {
-        guard let text = try? String(contentsOfFile: dataDirectory + "/postmaster.pid", encoding: .utf8) else {
-            return nil
+    /// The file of the server that runs in a data directory. Nil when none does, or its file is not whole yet.
+    static func running(in dataDirectory: String) -> PostmasterFile? {
+        guard let file = text(in: dataDirectory).flatMap(PostmasterFile.init(text:)),
+            ServerProcess(file.process).serves(dataDirectory)
+        else { return nil }
+        return file
+    }
+
+    /// Removes the lock files of a server that has died. Postgres would refuse to start if they were empty, or if another process of its
+    /// user had the number in them, as happens after a power cut. It still refuses while children of the dead server use its shared memory.
+    static func removeStale(from place: ServerPlace, port: Int) {
+        func holder() -> pid_t? {
+            // A server in single-user mode writes its number with a minus.
+            text(in: place.data).flatMap { pid_t($0.prefix { $0 != "\n" }.trimmingPrefix("-")) }
         }
-        self.init(text: text)
+        let path = place.data + "/postmaster.pid"
+        // A starting server creates the file before it writes its number.
+        if holder() == nil, access(path, F_OK) == 0 { usleep(1_000_000) }
+        if let process = holder(), ServerProcess(process).serves(place.data) { return }
+        unlink(path)
+        unlink("\(place.sockets)/.s.PGSQL.\(port).lock")
+    }
+
+    private static func text(in dataDirectory: String) -> String? {
+        try? String(contentsOfFile: dataDirectory + "/postmaster.pid", encoding: .utf8)
     }
 
     /// Lines: process, data directory, start time, port, socket directory, listen address, shared memory key, status.
@@ -32,14 +51,5 @@ struct PostmasterFile: Sendable, Equatable {
         self.port = port
         socketDirectory = lines[4]
         isReady = lines.count >= 8 && lines[7] == "ready"
-    }
-
-    /// Whether the process still runs. One that has ended and was not yet waited for does not.
-    var isAlive: Bool {
-        guard kill(process, 0) == 0 || errno == EPERM else { return false }
-        guard let stat = try? String(contentsOfFile: "/proc/\(process)/stat", encoding: .utf8),
-            let afterName = stat.lastIndex(of: ")")
-        else { return true }
-        return stat[afterName...].dropFirst(2).first != "Z"
     }
 }

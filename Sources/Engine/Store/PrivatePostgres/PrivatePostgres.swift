@@ -105,9 +105,7 @@ public final class PrivatePostgres: Sendable {
     }
 
     /// The server's process; nil while there is none.
-    public var process: Int32? {
-        PostmasterFile(dataDirectory: place.data).flatMap { $0.isAlive ? $0.process : nil }
-    }
+    public var process: Int32? { PostmasterFile.running(in: place.data)?.process }
 
     /// How often it has been started again because it had died.
     public var restarts: Int { supervision.withLock { $0.restarts } }
@@ -222,7 +220,7 @@ public final class PrivatePostgres: Sendable {
 
     /// Starts the server, or adopts one that runs with the same settings.
     func launch() throws(StoreError) {
-        if let running = PostmasterFile(dataDirectory: place.data), running.isAlive {
+        if let running = PostmasterFile.running(in: place.data) {
             if running.port == port, running.socketDirectory == place.sockets {
                 logger.info("adopting the private Postgres that runs as process \(running.process)")
                 return try awaitReadiness()
@@ -230,6 +228,7 @@ public final class PrivatePostgres: Sendable {
             logger.info("restarting the private Postgres, because its address has changed")
             try control(stopping: .fast)
         }
+        PostmasterFile.removeStale(from: place, port: port)
         try run(
             programs.control,
             ["start", "--pgdata=\(place.data)", "--log=\(place.log)", "--wait", "--timeout=60", "--silent"])
@@ -245,7 +244,7 @@ public final class PrivatePostgres: Sendable {
                 return
             } catch {
                 // Whoever started it does so again; waiting would be for nobody.
-                guard PostmasterFile(dataDirectory: place.data)?.isAlive == true else {
+                guard process != nil else {
                     throw .cannotStart("it ended before it accepted connections; see \(place.log)")
                 }
                 guard ContinuousClock.now < deadline else {
@@ -257,7 +256,7 @@ public final class PrivatePostgres: Sendable {
     }
 
     func control(stopping shutdown: Shutdown) throws(StoreError) {
-        guard let running = PostmasterFile(dataDirectory: place.data), running.isAlive else { return }
+        guard process != nil else { return }
         try run(
             programs.control,
             ["stop", "--pgdata=\(place.data)", "--mode=\(shutdown.rawValue)", "--wait", "--timeout=60", "--silent"])
@@ -269,7 +268,7 @@ public final class PrivatePostgres: Sendable {
         while !supervision.withLock({ $0.isStopping }) {
             wakeup.wait(orReadable: nil, for: pause)
             if configuration.adoptsOrphans { Orphans.reap() }
-            if let running = PostmasterFile(dataDirectory: place.data), running.isAlive {
+            if process != nil {
                 pause = .milliseconds(250)
                 continue
             }

@@ -19,4 +19,10 @@ enum SystemProgram {
     static func isRunning(_ process: pid_t) -> Bool {
         (try? TextFile.read("/proc/\(process)/status"))?.contains("State:\tZ") == false
     }
+
+    /// Whether a process runs `flux node`. After a power cut, another one may have a node's number.
+    static func isNode(_ process: pid_t) -> Bool {
+        let words = (try? String(contentsOfFile: "/proc/\(process)/cmdline", encoding: .utf8))?.split(separator: "\0")
+        return words?.dropFirst().contains("node") == true
+    }
 }
