@@ -28,6 +28,7 @@ def test_searching_and_claiming(server, people, tmp_path):
         message(0, robert, "The **footbridge** is closed"),
         *(message(day * 86_400, greta, f"Day {day}: the {'path' if day % 4 else 'footbridge'} is open") for day in range(1, 121))])
     subprocess.run([node.flux, "import", "discord", tmp_path, "--owner", ada.name, "--data-dir", node.home, *node.options], check=True)
+    ada.call("DELETE", f"/channels/{talk['id']}/permissions/{guild}")
     bob.call("POST", "/invites/" + ada.call("POST", f"/channels/{talk['id']}/invites", {})["code"], {})
 
     page = bob.go(f"/channels/{guild}/{talk['id']}")

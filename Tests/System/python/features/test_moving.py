@@ -101,6 +101,19 @@ def test_an_export_comes_in(cluster, person, old):
     until(lambda: httpx.get(forwarded, trust_env=False).status_code == 404)
 
 
+def test_channels_of_unknown_permissions_are_private_until_the_owner_opens_them(cluster, person, old):
+    owner, newcomer = person(), person()
+    assert "2 channels and categories, so they are private" in bring(cluster, old.folder, owner)
+    owner.invite(newcomer, old.talk)
+    thread = history(owner, old.talk)[0]["id"]
+    for place in (old.talk, thread):
+        assert newcomer.refusal("GET", f"/channels/{place}/messages") == (403, 50001)
+        assert newcomer.refusal("POST", f"/channels/{place}/messages", {"content": "hello"}) == (403, 50001)
+    assert found(owner, f"/guilds/{old.guild}", "summit") and not found(newcomer, f"/guilds/{old.guild}", "summit")
+    owner.delete(f"/channels/{old.talk}/permissions/{old.guild}")
+    assert history(newcomer, old.talk) and history(newcomer, thread)
+
+
 def test_broken_parts_are_named_and_the_rest_comes_in(cluster, person, tmp_path):
     owner, guild, talk, ada, folder = person(), snowflake(), channel("talk"), author("ada"), tmp_path / "export"
     outside = tmp_path / "outside.txt"
@@ -133,6 +146,7 @@ def test_a_claim_needs_an_administrator(cluster, person, old):
     for member in (rival, ada):
         owner.invite(member, old.talk)
         member.put(f"{claims}/@me")
+    owner.delete(f"/channels/{old.talk}/permissions/{old.guild}")
     assert [(one["name"], one["message_count"]) for one in ada.get(f"{place}/imported-authors?query=a l")] == [(old.ada["name"], 2)]
     assert (len(ada.get(f"{place}/author-claims")), len(owner.get(f"{place}/author-claims"))) == (1, 2)
     for method, path in [("POST", "@me/confirm"), ("DELETE", ada.id), ("PUT", ada.id)]:

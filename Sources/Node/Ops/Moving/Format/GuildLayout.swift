@@ -8,13 +8,16 @@ struct GuildLayout {
     var guild: Guild
     var roles: [RoleID: Role]
     var channels: [ChannelID: Channel] = [:]
+    /// The channels that are private because no layout file has told their permissions.
+    private(set) var unknownPermissions: Set<ChannelID> = []
 
     init(id: GuildID, name: String) {
         guild = Guild(id: id, name: name, ownerID: id)
         roles = [id: Role(id: id, guildID: id, name: "@everyone", permissions: .everyoneDefault)]
     }
 
-    /// Adds the `channel` of an exported file, and a parent for it where that has no file.
+    /// Adds the `channel` of an exported file, and a parent for it where that has no file. The file does not say who could read
+    /// them, so both are private.
     mutating func add(_ head: JSON, id: ChannelID) {
         let kind = ExportFormat.number(of: head["type"], in: ExportFormat.channelKinds).flatMap(ChannelKind.init)
         var channel = Channel(
@@ -25,11 +28,19 @@ struct GuildLayout {
             channel.thread = ThreadDetails(createdAt: id.timestamp)
             channel.thread?.isArchived = true
         }
-        channels[id] = channel
+        addPrivate(channel)
         guard let parent = channel.parentID, channels[parent] == nil else { return }
-        channels[parent] = Channel(
-            id: parent, kind: channel.kind.isThread ? .text : .category, guildID: guild.id,
-            name: head.label("category") ?? "\(parent)")
+        addPrivate(
+            Channel(
+                id: parent, kind: channel.kind.isThread ? .text : .category, guildID: guild.id,
+                name: head.label("category") ?? "\(parent)"))
+    }
+
+    private mutating func addPrivate(_ channel: Channel) {
+        channels[channel.id] = channel
+        guard !channel.kind.isThread else { return }
+        channels[channel.id]?.overwrites = [Overwrite(id: guild.id, kind: .role, allow: [], deny: .viewChannel)]
+        unknownPermissions.insert(channel.id)
     }
 
     /// Adds a role of an exported author. The export has no permissions.
@@ -79,7 +90,10 @@ extension GuildLayout {
         for case let role? in listed { roles[role.id] = role }
         let places =
             reader.parts("channels", count: 0...Self.limits.channels + Self.limits.threads, channel).value ?? []
-        for case let channel? in places { channels[channel.id] = channel }
+        for case let channel? in places {
+            channels[channel.id] = channel
+            unknownPermissions.remove(channel.id)
+        }
         let special: KeyValuePairs<String, WritableKeyPath<Guild, ChannelID?>> = [
             "afk_channel_id": \.afkChannelID, "system_channel_id": \.systemChannelID,
             "rules_channel_id": \.rulesChannelID,

@@ -83,7 +83,7 @@ struct ExportSurvey {
         return (survey, id)
     }
 
-    /// A broken layout stops the import: without its overwrites, private channels would open.
+    /// A broken layout stops the import: without it, every channel would be private and no role would have rights.
     private func readLayout(_ file: String) throws(CommandFailure) {
         let bytes = try? folder.media(ExportFormat.layoutFile, from: file)
         guard
@@ -95,7 +95,7 @@ struct ExportSurvey {
         do { try survey.layout.apply(json) } catch {
             throw CommandFailure(.failure, "\(file): \(error.fieldsAndReasons)")
         }
-        (survey.layoutFile, survey.hasPermissions) = (file, true)
+        survey.layoutFile = file
         for person in json.elements("people") { survey.add(person: person, in: file) }
         for emoji in json.elements("emojis") { survey.add(emoji: emoji, in: file) }
     }

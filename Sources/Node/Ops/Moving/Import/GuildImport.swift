@@ -56,10 +56,13 @@ final class GuildImport {
             \(title): imported \(channels.reduce(0) { $0 + $1.lastSeq }) messages, \(channels.count { $0.kind.holdsMessages }) \
             channels and \(authors.count) authors for \(owner.username)
             """)
-        if !survey.hasPermissions {
+        let closed = survey.layout.unknownPermissions.count
+        if closed > 0 {
             report.say(
-                "The export has no permissions, so every channel is open to all members. Set them before you invite anybody."
-            )
+                """
+                The export has no permissions for \(closed) channels and categories, so they are private. To open one, let \
+                @everyone or a role view it in its settings.
+                """)
         }
     }
 

@@ -29,8 +29,6 @@ final class GuildSurvey {
     var layout: GuildLayout
     /// The file that the layout's pictures are relative to.
     var layoutFile = ""
-    /// Whether a layout file has told the permissions.
-    var hasPermissions = false
     private(set) var people: [UserID: (author: ImportedAuthor, avatar: Picture?, hasRoles: Bool)] = [:]
     private(set) var emojis: [EmojiID: (emoji: Emoji, picture: Picture?, uses: Int)] = [:]
     private(set) var stretches: [ChannelID: [Stretch]] = [:]
