@@ -8,6 +8,7 @@ public struct AccountService: Sendable {
     /// For how long a login through the provider confirms changes of an account without a password.
     private static let freshSeconds: Int64 = 600
 
+    let secondFactor: SecondFactorService
     private let methods: SignInMethods
     private let tickets: AccountTickets
     private let users: Users
@@ -18,9 +19,10 @@ public struct AccountService: Sendable {
     private let now: @Sendable () -> Timestamp
 
     init(
-        database: Database, hasher: PasswordHasher, logins: LoginService,
+        database: Database, hasher: PasswordHasher, logins: LoginService, logger: Logger,
         mintID: @escaping @Sendable () throws -> Snowflake, now: @escaping @Sendable () -> Timestamp
     ) {
+        secondFactor = SecondFactorService(database: database, logger: logger, now: now)
         methods = SignInMethods(database)
         tickets = AccountTickets(database)
         users = Users(database)

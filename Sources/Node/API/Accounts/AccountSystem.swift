@@ -43,7 +43,8 @@ public struct AccountSystem: Sendable {
         logins = LoginService(
             database: database, hasher: hasher, tokens: tokens, ended: ended, revoker: revoker, mintID: mintID, now: now
         )
-        accounts = AccountService(database: database, hasher: hasher, logins: logins, mintID: mintID, now: now)
+        accounts = AccountService(
+            database: database, hasher: hasher, logins: logins, logger: logger, mintID: mintID, now: now)
         self.revoker = revoker
         self.logger = logger
         self.now = now
@@ -51,7 +52,7 @@ public struct AccountSystem: Sendable {
 
     var tickets: Tickets { Tickets(database) }
     var methods: SignInMethods { SignInMethods(database) }
-    var secondFactor: SecondFactorService { SecondFactorService(system: self) }
+    var secondFactor: SecondFactorService { accounts.secondFactor }
     var cookies: SessionCookies { SessionCookies(isSecure: origin.isSecure) }
 
     /// Reads signing keys and ended logins; makes the cluster's first key where there is none.

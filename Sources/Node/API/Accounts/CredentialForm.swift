@@ -7,6 +7,11 @@ struct CredentialForm: Sendable {
     let newPassword: String?
     /// Whether the address is asked to become another one, or none.
     let changesEmail: Bool
+    /// Of the second factor.
+    let code: String?
+
+    /// A verified address resets the password, so it is guarded like the password itself.
+    var needsSecondFactor: Bool { newPassword != nil || changesEmail }
 
     /// Nil for a body that has nothing to do with credentials.
     /// - Parameter email: the present address; clients send it along with the rest of the profile.
@@ -16,7 +21,8 @@ struct CredentialForm: Sendable {
         password = reader.optional("password") { text, _ in text }
         newPassword = reader.optional("new_password", RegistrationForm.readPassword)
         changesEmail = reader.optional("email", RegistrationForm.readEmail) != email && body["email"] != nil
-        if password == nil, newPassword != nil || changesEmail {
+        code = reader.optional("code") { text, _ in text }
+        if password == nil, needsSecondFactor {
             // Says that it is missing.
             _ = reader.required("password") { text, _ in text }
         }

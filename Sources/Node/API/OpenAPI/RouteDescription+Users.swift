@@ -63,7 +63,7 @@ extension RouteDescription {
                 "username?": .string(2, 32), "global_name?": .nullable(.string(0, 32)), "avatar?": .imageData,
                 "banner?": .imageData, "bio?": .nullable(.string(0, 190)), "pronouns?": .nullable(.string(0, 40)),
                 "accent_color?": .nullable(.colour), "email?": .nullable(.string(3, 254)), "password?": .text,
-                "new_password?": .password,
+                "new_password?": .password, "code?": .text,
             ], answer: .ownUser),
         Self("GET /users/{user}", "Get a user", answer: .user),
         Self(

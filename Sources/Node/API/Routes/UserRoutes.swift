@@ -58,9 +58,10 @@ struct UserRoutes {
             try await admitGuess(call)
             try await accounts.confirm(password, of: caller)
         }
+        if form.needsSecondFactor { try await accounts.secondFactor.confirm(form.code, of: caller.userID) }
         // Nobody else gets to see passwords.
         var profile = body.objectValue ?? JSONObject()
-        for key in ["password", "new_password"] + (form.changesEmail ? [] : ["email"]) { profile[key] = nil }
+        for key in ["password", "new_password", "code"] + (form.changesEmail ? [] : ["email"]) { profile[key] = nil }
         let answer = try await services.perform(.updateProfile, call, body: .object(profile))
         if let password = form.newPassword {
             try await accounts.changePassword(to: password, of: caller.userID, keeping: caller.loginID)

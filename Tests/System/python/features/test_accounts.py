@@ -64,6 +64,21 @@ def test_each_code_works_once(person, cluster):
     assert log_in(ada)["user"]["mfa_enabled"] is False
 
 
+def test_password_and_address_change_only_with_the_second_factor(person):
+    ada = person()
+    _, codes = add_second_factor(ada)
+    for change, code in zip([{"email": f"{ada.name}@example.org"}, {"new_password": "another long one"}], codes):
+        form = {"password": ada.password, "global_name": code, **change}
+        for wrong in {}, {"code": "000000x"}:
+            assert ada.refusal("PATCH", "/users/@me", form | wrong) == WRONG_CODE
+        assert ada.refusal("PATCH", "/users/@me", form | {"password": "wrong", "code": code}) == BAD_FORM
+        assert ada.get("/users/@me")["global_name"] != code and log_in(ada)["mfa"]
+        assert ada.patch("/users/@me", form | {"code": code})["global_name"] == code
+    ada.password = "another long one"
+    assert log_in(ada)["mfa"]
+    assert ada.patch("/users/@me", {"password": ada.password, "bio": "needs no code"})["bio"] == "needs no code"
+
+
 def test_wrong_codes_count_across_nodes_and_deletion_voids_the_ticket(person, cluster):
     ada = person()
     _, codes = add_second_factor(ada)

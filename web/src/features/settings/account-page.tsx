@@ -103,22 +103,24 @@ interface ConfirmProps {
 function Confirm({ changes, onDone, onClose }: ConfirmProps) {
   const words = useWords(settingsWords);
   const methods = useMethods();
-  const save = async (password: string) => {
+  const save = async (password: string, code?: string) => {
     const email = "email" in changes ? { email: changes.email?.trim() || null } : {};
-    const me = await client.api.patch<OwnUser>("/users/@me", { ...changes, ...email, password });
+    const me = await client.api.patch<OwnUser>("/users/@me", { ...changes, ...email, password, code });
     client.foresee("USER_UPDATE", { ...client.store.me.get(), ...me });
     onDone();
     toast(words.saved);
     if (email.email && methods?.email) sendVerification();
   };
-  return <WithPassword title={words.save} answer={words.save} run={save} onClose={onClose} />;
+  return (
+    <WithPassword title={words.save} answer={words.save} secondFactor={"email" in changes} run={save} onClose={onClose} />
+  );
 }
 
 function ChangePassword({ title, onClose }: { title: string; onClose(): void }) {
   const words = useWords(settingsWords);
   const [fresh, setFresh] = useState("");
-  const change = async (password: string) => {
-    await client.api.patch("/users/@me", { password, new_password: fresh });
+  const change = async (password: string, code?: string) => {
+    await client.api.patch("/users/@me", { password, new_password: fresh, code });
     toast(words.passwordChanged);
   };
   return (
@@ -126,6 +128,7 @@ function ChangePassword({ title, onClose }: { title: string; onClose(): void }) 
       title={title}
       answer={title}
       label={words.oldPassword}
+      secondFactor
       check={() => ([...fresh].length < 8 ? { fresh: words.passwordShort } : undefined)}
       run={change}
       onClose={onClose}

@@ -39,13 +39,15 @@ interface WithPasswordProps {
   hard?: boolean;
   /** The children ask for a code, which takes the place of the password. */
   byCode?: boolean;
+  /** Also asks for a code, if the person has a second factor. */
+  secondFactor?: boolean;
   /** The explanation of the action's effect. */
   text?: string;
   /** The label of the password field. */
   label?: string;
   /** Checks what else there is to fill in; answers what is wrong with it. */
   check?: () => Complaints | undefined;
-  run(password: string): Promise<void>;
+  run(password: string, code?: string): Promise<void>;
   /** Says why it failed, where that is not what `complaints` tells. */
   complain?: (error: unknown) => Complaints | undefined;
   onClose(): void;
@@ -56,18 +58,22 @@ interface WithPasswordProps {
 export function WithPassword(props: WithPasswordProps) {
   const { title, answer, hard, text, label, check, run, complain, onClose, children } = props;
   const words = useWords(settingsWords);
+  const more = useWords(securityWords);
+  const security = useSecurity().data;
   const [password, setPassword] = useState("");
+  const [code, setCode] = useState("");
   const [wrong, setWrong] = useState<Complaints>({});
   const [busy, setBusy] = useState(false);
   // For an account without a password, the server wants a fresh login instead.
-  const asksPassword = useSecurity().data?.has_password !== false && !props.byCode;
+  const asksPassword = security?.has_password !== false && !props.byCode;
+  const asksCode = props.secondFactor && security?.mfa_enabled;
   const submit = async () => {
     const found = check?.();
     setWrong(found ?? {});
     if (found || busy) return;
     setBusy(true);
     try {
-      await run(password);
+      await run(password, asksCode ? code : undefined);
       client.queries.invalidate("security");
       onClose();
     } catch (error) {
@@ -91,6 +97,16 @@ export function WithPassword(props: WithPasswordProps) {
         />
       )}
       {children?.(wrong)}
+      {asksCode && (
+        <Field
+          label={more.code}
+          hint={more.anyCode}
+          error={wrong.code}
+          value={code}
+          onChange={setCode}
+          autoComplete="one-time-code"
+        />
+      )}
       {wrong.other && <p role="alert">{wrong.other}</p>}
       <div className="answers">
         <Button kind={hard ? "hard" : "main"} submit busy={busy}>

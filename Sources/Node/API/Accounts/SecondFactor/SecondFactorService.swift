@@ -2,17 +2,26 @@ import FluxCore
 import FluxRealtime
 import FluxSecurity
 import FluxStore
+import Logging
 
 /// A person's second factor: the codes of an authenticator app, and ten recovery codes for when it is lost.
 struct SecondFactorService: Sendable {
-    let system: AccountSystem
+    private let store: SecondFactors
+    private let methods: SignInMethods
+    private let logger: Logger
+    private let now: @Sendable () -> Timestamp
 
-    private var store: SecondFactors { SecondFactors(system.database) }
+    init(database: Database, logger: Logger, now: @escaping @Sendable () -> Timestamp) {
+        store = SecondFactors(database)
+        methods = SignInMethods(database)
+        self.logger = logger
+        self.now = now
+    }
 
     /// Switches it on, if `code` shows that the app has the secret. Returns the recovery codes.
     func add(secret: String, code: String, of userID: UserID, owners: any Owners) async throws -> [String] {
         guard let generator = OneTimePassword(base32: secret) else { throw APIError.badSecondFactorSecret }
-        guard let step = generator.step(of: Self.plain(code), at: system.now()) else { throw APIError.wrongCode }
+        guard let step = generator.step(of: Self.plain(code), at: now()) else { throw APIError.wrongCode }
         let codes = Self.drawRecoveryCodes()
         guard try await store.add(secret: generator.secret, step: step, codes: codes.map(Self.hash), of: userID) else {
             throw APIError.hasSecondFactor
@@ -37,13 +46,11 @@ struct SecondFactorService: Sendable {
     /// Accepts a code of either sort, once. Throws 400/60008 for a wrong one, and 429 after too many.
     func spend(_ code: String, of userID: UserID) async throws {
         guard let secret = try await store.beginTry(of: userID) else {
-            guard try await system.methods.summary(of: userID).recoveryCodes != nil else {
-                throw APIError.noSecondFactor
-            }
+            guard try await isOn(for: userID) else { throw APIError.noSecondFactor }
             throw APIError.rateLimited(retryAfter: Double(SecondFactors.pauseSeconds))
         }
         let isGood =
-            if let step = OneTimePassword(secret: secret).step(of: Self.plain(code), at: system.now()) {
+            if let step = OneTimePassword(secret: secret).step(of: Self.plain(code), at: now()) {
                 try await store.spend(step: step, of: userID)
             } else {
                 try await store.spend(code: Self.hash(code), of: userID)
@@ -51,12 +58,23 @@ struct SecondFactorService: Sendable {
         guard isGood else { throw APIError.wrongCode }
     }
 
+    /// Asks for a code if the person has a second factor. A missing one is refused like a wrong one, but is no try.
+    func confirm(_ code: String?, of userID: UserID) async throws {
+        guard try await isOn(for: userID) else { return }
+        guard let code else { throw APIError.wrongCode }
+        try await spend(code, of: userID)
+    }
+
+    private func isOn(for userID: UserID) async throws -> Bool {
+        try await methods.summary(of: userID).recoveryCodes != nil
+    }
+
     /// A failure here must not cost the person their recovery codes. Logins read the store, not the actor.
     private func announce(to userID: UserID, _ owners: any Owners) async {
         do {
             _ = try await owners.perform(
                 UserCommand(caller: Caller(userID: userID, isBot: false), operation: .secondFactorChanged))
-        } catch { system.logger.warning("user \(userID) was not told of their second factor: \(error)") }
+        } catch { logger.warning("user \(userID) was not told of their second factor: \(error)") }
     }
 
     private static func drawRecoveryCodes() -> [String] {
