@@ -5,7 +5,7 @@ import FluxStore
 import Foundation
 import NIOCore
 
-/// Keeps the files of messages, pictures without what their cameras wrote about them.
+/// Keeps the files of messages, pictures and films without what their cameras wrote about them.
 ///
 /// Who knows a file's URL may fetch it, like a shared link: an `<img>` in a client sends no credential. So the URL must not
 /// be guessable, and the attachment's id is what makes it so: unlike other snowflakes it holds 62 random bits instead of
@@ -93,12 +93,13 @@ public struct AttachmentStore: Sendable {
         _ file: MultipartForm.File, describedBy described: JSON?, in channelID: ChannelID
     ) async throws -> KeptFile {
         let filename = FileName.clean(Self.name(of: file, described))
-        let start = try await file.content.read(0..<min(file.content.size, 128 << 10))
-        let header = ImageHeader(Array(buffer: start))
+        let start = Array(buffer: try await file.content.read(0..<min(file.content.size, 128 << 10)))
+        let header = ImageHeader(start)
         let claimed = file.contentType.flatMap { $0 != MediaType.unknown && MediaType.isValid($0) ? $0 : nil }
         let type = header?.format.contentType ?? MediaType.of(filename) ?? claimed
         let picture = header == nil ? nil : try await pictures.read(file.content)
-        let content = picture.map { UploadedContent($0.clean, of: file.content) } ?? file.content
+        var content = picture.map { UploadedContent($0.clean, of: file.content) } ?? file.content
+        if CleanMedia.recognises(start) { content = try await pictures.cleanMedia(file.content) }
         let attachment = Attachment(
             id: mint(), filename: filename, size: Int64(content.size), contentType: type,
             width: picture?.width ?? header?.width, height: picture?.height ?? header?.height,

@@ -73,6 +73,8 @@ public final class UploadedContent: Sendable {
         case file(PosixFile)
         /// Stretches of another one, and bytes between them.
         case cleaned(CleanPicture, of: UploadedContent)
+        /// Another one with some stretches overwritten.
+        case erased(CleanMedia, of: UploadedContent)
     }
 
     /// Its length in bytes.
@@ -91,6 +93,13 @@ public final class UploadedContent: Sendable {
     init(_ picture: CleanPicture, of original: UploadedContent) {
         size = picture.pieces.reduce(0) { $0 + $1.count }
         place = .cleaned(picture, of: original)
+        spool = nil
+    }
+
+    /// A film or a photo without what its camera wrote; nothing is copied.
+    init(_ media: CleanMedia, of original: UploadedContent) {
+        size = original.size
+        place = .erased(media, of: original)
         spool = nil
     }
 
@@ -130,15 +139,25 @@ public final class UploadedContent: Sendable {
                 }
             }
             return bytes
+        case .erased(let media, let original):
+            var bytes = Array(buffer: try await original.read(range))
+            media.apply(to: &bytes, at: range.lowerBound)
+            return ByteBuffer(bytes: bytes)
         }
     }
 
-    /// All bytes. Blocks, so it belongs on a thread that may.
-    func readAll() throws -> [UInt8] {
+    /// The bytes of a range within it. Blocks, so it belongs on a thread that may.
+    func readBlocking(_ range: Range<Int>) throws -> [UInt8] {
         switch place {
-        case .memory(let bytes): Array(buffer: bytes)
-        case .file(let file): Array(buffer: try file.read(0..<size))
-        case .cleaned(let picture, let original): picture.bytes(from: try original.readAll())
+        case .memory(let bytes):
+            return bytes.getBytes(at: bytes.readerIndex + range.lowerBound, length: range.count) ?? []
+        case .file(let file): return Array(buffer: try file.read(range))
+        case .cleaned(let picture, let original):
+            return Array(picture.bytes(from: try original.readBlocking(0..<original.size))[range])
+        case .erased(let media, let original):
+            var bytes = try original.readBlocking(range)
+            media.apply(to: &bytes, at: range.lowerBound)
+            return bytes
         }
     }
 }

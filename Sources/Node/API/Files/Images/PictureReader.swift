@@ -30,6 +30,14 @@ public final class PictureReader: Sendable {
             return waiting <= Self.unhurriedPictures
         }
         defer { waiting.withLockedValue { $0 -= 1 } }
-        return try await threads.runIfActive { UploadedPicture(try content.readAll(), hashing: isUnhurried) }
+        return try await threads.runIfActive {
+            UploadedPicture(try content.readBlocking(0..<content.size), hashing: isUnhurried)
+        }
+    }
+
+    /// An MP4, QuickTime, HEIF or AVIF file without what its camera wrote. Any other file comes back as it is.
+    func cleanMedia(_ content: UploadedContent) async throws -> UploadedContent {
+        let clean = try await threads.runIfActive { try CleanMedia(size: content.size, read: content.readBlocking) }
+        return clean.map { UploadedContent($0, of: content) } ?? content
     }
 }
