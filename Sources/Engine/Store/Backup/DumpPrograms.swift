@@ -10,12 +10,33 @@ public struct DumpPrograms: Sendable {
         var connection = try ConnectionString(url)
         connection.requireWriter()
         self.connection = connection
+        programs = try Self.clients(for: serverVersion)
+    }
+
+    private static func clients(for serverVersion: Int) throws(StoreError) -> ServerPrograms {
         guard let programs = ServerPrograms.clients(atLeast: serverVersion) else {
             throw .unusable(
                 "pg_dump \(serverVersion) or newer was not found; install it (Debian, Ubuntu: apt-get install "
                     + "postgresql-client-\(serverVersion))")
         }
-        self.programs = programs
+        return programs
+    }
+
+    /// The ids of the attachments that a dump names. It needs no server.
+    public static func attachments(in file: String, serverVersion: Int) async throws -> Set<String> {
+        let folder = FileManager.default.temporaryDirectory.appending(path: "flux-\(UUID().uuidString)").path
+        try FileManager.default.createDirectory(
+            atPath: folder, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
+        defer { try? FileManager.default.removeItem(atPath: folder) }
+        try await run(
+            ProgramCall(
+                try clients(for: serverVersion).restore,
+                ["--data-only", "--table=uploads", "--file=\(folder)/rows", file]))
+        // COPY's text format, among lines of SQL. The id is the third of six columns.
+        let lines = try Data(contentsOf: URL(fileURLWithPath: folder + "/rows")).split(separator: UInt8(ascii: "\n"))
+        return Set(
+            lines.lazy.map { $0.split(separator: UInt8(ascii: "\t")) }.filter { $0.count == 6 }
+                .map { String(decoding: $0[2], as: UTF8.self) })
     }
 
     /// Writes one snapshot of the database.
@@ -38,10 +59,15 @@ public struct DumpPrograms: Sendable {
             command.environment[name] = value
         }
         if let password = connection.values["password"] { command.environment["PGPASSWORD"] = password }
+        try await Self.run(command)
+    }
+
+    private static func run(_ command: ProgramCall) async throws(StoreError) {
+        var command = command
         command.hearsTerminal = true
         let outcome = try await onThread("pg-dump") { [command] () throws(StoreError) in try command.run() }
         guard outcome.succeeded else {
-            throw .unusable("\(program) ended with \(outcome.status): \(outcome.output)".onOneLine)
+            throw .unusable("\(command.executable) ended with \(outcome.status): \(outcome.output)".onOneLine)
         }
     }
 }

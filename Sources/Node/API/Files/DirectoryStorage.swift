@@ -35,6 +35,13 @@ public final class DirectoryStorage: ObjectStorage {
         }
     }
 
+    /// Opens a directory only to read it. Nothing is made in it, so root's commands leave nothing that the node cannot write.
+    public init(reading root: String) {
+        self.root = root
+        reserve = DiskReserve()
+        threads = .singleton
+    }
+
     /// Seconds after which nobody writes a file any more.
     private static let longestPut: TimeInterval = 86_400
 

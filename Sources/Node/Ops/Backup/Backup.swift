@@ -52,14 +52,26 @@ struct Backup {
             try requireFiles(at: await store.placeOfFiles(of: identity.node.rawValue))
             guard try await store.holdFiles() else { throw CommandFailure(.unavailable, "another backup is running") }
             try await DumpPrograms(url: url, serverVersion: survey.serverVersion).dump(to: folder.path(of: .database))
-            let storage = try installation.storage()
+            let storage = try installation.storageToRead()
+            let named = survey.schema >= FilesInUse.firstSchema ? try await FilesInUse(database).all() : nil
             if !skipsMissingFiles { try await awaitCopies(store, node: identity.node.rawValue, in: storage) }
             let files = try await copyFiles(of: storage, to: folder)
+            let missing = try await MissingFiles(database: database, node: identity.node.rawValue)
+                .stillInUse(named?.subtracting(files.compactMap(\.key?.description)) ?? [])
+            guard missing.isEmpty || skipsMissingFiles else {
+                throw CommandFailure(
+                    .unavailable,
+                    """
+                    \(MissingFiles.describe(missing, of: named?.count ?? 0, in: installation.storagePlace)). \
+                    \(MissingFiles.remedy) To back up the rest, add --skip-missing-files
+                    """)
+            }
             guard try await store.releaseFiles(), try await DatabaseSurvey(database).schema == survey.schema else {
                 throw CommandFailure(.unavailable, "Postgres was away or upgraded during the backup; try again")
             }
             let manifest = BackupManifest(
-                begunAt: begunAt, schema: survey.schema, postgres: survey.serverVersion, fileCount: files.count)
+                begunAt: begunAt, schema: survey.schema, postgres: survey.serverVersion, fileCount: files.count,
+                missingFileCount: named == nil ? nil : missing.count)
             try PrivateFile(path: folder.path(of: .manifest)).write(manifest.json.encoded())
             try PrivateFile(path: folder.path(of: .identity)).write(identity.withoutDatabaseURL.encoded())
             try PrivateFile(path: folder.path(of: .configuration)).write(Array(portableConfiguration.utf8))
@@ -71,7 +83,7 @@ struct Backup {
     /// A command that lacks the node's options would otherwise copy an empty directory and report success.
     private func requireFiles(at used: String?) throws(CommandFailure) {
         let storage = installation.configuration.storage
-        let place = storage.place(dataDirectory: installation.dataDirectory)
+        let place = installation.storagePlace
         let places = Set([place, used ?? place].map { URL(fileURLWithPath: $0).resolvingSymlinksInPath().path })
         if places.count == 1, storage.kind == .s3 || FileManager.default.fileExists(atPath: place) { return }
         throw CommandFailure(
@@ -114,10 +126,7 @@ struct Backup {
         }
     }
 
-    private func copyFiles(of storage: any ObjectStorage, to folder: BackupFolder) async throws -> [BackupEntry] {
-        guard let storage = storage as? any ListedStorage else {
-            throw CommandFailure(.failure, "the storage cannot list its files")
-        }
+    private func copyFiles(of storage: any ListedStorage, to folder: BackupFolder) async throws -> [BackupEntry] {
         var entries: [BackupEntry] = []
         try await storage.list { keys in
             for key in keys where key.segments[0] != StorageProbe.folder {

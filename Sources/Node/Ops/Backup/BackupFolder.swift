@@ -1,5 +1,6 @@
 import FluxAPI
 import FluxSecurity
+import FluxStore
 import Foundation
 
 /// The directory of one backup.
@@ -68,6 +69,14 @@ struct BackupFolder {
             throw CommandFailure.damagedBackup("identity.json is no node's identity")
         }
         return Verified(manifest: manifest, identity: identity, files: files)
+    }
+
+    /// The files that the database names and the backup lacks. Where the manifest does not say, the dump tells the attachments.
+    func missingFileCount(of backup: Verified) async throws -> Int {
+        if let count = backup.manifest.missingFileCount { return count }
+        guard backup.manifest.schema >= FilesInUse.firstSchema else { return 0 }
+        let named = try await DumpPrograms.attachments(in: path(of: .database), serverVersion: backup.manifest.postgres)
+        return named.subtracting(backup.files.filter { $0.segments.count == 4 }.map { $0.segments[2] }).count
     }
 
     private func entry(named name: String) throws -> BackupEntry {

@@ -12,11 +12,14 @@ struct BackupManifest: Equatable {
     /// The major version of the server that was dumped.
     var postgres: Int
     var fileCount: Int
+    /// The files that the database names and the backup lacks; nil if the build that made it did not count them.
+    var missingFileCount: Int?
 
     var json: JSON {
         [
             "format": JSON(Self.format), "flux": .string(version), "begun_at": .string(begunAt.iso8601),
             "schema": JSON(schema), "postgres": JSON(postgres), "files": JSON(fileCount),
+            "missing_files": missingFileCount.map { JSON($0) } ?? .null,
         ]
     }
 }
@@ -33,7 +36,9 @@ extension BackupManifest {
             let begunAt = Timestamp(iso8601: json["begun_at"]?.stringValue ?? "")
         else { throw .damagedBackup("backup.json lacks a field") }
         guard schema <= Migration.all.count else { throw Self.newer("schema \(schema)", than: Migration.all.count) }
-        self.init(version: version, begunAt: begunAt, schema: schema, postgres: postgres, fileCount: fileCount)
+        self.init(
+            version: version, begunAt: begunAt, schema: schema, postgres: postgres, fileCount: fileCount,
+            missingFileCount: json["missing_files"]?.intValue)
     }
 
     private static func newer(_ found: String, than known: Int) -> CommandFailure {

@@ -15,7 +15,7 @@ struct BackupCommand: AsyncParsableCommand {
     @Argument(help: "The directory to make.", completion: .directory)
     var directory: String
 
-    @Flag(help: "Do not wait for files that only other nodes have.")
+    @Flag(help: "Succeed even if files are missing, or only other nodes have them.")
     var skipMissingFiles = false
 
     @Flag(help: "Print one JSON object.")
@@ -30,5 +30,8 @@ struct BackupCommand: AsyncParsableCommand {
             json
                 ? String(decoding: manifest.json.encoded(), as: UTF8.self)
                 : "\(directory) holds the database of \(manifest.begunAt.iso8601) and \(manifest.fileCount) files")
+        if let missing = manifest.missingFileCount, missing > 0 {
+            AdminOptions.advise(["The backup lacks \(missing) files that the database names."])
+        }
     }
 }

@@ -19,7 +19,7 @@ struct RestoreCommand: AsyncParsableCommand {
     @Flag(help: "Replace what the private Postgres holds.")
     var replace = false
 
-    @Flag(help: "Only verify the backup.")
+    @Flag(help: "Only verify the backup. It fails if files are missing.")
     var check = false
 
     @Flag(help: "Print one JSON object.")
@@ -31,7 +31,14 @@ struct RestoreCommand: AsyncParsableCommand {
         let folder = BackupFolder(directory)
         let manifest = try await CommandFailure.explaining {
             let backup = try folder.verify()
+            let missing = try await folder.missingFileCount(of: backup)
+            let complaint = "lacks \(missing) files that its database names"
+            if check, missing > 0 {
+                throw CommandFailure(
+                    .configuration, "the backup is incomplete: it \(complaint). The rest can be restored")
+            }
             if !check { try await restore(backup, from: folder) }
+            if missing > 0 { AdminOptions.advise(["The backup \(complaint)."]) }
             return backup.manifest
         }
         let outcome = check ? "is whole" : "is restored; start the node"

@@ -135,6 +135,7 @@ struct Doctor {
                 var findings = try await settings(survey, of: database)
                 findings.append(.clock(offset: clock.offset, roundTrip: clock.roundTrip))
                 guard let identity else { return findings }
+                if survey.schema >= FilesInUse.firstSchema { findings.append(await files(of: identity, in: database)) }
                 for member in try await ClusterStore(database).members() where member.node.name != identity.name {
                     findings.append(await peer(member.node))
                 }
@@ -163,6 +164,19 @@ struct Doctor {
             findings.append(Finding("postgres", .problem, "\(setting) = \(value)", remedy: remedy))
         }
         return findings
+    }
+
+    private func files(of identity: MemberIdentity, in database: Database) async -> Finding {
+        let place = installation.storagePlace
+        do {
+            let (missing, total) = try await MissingFiles(database: database, node: identity.node.rawValue)
+                .all(in: installation.storageToRead())
+            guard !missing.isEmpty else { return Finding("files", .ok, "none of \(total) is missing from \(place)") }
+            return Finding(
+                "files", .problem, MissingFiles.describe(missing, of: total, in: place), remedy: MissingFiles.remedy)
+        } catch {
+            return Finding("files", failed: error, remedy: "Check that this user can read \(place).")
+        }
     }
 
     private func peer(_ node: NodeRow) async -> Finding {

@@ -25,7 +25,7 @@ struct Installation {
     /// The running node's process and addresses (`NodeCard`); nil if no node serves.
     var card: (process: pid_t, url: String, admin: String, voice: [Endpoint])? {
         guard let text = try? TextFile.read(dataDirectory + "/node.json"), let card = try? JSON.parse(Array(text.utf8)),
-            let process = card["pid"]?.intValue.flatMap(pid_t.init(exactly:)), SystemProgram.isRunning(process),
+            let process = card["pid"]?.intValue.flatMap(pid_t.init(exactly:)), SystemProgram.isNode(process),
             let url = card["url"]?.stringValue, let admin = card["admin"]?.stringValue
         else { return nil }
         return (
@@ -53,6 +53,18 @@ struct Installation {
     func storage() throws(CommandFailure) -> any ObjectStorage {
         try configuration.storage.open(dataDirectory: dataDirectory, group: .singletonMultiThreadedEventLoopGroup)
     }
+
+    /// The storage, for commands that only read it. A directory that does not exist is empty.
+    func storageToRead() throws(CommandFailure) -> any ListedStorage {
+        if configuration.storage.kind == .directory { return DirectoryStorage(reading: storagePlace) }
+        guard let listed = try storage() as? any ListedStorage else {
+            throw CommandFailure(.failure, "the storage cannot list its files")
+        }
+        return listed
+    }
+
+    /// The path of the storage's directory, or the address of its bucket.
+    var storagePlace: String { configuration.storage.place(dataDirectory: dataDirectory) }
 
     /// Nil if the node uses a private Postgres that does not run.
     func runningDatabaseURL(_ identity: MemberIdentity?) throws(StoreError) -> String? {

@@ -221,6 +221,11 @@ public final class FluxNode: Sendable {
         do { try await edge.copier.register() } catch { throw CommandFailure(error) }
         let copying = Task { await edge.copier.run() }
         defer { copying.cancel() }
+        let fileCheck = Task {
+            await MissingFiles(database: store.database, node: store.identity.node.rawValue)
+                .report(in: edge.storage.own, at: edge.copier.place, to: self.logger)
+        }
+        defer { fileCheck.cancel() }
         let removal = Task {
             await Removal(
                 store.database, storage: edge.storage, node: store.identity.node.rawValue, logger: self.logger

@@ -11,6 +11,7 @@ import pytest
 from client import TRANSPORT, Client, until
 from machine import Machine, log_in, new_channel, run, sql, upload
 from nodes import free_port
+from test_moving import PICTURE
 
 
 def file_of(person, message):
@@ -67,6 +68,43 @@ def test_an_empty_machine_becomes_the_same_server(taken):
 def test_a_backup_that_would_miss_the_files_is_refused(cluster, tmp_path):
     done = run(cluster.program, "backup", tmp_path / "empty", "--data-dir", cluster.nodes[0].data, "--database-url", cluster.database, status=78)
     assert f"{cluster.home}/files" in done.stderr and not list(tmp_path.iterdir())
+
+
+def test_files_that_the_storage_lacks_are_reported(tmp_path, capfd):
+    with Machine() as machine:
+        person = Client(machine.configure().start().url).register()
+        channel = new_channel(person)
+        guild = person.get(f"/channels/{channel}")["guild_id"]
+        person.patch("/users/@me", {"avatar": f"data:image/png;base64,{PICTURE}"})
+        person.post(f"/guilds/{guild}/emojis", {"name": "dot", "image": f"data:image/png;base64,{PICTURE}"})
+        _, forwarded, deleted = (upload(person, channel, b"a file")["id"] for _ in range(3))
+        person.send(channel, "", message_reference={"type": 1, "channel_id": channel, "message_id": forwarded})
+        for message in forwarded, deleted:
+            person.delete(f"/channels/{channel}/messages/{message}")
+        assert "none of 4 is missing" in machine.doctor("ok")["files"]
+        machine.stop()
+
+        shutil.move(machine.data / "files", tmp_path / "unmounted")
+        log = []
+        machine.start()
+        until(lambda: log.extend(capfd.readouterr()) or "4 of 4 checked files are missing" in "".join(log))
+        assert "4 of 4 files are missing" in machine.doctor("problem")["files"]
+        assert "--skip-missing-files" in machine.flux("backup", tmp_path / "part", status=69).stderr
+        assert not list(tmp_path.glob("part*"))
+        assert "lacks 4 files" in machine.flux("backup", tmp_path / "part", "--skip-missing-files").stderr
+        assert "lacks 4 files" in machine.flux("restore", tmp_path / "part", "--check", status=78).stderr
+
+        # Earlier builds did not count.
+        manifest = json.loads((tmp_path / "part/backup.json").read_text())
+        del manifest["missing_files"]
+        (tmp_path / "part/backup.json").write_text(json.dumps(manifest))
+        parts = ["backup.json", "database.dump", "identity.json", "node.yaml"]
+        (tmp_path / "part/SHA256SUMS").write_text(run("sha256sum", *parts, cwd=tmp_path / "part").stdout)
+        assert "lacks 1 files" in machine.flux("restore", tmp_path / "part", "--check", status=78).stderr
+
+        shutil.copytree(tmp_path / "unmounted", machine.data / "files", dirs_exist_ok=True)
+        machine.flux("backup", tmp_path / "whole")
+        assert "is whole" in machine.flux("restore", tmp_path / "whole", "--check").stdout
 
 
 @pytest.mark.parametrize("name, change, reason", [
