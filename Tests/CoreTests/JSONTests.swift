@@ -36,8 +36,10 @@ import Testing
         let object = try #require(try parse("{\(many)}").objectValue)
         #expect(object.count == 10)
         #expect(object["k3"] == 993)
-        // The Kelvin sign equals K, and the other two are the same letter.
-        #expect(try parse(#"{"K":1,"\u212a":2,"\u00e9":3,"e\u0301":4}"#).objectValue?.count == 2)
+        // As `String`s the Kelvin sign equals K, and the other two are the same letter. As keys they differ (RFC 8259, 8.3).
+        let alike = try parse(#"{"K":1,"\u212a":2,"\u00e9":3,"e\u0301":4,"é":5}"#)
+        #expect(alike.objectValue?.members.map(\.value) == [1, 2, 5, 4])
+        #expect(alike["e\u{301}"] == 4)
         for count in 1...70 {
             let keys = (Array(0..<count) + [count / 2]).map { "\"k\($0)\":0" }.joined(separator: ",")
             #expect(try parse("{\(keys)}").objectValue?.count == count)

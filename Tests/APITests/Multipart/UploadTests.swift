@@ -83,7 +83,7 @@ import Testing
             ])
         #expect(form.files.map(\.filename) == ["a", "d", "b", "c", "e"])
         #expect(form.files.map(\.index) == [0, 1, 2, 3, 7])
-        await #expect(throws: APIError.requestTooLarge) {
+        await #expect(throws: MultipartLimits(fieldBytes: 8).refusal) {
             try await MultipartForm.read(
                 request([field("content", "12345"), field("nonce", "12345")]), limits: MultipartLimits(fieldBytes: 8),
                 spool: spool)
@@ -95,7 +95,7 @@ import Testing
         let spool = try UploadSpool(directory: directory.path, memoryBytes: 100)
         let limits = MultipartLimits(fileBytes: 5_000)
         let cases: [(Request, APIError)] = [
-            (request([file(0, [UInt8](repeating: 1, count: 5_001))], piece: 500), .requestTooLarge),
+            (request([file(0, [UInt8](repeating: 1, count: 5_001))], piece: 500), limits.refusal),
             (
                 request([file(0, [1]), ("Content-Disposition: form-data; name=payload_json", [UInt8(ascii: "{")])]),
                 .notJSON

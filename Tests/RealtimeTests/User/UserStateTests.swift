@@ -118,7 +118,7 @@ struct UserStateTests {
         let event = try #require(world.outcomes[ada]?.events.first)
         #expect(event.kind == .userSettingsUpdate)
         #expect(try JSON.parse(event.body) == ["guild_folders": ["c": 3]])
-        #expect(throws: APIError.requestTooLarge) {
+        #expect(throws: APIError.tooLarge(limit: 64 * 1024)) {
             try world.perform(.updateSettings, by: ada, ["x": .string(String(repeating: "x", count: 64 * 1024))])
         }
         #expect(throws: APIError.self) { try world.perform(.updateSettings, by: ada, ["status": "away"]) }

@@ -9,7 +9,7 @@ struct PlanTests {
     /// Every query that runs per request or per session, and the lanes' own.
     private static let hot: [PreparedQuery] = [
         Messages.Queries.before, Messages.Queries.from, Messages.Queries.batch, Messages.Queries.sequences,
-        Messages.Queries.stored, ChannelEvents.Queries.after, Channels.Queries.batch,
+        Messages.Queries.sizes, Messages.Queries.stored, ChannelEvents.Queries.after, Channels.Queries.batch,
         Channels.Queries.place, Channels.Queries.find, Channels.Queries.tail, Channels.Queries.nonces,
         MessageReactions.Queries.counts, MessageReactions.Queries.users, MessageReactions.Queries.all,
         MessageReactions.Queries.standing,

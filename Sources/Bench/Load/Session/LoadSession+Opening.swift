@@ -169,6 +169,7 @@ extension LoadSession {
                 loop.violations.note(.unorderedLog, "\(words): \(place) after \(views[slot].head)")
             }
         }
+        if page["has_more"]?.boolValue == true { return false }
         return events.isEmpty || views[slot].head.seq >= (page["last_seq"]?.intValue ?? 0)
     }
 

@@ -62,6 +62,18 @@ extension APIError {
         APIError(status: 400, code: 50035, message: "Invalid Form Body", form: errors)
     }
 
+    /// 413/40005, with the field and its limit in bytes. An empty path means the whole body.
+    public static func tooLarge(_ path: [String] = [], limit: Int) -> APIError {
+        tooLarge(path, message: "Must be \(limit) bytes or fewer.")
+    }
+
+    /// 413/40005, with the field and a sentence that names its limits.
+    public static func tooLarge(_ path: [String] = [], message: String) -> APIError {
+        var error = requestTooLarge
+        error.form = FormErrors([.init(path: FormErrors.shortened(path), code: "MAX_SIZE_EXCEEDED", message: message)])
+        return error
+    }
+
     /// 429: try again after so many seconds.
     public static func rateLimited(retryAfter: Double, isGlobal: Bool = false) -> APIError {
         APIError(

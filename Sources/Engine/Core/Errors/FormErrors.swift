@@ -16,15 +16,31 @@ public struct FormErrors: Sendable, Equatable {
         }
     }
 
-    public var entries: [Entry]
+    /// The most complaints that are kept: a small body can hold a mistake in every few bytes.
+    public static let limit = 100
+
+    /// The first `limit` complaints.
+    public var entries: [Entry] {
+        didSet { if entries.count > Self.limit { entries.removeLast(entries.count - Self.limit) } }
+    }
 
     public init(_ entries: [Entry] = []) {
-        self.entries = entries
+        self.entries = Array(entries.prefix(Self.limit))
     }
 
     /// Whether nothing is wrong.
     public var isEmpty: Bool {
         entries.isEmpty
+    }
+
+    /// Whether further complaints are dropped, so that reading on is of no use.
+    public var isFull: Bool {
+        entries.count >= Self.limit
+    }
+
+    /// A path that the sender has chosen, cut to a size that is safe to send back.
+    static func shortened(_ path: [String]) -> [String] {
+        path.prefix(16).map { String(String.UnicodeScalarView($0.unicodeScalars.prefix(64))) }
     }
 
     /// Adds a complaint.

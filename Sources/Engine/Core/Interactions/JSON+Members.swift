@@ -1,9 +1,7 @@
 extension JSON {
-    /// The object with the members of `other` put over its own. Each of those costs a pass over the object.
+    /// The object with the members of `other` put over its own.
     public func overlaid(with other: JSON) -> JSON {
-        var object = objectValue ?? JSONObject()
-        for member in other.objectValue?.members ?? [] { object[member.key] = member.value }
-        return .object(object)
+        .object((objectValue ?? JSONObject()).merging(other.objectValue ?? JSONObject()))
     }
 
     /// The object with only these members.

@@ -14,9 +14,7 @@ public enum JSON: Sendable, Equatable {
     public static func parse(
         _ bytes: some Collection<UInt8>, limits: JSONLimits = .default
     ) throws(JSONError) -> JSON {
-        let result = bytes.withContiguousStorageIfAvailable { JSONParser.parse($0, limits: limits) }
-        if let result { return try result.get() }
-        return try Array(bytes).withUnsafeBufferPointer { JSONParser.parse($0, limits: limits) }.get()
+        try JSONParser.parse(bytes, limits: limits).mapError(\.error).get()
     }
 
     /// The compact UTF-8 form.
@@ -138,6 +136,9 @@ public enum JSONNumber: Sendable, Equatable {
 }
 
 /// The members of a JSON object, in the order in which they were sent, each key once.
+///
+/// Keys are equal if their bytes are (RFC 8259, 8.3). Comparing them as `String`s would normalise them, which is quadratic in a run of
+/// combining marks.
 public struct JSONObject: Sendable, Equatable {
     /// One key with its value.
     public struct Member: Sendable, Equatable {
@@ -162,11 +163,11 @@ public struct JSONObject: Sendable, Equatable {
     /// The value of a key; setting nil removes it. Searches in time linear in the number of members.
     public subscript(key: String) -> JSON? {
         get {
-            for member in members where member.key == key { return member.value }
+            for member in members where member.key.hasSameBytes(as: key) { return member.value }
             return nil
         }
         set {
-            let index = members.firstIndex { $0.key == key }
+            let index = members.firstIndex { $0.key.hasSameBytes(as: key) }
             switch (index, newValue) {
             case (let index?, let value?): members[index].value = value
             case (let index?, nil): members.remove(at: index)
@@ -186,51 +187,57 @@ public struct JSONObject: Sendable, Equatable {
         members.count
     }
 
+    /// The object with the members of `other` in place of its own of the same key. Linear in the size of both.
+    public func merging(_ other: JSONObject) -> JSONObject {
+        JSONObject(members + other.members)
+    }
+
+    private struct Key: Hashable {
+        let text: String
+
+        static func == (left: Key, right: Key) -> Bool { left.text.hasSameBytes(as: right.text) }
+
+        func hash(into hasher: inout Hasher) {
+            var text = text
+            // The bytes are only read, and only during the call.
+            text.withUTF8 { hasher.combine(bytes: UnsafeRawBufferPointer($0)) }
+        }
+    }
+
     private mutating func removeDuplicates() {
         guard mayHaveDuplicates else { return }
         // Hashing is seeded per process, so that no sender can choose keys that collide.
-        var places: [String: Int] = [:]
+        var places: [Key: Int] = [:]
         places.reserveCapacity(members.count)
         var kept: [Member] = []
         kept.reserveCapacity(members.count)
         for member in members {
-            if let place = places[member.key] {
+            let key = Key(text: member.key)
+            if let place = places[key] {
                 kept[place].value = member.value
             } else {
-                places[member.key] = kept.count
+                places[key] = kept.count
                 kept.append(member)
             }
         }
         members = kept
     }
 
-    /// A quick look, which clears most objects without a table. Keys beyond ASCII can be equal with different bytes.
+    /// A quick look, which clears most objects without a table.
     private var mayHaveDuplicates: Bool {
-        guard members.count <= 64 else { return true }
+        guard members.count <= 32 else { return true }
         var seen: UInt128 = 0
         for later in members.indices {
             var key = members[later].key
+            guard key.utf8.count <= 32 else { return true }
             // The bytes are only read, and only during the call.
-            let (sum, bits) = key.withUTF8 { $0.reduce((UInt8(0), UInt8(0))) { ($0.0 &* 31 &+ $1, $0.1 | $1) } }
+            let sum = key.withUTF8 { $0.reduce(UInt8(0)) { $0 &* 31 &+ $1 } }
             let mark: UInt128 = 1 &<< UInt128(sum)
-            if bits >= 0x80 || seen & mark != 0 && members[..<later].contains(where: { $0.key == key }) { return true }
+            if seen & mark != 0, members[..<later].contains(where: { $0.key.hasSameBytes(as: key) }) { return true }
             seen |= mark
         }
         return false
     }
-}
-
-/// Bounds of what the parser accepts; the size of a document is bounded by whoever reads it.
-public struct JSONLimits: Sendable {
-    /// How deep arrays and objects may be nested. The parser's stack grows with it.
-    public var depth: Int
-
-    public init(depth: Int = 64) {
-        self.depth = depth
-    }
-
-    /// 64 levels: deeper than any body of the protocol, shallow enough for the smallest stack.
-    public static let `default` = JSONLimits()
 }
 
 /// Why a document is not JSON, and at which byte.
@@ -246,6 +253,9 @@ public struct JSONError: Error, Sendable, Equatable {
         case controlCharacter
         case tooDeep
         case trailingBytes
+        case tooManyValues
+        case tooManyKeys
+        case tooLarge
     }
 
     public var reason: Reason

@@ -4,25 +4,40 @@
 /// that function, and every value it makes owns its memory. Each access is preceded by a comparison with `end`, which is
 /// the count of the buffer.
 struct JSONParser {
+    /// An error, with the keys and list positions that lead to the value in which it lies.
+    struct Failure: Error {
+        let error: JSONError
+        let path: [String]
+    }
+
     private let bytes: UnsafeBufferPointer<UInt8>
     private let end: Int
-    private let maximumDepth: Int
+    private let limits: JSONLimits
     private var position = 0
     private var depth = 0
+    private var values = 0
+    private var pictureBytes = 0
+    /// Filled while an error unwinds, so the innermost key comes first.
+    private var failedPath: [String] = []
 
-    static func parse(_ bytes: UnsafeBufferPointer<UInt8>, limits: JSONLimits) -> Result<JSON, JSONError> {
-        var parser = JSONParser(bytes: bytes, maximumDepth: limits.depth)
+    static func parse(_ bytes: some Collection<UInt8>, limits: JSONLimits) -> Result<JSON, Failure> {
+        bytes.withContiguousStorageIfAvailable { parse(buffer: $0, limits: limits) }
+            ?? Array(bytes).withUnsafeBufferPointer { parse(buffer: $0, limits: limits) }
+    }
+
+    private static func parse(buffer: UnsafeBufferPointer<UInt8>, limits: JSONLimits) -> Result<JSON, Failure> {
+        var parser = JSONParser(bytes: buffer, limits: limits)
         do throws(JSONError) {
             return .success(try parser.document())
         } catch {
-            return .failure(error)
+            return .failure(Failure(error: error, path: parser.failedPath.reversed()))
         }
     }
 
-    private init(bytes: UnsafeBufferPointer<UInt8>, maximumDepth: Int) {
+    private init(bytes: UnsafeBufferPointer<UInt8>, limits: JSONLimits) {
         self.bytes = bytes
         end = bytes.count
-        self.maximumDepth = maximumDepth
+        self.limits = limits
     }
 
     private mutating func document() throws(JSONError) -> JSON {
@@ -30,7 +45,13 @@ struct JSONParser {
         let value = try value()
         skipWhiteSpace()
         guard position == end else { throw error(.trailingBytes) }
+        try checkSize()
         return value
+    }
+
+    @inline(__always)
+    private func checkSize() throws(JSONError) {
+        guard position - pictureBytes <= limits.bytes else { throw error(.tooLarge) }
     }
 
     private func error(_ reason: JSONError.Reason) -> JSONError {
@@ -49,6 +70,8 @@ struct JSONParser {
 
     private mutating func value() throws(JSONError) -> JSON {
         guard position < end else { throw error(.endOfInput) }
+        guard values < limits.values else { throw error(.tooManyValues) }
+        values += 1
         switch bytes[position] {
         case UInt8(ascii: "\""):
             return .string(try string())
@@ -82,7 +105,7 @@ struct JSONParser {
     }
 
     private mutating func descend() throws(JSONError) {
-        guard depth < maximumDepth else { throw error(.tooDeep) }
+        guard depth < limits.depth else { throw error(.tooDeep) }
         depth += 1
         position += 1
         skipWhiteSpace()
@@ -99,14 +122,32 @@ struct JSONParser {
         while true {
             guard position < end else { throw error(.endOfInput) }
             guard bytes[position] == UInt8(ascii: "\"") else { throw error(.unexpectedByte) }
+            guard members.count < limits.keys else { throw error(.tooManyKeys) }
             let key = try string()
             skipWhiteSpace()
             guard position < end else { throw error(.endOfInput) }
             guard bytes[position] == UInt8(ascii: ":") else { throw error(.unexpectedByte) }
             position += 1
             skipWhiteSpace()
-            members.append(JSONObject.Member(key: key, value: try value()))
+            members.append(JSONObject.Member(key: key, value: try value(of: key)))
             if try closes(with: UInt8(ascii: "}")) { return JSONObject(members) }
+        }
+    }
+
+    private mutating func value(of key: String) throws(JSONError) -> JSON {
+        let start = position
+        do throws(JSONError) {
+            let value = try value()
+            if depth == 1, !limits.pictureKeys.isEmpty, case .string(let text) = value,
+                limits.isPicture(text, under: key)
+            {
+                pictureBytes += position - start
+            }
+            try checkSize()
+            return value
+        } catch {
+            failedPath.append(key)
+            throw error
         }
     }
 
@@ -119,7 +160,12 @@ struct JSONParser {
             return elements
         }
         while true {
-            elements.append(try value())
+            do throws(JSONError) {
+                elements.append(try value())
+            } catch {
+                failedPath.append(String(elements.count))
+                throw error
+            }
             if try closes(with: UInt8(ascii: "]")) { return elements }
         }
     }
@@ -204,7 +250,7 @@ extension JSONParser {
         case UInt8(ascii: "n"): buffer.append(0x0A)
         case UInt8(ascii: "r"): buffer.append(0x0D)
         case UInt8(ascii: "t"): buffer.append(0x09)
-        case UInt8(ascii: "u"): buffer.append(contentsOf: UTF8.encode(try unicodeEscape()).map { Array($0) } ?? [])
+        case UInt8(ascii: "u"): buffer.append(contentsOf: try unicodeEscape().utf8)
         default:
             position -= 1
             throw error(.invalidEscape)

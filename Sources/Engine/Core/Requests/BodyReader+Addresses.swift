@@ -6,9 +6,10 @@ extension BodyReader {
     ) -> BodyField<String> {
         let field = string(key, length: 0...length)
         guard let address = field.value?.withoutSpaceAround else { return field }
-        let parts = address.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
-        let scheme = parts.count == 2 ? parts[0].lowercased() : ""
-        guard schemes.contains(scheme) else {
+        // By scalars, because comparing a `Character` normalises it.
+        let parts = address.unicodeScalars.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
+        let scheme = parts.count == 2 ? String(parts[0]).lowercased() : ""
+        guard schemes.contains(where: scheme.hasSameBytes) else {
             let choices = schemes.map { "'\($0)'" }.joined(separator: ", ")
             refuse(
                 key, code: "URL_TYPE_INVALID_SCHEME",
@@ -16,11 +17,11 @@ extension BodyReader {
             return .absent
         }
         let rest = parts[1]
-        let host = rest.dropFirst(2).prefix { !"/?#".contains($0) }
+        let host = rest.dropFirst(2).prefix { $0 != "/" && $0 != "?" && $0 != "#" }
         // The name of a file stands in the place of the host, and may have spaces.
-        let isPlainHost = scheme == "attachment" || !host.contains(where: \.isWhitespace)
-        guard rest.hasPrefix("//"), !host.isEmpty, isPlainHost,
-            !address.unicodeScalars.contains(where: { $0.value < 0x20 })
+        let isPlainHost = scheme == "attachment" || !host.contains(where: \.properties.isWhitespace)
+        guard rest.starts(with: "//".unicodeScalars), !host.isEmpty, isPlainHost,
+            !address.utf8.contains(where: { $0 < 0x20 })
         else {
             refuse(key, code: "URL_TYPE_INVALID_URL", message: "Not a well formed URL.")
             return .absent

@@ -253,13 +253,17 @@ public struct BodyReader: Sendable {
         return field.map { self.read($0, at: [key], read) }
     }
 
-    /// A list of so many objects, each read by a reader of its own.
+    /// A list of so many objects, each read by a reader of its own. Reading stops when `errors` is full.
     public mutating func parts<Value>(
         _ key: String, count: ClosedRange<Int>, _ read: (inout BodyReader) -> Value
     ) -> BodyField<[Value]> {
         let field = list(key, count: count)
         return field.map { elements in
-            elements.enumerated().map { self.read($1, at: [key, String($0)], read) }
+            var values: [Value] = []
+            for (index, element) in elements.enumerated() where !errors.isFull {
+                values.append(self.read(element, at: [key, String(index)], read))
+            }
+            return values
         }
     }
 

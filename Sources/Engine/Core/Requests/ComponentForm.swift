@@ -48,6 +48,8 @@ struct ComponentForm {
 
     mutating func read(_ kinds: [ComponentKind], _ reader: inout BodyReader) -> JSON {
         count += 1
+        // `list` refuses so many. A modal is bounded by its shape.
+        guard isModal || count <= MessageLimits.components else { return .null }
         let type = reader.require("type", reader.choice("type", of: kinds.map(\.rawValue)))
         guard let kind = type.flatMap(ComponentKind.init(rawValue:)) else { return .null }
         var component = JSONObject()
@@ -109,7 +111,9 @@ struct ComponentForm {
     private mutating func row(_ reader: inout BodyReader) -> JSON? {
         let children = children(1...5, [.button] + ComponentKind.menus, &reader)
         let list = children?.arrayValue ?? []
-        if list.count > 1, list.contains(where: { $0["type"]?.intValue != ComponentKind.button.rawValue }) {
+        if count <= MessageLimits.components, list.count > 1,
+            list.contains(where: { $0["type"]?.intValue != ComponentKind.button.rawValue })
+        {
             reader.refuse(
                 "components", code: "COMPONENT_LAYOUT_WIDTH_EXCEEDED",
                 message: "The specified component exceeds the maximum width")

@@ -43,8 +43,9 @@ public enum FileAddress {
 
     private static func file(at address: String, among files: [Attachment]) -> Attachment? {
         let name = String(address.dropFirst(named.count))
-        let names = [name, PercentEncoding.decode(name) ?? name].map(FileName.clean)
-        return files.first { names.contains($0.filename) }
+        let decoded = name.utf8.contains(UInt8(ascii: "%")) ? PercentEncoding.decode(name) : nil
+        let names = [name, decoded].compactMap(\.self).map(FileName.clean)
+        return files.first { names.contains(where: $0.filename.hasSameBytes) }
     }
 
     /// Those of the files that stored JSON shows.

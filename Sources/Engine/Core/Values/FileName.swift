@@ -9,7 +9,7 @@ public enum FileName {
         let segment =
             name.unicodeScalars.split(whereSeparator: { $0 == "/" || $0 == "\\" }).last ?? Substring().unicodeScalars
         let cleaned = String(segment.filter { !isUnsafe($0) }).withoutSpaceAround
-        if cleaned.isInvisible || cleaned.allSatisfy({ $0 == "." }) { return "file" }
+        if cleaned.isInvisible || cleaned.utf8.allSatisfy({ $0 == UInt8(ascii: ".") }) { return "file" }
         let scalars = cleaned.unicodeScalars
         guard scalars.count > limit else { return cleaned }
         let kept = `extension`(of: cleaned).map { "." + $0 } ?? ""
@@ -18,15 +18,18 @@ public enum FileName {
 
     /// Returns the text after the last dot, with its case kept; nil if there is none or it is empty or longer than 16 bytes.
     public static func `extension`(of name: String) -> String? {
-        guard let dot = name.lastIndex(of: "."), dot != name.startIndex else { return nil }
-        let rest = name[name.index(after: dot)...]
-        return (1...16).contains(rest.utf8.count) ? String(rest) : nil
+        // By scalars: going backwards by `Character` is quadratic in a row of flags.
+        let scalars = name.unicodeScalars
+        guard let dot = scalars.lastIndex(of: "."), dot != scalars.startIndex else { return nil }
+        let rest = String(scalars[scalars.index(after: dot)...])
+        return (1...16).contains(rest.utf8.count) ? rest : nil
     }
 
     /// Whether a scalar could break a line or a header, or turn the reading direction, so that `gpj.exe` reads `exe.jpg`. The
     /// other format characters belong to the letters and pictures around them.
     private static func isUnsafe(_ scalar: Unicode.Scalar) -> Bool {
-        switch scalar.properties.generalCategory {
+        if scalar.isASCII { return scalar.value < 0x20 || scalar.value == 0x7F }
+        return switch scalar.properties.generalCategory {
         case .control, .surrogate, .lineSeparator, .paragraphSeparator: true
         default: scalar.properties.isBidiControl
         }

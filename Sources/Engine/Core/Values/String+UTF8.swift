@@ -8,4 +8,13 @@ extension String {
             self.init(validating: bytes, as: UTF8.self)
         }
     }
+
+    /// Whether both have the same UTF-8. Unlike `==` it never normalises, so it takes linear time for any text.
+    public func hasSameBytes(as other: String) -> Bool {
+        guard utf8.count == other.utf8.count else { return false }
+        return isKnownASCII && other.isKnownASCII ? self == other : utf8.elementsEqual(other.utf8)
+    }
+
+    /// Takes constant time. True for all ASCII that was decoded from bytes.
+    var isKnownASCII: Bool { utf8Span.isKnownASCII }
 }

@@ -18,7 +18,9 @@ struct EmbedFitter {
         guard let text, limit > 0 else { return nil }
         let kept = Array(text.withoutSpaceAround.unicodeScalars.lazy.filter { $0 != "\0" }.prefix(limit + 1))
         guard !kept.isEmpty else { return nil }
+        // Joining pieces and dropping NUL can make a character longer than any in the request.
         return String(String.UnicodeScalarView(kept.count > limit ? kept.prefix(limit - 1) + ["…"] : kept))
+            .cuttingCharacters()
     }
 
     /// The address, if an embed may have it.
@@ -36,9 +38,13 @@ struct EmbedFitter {
 
     /// Text that Markdown shows as it is.
     static func escaped(_ text: String) -> String {
-        text.reduce(into: "") { escaped, character in
-            if "\\*_~`|[]<>".contains(character) { escaped.append("\\") }
-            escaped.append(character)
+        var escaped: [UInt8] = []
+        for byte in text.utf8 {
+            if markup.contains(byte) { escaped.append(UInt8(ascii: "\\")) }
+            escaped.append(byte)
         }
+        return String(decoding: escaped, as: UTF8.self)
     }
+
+    private static let markup = Array("\\*_~`|[]<>".utf8)
 }

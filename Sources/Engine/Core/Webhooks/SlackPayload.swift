@@ -1,9 +1,12 @@
 /// Translates the body of a Slack incoming webhook into that of ours.
 public enum SlackPayload {
+    /// Unicode scalar values of a text, as on Slack. The message's own is refused beyond it, and the others are cut.
+    private static let textLimit = 40_000
+
     /// - Parameter contentLimit: the most characters of a message's text.
     public static func message(_ payload: JSON, contentLimit: Int) throws(APIError) -> JSON {
         var reader = BodyReader(payload)
-        let text = reader.string("text", length: 0...40_000).value
+        let text = reader.string("text", length: 0...textLimit).value
         let attachments = reader.list("attachments", count: 0...100).value ?? []
         let blocks = reader.list("blocks", count: 0...50).value ?? []
         try reader.finish()
@@ -63,12 +66,12 @@ public enum SlackPayload {
     /// The words of header, section and context blocks. Other blocks are left out.
     private static func text(ofBlocks blocks: [JSON]) -> String? {
         lines(
-            blocks.map { block in
+            blocks.prefix(50).map { block in
                 let own = text(block["text"]?["text"])
                 let parts = (block["fields"] ?? block["elements"])?.arrayValue ?? []
                 return switch block["type"]?.stringValue {
                 case "header": own.map { "**\($0)**" }
-                case "section", "context": lines([own] + parts.map { text($0["text"]) })
+                case "section", "context": lines([own] + parts.prefix(50).map { text($0["text"]) })
                 default: nil
                 }
             })
@@ -86,7 +89,8 @@ public enum SlackPayload {
 
     /// Rewrites Slack's `<address|label>` and `<!here>`, and its three entities.
     private static func markdown(_ text: String) -> String {
-        let pieces = text.split(separator: "<", omittingEmptySubsequences: false)
+        let pieces = Substring(text.unicodeScalars.prefix(textLimit)).split(
+            separator: "<", omittingEmptySubsequences: false)
         var result = String(pieces[0])
         for piece in pieces.dropFirst() {
             if let end = piece.firstIndex(of: ">"), let rewritten = bracketed(piece[..<end]) {
@@ -95,8 +99,23 @@ public enum SlackPayload {
                 result += "<" + piece
             }
         }
-        return result.replacing("&lt;", with: "<").replacing("&gt;", with: ">").replacing("&amp;", with: "&")
+        return unescaped(result)
     }
+
+    /// By bytes, because joined labels can form a character of any length.
+    private static func unescaped(_ text: String) -> String {
+        var bytes: [UInt8] = []
+        var rest = Array(text.utf8)[...]
+        while let index = rest.firstIndex(of: UInt8(ascii: "&")) {
+            bytes += rest[..<index]
+            let (entity, sign) = entities.first { rest[index...].starts(with: $0.0.utf8) } ?? ("&", "&")
+            bytes += sign.utf8
+            rest = rest[(index + entity.utf8.count)...]
+        }
+        return String(decoding: bytes + rest, as: UTF8.self)
+    }
+
+    private static let entities = [("&lt;", "<"), ("&gt;", ">"), ("&amp;", "&")]
 
     private static func bracketed(_ inside: Substring) -> String? {
         let parts = inside.split(separator: "|", maxSplits: 1).map(String.init)

@@ -17,8 +17,13 @@ extension ChannelActor {
                 in: channelID, guildID: state.guildID, before: before, limit: legacy ? Self.maximumPins : limit + 1)
         } catch { throw APIError.notCommitted }
         let shown = legacy ? listed[...] : listed.prefix(limit)
-        let bodies = try await services.renderer.render(shown.map(\.message), for: command.caller.userID)
-        return .ok { writer in
+        let messages = shown.map(\.message)
+        let isWhole = command.body == CommandReply.acceptsIDs ? try await services.renderer.fits(messages) : true
+        let bodies =
+            isWhole
+            ? try await services.renderer.render(messages, for: command.caller.userID)
+            : messages.map { JSON($0.id).encoded() }
+        let reply = CommandReply.ok { writer in
             if !legacy {
                 writer.beginObject()
                 writer.key("items")
@@ -40,6 +45,7 @@ extension ChannelActor {
                 writer.endObject()
             }
         }
+        return isWhole ? reply : CommandReply(status: CommandReply.idsStatus, body: reply.body)
     }
 
     func setPinned(_ pinned: Bool, _ id: MessageID, _ command: ChannelCommand) async throws -> CommandReply {

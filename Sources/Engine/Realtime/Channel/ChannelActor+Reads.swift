@@ -32,14 +32,20 @@ extension ChannelActor {
     ) async throws -> CommandReply {
         try requireHistory(of: command.caller)
         await settle()
-        let messages: [Message]
+        let acceptsIDs = command.body == CommandReply.acceptsIDs
+        let listing: Messages.Listing
         if case .newest = page, let newest = state.tail.newest(limit) {
-            messages = newest
+            listing = Messages.Listing(ids: newest.map(\.id), messages: newest)
         } else {
             do {
-                messages = try await services.messages.history(
-                    Messages.Page(page), in: channelID, guildID: state.guildID, limit: limit)
+                listing = try await services.messages.listing(
+                    Messages.Page(page), in: channelID, guildID: state.guildID, limit: limit,
+                    bytes: acceptsIDs ? Messages.pageBytes : .max)
             } catch { throw APIError.notCommitted }
+        }
+        guard let messages = listing.messages, acceptsIDs ? try await services.renderer.fits(messages) : true else {
+            return CommandReply(
+                status: CommandReply.idsStatus, body: JSON.array(listing.ids.map { JSON($0) }).encoded())
         }
         try checkMayStillRead(command.caller, storedUpTo: messages.lazy.map(\.epoch).max() ?? 0)
         let plain = Set(messages.map(\.id).filter { state.tail[$0] != nil && !state.tail.hasReactions($0) })
@@ -80,17 +86,21 @@ extension ChannelActor {
         try requireHistory(of: command.caller)
         let settled = state.lastSequence
         await settle()
-        let page =
+        let read =
             if let epoch, let held = state.page(after: after, seenIn: epoch, limit: limit), await isStillOwner() {
                 held
             } else {
-                try await self.page(after: after, epoch: epoch, limit: limit)
+                try await self.page(after: after, epoch: epoch, limit: limit, bytes: Messages.pageBytes)
             }
+        let page = try await services.renderer.fitting(read, of: channelID)
+        var isFull = page.isCut || page.events.count >= limit
         var bodies = try await render(page)
         var last = page.events.last
         // A client goes on from the last event that it was given, so a page of nothing but voids would hold it for ever.
         while bodies.isEmpty, let void = last {
-            let next = try await self.page(after: void.seq, epoch: nil, limit: limit)
+            let next = try await services.renderer.fitting(
+                self.page(after: void.seq, epoch: nil, limit: limit, bytes: Messages.pageBytes), of: channelID)
+            isFull = next.isCut || next.events.count >= limit
             bodies = try await render(next)
             last = next.events.last
         }
@@ -111,6 +121,7 @@ extension ChannelActor {
             writer.field("last_seq", lastSequence)
             writer.field("epoch", currentEpoch)
             writer.field("truncated", page.isTruncated)
+            writer.field("has_more", isFull && (last?.seq ?? 0) < lastSequence)
             if let point = page.rolledBackTo { writer.field("rolled_back_to", point) }
             writer.endObject()
         }
@@ -120,11 +131,11 @@ extension ChannelActor {
     private func isStillOwner() async -> Bool { (try? await services.leaseEpochs.value(of: slot)) == state.epoch }
 
     func page(
-        after: SequenceNumber, epoch: Epoch?, limit: Int
+        after: SequenceNumber, epoch: Epoch?, limit: Int, bytes: Int = .max
     ) async throws(APIError) -> ChannelEventPage {
         do {
             return try await services.channelEvents.after(
-                after, epoch: epoch, in: channelID, guildID: state.guildID, limit: limit)
+                after, epoch: epoch, in: channelID, guildID: state.guildID, limit: limit, bytes: bytes)
         } catch { throw APIError.notCommitted }
     }
 

@@ -185,6 +185,8 @@ extension GuildState {
     func search(_ query: String, limit: Int) -> [UserID] {
         guard limit > 0 else { return [] }
         if query.isEmpty { return Array(memberIDs.prefix(limit)) }
+        // No name is so long, even with its accents decomposed, and the query is compared with every one.
+        guard query.unicodeScalars.count <= 2 * GuildLimits.nick.upperBound else { return [] }
         let wanted = query.lowercased()
         var found: [UserID] = []
         for id in memberIDs {

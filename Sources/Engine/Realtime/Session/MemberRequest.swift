@@ -41,8 +41,10 @@ struct MemberRequest: Sendable, Equatable {
         case nil, .null?: userIDs = []
         case .array(let values)?:
             guard values.count <= Self.maximumUserIDs else { return nil }
-            userIDs = values.compactMap(\.snowflakeValue)
-            guard userIDs.count == values.count else { return nil }
+            let ids = values.compactMap(\.snowflakeValue)
+            guard ids.count == values.count else { return nil }
+            var seen: Set<UserID> = []
+            userIDs = ids.filter { seen.insert($0).inserted }
         case let value?:
             guard let id = value.snowflakeValue else { return nil }
             userIDs = [id]

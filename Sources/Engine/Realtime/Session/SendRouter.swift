@@ -15,6 +15,12 @@ final class SendRouter {
             session.transport?.acknowledge(SendAcknowledgement.refused(full, nonce: nonce, channelID: channel))
             return
         }
+        do throws(APIError) {
+            try body.checkCharacters()
+        } catch {
+            let refusal = SendAcknowledgement.refused(error, nonce: nonce, channelID: channel)
+            return answered(refusal, ticket: ticket, channel: channel, session: session.key)
+        }
         if session.unroutedSends[channel] != nil {
             session.unroutedSends[channel]?.append((ticket, body))
         } else if let location = location(of: channel, for: session) {

@@ -20,7 +20,7 @@ package struct UserSettings: Sendable, Equatable {
 
     /// Returns the settings as clients see them: the keys that they look for are there, set or not (protocol 9.5).
     func shown(locale: String) -> JSON {
-        var shown = JSONObject([
+        let defaults = JSONObject([
             .init(key: "theme", value: "dark"), .init(key: "locale", value: .string(locale)),
             .init(key: "status", value: "online"), .init(key: "custom_status", value: nil),
             .init(key: "guild_folders", value: []), .init(key: "message_display_compact", value: false),
@@ -28,8 +28,7 @@ package struct UserSettings: Sendable, Equatable {
             .init(key: "restricted_guilds", value: []), .init(key: "friend_source_flags", value: ["all": true]),
             .init(key: "read_receipts", value: true),
         ])
-        for member in object.members where !member.value.isNull { shown[member.key] = member.value }
-        return .object(shown)
+        return .object(defaults.merging(JSONObject(object.members.filter { !$0.value.isNull })))
     }
 
     /// Whether the person lets others of a DM know how far they have read, and is let know (protocol 10.3).
@@ -107,9 +106,8 @@ package struct UserSettings: Sendable, Equatable {
     /// The settings with the members of `patch` in place of theirs, each as a whole: one level deep.
     func merging(_ patch: JSONObject) throws(APIError) -> UserSettings {
         try Self.check(patch)
-        var merged = object
-        for member in patch.members { merged[member.key] = member.value }
-        guard JSON.object(merged).encoded().count <= Self.byteLimit else { throw .requestTooLarge }
+        let merged = object.merging(patch)
+        guard JSON.object(merged).encoded().count <= Self.byteLimit else { throw .tooLarge(limit: Self.byteLimit) }
         return UserSettings(merged)
     }
 

@@ -25,6 +25,9 @@ final class ResultStorage: @unchecked Sendable {
 
     deinit { PQclear(result) }
 
+    /// The memory that libpq holds for the result.
+    var byteCount: Int { Int(PQresultMemorySize(result)) }
+
     /// The type of column `column`; nil when it is none that we know.
     func type(ofColumn column: Int) -> SQLType? { SQLType(rawValue: columnTypes[column]) }
 

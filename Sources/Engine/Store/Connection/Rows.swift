@@ -12,6 +12,15 @@ public struct Rows: Sendable, RandomAccessCollection {
         precondition(indices.contains(position), "row \(position) of \(count)")
         return Row(storage: storage, index: position)
     }
+
+    /// Runs `decode`, on another thread if the result is large: callers are on an event loop, and 100 messages can have 70 MB of JSON.
+    func decoded<Value: Sendable>(
+        _ decode: @escaping @Sendable (Rows) throws(StoreError) -> Value
+    ) async throws(StoreError) -> Value {
+        guard storage.byteCount > 256 << 10 else { return try decode(self) }
+        let task = Task.detached { Result { () throws(StoreError) in try decode(self) } }
+        return try await task.value.get()
+    }
 }
 
 /// A column by its name (`row.int("id")`) or, faster in long results, by its position from 0 (`row.int(0)`).

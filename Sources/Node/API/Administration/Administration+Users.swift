@@ -79,7 +79,7 @@ extension Administration {
 
     /// The user's actor checks and announces the change, as if they had made it.
     private func editProfile(of user: User, _ call: Call) async throws -> JSON {
-        let body = try await call.json(limit: ImageStore.bodyLimit)
+        let body = try await call.json(pictures: ["avatar", "banner"])
         try BodyReader(body).finish()
         let fields =
             ["username", "avatar", "banner"] + (user.isBot ? [] : ["global_name", "bio", "pronouns", "email"])

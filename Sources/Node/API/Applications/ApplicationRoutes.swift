@@ -105,7 +105,7 @@ public struct ApplicationRoutes: Sendable {
         }
         routes.add(.patch, path, access: .person) { call in
             let body = try await services.images.replaceImages(
-                in: call.json(limit: ImageStore.bodyLimit), keys: ["avatar"])
+                in: call.json(pictures: ["avatar"]), keys: ["avatar"])
             let bot = try await applications.updateBot(
                 call.id("application"), for: call.caller.userID, BotForm.kept(of: body))
             return Answer.writing { bot.write(to: &$0) }
@@ -114,7 +114,7 @@ public struct ApplicationRoutes: Sendable {
 
     private func form(_ call: Call) async throws -> ApplicationForm {
         let body = try await services.images.replaceImages(
-            in: call.json(limit: ImageStore.bodyLimit), keys: ["icon"])
+            in: call.json(pictures: ["icon"]), keys: ["icon"])
         return try ApplicationForm(body)
     }
 

@@ -4,6 +4,8 @@ public enum MultipartError: Error, Sendable, Hashable {
     case tooLarge
     /// More parts or files than allowed.
     case tooManyParts
+    /// A part's header is beyond `CharacterLimits`, as the sentence says.
+    case tooManyMarks(String)
     /// The bytes are no multipart/form-data.
     case malformed
     /// The body ended before its closing delimiter.

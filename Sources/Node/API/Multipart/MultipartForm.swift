@@ -41,7 +41,9 @@ public struct MultipartForm: Sendable {
             try parser.finish()
         } catch let error as MultipartError {
             switch error {
-            case .tooLarge: throw APIError.requestTooLarge
+            case .tooLarge: throw limits.refusal
+            case .tooManyMarks(let complaint):
+                throw APIError.form(["Content-Disposition"], code: "MAX_COMBINING_MARKS_EXCEEDED", message: complaint)
             case .tooManyParts:
                 throw APIError.form(
                     ["attachments"], code: "BASE_TYPE_MAX_LENGTH",
@@ -49,7 +51,7 @@ public struct MultipartForm: Sendable {
             case .malformed, .truncated: throw malformed
             }
         }
-        return assembly.form
+        return try assembly.form()
     }
 
     fileprivate init(payload: JSON?, files: [File]) {
@@ -80,14 +82,15 @@ private struct MultipartAssembly: ~Copyable {
         self.fieldRoom = fieldRoom
     }
 
-    var form: MultipartForm {
+    func form() throws(APIError) -> MultipartForm {
         var files = files
         var next = 0
         for (part, content) in unnumbered {
             while files[next] != nil { next += 1 }
             files[next] = MultipartForm.File(part, index: next, content)
         }
-        return MultipartForm(payload: fields.completing(payload), files: files.values.sorted { $0.index < $1.index })
+        return MultipartForm(
+            payload: try fields.completing(payload), files: files.values.sorted { $0.index < $1.index })
     }
 
     mutating func take(_ event: MultipartParser.Event) async throws {
@@ -117,16 +120,12 @@ private struct MultipartAssembly: ~Copyable {
         if let upload = upload.take() {
             try keep(part, try await upload.finish())
         } else if part.name == "payload_json" {
-            do throws(JSONError) {
-                payload = try JSON.parse(Array(buffer: field))
-            } catch {
-                throw APIError.notJSON
-            }
+            payload = try JSON.parse(input: field.readableBytesView, limits: .request)
         } else if FormFields.isField(part.name) {
             guard let text = String(validating: field.readableBytesView, as: UTF8.self) else {
                 throw APIError.form([part.name], code: "STRING_TYPE_CONVERT", message: "The text is not UTF-8.")
             }
-            fields.add(part.name, text)
+            try fields.add(part.name, text)
         }
     }
 

@@ -1,3 +1,5 @@
+import FluxCore
+
 /// The most that one multipart request may hold. Whatever a client sends, a parser keeps no more than this.
 public struct MultipartLimits: Sendable {
     /// Parts of any kind.
@@ -24,5 +26,13 @@ public struct MultipartLimits: Sendable {
         self.fieldBytes = fieldBytes
         self.fileBytes = fileBytes
         self.totalBytes = totalBytes ?? files * fileBytes + fieldBytes + parts * (headerBytes + 256)
+    }
+
+    /// The 413/40005 of a form beyond one of the sizes.
+    public var refusal: APIError {
+        .tooLarge(
+            message:
+                "A file must be \(fileBytes) bytes or fewer, the fields \(fieldBytes), and a part's header \(headerBytes)."
+        )
     }
 }

@@ -1,3 +1,4 @@
+import FluxCore
 import NIOCore
 
 /// Takes a multipart/form-data body apart as it arrives (RFC 7578, RFC 2046 5.1). A pure state machine: bytes in, events
@@ -159,6 +160,10 @@ public struct MultipartParser: Sendable {
             {
                 let length = carriage - view.startIndex
                 guard length <= limits.headerBytes else { throw fail(.tooLarge) }
+                var characters = CharacterLimits()
+                if let complaint = characters.complaint(about: String(decoding: view[..<carriage], as: UTF8.self)) {
+                    throw fail(.tooManyMarks(complaint))
+                }
                 guard let part = MultipartPart(headerBlock: view[..<carriage]) else { throw fail(.malformed) }
                 if part.isFile { files += 1 }
                 if files > limits.files { throw fail(.tooManyParts) }

@@ -28,7 +28,7 @@ extension Schema {
         "EventPage",
         [
             "events": .list(["t": .text, "d": .object]), "last_seq": .integer, "epoch": .integer, "truncated": .bool,
-            "rolled_back_to?": .integer,
+            "has_more": .bool, "rolled_back_to?": .integer,
         ])
 }
 

@@ -3,6 +3,9 @@ import FluxRealtime
 
 /// The event logs of channels (protocol 10.5).
 struct ChannelEventRoutes {
+    /// Bytes of pages in one response. Channels beyond it answer without events, and with `has_more`.
+    private static let responseBytes = 8 << 20
+
     let services: Services
 
     func register(in routes: RouteTable) {
@@ -32,10 +35,13 @@ struct ChannelEventRoutes {
     /// events, so that the client can tell it from one without news.
     private func many(_ call: Call) async throws -> Answer {
         let wishes = try Self.wishes(in: await call.json())
+        let budget = ByteBudget(Self.responseBytes)
         let answers = try await boundedMap(wishes, width: 16) { wish -> (ChannelID, Result<[UInt8], APIError>) in
             do {
-                let operation = ChannelOperation.events(after: wish.after, limit: 500, epoch: wish.epoch)
-                return (wish.channel, .success(try await services.channelReply(operation, on: wish.channel, call).body))
+                let operation = ChannelOperation.events(
+                    after: wish.after, limit: budget.isSpent ? 1 : 500, epoch: wish.epoch)
+                let page = try await services.channelReply(operation, on: wish.channel, call).body
+                return (wish.channel, .success(budget.take(page.count) ? page : try Self.withoutEvents(page)))
             } catch let error as APIError where error.status == 403 || error.status == 404 {
                 return (wish.channel, .failure(error))
             }
@@ -61,11 +67,18 @@ struct ChannelEventRoutes {
         }
     }
 
+    private static func withoutEvents(_ page: [UInt8]) throws -> [UInt8] {
+        let json = try JSON.parse(page)
+        return json.elements("events").isEmpty ? page : json.overlaid(with: ["events": [], "has_more": true]).encoded()
+    }
+
+    /// Of several for one channel, the first counts.
     private static func wishes(in body: JSON) throws(APIError) -> [Wish] {
         guard let list = body["channels"]?.arrayValue, (1...100).contains(list.count) else {
             throw .form(["channels"], code: "BASE_TYPE_BAD_LENGTH", message: "Must be between 1 and 100 in length.")
         }
         var wishes: [Wish] = []
+        var seen: Set<ChannelID> = []
         for (index, entry) in list.enumerated() {
             let path = ["channels", String(index)]
             guard let channel = entry["id"]?.snowflakeValue else {
@@ -74,6 +87,7 @@ struct ChannelEventRoutes {
             guard let after = entry["after_seq"]?.intValue, after >= 0 else {
                 throw .form(path + ["after_seq"], code: "NUMBER_TYPE_MIN", message: "Must be at least 0.")
             }
+            guard seen.insert(channel).inserted else { continue }
             wishes.append(
                 Wish(
                     channel: channel, after: SequenceNumber(after), epoch: entry["epoch"]?.intValue.map { Epoch($0) }))

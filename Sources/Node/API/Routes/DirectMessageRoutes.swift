@@ -28,7 +28,7 @@ struct DirectMessageRoutes {
 extension Services {
     /// `PATCH /channels/{channel}` outside of guilds.
     func editGroup(_ channel: ChannelID, _ call: Call) async throws -> Answer {
-        let body = try await images.replaceImages(in: call.json(limit: ImageStore.bodyLimit), keys: ["icon"])
+        let body = try await images.replaceImages(in: call.json(pictures: ["icon"]), keys: ["icon"])
         return try await perform(.changeGroup(.edit), on: channel, call, body: body)
     }
 }

@@ -31,7 +31,7 @@ struct EmojiRoutes {
         let guild = try call.id("guild")
         // Who is no member leaves no file here.
         _ = try await services.guildReply(.listEmojis, on: guild, call)
-        var body = try await call.json(limit: ImageStore.bodyLimit).objectValue ?? JSONObject()
+        var body = try await call.json(pictures: ["image"]).objectValue ?? JSONObject()
         let id = try services.owners.mintID()
         let isAnimated = try await services.images.keepEmoji(body["image"], as: id)
         body["image"] = nil

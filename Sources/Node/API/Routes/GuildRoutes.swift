@@ -12,7 +12,7 @@ struct GuildRoutes {
         VoiceRoutes(services: services).register(in: routes)
         routes.add(.post, "/guilds", access: .user, limit: .guildCreate) { call in
             let body = try await services.images.replaceImages(
-                in: call.json(limit: ImageStore.bodyLimit), keys: ["icon"])
+                in: call.json(pictures: ["icon"]), keys: ["icon"])
             return try await services.perform(.create, on: services.owners.mintID(), call, body: body)
         }
         routes.add(.get, "/guilds/{guild}", access: .user) { call in
@@ -21,7 +21,7 @@ struct GuildRoutes {
         }
         routes.add(.patch, "/guilds/{guild}", access: .user, limit: .guildChange) { call in
             let body = try await services.images.replaceImages(
-                in: call.json(limit: ImageStore.bodyLimit), keys: ["icon", "banner", "splash"])
+                in: call.json(pictures: ["icon", "banner", "splash"]), keys: ["icon", "banner", "splash"])
             return try await services.perform(.update, on: call.id("guild"), call, body: body)
         }
         routes.add(.delete, "/guilds/{guild}", access: .user, limit: .guildChange) { call in

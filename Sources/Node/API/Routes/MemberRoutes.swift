@@ -23,7 +23,7 @@ struct MemberRoutes {
         }
         routes.add(.patch, path + "/{user}", access: .user, limit: .guildChange) { call in
             let body = try await services.images.replaceImages(
-                in: call.json(limit: ImageStore.bodyLimit), keys: ["avatar", "banner"])
+                in: call.json(pictures: ["avatar", "banner"]), keys: ["avatar", "banner"])
             let operation: GuildOperation =
                 try call.text("user") == "@me" ? .updateOwnMember : .updateMember(call.userID())
             return try await services.perform(operation, on: call.id("guild"), call, body: body)

@@ -6,6 +6,9 @@ struct MentionRoutes {
     /// Pages that are looked through for messages that the caller may see.
     private static let pages = 4
 
+    /// Bytes of messages that are held. Further ones are fetched again while the response is sent.
+    private static let heldBytes = 1 << 20
+
     let services: Services
 
     func register(in routes: RouteTable) {
@@ -18,23 +21,23 @@ struct MentionRoutes {
         let guild = try call.query.snowflake("guild_id")
         var before = try call.query.snowflake("before")
         let caller = try call.caller.userID
-        var messages: [[UInt8]] = []
+        let budget = ByteBudget(Self.heldBytes)
+        var messages: [Services.ListedMessage] = []
         for _ in 0..<Self.pages {
             let places = try await services.directory.mentions(of: caller, before: before, in: guild, limit: limit)
-            let found = try await boundedMap(places, width: 16) { place -> [UInt8]? in
-                do {
-                    return try await services.channelReply(.message(place.messageID), on: place.channelID, call).body
-                } catch let error as APIError where error.status == 403 || error.status == 404 {
-                    return nil
+            let found = try await boundedMap(places, width: 16) { place -> Services.ListedMessage? in
+                try await services.visibleMessage(place.messageID, in: place.channelID, call).map { body in
+                    .init(channel: place.channelID, id: place.messageID, body: budget.take(body.count) ? body : nil)
                 }
             }
             messages += found.compactMap(\.self)
             guard places.count == limit, messages.count < limit else { break }
             before = places.last?.messageID
         }
+        guard !budget.isSpent else { return services.stream(Array(messages.prefix(limit)), call) }
         return Answer.writing { writer in
             writer.beginArray()
-            for message in messages.prefix(limit) { writer.raw(message) }
+            for body in messages.prefix(limit).compactMap(\.body) { writer.raw(body) }
             writer.endArray()
         }
     }

@@ -10,7 +10,7 @@ struct MessageRoutes {
         let path = "/channels/{channel}/messages"
         routes.add(.get, path, access: .user) { call in
             let limit = try call.query.integer("limit", in: 1...100) ?? 50
-            return try await services.perform(.history(page(of: call), limit: limit), on: call.id("channel"), call)
+            return try await services.list(.history(page(of: call), limit: limit), on: call.id("channel"), call)
         }
         routes.add(.get, path + "/{message}", access: .user) { call in
             try await services.perform(.message(call.id("message")), on: call.id("channel"), call)

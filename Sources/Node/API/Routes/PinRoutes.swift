@@ -16,11 +16,11 @@ struct PinRoutes {
                     throw APIError.form(["before"], code: "DATE_TIME_TYPE_PARSE", message: "Not a valid ISO 8601 time.")
                 }
             }
-            return try await services.perform(
+            return try await services.list(
                 .pins(before: before, limit: limit, legacy: false), on: call.id("channel"), call)
         }
         routes.add(.get, "/channels/{channel}/pins", access: .user) { call in
-            try await services.perform(.pins(before: nil, limit: 50, legacy: true), on: call.id("channel"), call)
+            try await services.list(.pins(before: nil, limit: 50, legacy: true), on: call.id("channel"), call)
         }
         for path in ["/channels/{channel}/messages/pins/{message}", "/channels/{channel}/pins/{message}"] {
             routes.add(.put, path, access: .user, limit: .messageChange) { call in

@@ -13,7 +13,7 @@ struct RoleRoutes {
         }
         routes.add(.post, path, access: .user, limit: .guildChange) { call in
             let body = try await services.images.replaceImages(
-                in: call.json(limit: ImageStore.bodyLimit), keys: ["icon"])
+                in: call.json(pictures: ["icon"]), keys: ["icon"])
             return try await services.perform(.createRole, on: call.id("guild"), call, body: body)
         }
         routes.add(.patch, path, access: .user, limit: .guildChange) { call in
@@ -21,7 +21,7 @@ struct RoleRoutes {
         }
         routes.add(.patch, path + "/{role}", access: .user, limit: .guildChange) { call in
             let body = try await services.images.replaceImages(
-                in: call.json(limit: ImageStore.bodyLimit), keys: ["icon"])
+                in: call.json(pictures: ["icon"]), keys: ["icon"])
             return try await services.perform(.updateRole(call.id("role")), on: call.id("guild"), call, body: body)
         }
         routes.add(.delete, path + "/{role}", access: .user, limit: .guildChange) { call in

@@ -11,7 +11,7 @@ struct UserRoutes {
         let admitGuess = routes.admission(to: .login)
         routes.add(.patch, "/users/@me", access: .user) { call in
             let body = try await services.images.replaceImages(
-                in: call.json(limit: ImageStore.bodyLimit), keys: ["avatar", "banner"])
+                in: call.json(pictures: ["avatar", "banner"]), keys: ["avatar", "banner"])
             guard let accounts = services.accounts, try !call.caller.isBot else {
                 return try await services.perform(.updateProfile, call, body: body)
             }

@@ -36,6 +36,8 @@ public struct Call: Sendable {
         else {
             throw .form([name], code: "BASE_TYPE_BAD_LENGTH", message: "Not a valid path segment.")
         }
+        var limits = CharacterLimits()
+        try limits.check(text, at: [name])
         return text
     }
 
@@ -61,21 +63,39 @@ public struct Call: Sendable {
     }
 
     /// The body as JSON; nil if there is none. 413/40005 beyond the limit, which is 1 MiB where nothing is said; 400/50109
-    /// if it is neither JSON nor the fields of a form.
+    /// if it is neither JSON nor the fields of a form; 400/50035 beyond the other limits of protocol 3.7.
     public func optionalJSON(limit: Int = BodyCollector.jsonLimit) async throws -> JSON? {
-        let bytes = try await BodyCollector.collect(request, limit: limit)
-        guard bytes.readableBytes > 0 else { return nil }
-        do throws(JSONError) {
-            return try JSON.parse(Array(buffer: bytes))
-        } catch {
-            guard contentType == "application/x-www-form-urlencoded" else { throw APIError.notJSON }
-            return FormFields.body(ofQuery: bytes.readableBytesView)
-        }
+        var limits = JSONLimits.request
+        limits.bytes = limit
+        return try await body(limits, total: limit)
     }
 
     /// The body as JSON; an absent one counts as `{}`, because libraries leave empty bodies out.
     public func json(limit: Int = BodyCollector.jsonLimit) async throws -> JSON {
         try await optionalJSON(limit: limit) ?? .object(JSONObject())
+    }
+
+    /// As `json()`, with limits of the route's own.
+    func json(limits: JSONLimits) async throws -> JSON {
+        try await body(limits, total: limits.bytes) ?? .object(JSONObject())
+    }
+
+    /// As `json()`, with room for pictures in these members. The rest of the body has its usual limit.
+    public func json(pictures keys: [String]) async throws -> JSON {
+        var limits = JSONLimits.request
+        limits.pictureKeys = keys
+        return try await body(limits, total: ImageStore.bodyLimit) ?? .object(JSONObject())
+    }
+
+    private func body(_ limits: JSONLimits, total: Int) async throws -> JSON? {
+        let bytes = try await BodyCollector.collect(request, limit: total)
+        guard bytes.readableBytes > 0 else { return nil }
+        do throws(APIError) {
+            return try JSON.parse(input: bytes.readableBytesView, limits: limits)
+        } catch {
+            guard error == .notJSON, contentType == "application/x-www-form-urlencoded" else { throw error }
+            return try FormFields.body(ofQuery: Array(buffer: bytes), limits: limits)
+        }
     }
 
     /// The media type of the body in lower case, without parameters.

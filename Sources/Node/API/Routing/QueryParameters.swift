@@ -6,21 +6,35 @@ public struct QueryParameters: Sendable {
 
     /// Splits a query (without its `?`). A pair that is no valid percent-coding is left out, further ones than 64 as well.
     public init(_ query: String?) {
+        self.init(bytes: Array((query ?? "").utf8))
+    }
+
+    /// Splits by bytes, because nothing has checked the characters yet.
+    init(bytes: [UInt8]) {
         var pairs: [(name: String, value: String)] = []
-        for pair in (query ?? "").split(separator: "&").prefix(64) {
-            let parts = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            guard let name = Self.decode(parts[0]), let value = Self.decode(parts.count == 2 ? parts[1] : "") else {
-                continue
+        for pair in bytes.split(separator: UInt8(ascii: "&"), maxSplits: 64).prefix(64) {
+            let name = pair.prefix { $0 != UInt8(ascii: "=") }
+            if let key = Self.decode(name), let value = Self.decode(pair.dropFirst(name.count + 1)) {
+                pairs.append((key, value))
             }
-            pairs.append((name, value))
         }
         self.pairs = pairs
     }
 
     /// In queries a plus sign is a blank (application/x-www-form-urlencoded). NUL is in no text that we know.
-    private static func decode(_ text: Substring) -> String? {
-        let decoded = PercentEncoding.decode(text.contains("+") ? text.replacing("+", with: " ") : text)
+    private static func decode(_ bytes: ArraySlice<UInt8>) -> String? {
+        let spaced = bytes.map { $0 == UInt8(ascii: "+") ? UInt8(ascii: " ") : $0 }
+        let decoded = PercentEncoding.decode(String(decoding: spaced, as: UTF8.self))
         return decoded?.utf8.contains(0) == true ? nil : decoded
+    }
+
+    /// Throws 400/50035 beyond `CharacterLimits`. Call it before any lookup.
+    func checkCharacters() throws(APIError) {
+        var limits = CharacterLimits()
+        for (name, value) in pairs {
+            try limits.check(name, at: [name])
+            try limits.check(value, at: [name])
+        }
     }
 
     /// The first value under a name; an empty one counts as absent.

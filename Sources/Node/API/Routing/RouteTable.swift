@@ -107,6 +107,7 @@ public final class RouteTable {
     /// The answer of a handler, its refusals included, so that limit headers get on those too.
     private static func answer(_ call: Call, _ handler: Handler) async throws -> Answer {
         do {
+            try call.query.checkCharacters()
             return try await handler(call)
         } catch let error as HTTPParserError {
             // The request itself is broken; the server says so and closes.
@@ -124,7 +125,7 @@ public final class RouteTable {
     private static func majorParameter(_ context: FluxRequestContext) -> UInt64 {
         // All interactions of an application share its id, and each has a limit of its own.
         if context.parameters["webhook"] != nil, let token = context.parameters["token"] {
-            return UInt64(truncatingIfNeeded: (PercentEncoding.decode(token) ?? "").hashValue)
+            return UInt64(truncatingIfNeeded: Array((PercentEncoding.decode(token) ?? "").utf8).hashValue)
         }
         for name in ["channel", "guild", "webhook"] as [Substring] {
             if let id = context.parameters[name].flatMap({ Snowflake(String($0)) }) { return id.rawValue }

@@ -11,7 +11,7 @@ public struct WebhookMessageRoutes: Sendable {
     private let followUps: (any FollowUps)?
 
     /// A large push lists every commit with its files.
-    private static let gitHubBodyLimit = 5 << 20
+    private static let gitHubLimits = JSONLimits(values: 500_000, keys: JSONLimits.request.keys, bytes: 5 << 20)
 
     public init(services: Services, database: Database, outgoing: OutgoingHTTP, followUps: (any FollowUps)?) {
         self.services = services
@@ -76,7 +76,7 @@ public struct WebhookMessageRoutes: Sendable {
     /// Slack's clients take anything but the text `ok` for a failure.
     private func slack(_ call: Call) async throws -> Answer {
         let target = try await target(of: call)
-        let payload = try await Self.payload(of: call, limit: BodyCollector.jsonLimit)
+        let payload = try await Self.payload(of: call, limits: .request)
         _ = try await send(SlackPayload.message(payload, contentLimit: services.messageLength()), to: target)
         return Answer(status: 200, headers: [.contentType: "text/plain"], body: .init(byteBuffer: .init(string: "ok")))
     }
@@ -86,16 +86,16 @@ public struct WebhookMessageRoutes: Sendable {
         guard let event = HTTPField.Name("X-GitHub-Event").flatMap({ call.request.headers[$0] }) else {
             throw APIError.form(["X-GitHub-Event"], code: "BASE_TYPE_REQUIRED", message: "This header is required")
         }
-        let payload = try await Self.payload(of: call, limit: Self.gitHubBodyLimit)
+        let payload = try await Self.payload(of: call, limits: Self.gitHubLimits)
         if let body = try GitHubPayload.message(payload, event: event) { _ = try await send(body, to: target) }
         return .noContent
     }
 
     /// Both services send their JSON either as the body or in a form's field `payload`.
-    private static func payload(of call: Call, limit: Int) async throws -> JSON {
-        let body = try await call.json(limit: limit)
+    private static func payload(of call: Call, limits: JSONLimits) async throws -> JSON {
+        let body = try await call.json(limits: limits)
         guard let text = body["payload"]?.stringValue else { return body }
-        do { return try JSON.parse(text.utf8) } catch { throw APIError.notJSON }
+        return try JSON.parse(input: text.utf8, limits: limits)
     }
 
     private func send(_ body: JSON, files: [Attachment] = [], to target: Target) async throws -> Answer {

@@ -51,7 +51,7 @@ public struct WebhookRoutes: Sendable {
         guard let guild = try await services.owners.guild(of: channel) else { throw APIError.notInDirectMessage }
         try await requireHome(channel, in: guild, call)
         guard let creator = try await services.directory.user(call.caller.userID) else { throw APIError.unauthorized }
-        let body = try await call.json(limit: ImageStore.bodyLimit)
+        let body = try await call.json(pictures: ["avatar"])
         let webhook = Webhook(
             id: try services.owners.mintID(), guildID: guild, channelID: channel, creator: creator,
             face: try await face(in: body, replacing: nil), token: SecureRandom.text(byteCount: Self.tokenBytes))
@@ -60,7 +60,7 @@ public struct WebhookRoutes: Sendable {
 
     private func update(_ call: Call) async throws -> Answer {
         let former = try await find(call)
-        let body = try await call.json(limit: ImageStore.bodyLimit)
+        let body = try await call.json(pictures: ["avatar"])
         var webhook = former
         if call.credential != nil {
             var reader = BodyReader(body)

@@ -84,10 +84,14 @@ extension GatewayHandler {
         }
     }
 
+    /// Nil if there is none, or it is beyond a limit. The session checks the characters of a message itself: a person may have typed
+    /// them, and is told why the message is refused.
     static func body(_ payload: ByteBuffer, _ envelope: GatewayEnvelope) -> JSON? {
         guard let range = envelope.body else { return nil }
         return payload.withUnsafeReadableBytes { bytes in
-            try? JSON.parse(UnsafeRawBufferPointer(rebasing: bytes[range]))
+            let text = UnsafeRawBufferPointer(rebasing: bytes[range])
+            if envelope.opcode == GatewayOpcode.messageSend.rawValue { return try? JSON.parse(text, limits: .frame) }
+            return try? JSON.parse(input: text, limits: .frame)
         }
     }
 

@@ -165,6 +165,9 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
     private func process(_ context: ChannelHandlerContext, _ part: HTTPServerRequestPart) {
         switch part {
         case .head(let head):
+            if let complaint = head.complaint {
+                return refuse(context, .custom(code: 400, reasonPhrase: complaint))
+            }
             switch WebSocketHandshake(head) {
             case .accept where gateway.configuration.isBanned(clientAddress(context, head)):
                 refuse(context, .forbidden)

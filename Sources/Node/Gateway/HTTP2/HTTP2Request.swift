@@ -23,7 +23,8 @@ enum HTTP2Request: Equatable {
 
         if head.method != .CONNECT {
             self = .ordinary(head)
-        } else if value(":protocol") == "websocket", WebSocketHandshake.isGateway(path),
+        } else if head.complaint == nil, value(":protocol")?.hasSameBytes(as: "websocket") == true,
+            WebSocketHandshake.isGateway(path),
             value("sec-websocket-version") == WebSocketHandshake.version
         {
             self = .webSocket(head)

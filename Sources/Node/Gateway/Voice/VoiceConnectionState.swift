@@ -48,7 +48,8 @@ struct VoiceConnectionState {
 
     mutating func receive(_ message: [UInt8], at now: NIODeadline) -> Action {
         guard allows(bytes: message.count, at: now) else { return .close(.rateLimited) }
-        guard hasIdentified || message.count <= Self.firstMessageLimit, let payload = try? JSON.parse(message),
+        guard hasIdentified || message.count <= Self.firstMessageLimit,
+            let payload = try? JSON.parse(input: message, limits: .frame),
             let op = payload["op"]?.intValue, let body = payload["d"]
         else { return .close(.undecodable) }
         if isAdmitted { deadline = now + Self.silenceTimeout }

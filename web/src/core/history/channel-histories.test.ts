@@ -94,6 +94,18 @@ test("a missing event is asked for, and everything stands in its order", async (
   assert.ok(met.includes("lost"), "who wrote it may not be known");
 });
 
+test("a page of the log that was cut by its size hides no message", async () => {
+  const { channel, histories, ready, deliver, shown } = world();
+  channel.write("a");
+  await ready();
+  await histories.open(channel.id);
+  channel.pageRoom = 1;
+  for (const text of ["b", "c", "d"]) channel.write(text);
+  deliver(channel.write("e"));
+  await settled();
+  assert.deepEqual(shown(), ["a", "b", "c", "d", "e"]);
+});
+
 test("after a lost session only what has changed is asked for, and what was rolled back is gone", async () => {
   const { channel, histories, ready, deliver, shown } = world();
   channel.write("a");

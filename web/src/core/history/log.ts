@@ -12,11 +12,13 @@ export interface LogAnswer extends Place {
   readonly last_seq: number;
   /** The log begins later than asked. */
   readonly truncated: boolean;
+  /** The page ends before `last_seq`, because of its count or its size. Older nodes do not say. */
+  readonly has_more?: boolean;
   /** Of what the client saw, only what stands up to this number is true. */
   readonly rolled_back_to?: number;
 }
 
-/** So many events one answer holds. */
+/** The most events of one answer. */
 export const logPage = 500;
 
 /** How an event stands to the last place that is known. */
@@ -27,7 +29,8 @@ export function follows(known: Place, next: Place): "next" | "known" | "gap" {
 }
 
 /** Whether an answer tells all that has changed since that place; otherwise the messages have to be loaded anew. */
-export function isWhole(answer: Pick<LogAnswer, "last_seq" | "truncated" | "rolled_back_to">, since: Place): boolean {
+export function isWhole(answer: Omit<LogAnswer, "events" | keyof Place>, since: Place): boolean {
+  if (answer.has_more) return false;
   return !answer.truncated && answer.rolled_back_to === undefined && answer.last_seq - since.seq <= logPage;
 }
 

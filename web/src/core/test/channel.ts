@@ -16,6 +16,8 @@ export class FakeChannel {
   /** The requests made, in order. */
   asked: string[] = [];
   fail = 0;
+  /** The events that fit into a page of the log. */
+  pageRoom = Number.POSITIVE_INFINITY;
   #gate = Promise.resolve();
   #next = 1000;
 
@@ -99,8 +101,10 @@ export class FakeChannel {
 
   #events({ after_seq: after, epoch }: { after_seq: number; epoch: number }): object {
     const rolled = epoch < this.epoch ? { rolled_back_to: Math.min(after, this.seq) } : {};
-    const events = this.log.filter(({ d }) => d.seq > after);
-    return { events, last_seq: this.seq, epoch: this.epoch, truncated: false, ...rolled };
+    const all = this.log.filter(({ d }) => d.seq > after);
+    const events = all.slice(0, this.pageRoom);
+    const has_more = events.length < all.length;
+    return { events, last_seq: this.seq, epoch: this.epoch, truncated: false, has_more, ...rolled };
   }
 
   #page({ before, after, around, limit }: Record<string, string>): Message[] {

@@ -26,16 +26,26 @@ extension GuildID {
 extension UserState {
     /// The most bytes of the settings for one guild: enough for an override of each channel.
     private static let guildSettingsByteLimit = 64 * 1024
+    /// Those for all guilds together, because every READY carries them.
+    private static let allGuildSettingsByteLimit = 2 << 20
 
     func updateGuildSettings(of guildID: GuildID, _ body: JSON) throws(APIError) -> UserPlan {
         try Self.checkGuildSettings(body)
         var merged = self[.guildSettings][guildID].flatMap { try? JSON.parse($0) }?.objectValue ?? JSONObject()
         // The end of an earlier mute must not end this one.
         if body["muted"] != nil { merged["mute_config"] = nil }
-        for member in body.objectValue?.members ?? [] { merged[member.key] = member.value }
+        merged = merged.merging(body.objectValue ?? JSONObject())
         merged["guild_id"] = .some(guildID == .directMessages ? JSON.null : JSON(guildID))
         let bytes = JSON.object(merged).encoded()
-        guard bytes.count <= Self.guildSettingsByteLimit else { throw .requestTooLarge }
+        guard bytes.count <= Self.guildSettingsByteLimit else { throw .tooLarge(limit: Self.guildSettingsByteLimit) }
+        let growth = bytes.count - (self[.guildSettings][guildID]?.count ?? 0)
+        guard
+            growth <= 0
+                || self[.guildSettings].values.reduce(growth, { $0 + $1.count }) <= Self.allGuildSettingsByteLimit
+        else {
+            throw .tooLarge(
+                message: "The settings for all guilds must be \(Self.allGuildSettingsByteLimit) bytes or fewer.")
+        }
         return UserPlan(
             changes: try changes(setting: guildID, to: bytes, in: .guildSettings, whenFull: .tooManyGuilds),
             reply: CommandReply(status: 200, body: bytes))

@@ -10,6 +10,8 @@ public struct ChannelEventPage: Sendable, Equatable {
     public var isTruncated: Bool
     /// Of what the client saw only numbers up to this one stand; nil where all of it does. `events` begin after it.
     public var rolledBackTo: SequenceNumber?
+    /// Further events were left out because of the page's size in bytes.
+    public var isCut = false
 
     package init(events: [ChannelEvent], head: LogHead, isTruncated: Bool, rolledBackTo: SequenceNumber?) {
         self.events = events

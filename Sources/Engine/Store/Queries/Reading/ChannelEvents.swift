@@ -19,24 +19,35 @@ public struct ChannelEvents: Sendable {
     /// that stands is the greatest one up to `seq` that was committed in that epoch or an earlier one. A void does not stand:
     /// whoever saw what had its number may have lost its owner before the deletion came. All is read in one statement, and so
     /// from one state of the log.
+    ///
+    /// The page is cut after the event with which its stored JSON exceeds `bytes`.
     public func after(
-        _ seq: SequenceNumber, epoch: Epoch?, in channelID: ChannelID, guildID: GuildID?, limit: Int
+        _ seq: SequenceNumber, epoch: Epoch?, in channelID: ChannelID, guildID: GuildID?, limit: Int,
+        bytes: Int = .max
     ) async throws(StoreError) -> ChannelEventPage {
         let limit = max(1, min(limit, Self.pageLimit))
         let rows = try await database.run(
             Statement(
                 Queries.after,
-                [.id(channelID), .int(max(0, seq)), .int(epoch), .int(limit), .int(Self.rollbackLimit)]))
+                [.id(channelID), .int(max(0, seq)), .int(epoch), .int(limit), .int(Self.rollbackLimit), .int(bytes)]))
         // The query is a left join to its one row of facts, so there is always a first row.
         guard let facts = rows.first else { throw .corrupt("no facts about channel \(channelID)") }
         let standing = try facts.int(0)
         let head = try LogHead.read(facts, from: 1)
         let purged = try facts.optionalInt(7) ?? 0
-        var events: [ChannelEvent] = []
-        events.reserveCapacity(rows.count)
-        for row in rows where try !row.isNull(9) { events.append(try Self.event(row, guildID: guildID)) }
-        return ChannelEventPage(
+        let (events, isCut) = try await rows.decoded { rows throws(StoreError) -> ([ChannelEvent], Bool) in
+            var events: [ChannelEvent] = []
+            events.reserveCapacity(rows.count)
+            for row in rows where try !row.isNull(9) {
+                guard try row.bool(.position(14 + MessageColumns.count)) else { return (events, true) }
+                events.append(try Self.event(row, guildID: guildID))
+            }
+            return (events, false)
+        }
+        var page = ChannelEventPage(
             events: events, head: head, isTruncated: purged > standing, rolledBackTo: standing < seq ? standing : nil)
+        page.isCut = isCut
+        return page
     }
 
     private static func event(_ row: Row, guildID: GuildID?) throws(StoreError) -> ChannelEvent {
@@ -55,6 +66,9 @@ public struct ChannelEvents: Sendable {
     }
 
     enum Queries {
+        private static let fits = MessageColumns.fits(
+            "octet_length(coalesce(entry.payload, m.extras))", within: "$6", order: "entry.seq")
+
         // `standing` is the number up to which the client's copy stands: what it asked for where it named no epoch.
         // Each search runs down an index and stops at the first hit, which is the first row but after a rollback.
         static let after = PreparedQuery(
@@ -78,8 +92,9 @@ public struct ChannelEvents: Sendable {
                 SELECT seq, epoch FROM channel_log WHERE channel_id = $1 ORDER BY seq DESC LIMIT 1
             )
             SELECT standing.seq, newest.id, newest.seq, newest.epoch, logged.seq, logged.epoch, floor.last_message_id,
-                floor.seq, floor.epoch, entry.seq, entry.epoch, entry.kind, entry.message_id, entry.payload,
-                \(MessageColumns.columns)
+                floor.seq, floor.epoch, entry.seq, entry.epoch, entry.kind, entry.message_id,
+                CASE WHEN \(fits) THEN entry.payload END,
+                \(MessageColumns.columns(extras: "CASE WHEN \(fits) THEN m.extras END")), \(fits)
             FROM standing CROSS JOIN floor LEFT JOIN newest ON true LEFT JOIN logged ON true
             LEFT JOIN LATERAL (
                 (SELECT seq, epoch, NULL::smallint AS kind, id AS message_id, NULL::bytea AS payload FROM messages
@@ -91,6 +106,6 @@ public struct ChannelEvents: Sendable {
             ) entry ON true
             LEFT JOIN messages m ON entry.kind IS NULL AND m.channel_id = $1 AND m.id = entry.message_id
             ORDER BY entry.seq
-            """, [.int8, .int8, .int8, .int4, .int4], repeatable: true)
+            """, [.int8, .int8, .int8, .int4, .int4, .int8], repeatable: true)
     }
 }

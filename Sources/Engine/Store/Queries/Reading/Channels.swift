@@ -106,7 +106,8 @@ public struct Channels: Sendable {
         return ChannelActivation(
             channel: channel,
             head: LogHead(seq: channel.lastSeq, epoch: channel.epoch, lastMessageID: channel.lastMessageID),
-            tail: try MessageColumns.readAll(answers[1], guildID: channel.guildID), nonces: try page(answers[2]))
+            tail: try await MessageColumns.decodeAll(answers[1], guildID: channel.guildID), nonces: try page(answers[2])
+        )
     }
 
     /// The nonces of a channel from `first` on, which is where the page before ended.

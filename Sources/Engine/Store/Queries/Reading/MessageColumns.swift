@@ -3,12 +3,23 @@ import FluxCore
 /// A message in a row.
 enum MessageColumns {
     /// The columns of `messages m`.
-    static let columns = """
+    static let columns = columns(extras: "m.extras")
+    static let count = 17
+
+    /// The same columns, with an expression in place of `extras`.
+    static func columns(extras: String) -> String {
+        """
         m.channel_id, m.id, m.seq, m.epoch, m.author_id, m.flags, m.kind, m.tts, m.mention_everyone,
-        m.pinned_at IS NOT NULL, m.content, m.nonce, coalesce(m.mentions, '{}'), coalesce(m.mention_roles, '{}'), m.extras,
+        m.pinned_at IS NOT NULL, m.content, m.nonce, coalesce(m.mentions, '{}'), coalesce(m.mention_roles, '{}'), \(extras),
         m.edited_at, m.deleted_seq
         """
-    static let count = 17
+    }
+
+    /// SQL that tells whether the rows before this one, in `order`, leave some of `budget`. The first row always fits. `octet_length`
+    /// reads no large value, so Postgres does not even fetch those that are left out.
+    static func fits(_ size: String, within budget: String, order: String) -> String {
+        "coalesce(sum(\(size)) OVER (ORDER BY \(order) ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING), 0) <= \(budget)"
+    }
 
     /// The message whose columns begin at `first`. The guild is not stored with it: a channel never changes its own.
     static func read(_ row: Row, guildID: GuildID?, from first: Int = 0) throws(StoreError) -> StoredMessage {
@@ -31,6 +42,11 @@ enum MessageColumns {
         messages.reserveCapacity(rows.count)
         for row in rows { messages.append(try read(row, guildID: guildID)) }
         return messages
+    }
+
+    /// As `readAll`, but off the event loop if the rows are large.
+    static func decodeAll(_ rows: Rows, guildID: GuildID?) async throws(StoreError) -> [StoredMessage] {
+        try await rows.decoded { rows throws(StoreError) in try readAll(rows, guildID: guildID) }
     }
 
     static func nonce(_ text: String?) throws(StoreError) -> JSON? {

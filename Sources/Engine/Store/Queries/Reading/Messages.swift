@@ -17,6 +17,22 @@ public struct Messages: Sendable {
     /// The most messages that one call returns.
     public static let pageLimit = 100
 
+    /// The bytes of messages that an actor puts into one reply, besides the last one (protocol 3.7).
+    public static let pageBytes = 1 << 20
+
+    /// A page of history that was read within a budget of bytes.
+    public struct Listing: Sendable {
+        /// Newest first.
+        public var ids: [MessageID]
+        /// The messages of `ids`; nil if they exceed the budget.
+        public var messages: [Message]?
+
+        public init(ids: [MessageID], messages: [Message]?) {
+            self.ids = ids
+            self.messages = messages
+        }
+    }
+
     private let database: Database
 
     public init(_ database: Database) { self.database = database }
@@ -28,25 +44,55 @@ public struct Messages: Sendable {
     public func history(
         _ page: Page, in channelID: ChannelID, guildID: GuildID?, limit: Int
     ) async throws(StoreError) -> [Message] {
+        try await listing(page, in: channelID, guildID: guildID, limit: limit, bytes: .max).messages ?? []
+    }
+
+    /// As `history`, but only the ids if the messages' embeds and components have more than `bytes`.
+    public func listing(
+        _ page: Page, in channelID: ChannelID, guildID: GuildID?, limit: Int, bytes: Int
+    ) async throws(StoreError) -> Listing {
         let limit = max(0, min(limit, Self.pageLimit))
+        func statement(_ query: PreparedQuery, _ id: MessageID, _ limit: Int) -> Statement {
+            Statement(query, [.id(channelID), .id(id), .int(limit), .int(bytes)])
+        }
+        var ascending: Rows?
+        var descending: Rows?
         switch page {
-        case .newest:
-            return try await below(nil, in: channelID, guildID: guildID, limit: limit)
-        case .before(let id):
-            return try await below(id, in: channelID, guildID: guildID, limit: limit)
+        case .newest: descending = try await database.run(statement(Queries.before, .maximum, limit))
+        case .before(let id): descending = try await database.run(statement(Queries.before, id, limit))
         case .after(let id):
             // The cursor may be 2^63 − 1, above which there is nothing.
-            guard id < .maximum else { return [] }
-            let rows = try await database.run(
-                above(Snowflake(id.rawValue + 1), in: channelID, limit: limit))
-            return try standing(rows, guildID: guildID).reversed()
+            guard id < .maximum else { break }
+            ascending = try await database.run(statement(Queries.from, Snowflake(id.rawValue + 1), limit))
         case .around(let id):
             let answers = try await database.transaction([
-                above(id, in: channelID, limit: limit - limit / 2),
-                Statement(Queries.before, [.id(channelID), .id(id), .int(limit / 2)]),
+                statement(Queries.from, id, limit - limit / 2), statement(Queries.before, id, limit / 2),
             ])
-            return try standing(answers[0], guildID: guildID).reversed() + standing(answers[1], guildID: guildID)
+            (ascending, descending) = (answers[0], answers[1])
         }
+        var messages: [Message] = []
+        var isWhole = true
+        for (rows, isAscending) in [(ascending, true), (descending, false)] {
+            guard let rows else { continue }
+            if let last = rows.last, try !last.bool(.position(MessageColumns.count)) { isWhole = false }
+            let read = try await standing(rows, guildID: guildID)
+            messages += isAscending ? read.reversed() : read
+        }
+        return Listing(ids: messages.map(\.id), messages: isWhole ? messages : nil)
+    }
+
+    /// About the bytes that a message adds to a page: its text, embeds and components.
+    public static func size(of message: Message) -> Int {
+        message.content.utf8.count + (MessageExtras.encode(message)?.count ?? 0)
+    }
+
+    /// `size(of:)` of stored messages, without reading them.
+    public func sizes(of ids: [MessageID], in channelID: ChannelID) async throws(StoreError) -> [MessageID: Int] {
+        var sizes: [MessageID: Int] = [:]
+        for row in try await database.run(Statement(Queries.sizes, [.id(channelID), .ids(ids)])) {
+            sizes[try row.id(0)] = try row.integer(1)
+        }
+        return sizes
     }
 
     /// One message, or nil if there is none or it was deleted.
@@ -70,7 +116,7 @@ public struct Messages: Sendable {
     ) async throws(StoreError) -> [Message] {
         let rows = try await database.run(
             Statement(Queries.batch, [.id(channelID), .ids(ids.prefix(Self.pageLimit))]))
-        return try standing(rows, guildID: guildID)
+        return try await standing(rows, guildID: guildID)
     }
 
     /// The numbers of messages, each in its channel; those that do not exist are missing in the answer. Deleted ones keep
@@ -86,36 +132,33 @@ public struct Messages: Sendable {
         return sequences
     }
 
-    private func below(
-        _ id: MessageID?, in channelID: ChannelID, guildID: GuildID?, limit: Int
-    ) async throws(StoreError) -> [Message] {
-        let rows = try await database.run(
-            Statement(Queries.before, [.id(channelID), .id(id ?? .maximum), .int(limit)]))
-        return try standing(rows, guildID: guildID)
-    }
-
-    private func above(_ id: MessageID, in channelID: ChannelID, limit: Int) -> Statement {
-        Statement(Queries.from, [.id(channelID), .id(id), .int(limit)])
-    }
-
-    private func standing(_ rows: Rows, guildID: GuildID?) throws(StoreError) -> [Message] {
-        try MessageColumns.readAll(rows, guildID: guildID).map(\.message)
+    private func standing(_ rows: Rows, guildID: GuildID?) async throws(StoreError) -> [Message] {
+        try await MessageColumns.decodeAll(rows, guildID: guildID).map(\.message)
     }
 
     enum Queries {
-        static let before = PreparedQuery(
-            "messages.before",
-            """
-            SELECT \(MessageColumns.columns) FROM messages m
-            WHERE m.channel_id = $1 AND m.id < $2 AND m.deleted_seq IS NULL ORDER BY m.id DESC LIMIT $3
-            """, [.int8, .int8, .int4])
+        static let before = page("messages.before", where: "id < $2", order: "id DESC")
+        static let from = page("messages.from", where: "id >= $2", order: "id")
 
-        static let from = PreparedQuery(
-            "messages.from",
+        /// Rows beyond the budget come without their extras. The last column tells which fit.
+        private static func page(_ name: String, where condition: String, order: String) -> PreparedQuery {
+            let fits = MessageColumns.fits("octet_length(m.extras)", within: "$4", order: "m.\(order)")
+            return PreparedQuery(
+                name,
+                """
+                SELECT \(MessageColumns.columns(extras: "CASE WHEN \(fits) THEN m.extras END")), \(fits) FROM (
+                    SELECT * FROM messages WHERE channel_id = $1 AND \(condition) AND deleted_seq IS NULL
+                    ORDER BY \(order) LIMIT $3
+                ) m ORDER BY m.\(order)
+                """, [.int8, .int8, .int4, .int8])
+        }
+
+        static let sizes = PreparedQuery(
+            "messages.sizes",
             """
-            SELECT \(MessageColumns.columns) FROM messages m
-            WHERE m.channel_id = $1 AND m.id >= $2 AND m.deleted_seq IS NULL ORDER BY m.id LIMIT $3
-            """, [.int8, .int8, .int4])
+            SELECT id, octet_length(content) + coalesce(octet_length(extras), 0) FROM messages
+            WHERE channel_id = $1 AND id = ANY ($2)
+            """, [.int8, .int8Array])
 
         static let sequences = PreparedQuery(
             "messages.sequences",

@@ -23,11 +23,8 @@ public struct Pins: Sendable {
             Statement(
                 Queries.list, [.id(channelID), .timestamp(before), .int(max(0, min(limit, Self.pageLimit)))]))
         var pins: [Pin] = []
-        for row in rows {
-            pins.append(
-                Pin(
-                    message: try MessageColumns.read(row, guildID: guildID).message,
-                    pinnedAt: try row.timestamp(.position(MessageColumns.count))))
+        for (row, stored) in zip(rows, try await MessageColumns.decodeAll(rows, guildID: guildID)) {
+            pins.append(Pin(message: stored.message, pinnedAt: try row.timestamp(.position(MessageColumns.count))))
         }
         return pins
     }

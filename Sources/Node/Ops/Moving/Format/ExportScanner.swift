@@ -119,7 +119,10 @@ struct ExportScanner {
         let repaired = plain == .none ? JSONRepair.repair(bytes) : bytes
         guard let json = plain ?? (try? JSON.parse(repaired)) else { return nil }
         place = Place(offset: place.offset + bytes.count, line: place.line + extent.lines)
-        return (json, repaired != bytes)
+        guard bytes.count > JSONRepair.characterLimit, let cut = JSONRepair.cuttingCharacters(of: json) else {
+            return (json, repaired != bytes)
+        }
+        return (cut, true)
     }
 
     /// Finds the end of a value by its quotes and brackets.

@@ -1,0 +1,70 @@
+import FluxCore
+import FluxRealtime
+import Hummingbird
+import NIOCore
+
+/// Lists of messages. Libraries take a short page for the last one, so a list is never cut. One that is too large for an actor's reply
+/// is streamed instead, and the node holds one of its messages at a time (protocol 3.7).
+extension Services {
+    /// One element of a list.
+    struct ListedMessage: Sendable {
+        let channel: ChannelID
+        let id: MessageID
+        /// Nil if it has still to be fetched.
+        var body: [UInt8]?
+        /// In the new list of pins, the element is an object of this and the message.
+        var pinnedAt: JSON?
+    }
+
+    /// Answers with a channel's history or pins.
+    func list(_ operation: ChannelOperation, on channel: ChannelID, _ call: Call) async throws -> Answer {
+        let reply = try await channelReply(operation, on: channel, call, body: CommandReply.acceptsIDs)
+        guard reply.status == CommandReply.idsStatus else { return Answer(reply) }
+        let outline = try JSON.parse(reply.body)
+        let messages = (outline.arrayValue ?? outline.elements("items")).compactMap { element in
+            (element["message"] ?? element).snowflakeValue.map {
+                ListedMessage(channel: channel, id: $0, pinnedAt: element["pinned_at"])
+            }
+        }
+        guard let hasMore = outline["has_more"]?.boolValue else { return stream(messages, call) }
+        return stream(messages, opening: #"{"items":["#, closing: #"],"has_more":\#(hasMore)}"#, call)
+    }
+
+    /// A message as the caller sees it; nil if it is gone, or hidden from them.
+    func visibleMessage(_ id: MessageID, in channel: ChannelID, _ call: Call) async throws -> [UInt8]? {
+        do {
+            return try await channelReply(.message(id), on: channel, call).body
+        } catch let error as APIError where error.status == 403 || error.status == 404 {
+            return nil
+        }
+    }
+
+    /// A failure after the head was sent breaks the response off, so that no client takes a part for the whole.
+    func stream(_ messages: [ListedMessage], opening: String = "[", closing: String = "]", _ call: Call) -> Answer {
+        let body = ResponseBody { output in
+            try await output.write(ByteBuffer(string: opening))
+            var separator = ""
+            for message in messages {
+                var fetched = message.body
+                if fetched == nil { fetched = try await visibleMessage(message.id, in: message.channel, call) }
+                guard let fetched else { continue }
+                var buffer = ByteBuffer(string: separator)
+                if let pinnedAt = message.pinnedAt {
+                    var writer = JSONWriter()
+                    writer.beginObject()
+                    writer.field("pinned_at", pinnedAt)
+                    writer.field("message", raw: fetched)
+                    writer.endObject()
+                    buffer.writeBytes(writer.bytes)
+                } else {
+                    buffer.writeBytes(fetched)
+                }
+                try await output.write(buffer)
+                separator = ","
+            }
+            try await output.write(ByteBuffer(string: closing))
+            try await output.finish(nil)
+        }
+        return Answer(status: 200, headers: [.contentType: "application/json"], body: body)
+    }
+}
