@@ -43,14 +43,15 @@ export function changed(block: Block, event: Logged, me: Id, following: boolean)
       return withMessage(block, event.d as unknown as Message, following);
     case "MESSAGE_UPDATE": {
       const { reactions, ...next } = event.d as unknown as Message;
-      return replaced(block, next.id, (message) =>
+      return replaced(requoted(block, [next.id], next), next.id, (message) =>
         message.reactions ? { ...next, reactions: message.reactions } : next,
       );
     }
     case "MESSAGE_DELETE":
-      return without(block, [(event.d as unknown as { id: Id }).id]);
-    case "MESSAGE_DELETE_BULK":
-      return without(block, (event.d as unknown as { ids: Id[] }).ids);
+    case "MESSAGE_DELETE_BULK": {
+      const { id, ids = [id] } = event.d as unknown as { id: Id; ids?: Id[] };
+      return without(requoted(block, ids, null), ids);
+    }
     default: {
       const { message_id: id, emoji, user_id: user } = event.d as unknown as ReactionEvent;
       return replaced(block, id, (message) =>
@@ -58,6 +59,18 @@ export function changed(block: Block, event: Logged, me: Id, following: boolean)
       );
     }
   }
+}
+
+/** Replies to these messages show `target` instead. No event says that a quote has changed. */
+function requoted(block: Block, ids: readonly Id[], target: Message | null): Block {
+  const quotes = ({ referenced_message: quote }: Message) => !!quote && ids.includes(quote.id);
+  if (!block.messages.some(quotes)) return block;
+  // One level only, so that a chain of replies keeps no old copies.
+  const quote = target && { ...target, referenced_message: null };
+  return {
+    ...block,
+    messages: block.messages.map((one) => (quotes(one) ? { ...one, referenced_message: quote } : one)),
+  };
 }
 
 interface ReactionEvent {
