@@ -35,7 +35,8 @@ extension GuildState {
         let overwrites = readOverwrites(&reader) ?? []
         try reader.finish()
         if channels.count >= GuildLimits.channels { throw .tooManyChannels }
-        try checkGrants(from: [], to: overwrites, held: actor.permissions, actor)
+        // Only administrators put MANAGE_ROLES into the overwrites of a new channel.
+        try checkGrants(from: [], to: overwrites, held: actor.permissions.subtracting(.manageRoles), actor)
         // A channel that asks for nothing of its own begins with what its category has.
         channel.overwrites =
             overwrites.isEmpty ? channel.parentID.flatMap { channels[$0]?.overwrites } ?? [] : overwrites
@@ -46,9 +47,7 @@ extension GuildState {
     mutating func updateChannel(
         _ id: ChannelID, _ request: GuildRequest, _ actor: GuildActing
     ) throws(APIError) -> GuildPlan {
-        let held = try checkedPermissions(of: actor.userID, in: id, at: request.now)
-        guard held.contains(.manageChannels), let old = channels[id] else { throw .missingPermissions }
-        if request.reader.has("permission_overwrites"), !held.contains(.manageRoles) { throw .missingPermissions }
+        let (old, held) = try channelToManage(id, setsOverwrites: request.reader.has("permission_overwrites"), request)
         var reader = request.reader
         var channel = old
         if let name = reader.name("name", GuildLimits.channelName).value { channel.name = name }
@@ -75,8 +74,7 @@ extension GuildState {
     mutating func deleteChannel(
         _ id: ChannelID, _ request: GuildRequest, _ actor: GuildActing
     ) throws(APIError) -> GuildPlan {
-        let held = try checkedPermissions(of: actor.userID, in: id, at: request.now)
-        guard held.contains(.manageChannels), let channel = channels[id] else { throw .missingPermissions }
+        let (channel, _) = try channelToManage(id, setsOverwrites: false, request)
         var changes: [GuildChange] = []
         for var child in orderedChannels where child.parentID == id {
             child.parentID = nil
@@ -96,7 +94,7 @@ extension GuildState {
         return GuildPlan(changes: changes, reply: .ok { channel.write(to: &$0) })
     }
 
-    func reorderChannels(_ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    mutating func reorderChannels(_ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
         try actor.require(.manageChannels)
         guard case .array(let elements) = request.body, elements.count <= GuildLimits.channels else {
             throw .form([], code: "LIST_TYPE_CONVERT", message: "Only iterables may be used in a ListType")
@@ -127,11 +125,24 @@ extension GuildState {
         try errors.check()
         let changed = moved.values.filter { channels[$0.id] != $0 }.sorted { $0.id < $1.id }
         for channel in changed {
-            guard let old = channels[channel.id], old.overwrites != channel.overwrites else { continue }
-            try actor.require(.manageRoles)
-            try checkGrants(from: old.overwrites, to: channel.overwrites, held: actor.permissions, actor)
+            // A position alone belongs to the guild's list: moving one channel shifts others, whoever may manage those.
+            guard let old = channels[channel.id],
+                old.parentID != channel.parentID || old.overwrites != channel.overwrites
+            else { continue }
+            let (_, held) = try channelToManage(old.id, setsOverwrites: old.overwrites != channel.overwrites, request)
+            try checkGrants(from: old.overwrites, to: channel.overwrites, held: held, actor)
         }
         return GuildPlan(changes: changed.map { .channelUpdated($0) }, reply: .nothing)
+    }
+
+    /// A channel that the caller may change, with their permissions there. Its own overwrites count, whichever route asks.
+    private mutating func channelToManage(
+        _ id: ChannelID, setsOverwrites: Bool, _ request: GuildRequest
+    ) throws(APIError) -> (channel: Channel, held: Permissions) {
+        let held = try checkedPermissions(of: request.callerID, in: id, at: request.now)
+        guard held.contains(.manageChannels), !setsOverwrites || held.contains(.manageRoles), let channel = channels[id]
+        else { throw .missingPermissions }
+        return (channel, held)
     }
 
     private var nextPosition: Int {

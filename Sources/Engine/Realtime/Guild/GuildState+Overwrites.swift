@@ -69,20 +69,24 @@ extension GuildState {
         return overwrites
     }
 
-    /// Nobody but the owner grants a permission they lack, be it by allowing it or by taking a denial away.
+    /// Nobody but the owner changes what overwrites say about a permission that they lack, in either direction.
     func checkGrants(
         from old: [Overwrite], to new: [Overwrite], held: Permissions, _ actor: GuildActing
     ) throws(APIError) {
         guard old != new else { return }
-        let before = Dictionary(old.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
-        let after = Dictionary(new.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
-        var granted: Permissions = []
-        for id in Set(before.keys).union(after.keys) {
-            let allowed = (after[id]?.allow ?? []).subtracting(before[id]?.allow ?? [])
-            let restored = (before[id]?.deny ?? []).subtracting(after[id]?.deny ?? [])
-            granted.formUnion(allowed.union(restored))
+        var changed: Permissions = []
+        // By kind, because an overwrite that keeps its id and changes its kind no longer applies.
+        for kind in [Overwrite.Kind.role, .member] {
+            func byID(_ list: [Overwrite]) -> [Snowflake: Overwrite] {
+                Dictionary(list.filter { $0.kind == kind }.map { ($0.id, $0) }) { first, _ in first }
+            }
+            let (before, after) = (byID(old), byID(new))
+            for id in Set(before.keys).union(after.keys) {
+                changed.formUnion((after[id]?.allow ?? []).symmetricDifference(before[id]?.allow ?? []))
+                changed.formUnion((after[id]?.deny ?? []).symmetricDifference(before[id]?.deny ?? []))
+            }
         }
-        guard hierarchy.mayGrant(granted, holding: held, from: actor.place) else { throw .missingPermissions }
+        guard hierarchy.mayGrant(changed, holding: held, from: actor.place) else { throw .missingPermissions }
     }
 }
 
