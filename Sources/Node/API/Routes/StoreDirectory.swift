@@ -39,9 +39,9 @@ public struct StoreDirectory: Directory {
         async let guilds = memberships.mutualGuilds(viewer, user)
         async let friends = relationships.mutualFriends(viewer, user)
         async let bond = relationships.find(of: viewer, with: user)
-        async let conversation = conversations.find(viewer, user)
+        async let conversation = conversations.isShared(by: user, with: viewer)
         let isFriend = try await bond?.kind == .friend
-        let hasConversation = try await conversation != nil
+        let hasConversation = try await conversation
         return Profile(
             mutualGuilds: try await guilds.map { (id: $0.guildID, nick: $0.nick) }, mutualFriends: try await friends,
             isAcquainted: isFriend || hasConversation)
