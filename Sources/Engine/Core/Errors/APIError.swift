@@ -144,6 +144,8 @@ extension APIError {
     public static let verificationTooHigh = APIError(
         status: 403, code: 50009, message: "Channel verification level is too high for you to gain access")
     public static let missingPermissions = APIError(status: 403, code: 50013, message: "Missing Permissions")
+    public static let systemMessage = APIError(
+        status: 403, code: 50021, message: "Cannot execute action on a system message")
     public static let bulkDeleteCount = APIError(
         status: 400, code: 50016, message: "Provide at least 2 and at most 100 messages to delete")
     public static let wrongChannelKind = APIError(

@@ -57,7 +57,24 @@ public struct MessageEdit: Sendable, Equatable {
         content != nil || components != nil && (flags ?? messageFlags) & MessageLimits.componentsFlag != 0
     }
 
-    /// Whether nothing but flags is changed, which those who manage messages may do to others' messages.
+    /// The permissions that a member needs for this edit.
+    /// - Throws: `.systemMessage` or `.notAuthor` where no permission allows it.
+    public func permissionsNeeded(on message: Message, by userID: UserID, addsFiles: Bool) throws(APIError)
+        -> Permissions
+    {
+        guard message.kind.isSentByPeople else { throw .systemMessage }
+        if message.authorID == userID { return addsFiles ? .attachFiles : [] }
+        guard onlyTogglesEmbeds(of: message, addsFiles: addsFiles) else { throw .notAuthor }
+        // The response shows the message.
+        return [.manageMessages, .readMessageHistory]
+    }
+
+    /// Whether the edit at most hides or shows the embeds. Any other edit changes what the message says.
+    public func onlyTogglesEmbeds(of message: Message, addsFiles: Bool) -> Bool {
+        changesFlagsOnly && !addsFiles && (flags ?? 0) & ~message.flags & MessageLimits.componentsFlag == 0
+    }
+
+    /// Whether the body names nothing but flags. Files come beside the body, so this does not count them.
     public var changesFlagsOnly: Bool {
         flags != nil && content == nil && embeds == nil && allowedMentions == nil && components == nil
             && attachments == nil && poll == nil

@@ -26,10 +26,23 @@ public enum FileAddress {
             let base = "\(mediaBase)/attachments/"
             if address.hasPrefix(base) { return stored + address.dropFirst(base.count) }
             guard address.hasPrefix(named) else { return address }
-            return file(at: address, among: files).map { file in
-                stored + file.url(base: "", channelID: channelID).dropFirst("/attachments/".count)
-            }
+            return file(at: address, among: files).map { storedAddress(of: $0, in: channelID) }
         }
+    }
+
+    static func storedAddress(of file: Attachment, in channelID: ChannelID) -> String {
+        stored + file.url(base: "", channelID: channelID).dropFirst("/attachments/".count)
+    }
+
+    /// Whether a browser may reach an uploaded file at an address. The host does not count, because a server has many names.
+    static func isUpload(_ address: String) -> Bool {
+        if address.utf8.starts(with: stored.utf8) { return true }
+        let segments = address.utf8.prefix { $0 != UInt8(ascii: "?") && $0 != UInt8(ascii: "#") }
+            .split { $0 == UInt8(ascii: "/") || $0 == UInt8(ascii: "\\") }
+            .dropFirst(2)
+            .map { PercentEncoding.decode(String(decoding: $0, as: UTF8.self))?.lowercased() }
+        guard let index = segments.firstIndex(of: "attachments") else { return false }
+        return index == 0 || segments.contains { $0 == "." || $0 == ".." }
     }
 
     /// An address in JSON of a sender that names a file which is none of these.

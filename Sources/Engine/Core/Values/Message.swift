@@ -79,6 +79,10 @@ public struct Message: Sendable, Equatable {
         id.timestamp
     }
 
+    /// Whether it is this user's to delete and to take along. A filter's alert names its subject as the author, but belongs to
+    /// the moderators.
+    public func belongs(to userID: UserID) -> Bool { authorID == userID && kind != .autoModerationAction }
+
     /// The text that may mention somebody.
     public var mentioningText: String { content.isEmpty ? ComponentForm.text(of: components) : content }
 

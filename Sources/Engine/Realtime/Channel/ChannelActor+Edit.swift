@@ -46,21 +46,17 @@ extension ChannelActor {
     // MARK: Edit
 
     func edit(_ id: MessageID, _ command: ChannelCommand, attachments new: [Attachment]) async throws -> CommandReply {
-        let permissions = try permissions(of: command.caller)
+        _ = try permissions(of: command.caller)
         try requireMessages()
-        if !isDirect { try conversation.checkMaySend(command.caller.userID) }
+        try await requireAdmission(of: command.caller.userID)
         let edited = try await withMessage(id) { channel, entry, message in
             let edit = try channel.readEdit(command, of: message)
-            let isAuthor = message.authorID == command.caller.userID
-            if !isAuthor {
-                guard edit.changesFlagsOnly else { throw APIError.notAuthor }
-                guard permissions.contains(.manageMessages) else { throw APIError.missingPermissions }
-            }
-            var right = WriteRight(caller: command.caller)
-            if !isAuthor { right.needed.insert(.manageMessages) }
-            if !new.isEmpty { right.needed.insert(.attachFiles) }
+            let needed = try edit.permissionsNeeded(on: message, by: command.caller.userID, addsFiles: !new.isEmpty)
+            let right = WriteRight(caller: command.caller, needed: needed, reachesOthers: true)
+            try channel.check(right)
             return try await channel.revise(
-                message, in: entry, by: edit, new: new, permissions: permissions, right: right)
+                message, in: entry, by: edit, new: new, permissions: channel.permissions(of: command.caller),
+                right: right)
         }
         return CommandReply(status: 200, body: try await render(edited, for: command.caller.userID))
     }
@@ -75,16 +71,21 @@ extension ChannelActor {
         _ message: Message, in entry: ActiveMessage, by edit: MessageEdit, new: [Attachment], permissions: Permissions,
         right: WriteRight?
     ) async throws -> Message {
-        guard message.poll == nil || edit.changesFlagsOnly else { throw APIError.pollCannotBeEdited }
-        if !new.isEmpty, !permissions.contains(.attachFiles) { throw APIError.missingPermissions }
+        let changesContent = !edit.onlyTogglesEmbeds(of: message, addsFiles: !new.isEmpty)
+        guard message.poll == nil || !changesContent else { throw APIError.pollCannotBeEdited }
         let repliedTo = edit.changesText(of: message.flags) ? try await personAnswered(by: message) : nil
         // It may have been changed meanwhile.
-        let changed = try apply(
-            edit, to: entry.message ?? message, new: new, permissions: permissions, repliedTo: repliedTo)
+        let former = entry.message ?? message
+        var changed = try apply(edit, to: former, new: new, permissions: permissions, repliedTo: repliedTo)
+        // The answer that replaces a loading message is its first version.
+        if changesContent, former.flags & MessageLimits.loadingFlag == 0 { changed.editedAt = .now() }
+        var right = right
+        right?.needed.formUnion(changed.permissionsToBorrow(since: former))
+        if let right { try check(right) }
         if edit.poll != nil, let poll = Poll(changed.poll), !schedule(poll, of: changed.id) {
             throw APIError.notCommitted
         }
-        if !edit.changesFlagsOnly { try home?.screen(changed, isNew: false) }
+        if changesContent { try home?.screen(changed, isNew: false) }
         try await store(changed, in: entry, by: right)
         return changed
     }
@@ -111,8 +112,6 @@ extension ChannelActor {
                 repliedTo: repliedTo
             ).write(to: &changed)
         }
-        // The answer that replaces a loading message is its first version.
-        if !edit.changesFlagsOnly, message.flags & MessageLimits.loadingFlag == 0 { changed.editedAt = .now() }
         changed.flags &= ~MessageLimits.loadingFlag
         return changed
     }
@@ -203,7 +202,7 @@ extension ChannelActor {
         let permissions = try permissions(of: command.caller)
         try requireMessages()
         try await withMessage(id) { channel, entry, message in
-            let isAuthor = message.authorID == command.caller.userID
+            let isAuthor = message.belongs(to: command.caller.userID)
             guard isAuthor || permissions.contains(.manageMessages) else {
                 throw channel.isDirect ? APIError.notInDirectMessage : APIError.missingPermissions
             }
@@ -323,7 +322,7 @@ extension ChannelActor {
             guard let newest = page.first, cursor < end else { return }
             cursor = newest.id
             let deleted = page.filter { message in
-                message.authorID == author && message.id < end && !(active[message.id]?.isDeleted ?? false)
+                message.belongs(to: author) && message.id < end && !(active[message.id]?.isDeleted ?? false)
             }.map(\.id)
             guard !deleted.isEmpty else { continue }
             try await record(

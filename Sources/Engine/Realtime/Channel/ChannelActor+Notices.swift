@@ -5,6 +5,7 @@ import FluxCore
 /// Notices: messages that tell of something done in the channel, such as a pin.
 extension ChannelActor {
     /// Shows a notice and hands it to the lane, ahead of whatever the caller commits next. It does not wait for the commit.
+    /// In a DM it shows nothing in the name of somebody who may not write there.
     /// - Parameters:
     ///   - idempotencyKey: a repeat with the same key and author shows nothing (I4); 0 for none.
     ///   - fill: sets the notice's content, reference or embeds.
@@ -15,8 +16,11 @@ extension ChannelActor {
         while loop.isLaneFull(of: slot) {
             guard await loop.roomForCommit(slot) else { throw APIError.notCommitted }
         }
-        guard !isOver else { throw SlotLoss.underWay }
         let authorID = author.user.id
+        do {
+            if isDirect { try await requireAdmission(of: authorID) }
+        } catch let error as APIError where error == .cannotMessageUser { return }
+        guard !isOver else { throw SlotLoss.underWay }
         let key = idempotencyKey == 0 ? nil : NonceTable.Key(authorID: authorID, idempotencyKey: idempotencyKey)
         // Where no further key could be kept, a missing notice is better than two.
         guard !hasPostedNotice(by: authorID, idempotencyKey: idempotencyKey),

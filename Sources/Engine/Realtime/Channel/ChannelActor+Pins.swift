@@ -23,6 +23,7 @@ extension ChannelActor {
             isWhole
             ? try await services.renderer.render(messages, for: command.caller.userID)
             : messages.map { JSON($0.id).encoded() }
+        try requireHistory(of: command.caller)
         let reply = CommandReply.ok { writer in
             if !legacy {
                 writer.beginObject()
@@ -54,12 +55,19 @@ extension ChannelActor {
         guard isDirect || !permissions.isDisjoint(with: [.pinMessages, .manageMessages]) else {
             throw APIError.missingPermissions
         }
-        let right = WriteRight(caller: command.caller, oneOf: isDirect ? [] : [.pinMessages, .manageMessages])
+        // A pin posts a notice.
+        if pinned { try await requireAdmission(of: command.caller.userID) }
         try await withMessage(id) { channel, entry, _ in
             guard await channel.pinTurns.enter() else { throw APIError.notCommitted }
             defer { channel.pinTurns.leave() }
             // It may have waited.
             guard let message = entry.message, !entry.isDeleted else { throw APIError.unknownMessage }
+            guard message.kind.isSentByPeople || !pinned else { throw APIError.systemMessage }
+            // The event shows the message to the caller too.
+            let right = WriteRight(
+                caller: command.caller, needed: message.belongs(to: command.caller.userID) ? [] : .readMessageHistory,
+                oneOf: channel.isDirect ? [] : [.pinMessages, .manageMessages], reachesOthers: pinned)
+            try channel.check(right)
             guard message.pinned != pinned else {
                 try await channel.commitNothing()
                 // Made again, because its owner died: that may have been behind the commit, before anybody was told.

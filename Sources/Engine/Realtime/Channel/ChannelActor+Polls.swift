@@ -66,8 +66,11 @@ extension ChannelActor {
 
     /// Ends a poll, for its author or, as `Caller.nobody`, because it is due. A repeat changes nothing.
     func closePoll(_ id: MessageID, _ command: ChannelCommand) async throws -> CommandReply {
-        let right = command.caller == .nobody ? nil : WriteRight(caller: command.caller)
-        if let right { try check(right) }
+        let right = command.caller == .nobody ? nil : WriteRight(caller: command.caller, reachesOthers: true)
+        if let right {
+            try check(right)
+            try await requireAdmission(of: right.caller.userID)
+        }
         try requireMessages()
         let closed = try await withPoll(id, seenBy: command.caller.userID) { channel, entry, message, poll, tally in
             guard right == nil || message.authorID == command.caller.userID else { throw APIError.notAuthor }

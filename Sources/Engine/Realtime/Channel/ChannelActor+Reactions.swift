@@ -15,7 +15,7 @@ extension ChannelActor {
             let emoji = reactions.known(wanted) ?? wanted
             // A second time is no change and no event (protocol 5.6).
             guard !reactions.has(emoji.key, by: userID) else { return try await channel.commitNothing() }
-            var right = WriteRight(caller: command.caller, needed: .readMessageHistory)
+            var right = WriteRight(caller: command.caller, needed: .readMessageHistory, reachesOthers: true)
             if !reactions.has(emoji.key) {
                 guard permissions.contains(.addReactions) else { throw APIError.missingPermissions }
                 guard !reactions.isFull else { throw APIError.tooManyReactions }

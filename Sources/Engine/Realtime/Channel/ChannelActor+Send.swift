@@ -176,6 +176,9 @@ extension ChannelActor {
             case .missing: break
             }
         }
+        guard permissions.isSuperset(of: composed.message.permissionsToBorrow()) else {
+            throw APIError.missingPermissions
+        }
         if composed.message.isEmpty, draft.poll == nil, send.admitted?.sender.isLoading != true {
             throw losesEmbeds ? APIError.missingPermissions : APIError.emptyMessage
         }
@@ -276,7 +279,7 @@ extension ChannelActor {
                 takeBack(correction)
             }
             services.measurements.becameFinal(message.id, at: services.clock.wallMilliseconds)
-            if conversation.participant(message.authorID)?.user.isBot == false {
+            if message.belongs(to: message.authorID), conversation.participant(message.authorID)?.user.isBot == false {
                 loop.sentMarks.note(SentMark(channelID: channelID, messageID: message.id), by: message.authorID)
             }
             services.callingMessages.note(message)

@@ -32,6 +32,7 @@ extension ChannelActor {
             try message.requireSent(by: authorID)
             return CommandReply(status: 200, body: try await render(message, for: authorID))
         case .edit(let id, let attachments):
+            if isDirect { try await requireAdmission(of: authorID) }
             let edited = try await withMessage(id) { channel, entry, message in
                 try message.requireSent(by: authorID)
                 return try await channel.revise(

@@ -135,6 +135,8 @@ distributed actor ChannelActor: KeyedActor {
         var needed: Permissions = []
         /// Of these at least one, where some are named.
         var oneOf: Permissions = []
+        /// Whether the change reaches others as a message does, so that a time-out, a lockdown or a block forbids it.
+        var reachesOthers = false
         /// The entry that a deletion leaves in the audit log.
         var audit: AuditEntry?
     }
@@ -146,6 +148,7 @@ distributed actor ChannelActor: KeyedActor {
         guard granted.isSuperset(of: right.needed), right.oneOf.isEmpty || !granted.isDisjoint(with: right.oneOf) else {
             throw .missingPermissions
         }
+        if right.reachesOthers { try conversation.checkMaySend(right.caller.userID) }
     }
 
     func requireMessages() throws(APIError) {

@@ -61,7 +61,7 @@ extension ChannelActor {
         for follower in followers { accept(follower) }
     }
 
-    /// Refuses who may not write here, for changes that need no order among sends: typing and reactions.
+    /// Refuses who may not write here, for changes that need no order among sends, such as edits, reactions and pins.
     func requireAdmission(of author: UserID) async throws {
         while let direct = conversation as? DirectConversation, direct.admissions[author] == nil,
             let recipient = direct.peer(of: author)

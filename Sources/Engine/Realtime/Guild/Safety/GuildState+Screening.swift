@@ -47,12 +47,9 @@ extension GuildState {
         let mentions = message.mentions.count + message.mentionRoles.count
         var verdict = verdict(on: text, mentions: mentions, by: userID, in: message.channelID)
         guard verdict.refusal == nil, isLimited(userID, at: now) else { return verdict }
-        let forwardsFiles = message.snapshots.arrayValue?.contains {
-            $0["message"]?["attachments"]?.arrayValue?.isEmpty == false
-        }
-        if !safety.allowsLinks, text.link(outside: []) != nil {
+        if !safety.allowsLinks, text.link(outside: []) != nil || message.linksToFiles {
             verdict.refusal = .blocked("New members cannot post links yet.")
-        } else if !safety.allowsFiles, !message.attachments.isEmpty || forwardsFiles == true {
+        } else if !safety.allowsFiles, message.showsFiles {
             verdict.refusal = .blocked("New members cannot post files yet.")
         } else if mentions > safety.mentionLimit || message.mentionEveryone {
             verdict.refusal = .blocked("New members can mention at most \(safety.mentionLimit) people in a message.")

@@ -68,6 +68,8 @@ extension GuildState {
         guard held.contains(kind == .privateThread ? .createPrivateThreads : .createPublicThreads) else {
             throw .missingPermissions
         }
+        // The event of the starter's new flag shows that message.
+        guard messageID == nil || held.contains(.readMessageHistory) else { throw .missingPermissions }
         if let refusal = silence(of: userID, at: now) { throw refusal }
         if isLimited(userID, at: now) { throw .blocked("New members cannot start threads yet.") }
 

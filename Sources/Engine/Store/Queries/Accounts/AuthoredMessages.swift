@@ -20,7 +20,7 @@ public struct AuthoredMessages: Sendable {
         let page = try MessageColumns.readAll(rows, guildID: nil)
         guard let last = page.last?.message else { return nil }
         passed = (last.channelID, last.id)
-        return page.filter { $0.deletedSeq == nil && $0.message.authorID == authorID }.map(\.message)
+        return page.filter { $0.deletedSeq == nil && $0.message.belongs(to: authorID) }.map(\.message)
     }
 
     // The last row that was looked at comes along, whoever wrote it: the next query starts there.

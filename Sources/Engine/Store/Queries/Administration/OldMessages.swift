@@ -44,7 +44,8 @@ public struct OldMessages: Sendable {
             """
         private static let messages = """
             SELECT id FROM messages WHERE channel_id = c.id AND id < $1 AND deleted_at IS NULL
-                AND ($4 IS NULL OR author_id = $4) AND ($5 OR pinned_at IS NULL)
+                AND ($4 IS NULL OR author_id = $4 AND kind <> \(MessageKind.autoModerationAction.rawValue))
+                AND ($5 OR pinned_at IS NULL)
             """
         static let count = PreparedQuery(
             "oldMessages.count",
