@@ -54,7 +54,7 @@ struct GuildWatcher {
                 switch event.audience {
                 case .everyone: true
                 case .viewers(let channel): visibility.contains(channel)
-                case .users(let users): users.contains(userID)
+                case .users(let users), .threadReaders(let users, _): users.contains(userID)
                 case .nobody: false
                 }
             if isFor { received.append((event.kind, event.body)) }

@@ -154,5 +154,9 @@ struct GuildWorld {
             if expected.contains(.viewChannel) { visible.insert(channel.id) }
         }
         #expect(state.visibility(of: id)?.channels == visible, sourceLocation: sourceLocation)
+        let withoutHistory = visible.filter {
+            !state.permissions(of: id, in: $0, at: now).contains(.readMessageHistory)
+        }
+        #expect(state.visibility(of: id)?.withoutHistory == withoutHistory, sourceLocation: sourceLocation)
     }
 }

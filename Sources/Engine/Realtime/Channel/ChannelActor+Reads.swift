@@ -150,7 +150,8 @@ extension ChannelActor {
         else {
             throw APIError.notCommitted
         }
-        return body
+        let held = (try? conversation.permissions(of: viewer, in: channelID)) ?? []
+        return held.contains(.readMessageHistory) ? body : ReplyTarget.removed(from: body) ?? body
     }
 
     /// A read has waited for what it answers. The reader may have lost the channel meanwhile; and an owner that has lost the slot,

@@ -16,8 +16,24 @@ struct AccessClass: Sendable {
     var base: Permissions
     /// In each channel by dense index, a time-out not counted; nothing where no channel has the index.
     var permissions: [Permissions]
-    /// The channels with VIEW_CHANNEL by dense index.
-    var visible: ChannelSet
+    /// What they see of each channel.
+    var visible: VisibleChannels
     /// The same as the streams know it.
     var visibility: ChannelVisibility
+}
+
+/// A `ChannelVisibility` by dense index.
+struct VisibleChannels: Hashable, Sendable {
+    private(set) var viewed = ChannelSet()
+    private(set) var withoutHistory = ChannelSet()
+
+    mutating func set(_ permissions: Permissions, at index: Int) {
+        let isViewed = permissions.contains(.viewChannel)
+        if isViewed { viewed.insert(index) } else { viewed.remove(index) }
+        if isViewed, !permissions.contains(.readMessageHistory) {
+            withoutHistory.insert(index)
+        } else {
+            withoutHistory.remove(index)
+        }
+    }
 }

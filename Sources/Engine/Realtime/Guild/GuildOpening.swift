@@ -58,7 +58,7 @@ struct GuildOpening: WireCodable {
 
     func encode(to writer: inout WireWriter) {
         writer.value(position)
-        writer.list(Array(visibility.channels))
+        writer.visibility(visibility)
         writer.byteArray(body)
         writer.value(mentions)
         if writer.version.rawValue >= 3 { writer.bool(hasLazyMembers) }
@@ -66,8 +66,8 @@ struct GuildOpening: WireCodable {
 
     init(from reader: inout WireReader) throws(WireError) {
         let position = try reader.value(StreamPosition.self)
-        let channels = try reader.list(of: ChannelID.self)
-        self.init(position: position, visibility: ChannelVisibility(Set(channels)), body: try reader.byteArray())
+        let visibility = try reader.visibility()
+        self.init(position: position, visibility: visibility, body: try reader.byteArray())
         if !reader.isAtEnd { mentions = try reader.value() }
         if reader.version.rawValue >= 3 { hasLazyMembers = try reader.bool() }
     }

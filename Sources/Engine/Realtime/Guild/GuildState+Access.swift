@@ -76,11 +76,11 @@ extension GuildState {
             roles: key.roles.compactMap { roles[$0]?.permissions })
         var permissions: [Permissions] = []
         permissions.reserveCapacity(slots.count)
-        var visible = ChannelSet()
+        var visible = VisibleChannels()
         for (index, id) in slots.channels.enumerated() {
             let computed = id.flatMap { channels[$0] }.map { compute(key, base, in: $0) } ?? []
             permissions.append(computed)
-            if computed.contains(.viewChannel) { visible.insert(index) }
+            visible.set(computed, at: index)
         }
         let computed = AccessClass(
             base: base, permissions: permissions, visible: visible, visibility: shared(visible))
@@ -94,20 +94,20 @@ extension GuildState {
             overwrites: channel.overwrites, isTimedOut: false)
     }
 
-    private mutating func shared(_ set: ChannelSet) -> ChannelVisibility {
+    private mutating func shared(_ set: VisibleChannels) -> ChannelVisibility {
         if let known = sharedVisibility[set] { return known }
         // Sets that no class has any more are dropped as soon as they are the greater part.
         if sharedVisibility.count > 2 * classes.count + 16 {
             let used = Set(classes.values.map(\.visible))
             sharedVisibility = sharedVisibility.filter { used.contains($0.key) }
         }
-        var ids: Set<ChannelID> = []
-        for (index, id) in slots.channels.enumerated() where set.contains(index) {
-            if let id { ids.insert(id) }
-        }
-        let visibility = ChannelVisibility(ids)
+        let visibility = ChannelVisibility(ids(in: set.viewed), withoutHistory: ids(in: set.withoutHistory))
         sharedVisibility[set] = visibility
         return visibility
+    }
+
+    private func ids(in set: ChannelSet) -> Set<ChannelID> {
+        Set(slots.channels.enumerated().compactMap { set.contains($0.offset) ? $0.element : nil })
     }
 
     /// A channel came, changed its overwrites or went: every class looks at this one channel again.
@@ -120,13 +120,8 @@ extension GuildState {
             while access.permissions.count <= index { access.permissions.append([]) }
             let computed = channel.map { compute(key, access.base, in: $0) } ?? []
             access.permissions[index] = computed
-            let wasVisible = access.visible.contains(index)
-            guard wasVisible != computed.contains(.viewChannel) || channel == nil else {
-                classes[key] = access
-                continue
-            }
-            if computed.contains(.viewChannel) { access.visible.insert(index) } else { access.visible.remove(index) }
-            access.visibility = shared(access.visible)
+            access.visible.set(computed, at: index)
+            if access.visible != known.visible || channel == nil { access.visibility = shared(access.visible) }
             classes[key] = access
         }
     }

@@ -18,7 +18,8 @@ extension GuildState {
         for (userID, old) in before {
             guard let old, let new = visibility(of: userID), old !== new, old != new else { continue }
             let difference = differences.between(old, new, in: &self)
-            if !difference.hidden.isEmpty {
+            // With neither, only the access to a channel's history has changed.
+            if !difference.hidden.isEmpty || difference.revealed.isEmpty {
                 hides.append(
                     AccessChange(
                         userID: userID, visibility: difference.common, revealed: [], hidden: difference.hidden))
@@ -63,7 +64,11 @@ private struct AccessDifferences {
         let gone = ordered(old.channels.subtracting(new.channels), in: former)
         let come = ordered(new.channels.subtracting(old.channels), in: state.channels)
         let difference = Difference(
-            common: come.isEmpty ? new : ChannelVisibility(old.channels.intersection(new.channels)),
+            common: come.isEmpty
+                ? new
+                : ChannelVisibility(
+                    old.channels.intersection(new.channels),
+                    withoutHistory: old.channels.intersection(new.withoutHistory)),
             hidden: gone.flatMap { Self.events(.channelDelete, $0, &hidden, &state) },
             revealed: come.flatMap { Self.events(.channelCreate, $0, &revealed, &state) })
         known[pair] = difference

@@ -43,7 +43,7 @@ package struct GuildState {
     /// Rights by class, computed when first asked for.
     var classes: [AccessKey: AccessClass] = [:]
     /// Sets of channels that classes share.
-    var sharedVisibility: [ChannelSet: ChannelVisibility] = [:]
+    var sharedVisibility: [VisibleChannels: ChannelVisibility] = [:]
     /// In how many channels a user has an overwrite of their own.
     var individualOverwrites: [UserID: Int] = [:]
     /// Parts of GUILD_CREATE that are encoded already.

@@ -8,6 +8,8 @@ public enum Audience: Sendable, Equatable {
     case viewers(of: ChannelID)
     /// The sessions of these users.
     case users([UserID])
+    /// The sessions of a private thread's readers. Their permissions are those in its parent channel.
+    case threadReaders([UserID], parent: ChannelID)
     /// No client: the event only carries a control.
     case nobody
 }

@@ -89,7 +89,11 @@ extension Audience: WireCodable {
         case .viewers(let channel):
             writer.byte(2)
             writer.value(channel)
-        case .users(let users):
+        case .threadReaders(let users, let parent) where writer.version >= .hiddenHistory:
+            writer.byte(5)
+            writer.list(users)
+            writer.value(parent)
+        case .users(let users), .threadReaders(let users, _):
             writer.byte(3)
             writer.list(users)
         case .nobody: writer.byte(4)
@@ -102,6 +106,7 @@ extension Audience: WireCodable {
         case 2: self = .viewers(of: try reader.value())
         case 3: self = .users(try reader.list())
         case 4: self = .nobody
+        case 5: self = .threadReaders(try reader.list(), parent: try reader.value())
         case let other: throw .unknownCase(UInt64(other))
         }
     }
@@ -186,17 +191,16 @@ extension StreamControl: WireCodable {
 extension AccessChange: WireCodable {
     public func encode(to writer: inout WireWriter) {
         writer.value(userID)
-        writer.list(Array(visibility.channels))
+        writer.visibility(visibility)
         writer.list(revealed.map(WireStreamEvent.init))
         writer.list(hidden.map(WireStreamEvent.init))
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
         let userID = try reader.value(UserID.self)
-        let channels = try reader.list(of: ChannelID.self)
+        let visibility = try reader.visibility()
         let revealed = try reader.list(of: WireStreamEvent.self).map(\.event)
         let hidden = try reader.list(of: WireStreamEvent.self).map(\.event)
-        self.init(
-            userID: userID, visibility: ChannelVisibility(Set(channels)), revealed: revealed, hidden: hidden)
+        self.init(userID: userID, visibility: visibility, revealed: revealed, hidden: hidden)
     }
 }

@@ -179,12 +179,29 @@ package final class SubscriptionRegistry {
     }
 
     private func handOut(_ run: EventRun, to audience: Audience, in stream: StreamSubscribers) {
+        // Made at most once, and only if a subscriber here lacks the channel's history.
+        var withoutReplyTargets: EventRun?
+        func version(for visibility: ChannelVisibility?, in channel: ChannelID) -> EventRun {
+            guard visibility?.hidesHistory(of: channel) == true else { return run }
+            let made = withoutReplyTargets ?? EventRun(run.events.map(\.withoutReplyTarget))
+            withoutReplyTargets = made
+            return made
+        }
         switch audience {
         case .everyone:
             let isOfCrowd = run.events[0].isOfCrowd
             for group in stream.groups where group.hearsCrowd || !isOfCrowd { handOut(run, to: group) }
         case .viewers(let channel):
-            for group in stream.groups where group.visibility?.contains(channel) ?? true { handOut(run, to: group) }
+            for group in stream.groups where group.visibility?.contains(channel) ?? true {
+                handOut(version(for: group.visibility, in: channel), to: group)
+            }
+        case .threadReaders(let users, let parent):
+            for user in users {
+                for subscription in stream.byUser[user] ?? [] where subscription.group != nil {
+                    deliveries += UInt64(run.events.count)
+                    subscription.subscriber.receive(version(for: subscription.visibility, in: parent))
+                }
+            }
         case .users(let users):
             let goesSingly = run.events.contains { $0.kind.mayNameSession }
             for user in users {
@@ -287,12 +304,17 @@ package final class SubscriptionRegistry {
             switch event.audience {
             case .everyone: !event.isOfCrowd || subscription.subscriber.hearsCrowd(of: subscription.key)
             case .viewers(let channel): subscription.visibility?.contains(channel) ?? true
-            case .users(let users): users.contains(subscription.subscriber.userID)
+            case .users(let users), .threadReaders(let users, _): users.contains(subscription.subscriber.userID)
             case .nobody: false
             }
         guard isFor else { return }
         deliveries += 1
-        subscription.subscriber.receive(event)
+        switch event.audience {
+        case .viewers(let channel), .threadReaders(_, let channel):
+            let hidesHistory = subscription.visibility?.hidesHistory(of: channel) == true
+            subscription.subscriber.receive(hidesHistory ? event.withoutReplyTarget : event)
+        default: subscription.subscriber.receive(event)
+        }
     }
 
     private func perform(_ control: StreamControl, with event: StreamEvent, in stream: StreamSubscribers) {

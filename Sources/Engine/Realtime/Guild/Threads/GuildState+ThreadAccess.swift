@@ -39,12 +39,12 @@ extension GuildState {
     mutating func audience(of id: ChannelID) -> Audience {
         guard let thread = threads[id], let parentID = thread.parentID else { return .viewers(of: id) }
         guard thread.kind == .privateThread else { return .viewers(of: parentID) }
-        if let known = threads.viewers[id] { return .users(known) }
+        if let known = threads.viewers[id] { return .threadReaders(known, parent: parentID) }
         let moderators = threads.moderators[parentID] ?? memberIDs.filter { sight(of: $0, under: parentID) == .all }
         let viewers = Set(presentMembers(of: thread)).union(moderators).sorted()
         threads.moderators[parentID] = moderators
         threads.viewers[id] = viewers
-        return .users(viewers)
+        return .threadReaders(viewers, parent: parentID)
     }
 
     /// The members of a thread who may still view its channel, by growing id.

@@ -21,14 +21,14 @@ struct SessionState: WireCodable {
             writer.value(key)
             writer.optional(position)
             writer.bool(visibility != nil)
-            if let visibility { writer.list(Array(visibility.channels)) }
+            if let visibility { writer.visibility(visibility) }
         }
 
         init(from reader: inout WireReader) throws(WireError) {
             let key = try reader.value(StreamKey.self)
             let position = try reader.optional(StreamPosition.self)
-            let channels: [ChannelID]? = try reader.bool() ? try reader.list() : nil
-            self.init(key: key, position: position, visibility: channels.map { ChannelVisibility(Set($0)) })
+            let visibility = try reader.bool() ? try reader.visibility() : nil
+            self.init(key: key, position: position, visibility: visibility)
         }
     }
 
