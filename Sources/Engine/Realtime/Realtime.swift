@@ -90,7 +90,14 @@ public final class Realtime: SessionService, Sendable {
     /// Carries out a command on a guild, wherever it lives; of one that does not exist yet, its founding.
     /// - Throws: `APIError`.
     public func perform(_ command: GuildCommand, on guild: GuildID) async throws(APIError) -> CommandReply {
-        try await carryOut { try await self.services.guild(guild).perform(command) }
+        try await carryOut {
+            do {
+                return try await self.services.guild(guild).perform(command)
+            } catch CallError.unknownTarget {
+                guard case .integration(let operation) = command.operation else { throw CallError.unknownTarget }
+                return try await self.services.performBesideOlderOwner(operation, command, on: guild)
+            }
+        }
     }
 
     /// Carries out a command on a channel or DM.

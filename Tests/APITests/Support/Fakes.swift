@@ -8,6 +8,8 @@ import NIOConcurrencyHelpers
 
 /// Believes `Authorization: person N` and `Authorization: bot N`.
 struct FakeAuthenticator: Authenticator {
+    func isRevoked(_ credential: Credential, of head: HTTPRequest) -> Bool { false }
+
     func authenticate(_ head: HTTPRequest, from address: ClientAddress) async throws -> Credential? {
         guard let text = head.headerFields[.authorization] else { return nil }
         let parts = text.split(separator: " ")

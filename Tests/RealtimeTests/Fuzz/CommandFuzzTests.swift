@@ -51,6 +51,11 @@ import Testing
             ]
         ),
         (.updateRole(GuildWorld.low), ["name": "r", "permissions": "9223372036854775807", "unicode_emoji": "👍"]),
+        (.integration(.createWebhook(GuildWorld.general, token: "t")), ["name": "hook", "avatar": nil]),
+        (
+            .integration(.setCommandPermissions(GuildWorld.bot, GuildWorld.bot)),
+            ["permissions": [["id": "3001", "type": 1, "permission": true]]]
+        ),
         (.createEmoji(EmojiID(77), isAnimated: false), ["name": "cat"]),
         (.reorderRoles, [["id": "3001", "position": 2], ["id": "3002", "position": 1]]),
         (

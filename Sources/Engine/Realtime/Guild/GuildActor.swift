@@ -145,7 +145,11 @@ distributed actor GuildActor: KeyedActor {
         guard await turns.enter() else { throw APIError.notCommitted }
         defer { turns.leave() }
         if let reply = try await replyToEarlierTry(of: command) { return reply }
-        let plan = try plan(command, people)
+        var stored = StoredIntegrations()
+        if case .integration(let operation) = command.operation {
+            stored = try await services.integrations(for: operation, in: home.guildID)
+        }
+        let plan = try plan(command, people, stored)
         if plan.changes.contains(where: \.createsStage), services.system.hasOwner(olderThan: .voice) {
             throw APIError.voiceNeedsUpgrade
         }
@@ -194,9 +198,12 @@ distributed actor GuildActor: KeyedActor {
         try await loop.commit(.statements(statements), slot: slot, epoch: home.epoch).get()
     }
 
-    private func plan(_ command: GuildCommand, _ people: [UserID: User]) throws(APIError) -> GuildPlan {
+    private func plan(_ command: GuildCommand, _ people: [UserID: User], _ stored: StoredIntegrations)
+        throws(APIError) -> GuildPlan
+    {
         let identifiers = services.identifiers
-        let planning = GuildPlanning(now: .now(), users: people) { () throws(APIError) in try identifiers.next() }
+        var planning = GuildPlanning(now: .now(), users: people) { () throws(APIError) in try identifiers.next() }
+        planning.integrations = stored
         if case .create = command.operation {
             guard home.state == nil else { throw .missingAccess }
             return try GuildState.found(home.guildID, command, planning)

@@ -49,6 +49,10 @@ package enum GuildChange: Sendable, Equatable {
     /// Opened, or changed.
     case stageChanged(StageInstance)
     case stageClosed(StageInstance)
+    /// Made, or changed.
+    case webhookChanged(Webhook, from: Webhook?)
+    case webhookDeleted(Webhook)
+    case commandPermissionsChanged(CommandPermissions, from: CommandPermissions?)
     case audited(AuditEntry)
 }
 

@@ -18,6 +18,8 @@ extension GuildOperation: WireCodable {
         // Since version 3.
         case access, record, publish, thread, safety
         case voice
+        // Since version 5.
+        case integration
     }
 
     public func encode(to writer: inout WireWriter) {
@@ -77,6 +79,8 @@ extension GuildOperation: WireCodable {
             writer.require(.voice)
             writer.byte(operation.rawValue)
             writer.value(id)
+        case .integration(let operation):
+            writer.value(operation)
         case .access(let scope):
             writer.value(scope)
         case .publish(let kind, let needed, let channelID):
@@ -139,6 +143,7 @@ extension GuildOperation: WireCodable {
         case .thread: self = .thread(try Self.numbered(&reader), try reader.value(), target: try reader.optional())
         case .safety: self = .safety(try Self.numbered(&reader), rule: try reader.optional())
         case .voice: self = .voice(try Self.numbered(&reader), try reader.value())
+        case .integration: self = .integration(try reader.value())
         case .publish:
             self = .publish(
                 try Self.numbered(&reader), to: Permissions(rawValue: try reader.unsigned()), in: try reader.optional())
@@ -201,6 +206,7 @@ extension GuildOperation: WireCodable {
         case .thread: .thread
         case .safety: .safety
         case .voice: .voice
+        case .integration: .integration
         }
     }
 }

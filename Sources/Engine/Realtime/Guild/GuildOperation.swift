@@ -84,6 +84,7 @@ public enum GuildOperation: Sendable, Equatable {
     case thread(ThreadOperation, Snowflake, target: Snowflake? = nil)
     case safety(SafetyOperation, rule: Snowflake? = nil)
     case voice(VoiceOperation, Snowflake)
+    case integration(IntegrationOperation)
 }
 
 /// One request to a guild.
@@ -125,7 +126,7 @@ extension GuildOperation: CommandOperation {
         case .create, .update, .delete, .leave, .createChannel, .reorderChannels, .updateChannel, .deleteChannel,
             .setOverwrite, .deleteOverwrite, .updateMember, .updateOwnMember, .addRole, .removeRole, .kick, .ban,
             .unban, .createRole, .updateRole, .reorderRoles, .deleteRole, .createInvite, .acceptInvite, .deleteInvite,
-            .createEmoji, .updateEmoji, .deleteEmoji, .addBot, .record:
+            .createEmoji, .updateEmoji, .deleteEmoji, .addBot, .record, .integration:
             false
         }
     }

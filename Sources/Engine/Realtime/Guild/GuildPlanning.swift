@@ -5,6 +5,8 @@ package struct GuildPlanning {
     var now: Timestamp
     /// The users that `GuildState.unknownUsers(in:)` named, those who exist.
     var users: [UserID: User]
+    /// Read for an `IntegrationOperation` only.
+    var integrations = StoredIntegrations()
     /// The next id; throws `.notCommitted` where the node may mint none.
     var mint: () throws(APIError) -> Snowflake
 

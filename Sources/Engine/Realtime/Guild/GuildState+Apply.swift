@@ -77,6 +77,14 @@ extension GuildState {
             return []
         case .stageChanged(let stage): return [apply(stage, isClosed: false)]
         case .stageClosed(let stage): return [apply(stage, isClosed: true)]
+        case .webhookChanged(let new, let old): return webhookEvents(in: [new.channelID, (old ?? new).channelID])
+        case .webhookDeleted(let old): return webhookEvents(in: [old.channelID])
+        case .commandPermissionsChanged(let new, _):
+            return [
+                GuildEvent(
+                    .applicationCommandPermissionsUpdate, body: new.json.encoded(),
+                    audience: .users([new.applicationID]), subject: new.applicationID)
+            ]
         case .audited(let entry): return [auditEvent(entry, at: now)]
         }
     }

@@ -31,6 +31,7 @@ extension GuildState {
         case .invite(let code, let withCounts): return try showInvite(code, withCounts: withCounts, request)
         case .acceptInvite(let code): return try acceptInvite(code, request)
         case .thread(let operation, let id, let target): return try plan(operation, id, target: target, request)
+        case .integration(let operation): return try plan(operation, request)
         case .record:
             guard let entry = AuditEntry(json: command.body) else { throw .internalFailure }
             return GuildPlan(changes: [.audited(entry)], reply: .nothing)
@@ -43,7 +44,7 @@ extension GuildState {
         }
         let actor = try actor(of: request)
         switch command.operation {
-        case .create, .invite, .acceptInvite, .record, .publish, .thread: throw .missingAccess
+        case .create, .invite, .acceptInvite, .record, .publish, .thread, .integration: throw .missingAccess
         case .safety(let operation, let rule): return try plan(operation, rule: rule, request, actor)
         case .voice(let operation, let id): return try plan(operation, id, request)
         case .access(let scope): return try showAccess(scope, request, actor)
@@ -101,7 +102,7 @@ extension GuildState {
     }
 
     /// The caller as a member.
-    private mutating func actor(of request: GuildRequest) throws(APIError) -> GuildActing {
+    mutating func actor(of request: GuildRequest) throws(APIError) -> GuildActing {
         guard let entry = members[request.callerID] else { throw .missingAccess }
         return GuildActing(
             member: entry.member, place: place(of: entry.member), base: permissions(of: request.callerID),

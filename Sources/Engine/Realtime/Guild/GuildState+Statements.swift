@@ -52,6 +52,11 @@ extension GuildState {
         case .safetyChanged(let safety): [.putSafety(safety, of: guild.id)]
         case .stageChanged(let stage): [.putStage(stage)]
         case .stageClosed(let stage): [.deleteStage(stage)]
+        case .webhookChanged(let webhook, let old):
+            [old == nil ? Statement.insertWebhook(webhook) : .updateWebhook(webhook)]
+                + (webhook.face.avatar.map { [Statement.keepWebhookPicture($0, in: webhook.channelID)] } ?? [])
+        case .webhookDeleted(let webhook): [.deleteWebhook(webhook.id)]
+        case .commandPermissionsChanged(let permissions, _): [.setCommandPermissions(permissions)]
         case .audited(let entry): [.insertAuditEntry(entry)]
         }
     }

@@ -31,6 +31,11 @@ public struct AccountAuthenticator: Authenticator {
         return credential
     }
 
+    public func isRevoked(_ credential: Credential, of head: HTTPRequest) async throws -> Bool {
+        if let loginID = credential.loginID { return ended.contains(loginID) }
+        return try await self.credential(ofHeader: head.headerFields[.authorization] ?? "") == nil
+    }
+
     /// Who a token in IDENTIFY or RESUME belongs to; nil where it is not valid, which closes the connection with 4004.
     ///
     /// The cookie of an upgrade request comes here as its value, after the gateway has looked at the origin.

@@ -47,8 +47,8 @@ public struct Administration: Sendable {
     public func register(in routes: RouteTable) {
         addAll { method, path, handler in
             routes.add(method, "/admin" + path, access: .person) { call in
-                guard try await isAdministrator(call) else { throw APIError.missingPermissions }
-                return try await answer(call, handler)
+                try await requireAdministrator(call)
+                return try await answer(call.rechecking { try await requireAdministrator(call) }, handler)
             }
         }
         routes.add(.get, "/auth/registration", access: .anyone) { _ in
@@ -97,12 +97,16 @@ public struct Administration: Sendable {
             }
             return report
         }
-        add(.patch, "/reports/{report}") { try await desk.update(in: .init(), $0) }
+        add(.patch, "/reports/{report}") { try await desk.update(in: .init(), by: $0.json(), $0) }
     }
 
     /// Asked at each request, so that a demotion holds at once on every node.
     private func isAdministrator(_ call: Call) async throws -> Bool {
         try await users.administrators().contains(call.caller.userID)
+    }
+
+    private func requireAdministrator(_ call: Call) async throws {
+        guard try await isAdministrator(call) else { throw APIError.missingPermissions }
     }
 
     /// Logs who made a change. Bodies are left out, because they may hold passwords.

@@ -153,8 +153,8 @@ public struct ApplicationRoutes: Sendable {
 
     private func authorize(_ call: Call) async throws -> Answer {
         let caller = try call.caller.userID
-        let entry = try await applications.find(toAuthorize: client(call), by: caller)
         let body = try await call.json()
+        let entry = try await applications.find(toAuthorize: client(call), by: caller)
         guard body["authorize"]?.boolValue ?? true else { return location("?error=access_denied") }
         let scopes = call.query["scope"]?.split(whereSeparator: { $0 == " " || $0 == "+" }) ?? []
         guard scopes.contains("bot") else { return location("") }

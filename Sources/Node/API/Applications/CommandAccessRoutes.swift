@@ -28,7 +28,9 @@ struct CommandAccessRoutes: Sendable {
             return .json(found.json)
         }
         routes.add(.put, path + "/{command}/permissions", access: .person, limit: .guildChange) { call in
-            .json(try await setPermissions(call).json)
+            let operation = IntegrationOperation.setCommandPermissions(
+                try call.id("application"), try call.id("command"))
+            return try await services.perform(.integration(operation), on: call.id("guild"), call, body: call.json())
         }
     }
 
@@ -61,33 +63,5 @@ struct CommandAccessRoutes: Sendable {
             try await services.access(of: call.caller.userID, in: guild).require(.manageGuild)
         }
         return try await commands.permissions(in: guild, of: call.id("application"))
-    }
-
-    private func setPermissions(_ call: Call) async throws -> CommandPermissions {
-        let (application, guild, id) = (try call.id("application"), try call.id("guild"), try call.id("command"))
-        let access = try await services.access(of: call.caller.userID, in: guild)
-        try access.require([.manageGuild, .manageRoles])
-        let rules = try CommandPermissions.rules(in: await call.json())
-        guard try await services.access(of: application, in: guild).member["user"]?["bot"] == true else {
-            throw APIError.unknownApplication
-        }
-        let former = try await commands.permissions(in: guild, of: application)
-        if id != application {
-            guard let command = try await commands.find(id), command.applicationID == application,
-                command.guildID ?? guild == guild
-            else { throw APIError.unknownCommand }
-            // Otherwise a manager could grant themselves a command that is meant for administrators.
-            let manager = CommandUser(
-                id: try call.caller.userID, roles: access.roles, permissions: access.permissions, channel: nil)
-            guard manager.mayUse(command, rules: former) else { throw APIError.missingPermissions }
-        }
-        let permissions = CommandPermissions(id: id, applicationID: application, guildID: guild, rules: rules)
-        let entry = try services.auditEntry(
-            .commandPermissionUpdate, target: id, in: guild, call, changes: permissions.auditChanges(from: former[id]),
-            options: ["application_id": JSON(application)])
-        try await commands.set(permissions, noting: entry)
-        try await services.record(entry)
-        _ = try await services.publish(.applicationCommandPermissionsUpdate, permissions.json, to: application)
-        return permissions
     }
 }

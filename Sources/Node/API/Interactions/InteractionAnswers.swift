@@ -21,8 +21,16 @@ public struct InteractionAnswers: FollowUps {
             guard let token = InteractionToken(try call.text("token")),
                 let interaction = try await interactions.find(tokenHash: token.hash), interaction.id == id
             else { throw APIError.unknownInteraction }
-            let result = try await takeCallback(call, of: interaction)
+            let result = try await takeCallback(rechecking(token, call, else: .unknownInteraction), of: interaction)
             return wantsResult ? .json(result) : .noContent
+        }
+    }
+
+    /// A token ends when its bot leaves the guild, which may happen while the body arrives.
+    private func rechecking(_ token: InteractionToken, _ call: Call, else refusal: APIError) -> Call {
+        let hash = token.hash
+        return call.rechecking {
+            guard try await interactions.find(tokenHash: hash) != nil else { throw refusal }
         }
     }
 
@@ -105,6 +113,7 @@ public struct InteractionAnswers: FollowUps {
     public func answer(_ action: WebhookMessageAction, _ call: Call) async throws -> Answer? {
         guard let token = InteractionToken(try call.text("token")) else { return nil }
         let interaction = try await answered(token, of: call.id("webhook"))
+        let call = rechecking(token, call, else: .invalidWebhookToken)
         let messages = messages(of: interaction)
         if action == .send {
             return try await services.withMessageBody(

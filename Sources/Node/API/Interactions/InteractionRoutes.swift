@@ -42,12 +42,9 @@ public struct InteractionRoutes: Sendable {
             form = try await MultipartForm.read(call.request, limits: services.multipart(), spool: services.spool)
         }
         let request = try InteractionRequest(form == nil ? await call.json() : form?.payload ?? .null)
-        let place = try await InteractionPlace(request.channelID, for: call.caller.userID, services)
         // Autocomplete is outside the channel's rate limit, so it must not store files.
         let uploads = request.kind == .autocomplete ? [] : form?.files ?? []
-        guard place.access?.isSilenced != true, uploads.isEmpty || place.permissions.contains(.attachFiles) else {
-            throw APIError.missingPermissions
-        }
+        var place = try await admit(call, to: request.channelID, withFiles: !uploads.isEmpty)
         if request.kind != .autocomplete,
             case .refused(let refusal) = await limits.admit(
                 bucket: .messageCreate, credential: call.credential, address: call.context.clientAddress,
@@ -64,6 +61,8 @@ public struct InteractionRoutes: Sendable {
         let interaction: Interaction
         let event: JSON
         do {
+            // Storing the files has taken time.
+            if !files.isEmpty { place = try await admit(call, to: request.channelID, withFiles: true) }
             (interaction, event) = try await compose(request, at: place, files: files, token: token)
         } catch {
             await services.attachments.discard(files.map(\.attachment), in: request.channelID)
@@ -75,6 +74,16 @@ public struct InteractionRoutes: Sendable {
             try await answers.fail(interaction)
         }
         return .noContent
+    }
+
+    /// The channel as the caller has it now, if they may begin an interaction there.
+    private func admit(_ call: Call, to channel: ChannelID, withFiles: Bool) async throws -> InteractionPlace {
+        try await call.recheckAccess()
+        let place = try await InteractionPlace(channel, for: call.caller.userID, services)
+        guard place.access?.isSilenced != true, !withFiles || place.permissions.contains(.attachFiles) else {
+            throw APIError.missingPermissions
+        }
+        return place
     }
 
     /// Checks the request, and makes the interaction and the bot's INTERACTION_CREATE.
@@ -101,7 +110,8 @@ public struct InteractionRoutes: Sendable {
             JSON.written { file.attachment.write(to: &$0, base: publicOrigin, channelID: place.channelID) }
                 .overlaid(with: ["ephemeral": true])
         }
-        let resolved = try await ReferenceResolver.resolve(input.references, at: place, files: attachments)
+        let resolved = try await ReferenceResolver.resolve(
+            input.references, at: place, for: request.applicationID, files: attachments)
         interaction.isPrivate = interaction.commandID != nil && !place.mayWrite
         interaction.describe(input, by: user, resolved: resolved, opener: opener)
         let data = input.references.isEmpty ? input.data : input.data.overlaid(with: ["resolved": resolved])

@@ -4,15 +4,16 @@ import FluxRealtime
 /// Looks up the ids in a person's input for the interaction's `resolved`. It finds only things that the person may see.
 struct ReferenceResolver {
     private let place: InteractionPlace
+    private let botID: ApplicationID
     private let files: [JSON]
     private var roles: [JSON]?
     private var resolved = JSONObject()
 
     /// - Parameter files: the attachment objects of the uploads.
-    static func resolve(_ references: [InteractionInput.Reference], at place: InteractionPlace, files: [JSON])
-        async throws -> JSON
-    {
-        var resolver = ReferenceResolver(place: place, files: files)
+    static func resolve(
+        _ references: [InteractionInput.Reference], at place: InteractionPlace, for botID: ApplicationID, files: [JSON]
+    ) async throws -> JSON {
+        var resolver = ReferenceResolver(place: place, botID: botID, files: files)
         for reference in references {
             guard try await unlessHidden({ try await resolver.add(reference.id, as: reference.kind) }) == true else {
                 throw APIError.invalidInput(reference.path, "It does not exist, or cannot be chosen here.")
@@ -55,7 +56,15 @@ struct ReferenceResolver {
             else { return false }
             return put(InteractionPlace.granting(held, channel), id, in: "channels")
         case .message:
-            return put(try await services.read(.message(id), in: place.channelID, as: caller), id, in: "messages")
+            var message = try await services.read(.message(id), in: place.channelID, as: caller)
+            // The person hands the bot this message, but not the one that it quotes.
+            if message["referenced_message"]?.objectValue != nil, let guild = place.guildID {
+                let bot = try await services.access(of: botID, in: guild, channels: .one(place.channelID))
+                if bot.channels[place.channelID]?.contains(.readMessageHistory) != true {
+                    message = message.overlaid(with: ["referenced_message": .null])
+                }
+            }
+            return put(message, id, in: "messages")
         case .attachment:
             return put(files.first { $0["id"] == JSON(id) }, id, in: "attachments")
         }

@@ -18,8 +18,8 @@ struct ReportDesk: Sendable {
         return ["reports": .array(try await reports.list(scope, state, before: page.before, limit: page.limit))]
     }
 
-    func update(in scope: Reports.Scope, _ call: Call) async throws -> JSON {
-        var reader = BodyReader(try await call.json())
+    func update(in scope: Reports.Scope, by body: JSON, _ call: Call) async throws -> JSON {
+        var reader = BodyReader(body)
         let state: Reports.State? = reader.word("state").value
         let note = reader.string("note", length: 0...1_000).value
         let escalates = reader.bool("escalate").value ?? false

@@ -23,7 +23,8 @@ public struct ReportRoutes: Sendable {
     /// Adds the routes.
     public func register(in routes: RouteTable) {
         routes.add(.post, "/channels/{channel}/messages/{message}/reports", access: .person) { call in
-            try await report(message(call), BodyReader(call.json()), call)
+            let reader = BodyReader(try await call.json())
+            return try await report(message(call), reader, call)
         }
         routes.add(.post, "/users/{user}/reports", access: .person) { call in
             var reader = BodyReader(try await call.json())
@@ -33,8 +34,9 @@ public struct ReportRoutes: Sendable {
             return try await report(.init(user: user.id, username: user.username, guild: guild), reader, call)
         }
         routes.add(.get, "/guilds/{guild}/reports", access: .user) { .json(try await desk.list(scope($0), $0)) }
-        routes.add(.patch, "/guilds/{guild}/reports/{report}", access: .user, limit: .guildChange) {
-            .json(try await desk.update(in: scope($0), $0))
+        routes.add(.patch, "/guilds/{guild}/reports/{report}", access: .user, limit: .guildChange) { call in
+            let body = try await call.json()
+            return .json(try await desk.update(in: scope(call), by: body, call))
         }
     }
 

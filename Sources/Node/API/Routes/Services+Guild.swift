@@ -52,23 +52,6 @@ extension Services {
         return MemberAccess(try JSON.parse(await owners.perform(command, on: guild).body))
     }
 
-    /// Makes the audit entry of a call. Store it with its change (`Statement.insertAuditEntry`), then `record` it.
-    public func auditEntry(
-        _ action: AuditEntry.Action, target: Snowflake?, in guild: GuildID, _ call: Call, changes: [JSON] = [],
-        options: JSON = .null
-    ) throws -> AuditEntry {
-        AuditEntry(
-            id: try owners.mintID(), guildID: guild, action: action, userID: call.credential?.userID, targetID: target,
-            changes: changes, options: options, reason: call.auditLogReason)
-    }
-
-    /// Stores an audit entry, unless it is stored already, and sends its event.
-    public func record(_ entry: AuditEntry) async throws {
-        let command = GuildCommand(
-            caller: .nobody, idempotencyKey: entry.id.rawValue, operation: .record, body: entry.json)
-        _ = try await owners.perform(command, on: entry.guildID)
-    }
-
     /// Sends an event to the members who hold permissions in a channel, or in the guild. A failover may lose or repeat it.
     public func publish(
         _ kind: EventKind, _ body: JSON, in guild: GuildID, toHoldersOf needed: Permissions, channel: ChannelID? = nil

@@ -20,6 +20,7 @@ extension Services {
         let body = form.payload ?? .object(JSONObject())
         let files = try await attachments.keep(form.files, describedBy: message(body), in: channel).map(\.attachment)
         do {
+            try await call.recheckAccess()
             return try await write(body, files)
         } catch let error as APIError where error.status < 500 {
             // After any other outcome the message may stand and need its files; where it does not, they go a day later.

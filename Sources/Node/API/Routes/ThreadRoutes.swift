@@ -12,13 +12,13 @@ struct ThreadRoutes {
             try await perform(.start, call, body: call.json())
         }
         routes.add(.post, path + "/messages/{message}/threads", access: .user, limit: .guildChange) { call in
-            let id = try call.id("message")
+            let (id, body) = (try call.id("message"), try await call.json())
             let message = try JSON.parse(await services.channelReply(.message(id), on: call.id("channel"), call).body)
             // The flag outlives the thread, because the id of a deleted channel cannot be used again.
             guard (message["flags"]?.intValue ?? 0) & ThreadDetails.starterFlag == 0 else {
                 throw APIError.threadExists
             }
-            return try await perform(.start, target: id, call, body: call.json())
+            return try await perform(.start, target: id, call, body: body)
         }
         routes.add(.get, "/guilds/{guild}/threads/active", access: .user) { call in
             try await services.perform(.thread(.listActive, call.id("guild")), on: call.id("guild"), call)

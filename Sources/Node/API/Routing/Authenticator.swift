@@ -9,6 +9,10 @@ public protocol Authenticator: Sendable {
     /// Throws `APIError` 401/0 for a wrong, expired or ended credential and 403/40333 for a write that a foreign origin
     /// sent with our cookies. An `Authorization` header wins over cookies.
     func authenticate(_ head: HTTPRequest, from address: ClientAddress) async throws -> Credential?
+
+    /// Whether a credential that `authenticate` gave for a request has been revoked since. One that has only expired is not, so
+    /// that a long upload can outlast its token.
+    func isRevoked(_ credential: Credential, of head: HTTPRequest) async throws -> Bool
 }
 
 /// Who sent a request, as proven by its credential.

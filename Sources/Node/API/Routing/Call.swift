@@ -13,6 +13,8 @@ public struct Call: Sendable {
     public let credential: Credential?
     /// The parameters after the `?`.
     public let query: QueryParameters
+    /// The checks of access that have passed so far, and that a slow body must not outlast.
+    private var accessChecks: [@Sendable () async throws -> Void] = []
 
     /// Makes the call that a route handles.
     public init(request: Request, context: FluxRequestContext, credential: Credential?) {
@@ -28,6 +30,19 @@ public struct Call: Sendable {
             guard let credential else { throw .unauthorized }
             return credential
         }
+    }
+
+    /// The call with a check of access that runs again once the body is here, because the sender decides how long that takes (I7).
+    /// Checks that an actor makes with its change need none of this.
+    func rechecking(_ check: @escaping @Sendable () async throws -> Void) -> Call {
+        var call = self
+        call.accessChecks.append(check)
+        return call
+    }
+
+    /// Runs those checks again. Reading the body as JSON does so by itself.
+    func recheckAccess() async throws {
+        for check in accessChecks { try await check() }
     }
 
     /// A captured segment, percent-decoded. 400/50035 if it does not decode.
@@ -89,6 +104,7 @@ public struct Call: Sendable {
 
     private func body(_ limits: JSONLimits, total: Int) async throws -> JSON? {
         let bytes = try await BodyCollector.collect(request, limit: total)
+        try await recheckAccess()
         guard bytes.readableBytes > 0 else { return nil }
         do throws(APIError) {
             return try JSON.parse(input: bytes.readableBytesView, limits: limits)

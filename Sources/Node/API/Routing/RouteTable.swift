@@ -42,7 +42,11 @@ public final class RouteTable {
         let limits = limits
         router.on(RouterPath("/api" + path), method: method) { request, context in
             let credential = try await Self.credential(of: request.head, access: access, context, authenticator)
-            let call = Call(request: request, context: context, credential: credential)
+            let call = Call(request: request, context: context, credential: credential).rechecking {
+                if let credential, try await authenticator.isRevoked(credential, of: request.head) {
+                    throw APIError.unauthorized
+                }
+            }
             let now = Date().timeIntervalSince1970
             let verdict = await limits.admit(
                 bucket: limit, credential: credential, address: context.clientAddress,

@@ -67,7 +67,8 @@ public struct WebhookMessageRoutes: Sendable {
             let id = try call.id("message")
             return try await services.withMessageBody(of: call, in: target.channel, author: target.webhook.id) {
                 body, files in
-                try await perform(.edit(id, attachments: files), target, body: target.read(body).body)
+                try await confirm(target)
+                return try await perform(.edit(id, attachments: files), target, body: target.read(body).body)
             }
         case .delete: return try await perform(.delete(call.id("message")), target)
         }
@@ -105,7 +106,14 @@ public struct WebhookMessageRoutes: Sendable {
         if let address = message.avatarURL, let avatar = await avatars.hash(of: address, in: target.webhook.channelID) {
             target.webhook.face.avatar = avatar
         }
+        try await confirm(target)
         return try await perform(.send(attachments: files), target, body: message.body)
+    }
+
+    /// Refuses a webhook that was deleted or moved while the body or the avatar arrived.
+    private func confirm(_ target: Target) async throws {
+        guard let webhook = try await webhooks.find(target.webhook.id) else { throw APIError.unknownWebhook }
+        guard webhook.channelID == target.webhook.channelID else { throw APIError.missingAccess }
     }
 
     private func perform(_ operation: SenderOperation, _ target: Target, body: JSON = .null) async throws -> Answer {

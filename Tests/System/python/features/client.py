@@ -75,15 +75,23 @@ class Client:
 
 
 class Gateway:
-    """A session. `ready` is its READY; `passed` holds the dispatches that `expect` has read and not returned."""
+    """A session. `ready` is its READY; `passed` holds the dispatches that `expect` has read and not returned.
+
+    With `resume`, an earlier Gateway, it takes up that session from its READY on.
+    """
 
     opened = []
 
-    def __init__(self, client, **identify):
+    def __init__(self, client, resume=None, **identify):
         self.socket = connect(client.url.replace("http", "ws", 1) + "/?v=10&encoding=json", proxy=None, max_size=None,
                               max_queue=None, open_timeout=PATIENCE, close_timeout=1).__enter__()
         self.opened.append(self)
         self.passed, self.beaten = [], time.monotonic()
+        if resume:
+            self.ready = resume.ready
+            self.send(6, {"token": client.token, "session_id": self.ready["session_id"], "seq": 1})
+            self.expect("RESUMED")
+            return
         if client.token.startswith("Bot "):
             identify.setdefault("intents", 0x0331FFFF)
         self.send(2, {"token": client.token.removeprefix("Bot "), "properties": {}, **identify})

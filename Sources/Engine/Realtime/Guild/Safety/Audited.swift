@@ -77,3 +77,10 @@ extension GuildSafety: Audited {
     static let auditedKeys = GuildSafety().json.objectValue?.members.map(\.key) ?? []
     var auditedObject: JSON { json }
 }
+
+extension Webhook: Audited {
+    static let auditedKeys = ["name", "channel_id", "avatar_hash"]
+    var auditedObject: JSON {
+        ["name": .string(face.name), "channel_id": JSON(channelID), "avatar": face.avatar.map(JSON.string) ?? .null]
+    }
+}

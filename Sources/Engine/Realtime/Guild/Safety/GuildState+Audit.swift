@@ -15,6 +15,8 @@ extension GuildState {
         let operation = request.command.operation
         switch operation {
         case .leave, .acceptInvite, .safety(.enforce, _), .thread(.archiveIdle, _, _), .thread(.reopen, _, _): return []
+        // A webhook's token names nobody.
+        case .integration where request.command.caller == .nobody: return []
         default: break
         }
         var entries: [AuditEntry] = []
@@ -64,6 +66,15 @@ extension GuildState {
                 options: ["channel_id": JSON(new.channelID)])
         case .stageClosed(let old):
             difference(.stageDelete, old.id, old, nil, options: ["channel_id": JSON(old.channelID)])
+        case .webhookChanged(let new, let old):
+            difference(old == nil ? .webhookCreate : .webhookUpdate, new.id, old, new)
+        case .webhookDeleted(let old): difference(.webhookDelete, old.id, old, nil)
+        case .commandPermissionsChanged(let new, let old):
+            [
+                Deed(
+                    action: .commandPermissionUpdate, target: new.id, changes: new.auditChanges(from: old),
+                    options: ["application_id": JSON(new.applicationID)])
+            ]
         case .guildCreated, .guildDeleted, .userChanged, .inviteUsed, .threadJoined, .threadLeft, .audited: []
         }
     }

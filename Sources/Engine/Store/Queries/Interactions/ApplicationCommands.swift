@@ -65,16 +65,6 @@ public struct ApplicationCommands: Sendable {
         return found
     }
 
-    /// Replaces rules, together with the entry of the audit log. Without rules the row goes.
-    public func set(_ permissions: CommandPermissions, noting entry: AuditEntry) async throws(StoreError) {
-        let key: [SQLValue] = [.id(permissions.guildID), .id(permissions.applicationID), .id(permissions.id)]
-        let change =
-            permissions.rules.isEmpty
-            ? Statement(Queries.deletePermissions, key)
-            : Statement(Queries.putPermissions, key + [.bytes(JSON.array(permissions.rules).encoded())])
-        try await database.transaction([change, .insertAuditEntry(entry)])
-    }
-
     private static func read(_ row: Row) throws(StoreError) -> ApplicationCommand {
         ApplicationCommand(
             id: try row.id(2), applicationID: try row.id(0), guildID: try row.optionalID(1), version: try row.id(3),
@@ -138,6 +128,16 @@ public struct ApplicationCommands: Sendable {
             "commandPermissions.delete",
             "DELETE FROM command_permissions WHERE guild_id = $1 AND application_id = $2 AND id = $3",
             [.int8, .int8, .int8])
+    }
+}
+
+extension Statement {
+    /// Replaces a guild's rules about a command or an application. Without rules the row goes.
+    public static func setCommandPermissions(_ permissions: CommandPermissions) -> Statement {
+        let key: [SQLValue] = [.id(permissions.guildID), .id(permissions.applicationID), .id(permissions.id)]
+        guard !permissions.rules.isEmpty else { return Statement(ApplicationCommands.Queries.deletePermissions, key) }
+        return Statement(
+            ApplicationCommands.Queries.putPermissions, key + [.bytes(JSON.array(permissions.rules).encoded())])
     }
 }
 

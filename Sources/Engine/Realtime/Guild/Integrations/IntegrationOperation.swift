@@ -1,0 +1,46 @@
+import FluxCluster
+import FluxCore
+
+/// A change of a guild's webhooks (protocol 5.9) or of its rules about commands (5.10).
+public enum IntegrationOperation: Sendable, Equatable {
+    /// Body: `name`, `avatar`. The token was drawn by the edge.
+    case createWebhook(ChannelID, token: String)
+    /// Body: `name`, `avatar`, `channel_id`. `Caller.nobody` holds the webhook's token, which the edge has checked.
+    case updateWebhook(WebhookID)
+    /// The caller is as for `updateWebhook`.
+    case deleteWebhook(WebhookID)
+    /// Body: `permissions`. The id is a command's, or the application's for all its commands.
+    case setCommandPermissions(ApplicationID, Snowflake)
+}
+
+extension IntegrationOperation: WireCodable {
+    public func encode(to writer: inout WireWriter) {
+        writer.require(WireVersion(rawValue: 5))
+        switch self {
+        case .createWebhook(let channelID, let token):
+            writer.byte(1)
+            writer.value(channelID)
+            writer.string(token)
+        case .updateWebhook(let id):
+            writer.byte(2)
+            writer.value(id)
+        case .deleteWebhook(let id):
+            writer.byte(3)
+            writer.value(id)
+        case .setCommandPermissions(let applicationID, let id):
+            writer.byte(4)
+            writer.value(applicationID)
+            writer.value(id)
+        }
+    }
+
+    public init(from reader: inout WireReader) throws(WireError) {
+        switch try reader.byte() {
+        case 1: self = .createWebhook(try reader.value(), token: try reader.string())
+        case 2: self = .updateWebhook(try reader.value())
+        case 3: self = .deleteWebhook(try reader.value())
+        case 4: self = .setCommandPermissions(try reader.value(), try reader.value())
+        case let other: throw .unknownCase(UInt64(other))
+        }
+    }
+}
