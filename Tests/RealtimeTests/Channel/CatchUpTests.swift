@@ -71,8 +71,8 @@ import Testing
         }
     }
 
-    /// The row keeps the first owner's epoch, so that its answer shows where it was read.
-    @Test func anOwnerThatHasLostItsLeaseDoesNotAnswerFromMemory() async throws {
+    /// The row is written past the owner, so that the answer shows where it was read.
+    @Test func newMessagesComeFromMemory() async throws {
         try await TestNode.run { node in
             let owner = try await node.person("owner")
             let guild = try await node.guild(of: owner)
@@ -82,9 +82,7 @@ import Testing
             unknown.id = Snowflake(said.id.rawValue + 1)
             try await node.database.run(LaneStatements.insertMessages([MessageRow(unknown)]))
             #expect(try await log(of: guild.channel, after: 1, epoch: epoch, as: owner, on: node)["last_seq"] == 1)
-            let raise = PreparedQuery("test.raise", "UPDATE leases SET epoch = epoch + 1 WHERE slot = $1", [.int2])
-            try await node.database.run(Statement(raise, [.int(Slot(of: guild.id).rawValue)]))
-            #expect(try await log(of: guild.channel, after: 1, epoch: epoch, as: owner, on: node)["last_seq"] == 2)
+            #expect(try await log(of: guild.channel, after: 1, epoch: nil, as: owner, on: node)["last_seq"] == 2)
         }
     }
 }

@@ -32,6 +32,8 @@ extension ChannelActor {
     ) async throws -> CommandReply {
         try requireHistory(of: command.caller)
         await settle()
+        // While Postgres is away, the newest page still comes from memory.
+        if services.database.connectedCount > 0, (try? await holdsLease()) == false { throw SlotLoss.notBegun }
         let acceptsIDs = command.body == CommandReply.acceptsIDs
         let listing: Messages.Listing
         if case .newest = page, let newest = state.tail.newest(limit) {
@@ -86,8 +88,9 @@ extension ChannelActor {
         try requireHistory(of: command.caller)
         let settled = state.lastSequence
         await settle()
+        guard try await holdsLease() else { throw SlotLoss.notBegun }
         let read =
-            if let epoch, let held = state.page(after: after, seenIn: epoch, limit: limit), await isStillOwner() {
+            if let epoch, let held = state.page(after: after, seenIn: epoch, limit: limit) {
                 held
             } else {
                 try await self.page(after: after, epoch: epoch, limit: limit, bytes: Messages.pageBytes)
@@ -127,8 +130,11 @@ extension ChannelActor {
         }
     }
 
-    /// Whether memory holds all that was committed. The sessions of a dead node ask for their logs at once, and share this query.
-    private func isStillOwner() async -> Bool { (try? await services.leaseEpochs.value(of: slot)) == state.epoch }
+    /// Whether no later owner exists. One that does may have published events which neither this one's memory nor Postgres holds yet,
+    /// and the reader's session may have begun behind them (I6). Readers that come at once share this query.
+    private func holdsLease() async throws(APIError) -> Bool {
+        do { return try await services.leaseEpochs.value(of: slot) == state.epoch } catch { throw .notCommitted }
+    }
 
     func page(
         after: SequenceNumber, epoch: Epoch?, limit: Int, bytes: Int = .max
