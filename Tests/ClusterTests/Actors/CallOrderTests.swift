@@ -75,12 +75,8 @@ import Testing
         }
     }
 
-    private func waitForAnswers(atLeast count: Int) async throws {
-        try await eventually("they are answered") { answers.withLockedValue(\.count) >= count }
-    }
-
     private func waitForAnswers(_ count: Int) async throws {
-        try await waitForAnswers(atLeast: count)
+        try await eventually("they are answered") { answers.withLockedValue(\.count) >= count }
         let failures = failures.withLockedValue { $0 }
         #expect(failures.isEmpty)
         let values = stored.values
@@ -128,8 +124,6 @@ import Testing
         try await run(nodes: 3) { cluster in
             let edge = cluster.nodes[1]
             var (owner, epoch, next) = (cluster.nodes[0], Epoch(1), 0)
-            /// How much had been called when a node lost the slot.
-            var asked: [NodeID: Int] = [:]
             func callSome() {
                 let count = Int.random(in: 0...4, using: &random)
                 call(next..<next + count, from: edge)
@@ -148,8 +142,6 @@ import Testing
                 guard let taker = cluster.nodes.filter({ $0.id != former.id }).randomElement(using: &random) else {
                     continue
                 }
-                // Nobody gets a slot back while what it was asked as a former owner is under way still: that takes seconds.
-                try await waitForAnswers(atLeast: asked[taker.id] ?? 0)
                 epoch += 1
                 let taken = epoch
                 // The lease is what counts; nobody is told at the same moment.
@@ -169,7 +161,6 @@ import Testing
                     if Bool.random(using: &random) { try await Task.sleep(for: .microseconds(200)) }
                     callSome()
                 }
-                asked[former.id] = next
                 owner = taker
             }
             try await waitForAnswers(next)

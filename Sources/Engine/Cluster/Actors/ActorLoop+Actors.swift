@@ -4,10 +4,11 @@ import NIOCore
 /// The actors that live on this loop: how they are made, reached and let go.
 extension ActorLoop {
     /// Runs the delivery on its actor, which is made first if it is not here.
-    func deliver(_ delivery: any Delivery) {
+    /// - Parameter expected: the only epoch of its slot in which it may run; 0 for any.
+    func deliver(_ delivery: any Delivery, at expected: Epoch = 0) {
         executor.eventLoop.assertInEventLoop()
         let address = delivery.address
-        guard let epoch = epoch(for: address) else { return redirect(delivery) }
+        guard let epoch = epoch(for: address), expected == 0 || expected == epoch else { return redirect(delivery) }
         if !pauses.isEmpty, hold(delivery) { return }
         guard directory.holds(address) || delivery.wakes(in: self) else {
             return delivery.refuse(CallError.noSuchActor, in: self)

@@ -89,8 +89,8 @@ extension ActorLoop {
         call.attempts += 1
         switch routing.destination(of: call.address) {
         case .here:
-            let loop = system.loop(of: call.address)
-            guard system.mesh.offer(to: loop.executor.index, { loop.deliver(call) }) else {
+            let (loop, epoch) = (system.loop(of: call.address), expectedEpoch(of: call))
+            guard system.mesh.offer(to: loop.executor.index, { loop.deliver(call, at: epoch) }) else {
                 system.metrics.refusals.increment()
                 return end(call, CallError.overloaded)
             }
@@ -112,7 +112,8 @@ extension ActorLoop {
         let left = max(0, (call.deadline - .now()).nanoseconds / 1_000_000)
         let head = ClusterFrame.CallHead(
             reference: .init(loop: executor.index, token: token.rawValue), address: call.address,
-            timeout: UInt32(clamping: left), method: call.method(in: version), since: call.since)
+            timeout: UInt32(clamping: left), method: call.method(in: version), since: call.since,
+            epoch: expectedEpoch(of: call))
         switch system.dispatch(.call(head), to: node, over: .control, capacity: 256, call.encodeArguments) {
         case .sent: hasLeft(call, to: node)
         case .unlinked, .full: notSent(call)
@@ -147,6 +148,12 @@ extension ActorLoop {
     }
 
     // MARK: Calls whose order counts
+
+    /// The only epoch in which the call may run; 0 for any. A node that loses a slot and gets it back would otherwise turn one call
+    /// away and take the next, before this loop has heard of either.
+    private func expectedEpoch(of call: OutstandingCall) -> Epoch {
+        call.keepsOrder && routing.isPlacedBySlot(call.address.kind) ? routing.slots[call.address.slot].epoch : 0
+    }
 
     private func hasLeft(_ call: OutstandingCall, to node: NodeID) {
         call.sentTo = node

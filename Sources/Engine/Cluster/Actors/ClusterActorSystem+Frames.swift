@@ -13,7 +13,7 @@ extension ClusterActorSystem {
         case .call(let head):
             let call = IncomingCall(head, arguments: body, from: node)
             let loop = loop(of: head.address)
-            if !mesh.offer(to: loop.executor.index, { loop.deliver(call) }) {
+            if !mesh.offer(to: loop.executor.index, { loop.deliver(call, at: head.epoch) }) {
                 metrics.refusals.increment()
                 call.refuse(CallError.overloaded, in: loop)
             }

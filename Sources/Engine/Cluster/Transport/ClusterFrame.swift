@@ -25,6 +25,11 @@ enum ClusterFrame {
         let method: Method
         /// The version since which there is such a call; not sent.
         var since = WireVersion.oldest
+        /// The slot's epoch as the caller knows it, where the call must not run in another one; else 0.
+        var epoch: Epoch = 0
+
+        /// The first version that sends `epoch`.
+        static let epochSince = WireVersion(rawValue: 5)
     }
 
     /// The method to call.
@@ -85,6 +90,7 @@ enum ClusterFrame {
                 writer.byte(2)
                 writer.string(name)
             }
+            if writer.version >= CallHead.epochSince { writer.signed(head.epoch) }
         case .reply(let head):
             writer.byte(2)
             head.reference.encode(to: &writer)
@@ -115,7 +121,8 @@ enum ClusterFrame {
             case 2: method = .name(try reader.string())
             case let other: throw .unknownCase(UInt64(other))
             }
-            let head = CallHead(reference: reference, address: address, timeout: timeout, method: method)
+            var head = CallHead(reference: reference, address: address, timeout: timeout, method: method)
+            if version >= CallHead.epochSince { head.epoch = try reader.signed() }
             return (.call(head), reader)
         case 2:
             let reference = try CallReference(from: &reader)
