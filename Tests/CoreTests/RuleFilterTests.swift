@@ -40,10 +40,72 @@ import Testing
             ], passes: ["(https://a.example).", "https://www.A.example:8443/x?y", "b.example"])
     }
 
+    @Test func markdownHidesNothing() throws {
+        let hidden = [
+            "bad**word**", "b*a*d__word__", "bad~~word~~", "||bad||word", "bad`word`", "bad`` word ``", "bad```word```",
+            "bad_word_", "bad\\word", "bad\\*word", "[bad](https://a.example/(x))word", "bad[word](<http://a.example>)",
+            "[bad](https://a.example  \"a title\")word", "](https://a.example \"bad**word**\")", "x*bad**word**",
+            "bad*\u{200B}*word**", "bad\u{1}wo\u{AD}rd", "bad\u{FFF9}word", "# bad**word**",
+        ]
+        let harmless = [
+            "**bad** word", "bad `word`", "bad-word", "bad[x](https://a.example)word", "bad**words**", "](",
+        ]
+        try check(["keyword_filter": ["badword"]], finds: hidden, passes: harmless)
+        try check(["regex_patterns": ["\\bbadword\\b"]], finds: hidden, passes: harmless)
+        try check(
+            ["keyword_filter": ["free_nitro", "f**k", "the mat"]],
+            finds: ["free\\_nitro", "**free_ni**tro", "f**k", "f\\*\\*k", "the **mat**", "> the\n> mat", "the `mat`"],
+            passes: ["freenitro", "*fk*"])
+        try check(
+            ["keyword_filter": ["*cat*"], "allow_list": ["location"]], finds: ["c*a*t"], passes: ["loc*a*tion"])
+    }
+
+    @Test func keywordsAgreeWithAPlainSearch() async {
+        var generator = SeededGenerator(seed: 24)
+        func word(_ length: Int, of alphabet: String) -> String {
+            String((0..<length).compactMap { _ in alphabet.randomElement(using: &generator) })
+        }
+        for await round in GivingWay(0..<(FuzzBudget.inputs / 10)) {
+            let sources = (0..<4).map { word(round % 2, of: "*a") + word(1 + $0, of: "aab.") + word(1, of: "*b") }
+            let text = [Letter](of: word(round % 12, of: "aab."))
+            let isThere = sources.map(KeywordTree.Keyword.init).contains { keyword in
+                text.indices.contains { start in
+                    text[start...].map(\.folded.value).starts(with: keyword.symbols)
+                        && (keyword.isOpenAtStart || text.isWordEdge(start))
+                        && (keyword.isOpenAtEnd || text.isWordEdge(start + keyword.symbols.count))
+                }
+            }
+            let tree = KeywordTree(sources)
+            var steps = RuleFilter.stepLimit
+            let found = tree.first(in: text, steps: &steps) { _ in true }.flatMap { tree.keyword(of: $0, in: text) }
+            #expect((found != nil) == isThere, "\(sources) in \(text.excerpt(text.indices))")
+        }
+    }
+
+    @Test func keywordsThatOverlapAreTriedOnceForEachCharacter() {
+        let tree = KeywordTree((1...58).map { "*" + String(repeating: "a", count: $0) + "*" })
+        var (steps, tries) = (RuleFilter.stepLimit, 0)
+        _ = tree.first(in: [Letter](of: String(repeating: "a", count: 500)), steps: &steps) { _ in
+            tries += 1
+            return false
+        }
+        #expect(tries == 500)
+    }
+
+    @Test func usualPatternsAreWithinTheLimit() throws {
+        let patterns: [JSON] = [
+            "(https?://)?(www\\.)?(chat\\.example|invite\\.example)/[a-z0-9-]{2,32}", "\\d{3}[ -]?\\d{3}[ -]?\\d{4}",
+            "\\bs+[\\W_]*p+[\\W_]*[a4@]+[\\W_]*m+\\b", "free.{0,10}(gift|coins)", "\\b(casino|poker|roulette)s?\\b",
+            "^#{1,3} ", "\\w+@\\w+\\.\\w+", "казино|ставки", "!{10}", "\\bbuy\\s+now\\b",
+        ]
+        let filter = RuleFilter(try rule(["regex_patterns": .array(patterns)]))
+        #expect(RuleFilter.patternCost(of: Array(repeating: filter, count: 6)) <= RuleFilter.patternCostLimit)
+    }
+
     @Test func theCostIsLinearAndBounded() throws {
         func cost(_ pattern: String, _ length: Int, limit: Int = RuleFilter.stepLimit) throws -> Int {
             var steps = limit
-            _ = try TextPattern(pattern).first(in: FoldedText(String(repeating: "a", count: length)), steps: &steps) {
+            _ = try TextPattern(pattern).first(in: [Letter](of: String(repeating: "a", count: length)), steps: &steps) {
                 _ in true
             }
             return limit - steps
@@ -64,10 +126,13 @@ import Testing
         for await round in GivingWay(0..<(FuzzBudget.inputs / 100)) {
             let source = pick("", "^") + piece(round % 3) + pick("", "$")
             let (ours, theirs) = (try TextPattern(source), try Regex(source))
+            var costs = [Int](repeating: 0, count: ScalarSet.groupCount)
+            ours.addCost(to: &costs)
             for length in 0..<9 {
                 let text = (0..<length).map { _ in pick("a", "a", "b", "1", " ") }.joined()
                 var steps = RuleFilter.stepLimit
-                let isFound = ours.first(in: FoldedText(text), steps: &steps) { _ in true } != nil
+                let isFound = ours.first(in: [Letter](of: text), steps: &steps) { _ in true } != nil
+                #expect(RuleFilter.stepLimit - steps <= (costs.max() ?? 0) * (length + 1), "\(source) in '\(text)'")
                 #expect(isFound == text.contains(theirs), "\(source) in '\(text)'")
             }
         }
@@ -75,7 +140,7 @@ import Testing
 
     @Test func anyRuleIsRefusedOrIsStoredAndRuns() async {
         var generator = SeededGenerator(seed: 23)
-        let alphabet = Array("aaBİ19 ()[]{}|*+?^$\\.,-:xud\u{200B}".unicodeScalars)
+        let alphabet = Array("aaBİ19 ()[]{}|*+?^$\\.,-:xud_`\u{200B}".unicodeScalars)
         func text() -> String {
             String(
                 String.UnicodeScalarView(

@@ -1,43 +1,56 @@
 /// A text as filters compare it: in lower case, with full-width letters narrowed and invisible characters removed.
 public struct FoldedText: Sendable {
-    let scalars: [Unicode.Scalar]
-    /// The same positions as they were written.
-    private let written: [Unicode.Scalar]
+    /// As it was written.
+    let letters: [Letter]
+    /// As it was written, and then without its Markdown. A filter applies if it matches any of them.
+    let readings: [[Letter]]
 
     public init(_ text: String) {
-        written = Array(text.unicodeScalars).filter { $0.isASCII || !$0.properties.isDefaultIgnorableCodePoint }
-        scalars = written.map(\.folded)
+        letters = [Letter](of: text)
+        readings = [letters] + MarkdownRemover.readings(of: letters)
     }
 
-    func excerpt(_ range: Range<Int>) -> String { String(String.UnicodeScalarView(written[range])) }
-
-    /// Whether a word may begin or end before this position.
-    func isWordEdge(_ index: Int) -> Bool {
-        index == 0 || index == scalars.count || !scalars[index - 1].joinsWord || !scalars[index].joinsWord
+    /// Charges for the work first. Nil if `steps` falls below 0.
+    public init?(_ text: String, steps: inout Int) {
+        steps -= 12 * text.utf8.count
+        guard steps >= 0 else { return nil }
+        self.init(text)
     }
 
     /// The scheme and host of the first web address outside these domains and their subdomains.
     public func link(outside domains: Set<String>) -> String? {
-        for start in scalars.indices where scalars[start] == "h" {
-            guard
-                let scheme = ["https://", "http://"].first(where: { scalars[start...].starts(with: $0.unicodeScalars) })
-            else { continue }
-            let authority = scalars[(start + scheme.count)...].prefix {
-                !$0.isSpace && !"/\\?#".unicodeScalars.contains($0)
+        var steps = Int.max
+        return link(outside: domains, steps: &steps)
+    }
+
+    /// Gives up when `steps` falls below 0. Markdown inside an address breaks the link, so only the written text counts.
+    func link(outside domains: Set<String>, steps: inout Int) -> String? {
+        steps -= letters.count
+        for start in letters.indices where steps >= 0 {
+            guard let scheme = letters.endOfScheme(at: start) else { continue }
+            let authority = letters[scheme...].prefix { !$0.isSpace && !Self.afterAuthority.contains($0.folded) }
+            if !Self.isAuthority(authority.map(\.folded), within: domains, steps: &steps) {
+                return letters.excerpt(start..<authority.endIndex)
             }
-            if !Self.isAuthority(authority, within: domains) { return excerpt(start..<authority.endIndex) }
         }
         return nil
     }
 
+    private static let afterAuthority = Array("/\\?#".unicodeScalars)
+    private static let punctuation = Array(".,;:!)]>\"'*_~|`".unicodeScalars)
+
     /// Anything but a plain host and port is foreign, because clients differ in where they end an address.
-    private static func isAuthority(_ authority: ArraySlice<Unicode.Scalar>, within domains: Set<String>) -> Bool {
+    private static func isAuthority(_ authority: [Unicode.Scalar], within domains: Set<String>, steps: inout Int)
+        -> Bool
+    {
+        steps -= 4 * authority.count
         var host = authority.prefix { $0.isOfHost }
         let rest = authority[host.endIndex...]
         let behindPort = rest.first == ":" ? rest.dropFirst().drop { ("0"..."9").contains($0) } : rest
-        guard host.count <= 254, behindPort.allSatisfy(".,;:!)]>\"'*_~|`".unicodeScalars.contains) else { return false }
+        guard host.count <= 254, behindPort.allSatisfy(punctuation.contains) else { return false }
         while host.last == "." { host.removeLast() }
         while !host.isEmpty {
+            steps -= 8 * host.count
             if domains.contains(String(String.UnicodeScalarView(host))) { return true }
             host = host.drop { $0 != "." }.dropFirst()
         }
@@ -45,29 +58,14 @@ public struct FoldedText: Sendable {
     }
 }
 
-extension Unicode.Scalar {
-    var folded: Unicode.Scalar {
-        switch value {
-        case 0x41...0x5A: Unicode.Scalar(UInt8(value + 0x20))
-        case 0..<0x80: self
-        case 0xFF01...0xFF5E: Unicode.Scalar(UInt8(value - 0xFEE0)).folded
-        case 0x3C2: "σ"
-        default: properties.lowercaseMapping.unicodeScalars.first ?? self
+extension [Letter] {
+    /// Where the `http://` or `https://` ends that begins here.
+    func endOfScheme(at start: Int) -> Int? {
+        func has(_ scalar: Unicode.Scalar, at offset: Int) -> Bool {
+            start + offset < count && self[start + offset].folded == scalar
         }
-    }
-
-    var isSpace: Bool { isASCII ? value == 0x20 || (9...13).contains(value) : properties.isWhitespace }
-
-    var isAlphanumeric: Bool {
-        isASCII
-            ? (0x61...0x7A).contains(value | 0x20) || (0x30...0x39).contains(value)
-            : properties.isAlphabetic || properties.numericType == .decimal
-    }
-
-    var isOfHost: Bool { isAlphanumeric || self == "-" || self == "." }
-
-    /// Thai, Lao, Chinese and Japanese have no spaces, so a word may end at any of their letters.
-    fileprivate var joinsWord: Bool {
-        isAlphanumeric && !(0xE00...0xEFF).contains(value) && !(0x3000...0x9FFF).contains(value) && value < 0x20000
+        guard has("h", at: 0), has("t", at: 1), has("t", at: 2), has("p", at: 3) else { return nil }
+        let colon = has("s", at: 4) ? 5 : 4
+        return has(":", at: colon) && has("/", at: colon + 1) && has("/", at: colon + 2) ? start + colon + 3 : nil
     }
 }

@@ -1,4 +1,4 @@
-/// Keywords in a prefix tree. The cost of a search grows with the text and the longest keyword, but not with their number.
+/// Keywords in an Aho-Corasick automaton. A search reads the text once, whatever the number and length of the keywords.
 struct KeywordTree: Sendable {
     /// A keyword. A `*` at its start or end lets the word go on there.
     struct Keyword: Sendable {
@@ -6,62 +6,131 @@ struct KeywordTree: Sendable {
         let isOpenAtStart: Bool
         let isOpenAtEnd: Bool
         /// Folded, without the wildcards, and with one blank between words.
-        let scalars: [Unicode.Scalar]
+        private(set) var symbols: [UInt32] = []
 
         init(_ text: String) {
             self.text = text
-            var core = FoldedText(text).scalars[...]
-            isOpenAtStart = core.first == "*"
+            var core = [Letter](of: text)[...]
+            isOpenAtStart = core.first?.folded == "*"
             if isOpenAtStart { core.removeFirst() }
-            isOpenAtEnd = core.last == "*"
+            isOpenAtEnd = core.last?.folded == "*"
             if isOpenAtEnd { core.removeLast() }
-            scalars = Array(core.split(whereSeparator: \.isSpace).joined(separator: [" "]))
+            for letter in core where !letter.isSpace || symbols.last ?? blank != blank { symbols.append(letter.symbol) }
+            if symbols.last == blank { symbols.removeLast() }
         }
+
+        fileprivate var kind: Int { (isOpenAtStart ? 1 : 0) + (isOpenAtEnd ? 2 : 0) }
     }
 
-    /// The child of a node under a scalar. The root is node 0.
-    private var edges: [Int: Int] = [:]
-    private var endings: [Int: [Keyword]] = [:]
+    /// Where a keyword stands in a text.
+    struct Occurrence {
+        let range: Range<Int>
+        fileprivate let kind: Int
 
-    init(_ keywords: [String]) {
-        for keyword in keywords.map(Keyword.init) {
-            var node = 0
-            for scalar in keyword.scalars {
-                let edge = Self.edge(node, scalar)
-                node = edges[edge] ?? edges.count + 1
-                edges[edge] = node
-            }
-            let isKnown = endings[node]?.contains {
-                ($0.isOpenAtStart, $0.isOpenAtEnd) == (keyword.isOpenAtStart, keyword.isOpenAtEnd)
-            }
-            if isKnown != true { endings[node, default: []].append(keyword) }
-        }
+        var isOpenAtStart: Bool { kind & 1 != 0 }
+        var isOpenAtEnd: Bool { kind & 2 != 0 }
     }
 
-    private static func edge(_ node: Int, _ scalar: Unicode.Scalar) -> Int { node << 21 | Int(scalar.value) }
+    /// A prefix of keywords. Nodes are numbered by depth, so a node's children are adjacent, ordered by symbol.
+    private struct Node {
+        var symbol: UInt32 = 0
+        var firstChild: Int32 = 0
+        var childCount: Int32 = 0
+        /// The node of the longest proper suffix.
+        var fallback: Int32 = 0
+        /// For each kind of keyword: bit n is set if one of n + 1 symbols ends here.
+        var lengths = SIMD4<UInt64>()
+    }
 
-    /// The first occurrence that `counts`. Gives up when `steps` falls below 0.
-    func first(
-        in text: FoldedText, steps: inout Int, where counts: (Keyword, Range<Int>) -> Bool
-    ) -> (keyword: Keyword, range: Range<Int>)? {
-        guard !edges.isEmpty else { return nil }
-        let scalars = text.scalars
-        for start in scalars.indices where steps >= 0 {
-            var (node, end) = (0, start)
-            while end < scalars.count, let child = edges[Self.edge(node, scalars[end].isSpace ? " " : scalars[end])] {
-                node = child
-                end += 1
-                while end < scalars.count, scalars[end - 1].isSpace, scalars[end].isSpace { end += 1 }
-                for keyword in endings[node] ?? [] {
-                    steps -= 1
-                    guard keyword.isOpenAtStart || text.isWordEdge(start), keyword.isOpenAtEnd || text.isWordEdge(end)
-                    else { continue }
-                    if counts(keyword, start..<end) { return (keyword, start..<end) }
+    private let keywords: [Keyword]
+    /// The root is node 0.
+    private var nodes = [Node()]
+
+    /// Leaves out keywords that are empty, or longer than a rule allows.
+    init(_ texts: [String]) {
+        let keywords = texts.map(Keyword.init).filter { (1...UInt64.bitWidth).contains($0.symbols.count) }
+            .sorted { $0.symbols.lexicographicallyPrecedes($1.symbols) }
+        self.keywords = keywords
+        // The keywords that begin with each node's prefix.
+        var spans = [(keywords: keywords.indices, depth: 0)]
+        var parent = 0
+        while parent < spans.count {
+            let depth = spans[parent].depth
+            var rest = spans[parent].keywords.drop { keywords[$0].symbols.count == depth }
+            nodes[parent].firstChild = Int32(nodes.count)
+            while let first = rest.first {
+                let symbol = keywords[first].symbols[depth]
+                let span = rest.prefix { keywords[$0].symbols[depth] == symbol }
+                let fallback = parent == 0 ? 0 : node(after: Int(nodes[parent].fallback), symbol)
+                var child = Node(symbol: symbol, fallback: Int32(fallback), lengths: nodes[fallback].lengths)
+                for index in span where keywords[index].symbols.count == depth + 1 {
+                    child.lengths[keywords[index].kind] |= 1 << UInt64(depth)
                 }
+                nodes.append(child)
+                nodes[parent].childCount += 1
+                spans.append((span, depth + 1))
+                rest = span.upperBound..<rest.upperBound
             }
-            // A look into the tree costs about four steps of a pattern.
-            steps -= 4 * (end - start + 1)
+            parent += 1
+        }
+    }
+
+    var isEmpty: Bool { keywords.isEmpty }
+
+    private func node(after start: Int, _ symbol: UInt32) -> Int {
+        var current = start
+        while true {
+            var low = Int(nodes[current].firstChild)
+            var high = low + Int(nodes[current].childCount)
+            while low < high {
+                let middle = (low + high) / 2
+                let found = nodes[middle].symbol
+                if found == symbol { return middle }
+                if found < symbol { low = middle + 1 } else { high = middle }
+            }
+            if current == 0 { return 0 }
+            current = Int(nodes[current].fallback)
+        }
+    }
+
+    /// The earliest-ending occurrence that `counts`. Of those of one kind that end at one place it tries only the longest.
+    /// Gives up if `steps` falls below 0.
+    func first(in text: [Letter], steps: inout Int, where counts: (Occurrence) -> Bool) -> Occurrence? {
+        guard !isEmpty else { return nil }
+        steps -= 4 * text.count
+        guard steps >= 0 else { return nil }
+        // The position of each symbol read, and a bit for each of the last 64: whether a word may begin with it.
+        var positions: [Int] = []
+        var beginnings: UInt64 = 0
+        var current = 0
+        for index in text.indices where index == 0 || !text[index].isSpace || !text[index - 1].isSpace {
+            positions.append(index)
+            beginnings = beginnings << 1 | (text.isWordEdge(index) ? 1 : 0)
+            current = node(after: current, text[index].symbol)
+            let lengths = nodes[current].lengths
+            guard lengths[0] | lengths[1] | lengths[2] | lengths[3] != 0 else { continue }
+            for kind in (text.isWordEdge(index + 1) ? 0 : 2)..<4 {
+                let length = UInt64.bitWidth - (lengths[kind] & (kind & 1 == 0 ? beginnings : .max)).leadingZeroBitCount
+                guard length > 0 else { continue }
+                let occurrence = Occurrence(range: positions[positions.count - length]..<index + 1, kind: kind)
+                if counts(occurrence) { return occurrence }
+            }
         }
         return nil
     }
+
+    /// The keyword of an occurrence, as the rule spells it.
+    func keyword(of occurrence: Occurrence, in text: [Letter]) -> String? {
+        var symbols: [UInt32] = []
+        for letter in text[occurrence.range] where !letter.isSpace || symbols.last != blank {
+            symbols.append(letter.symbol)
+        }
+        return keywords.first { $0.kind == occurrence.kind && $0.symbols == symbols }?.text
+    }
+}
+
+private let blank: UInt32 = 0x20
+
+extension Letter {
+    fileprivate var symbol: UInt32 { isSpace ? blank : folded.value }
 }

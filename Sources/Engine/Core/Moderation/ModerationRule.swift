@@ -81,7 +81,7 @@ public struct ModerationRule: Sendable, Equatable {
             return reader.integer("mention_total_limit", in: 0...50).apply(to: &mentionLimit, default: 50)
         }
         func wordFault(_ text: String) -> String? {
-            KeywordTree.Keyword(text).scalars.isEmpty ? "A keyword needs more than wildcards and spaces." : nil
+            KeywordTree.Keyword(text).symbols.isEmpty ? "A keyword needs more than wildcards and spaces." : nil
         }
         func patternFault(_ text: String) -> String? {
             do { _ = try TextPattern(text) } catch { return error.message }

@@ -12,12 +12,14 @@ struct PatternParser {
     private static let tooLarge = Failure("The pattern is too large.")
 
     private var rest: ArraySlice<Unicode.Scalar>
+    private var sets: [ScalarSet]
 
-    static func program(of source: String) throws(Failure) -> Program {
-        var parser = PatternParser(rest: ArraySlice(source.unicodeScalars))
+    /// The program, and the sets to which it refers by number.
+    static func program(of source: String) throws(Failure) -> (Program, [ScalarSet]) {
+        var parser = PatternParser(rest: ArraySlice(source.unicodeScalars), sets: [])
         let program = try parser.alternatives(depth: 0)
         guard parser.rest.isEmpty else { throw Failure("A ) closes no group.") }
-        return program
+        return (program, parser.sets)
     }
 
     private mutating func skip(_ text: String) -> Bool {
@@ -49,6 +51,7 @@ struct PatternParser {
                 piece = try Self.repeating(piece, least: least, most: most)
             }
             program += piece
+            guard program.count <= Self.instructionLimit else { throw Self.tooLarge }
         }
         return program
     }
@@ -97,30 +100,38 @@ struct PatternParser {
         if skip("$") || skip("\\z") { return [.atEnd] }
         if skip("\\b") { return [.atWordEdge(true)] }
         if skip("\\B") { return [.atWordEdge(false)] }
-        if skip(".") { return [.take(.init(ranges: ["\n"..."\n"], isNegated: true))] }
-        if skip("[") { return [.take(try set())] }
-        if let letter = classLetter() { return [.take(.init(classes: [letter]))] }
+        if skip(".") { return take(ScalarSet(ranges: ["\n"..."\n"], isNegated: true)) }
+        if skip("[") { return take(try set()) }
+        if let (own, opposite) = namedClass() { return take(ScalarSet(classes: own, oppositeClasses: opposite)) }
         guard try repetition() == nil else { throw Failure("A repetition follows nothing.") }
         let scalar = try literal().folded
-        return [.take(.init(ranges: [scalar...scalar]))]
+        return take(ScalarSet(ranges: [scalar...scalar]))
     }
 
-    private mutating func set() throws(Failure) -> TextPattern.ScalarSet {
-        var set = TextPattern.ScalarSet(isNegated: skip("^"))
+    private mutating func take(_ set: ScalarSet) -> Program {
+        sets.append(set)
+        return [.take(sets.count - 1)]
+    }
+
+    private mutating func set() throws(Failure) -> ScalarSet {
+        let isNegated = skip("^")
+        var ranges: [ClosedRange<Unicode.Scalar>] = []
+        var (classes, oppositeClasses): (Letter.Classes, Letter.Classes) = ([], [])
         repeat {
             if skip("[") || skip("&&") || skip("--") || skip("~~") {
                 throw Failure("Nested classes are not supported.")
             }
-            if let letter = classLetter() {
-                set.classes.append(letter)
+            if let (own, opposite) = namedClass() {
+                classes.formUnion(own)
+                oppositeClasses.formUnion(opposite)
                 continue
             }
             let low = try literal()
             let high = rest.dropFirst().first != "]" && skip("-") ? try literal() : low
             guard low <= high else { throw Failure("A range runs backwards.") }
-            set.ranges += Self.folded(low...high)
+            ranges += Self.folded(low...high)
         } while !skip("]")
-        return set
+        return ScalarSet(ranges: ranges, classes: classes, oppositeClasses: oppositeClasses, isNegated: isNegated)
     }
 
     /// A range and the lower case of its letters, since texts are compared in lower case. An alphabet fits into 128 scalars.
@@ -137,8 +148,18 @@ struct PatternParser {
         return ranges
     }
 
-    private mutating func classLetter() -> Unicode.Scalar? {
-        "dswDSW".unicodeScalars.first { skip("\\\($0)") }
+    /// `\d`, `\s`, `\w` or the opposite of one.
+    private mutating func namedClass() -> (own: Letter.Classes, opposite: Letter.Classes)? {
+        guard rest.first == "\\", let letter = rest.dropFirst().first else { return nil }
+        let classes: Letter.Classes
+        switch letter {
+        case "d", "D": classes = .digit
+        case "s", "S": classes = .space
+        case "w", "W": classes = .word
+        default: return nil
+        }
+        rest.removeFirst(2)
+        return letter == letter.folded ? (classes, []) : ([], classes)
     }
 
     private mutating func literal() throws(Failure) -> Unicode.Scalar {

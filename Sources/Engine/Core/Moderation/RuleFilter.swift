@@ -8,6 +8,8 @@ public struct RuleFilter: Sendable {
 
     /// The steps that all rules together may spend on one message. Filters run on an event loop, which other guilds share.
     public static let stepLimit = 2_000_000
+    /// The most that `patternCost` may be for a guild's rules when one is saved.
+    public static let patternCostLimit = 1_000
 
     public let rule: ModerationRule
     private let keywords: KeywordTree
@@ -23,14 +25,37 @@ public struct RuleFilter: Sendable {
         domains = Set(rule.allowedDomains.map { $0.lowercased() })
     }
 
+    /// The most steps that the patterns of these rules together can take for one character.
+    public static func patternCost(of filters: [RuleFilter]) -> Int { cost(of: filters.flatMap(\.patterns)) }
+
+    /// The same after a rule is added or changed; nil if that leaves the patterns as they are.
+    public static func patternCost(of filters: [RuleFilter], saving rule: ModerationRule) -> Int? {
+        guard rule.patterns != filters.first(where: { $0.rule.id == rule.id })?.rule.patterns ?? [] else { return nil }
+        let others = filters.filter { $0.rule.id != rule.id }.flatMap(\.patterns)
+        return cost(of: others + rule.patterns.compactMap { try? TextPattern($0) })
+    }
+
+    private static func cost(of patterns: [TextPattern]) -> Int {
+        var costs = [Int](repeating: 0, count: ScalarSet.groupCount)
+        for pattern in patterns { pattern.addCost(to: &costs) }
+        return costs.max() ?? 0
+    }
+
     /// Checks a text that mentions so many users and roles. The answer means nothing if `steps` has fallen below 0.
     public func match(_ text: FoldedText, mentions: Int, steps: inout Int) -> Match? {
         guard rule.trigger == .keyword else { return mentions > rule.mentionLimit ? Match() : nil }
-        if rule.blocksLinks, let link = text.link(outside: domains) { return Match(content: link) }
+        if rule.blocksLinks, let link = text.link(outside: domains, steps: &steps) { return Match(content: link) }
+        for reading in text.readings where steps >= 0 {
+            if let match = match(reading, steps: &steps) { return match }
+        }
+        return nil
+    }
+
+    private func match(_ text: [Letter], steps: inout Int) -> Match? {
         let reach = allowedReach(in: text, steps: &steps)
         func counts(_ range: Range<Int>) -> Bool { reach.isEmpty || reach[range.lowerBound] < range.upperBound }
-        if let found = keywords.first(in: text, steps: &steps, where: { counts($1) }) {
-            return Match(keyword: found.keyword.text, content: text.excerpt(found.range))
+        if let found = keywords.first(in: text, steps: &steps, where: { counts($0.range) }) {
+            return Match(keyword: keywords.keyword(of: found, in: text), content: text.excerpt(found.range))
         }
         for pattern in patterns {
             guard let range = pattern.first(in: text, steps: &steps, where: counts) else { continue }
@@ -40,16 +65,16 @@ public struct RuleFilter: Sendable {
     }
 
     /// For each position, the furthest end of an allowed phrase that begins there or earlier. A wildcard reaches to the next space.
-    private func allowedReach(in text: FoldedText, steps: inout Int) -> [Int] {
-        guard !rule.allowed.isEmpty else { return [] }
-        var words = text.scalars.indices.map { $0..<$0 }
-        for word in text.scalars.split(whereSeparator: \.isSpace) {
+    private func allowedReach(in text: [Letter], steps: inout Int) -> [Int] {
+        guard !allowed.isEmpty else { return [] }
+        var words = text.indices.map { $0..<$0 }
+        for word in text.split(whereSeparator: \.isSpace) {
             for index in word.indices { words[index] = word.indices }
         }
         var reach = [Int](repeating: 0, count: words.count)
-        _ = allowed.first(in: text, steps: &steps) { keyword, range in
-            let start = keyword.isOpenAtStart ? words[range.lowerBound].lowerBound : range.lowerBound
-            let end = keyword.isOpenAtEnd ? words[range.upperBound - 1].upperBound : range.upperBound
+        _ = allowed.first(in: text, steps: &steps) { found in
+            let start = found.isOpenAtStart ? words[found.range.lowerBound].lowerBound : found.range.lowerBound
+            let end = found.isOpenAtEnd ? words[found.range.upperBound - 1].upperBound : found.range.upperBound
             reach[start] = max(reach[start], end)
             return false
         }

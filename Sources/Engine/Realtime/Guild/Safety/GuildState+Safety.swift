@@ -70,7 +70,21 @@ extension GuildState {
             reader.refuse("exempt_channels", code: "CHANNEL_INVALID", message: "No such channel of the guild.")
         }
         try reader.finish()
+        try checkPatternCost(with: rule)
         return GuildPlan(changes: rule == old ? [] : [.ruleChanged(rule)], reply: .ok { $0.json(rule.json) })
+    }
+
+    /// Rules that an older build stored may be over the limit. They can be changed as long as their cost does not grow.
+    private func checkPatternCost(with rule: ModerationRule) throws(APIError) {
+        guard let cost = RuleFilter.patternCost(of: filters, saving: rule),
+            cost > RuleFilter.patternCostLimit, cost > RuleFilter.patternCost(of: filters)
+        else { return }
+        throw .form(
+            ["trigger_metadata", "regex_patterns"], code: "BASE_TYPE_INVALID",
+            message: """
+                The guild's patterns together would take up to \(cost) steps for a character; the limit is \
+                \(RuleFilter.patternCostLimit). Use smaller counts, or keywords.
+                """)
     }
 
     /// Logs and carries out the actions of a rule. The channel has blocked the message already.

@@ -43,11 +43,11 @@ extension GuildState {
     }
 
     mutating func screen(_ message: Message, isNew: Bool, at now: Timestamp) -> Verdict {
-        let (userID, text) = (message.authorID, FoldedText(message.screenedText))
+        let (userID, text) = (message.authorID, message.screenedText)
         let mentions = message.mentions.count + message.mentionRoles.count
         var verdict = verdict(on: text, mentions: mentions, by: userID, in: message.channelID)
         guard verdict.refusal == nil, isLimited(userID, at: now) else { return verdict }
-        if !safety.allowsLinks, text.link(outside: []) != nil || message.linksToFiles {
+        if !safety.allowsLinks, Self.mayHaveLink(text) || message.linksToFiles {
             verdict.refusal = .blocked("New members cannot post links yet.")
         } else if !safety.allowsFiles, message.showsFiles {
             verdict.refusal = .blocked("New members cannot post files yet.")
@@ -63,13 +63,18 @@ extension GuildState {
     /// Refuses the name of a thread that would be blocked as a message.
     mutating func screen(title: String, by userID: UserID, in channelID: ChannelID, at now: Timestamp) throws(APIError)
     {
-        let text = FoldedText(title)
-        guard verdict(on: text, mentions: 0, by: userID, in: channelID).refusal == nil,
-            safety.allowsLinks || !isLimited(userID, at: now) || text.link(outside: []) == nil
+        guard verdict(on: title, mentions: 0, by: userID, in: channelID).refusal == nil,
+            safety.allowsLinks || !isLimited(userID, at: now) || !Self.mayHaveLink(title)
         else { throw .titleBlocked }
     }
 
-    private mutating func verdict(on text: FoldedText, mentions: Int, by userID: UserID, in channelID: ChannelID)
+    /// True also for a text that is too long to check.
+    private static func mayHaveLink(_ text: String) -> Bool {
+        var steps = RuleFilter.stepLimit
+        return FoldedText(text, steps: &steps).map { $0.link(outside: []) != nil } ?? true
+    }
+
+    private mutating func verdict(on text: String, mentions: Int, by userID: UserID, in channelID: ChannelID)
         -> Verdict
     {
         var verdict = Verdict()
@@ -79,12 +84,14 @@ extension GuildState {
         let parentID = channel(channelID)?.parentID
         let places = [channelID, parentID, parentID.flatMap { channels[$0]?.parentID }]
         var steps = RuleFilter.stepLimit
+        var folded: FoldedText?
         for filter in filters where filter.rule.isEnabled {
             let rule = filter.rule
             guard !rule.exemptRoles.contains(where: { $0 == guild.id || held.contains($0) }),
                 !rule.exemptChannels.contains(where: { places.contains($0) })
             else { continue }
-            let match = filter.match(text, mentions: mentions, steps: &steps)
+            if folded == nil, rule.trigger == .keyword { folded = FoldedText(text, steps: &steps) }
+            let match = filter.match(folded ?? FoldedText(""), mentions: mentions, steps: &steps)
             guard steps >= 0 else {
                 return Verdict(
                     hits: verdict.hits, refusal: .blocked("The message is too long for this guild's filters."))

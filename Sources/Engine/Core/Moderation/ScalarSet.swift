@@ -1,0 +1,60 @@
+/// The characters that one position of a pattern accepts.
+struct ScalarSet: Sendable {
+    /// One bit for each group of characters: 128 for ASCII, and 128 into which all others fall by their lowest bits.
+    typealias Groups = SIMD4<UInt64>
+    static let groupCount = 256
+
+    /// The groups with a member in the set. Exact for ASCII; beyond it, it may name too many.
+    private(set) var groups = Groups()
+    /// Ascending and disjoint.
+    private var ranges: [ClosedRange<UInt32>] = []
+    private let classes: Letter.Classes
+    private let oppositeClasses: Letter.Classes
+    private let isNegated: Bool
+
+    /// - Parameter oppositeClasses: those of `\D`, `\S` and `\W`.
+    init(
+        ranges given: [ClosedRange<Unicode.Scalar>] = [], classes: Letter.Classes = [],
+        oppositeClasses: Letter.Classes = [], isNegated: Bool = false
+    ) {
+        self.classes = classes
+        self.oppositeClasses = oppositeClasses
+        self.isNegated = isNegated
+        for range in given.sorted(by: { $0.lowerBound < $1.lowerBound }) {
+            let (low, high) = (range.lowerBound.value, range.upperBound.value)
+            if let last = ranges.last, low <= last.upperBound {
+                ranges[ranges.count - 1] = last.lowerBound...max(last.upperBound, high)
+            } else {
+                ranges.append(low...high)
+            }
+        }
+        guard isNegated || !classes.isEmpty || !oppositeClasses.isEmpty else {
+            for range in ranges {
+                for value in range.prefix(Self.groupCount) { groups.insert(Self.group(of: value)) }
+            }
+            return
+        }
+        (groups[2], groups[3]) = (.max, .max)
+        for value in UInt8(0)..<128 where contains(UInt32(value), Unicode.Scalar(value).classes) {
+            groups.insert(Int(value))
+        }
+    }
+
+    static func group(of value: UInt32) -> Int { Int(value < 128 ? value : 128 | value & 127) }
+
+    func contains(_ value: UInt32, _ own: Letter.Classes) -> Bool {
+        var (low, high) = (0, ranges.count)
+        while low < high {
+            let middle = (low + high) / 2
+            if ranges[middle].upperBound < value { low = middle + 1 } else { high = middle }
+        }
+        let isListed = low < ranges.count && ranges[low].lowerBound <= value
+        return (isListed || !classes.isDisjoint(with: own) || !oppositeClasses.isSubset(of: own)) != isNegated
+    }
+}
+
+extension ScalarSet.Groups {
+    func has(_ group: Int) -> Bool { self[group >> 6] >> UInt64(group & 63) & 1 != 0 }
+
+    fileprivate mutating func insert(_ group: Int) { self[group >> 6] |= 1 << UInt64(group & 63) }
+}
