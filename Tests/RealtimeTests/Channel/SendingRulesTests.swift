@@ -63,6 +63,9 @@ import Testing
             // The answer had to be looked up, which makes no second message of it.
             #expect(await node.refusal(of: reply(false), in: room, as: member) == nil)
             #expect(await node.refusal(of: ["content": "again"], in: room, as: member)?.status == 429)
+            // The channel is unloaded, as when it is idle.
+            node.system.release(ChannelLocation(guildID: guild.id).address(of: room))
+            #expect(await node.refusal(of: ["content": "again"], in: room, as: member)?.status == 429)
             let bot = try await node.member("bot", of: guild, by: owner, isBot: true)
             for text in ["one", "two"] { try await node.say(text, in: room, as: bot) }
         }

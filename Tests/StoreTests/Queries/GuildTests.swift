@@ -126,7 +126,7 @@ struct GuildTests {
             #expect(loaded.channels[0].overwrites == [overwrite(2, .member)])
             try await database.run(.deleteMember(Fixture.id(2), guildID: guildID))
             let later = try #require(try await GuildLoading(database).load(guildID))
-            #expect(later.members.count == 2 && later.channels[0].overwrites.isEmpty)
+            #expect(later.members.count == 2 && later.channels[0].overwrites == [overwrite(2, .member)])
         }
     }
 

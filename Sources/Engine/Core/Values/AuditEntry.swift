@@ -66,19 +66,26 @@ public struct AuditEntry: Sendable, Equatable {
     }
 
     /// The entry object, which is also the body of its event.
-    public var json: JSON {
-        .written { writer in
-            writer.beginObject()
-            writer.field("id", id)
-            writer.field("guild_id", guildID)
-            writer.field("action_type", action.rawValue)
-            writer.field("user_id", userID)
-            writer.field("target_id", targetID)
-            if !changes.isEmpty { writer.field("changes", JSON.array(changes)) }
-            if !options.isNull { writer.field("options", options) }
-            if let reason { writer.field("reason", reason) }
-            writer.endObject()
-        }
+    public var json: JSON { .written(write) }
+
+    /// `json` in UTF-8.
+    public func encoded() -> [UInt8] {
+        var writer = JSONWriter()
+        write(to: &writer)
+        return writer.bytes
+    }
+
+    private func write(to writer: inout JSONWriter) {
+        writer.beginObject()
+        writer.field("id", id)
+        writer.field("guild_id", guildID)
+        writer.field("action_type", action.rawValue)
+        writer.field("user_id", userID)
+        writer.field("target_id", targetID)
+        if !changes.isEmpty { writer.field("changes", JSON.array(changes)) }
+        if !options.isNull { writer.field("options", options) }
+        if let reason { writer.field("reason", reason) }
+        writer.endObject()
     }
 
     /// The differences between two objects; nil stands for one that does not exist. A key such as `icon_hash` also finds `icon`.

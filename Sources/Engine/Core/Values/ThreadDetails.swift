@@ -9,6 +9,8 @@ public struct ThreadDetails: Sendable, Equatable {
     /// Minutes without a message after which the thread is archived.
     public var idleMinutes = 1440
     public var isArchived = false
+    /// Who last unarchived it. An active thread counts against their quota, or else against its starter's.
+    public var unarchivedBy: UserID?
     /// Whether only moderators may write and unarchive.
     public var isLocked = false
     /// Whether every member of a private thread may add others.

@@ -36,8 +36,9 @@ extension ChannelActor {
         }
         var state = try await state(from: stored, noncesSince: oldestNonce, epoch: epoch, services: services)
         state.oweInherited(try await inheritedCorrections(of: stored.channel, services))
+        let slowmode = try await restoredSlowmode(of: stored.channel, services)
         let channel = ChannelActor(
-            channelID: id, slot: address.slot, conversation: conversation, state: state, loop: loop,
+            channelID: id, slot: address.slot, conversation: conversation, state: state, slowmode: slowmode, loop: loop,
             system: services.system)
         if !voiceRows.isEmpty, let direct = loop.directs[id] {
             loop.voice.desk(of: direct, epoch: epoch).restore(voiceRows.compactMap(VoiceState.init(stored:)))
@@ -46,6 +47,26 @@ extension ChannelActor {
             Task { await channel.whenLocal { (channel: isolated ChannelActor) in channel.payCorrections() } }
         }
         return channel
+    }
+
+    /// Restores slow mode from the ids of the last interval's messages. An id that is ahead of the clock counts as just now.
+    private static func restoredSlowmode(
+        of channel: Channel, _ services: RealtimeServices
+    ) async throws(APIError) -> SlowmodeClock {
+        var clock = SlowmodeClock()
+        let seconds = channel.slowmodeSeconds
+        let first = Snowflake.lowest(atMilliseconds: services.clock.wallMilliseconds - Int64(seconds) * 1000)
+        guard seconds > 0, let last = channel.lastMessageID, last >= first else { return clock }
+        let newest: [(authorID: UserID, id: MessageID)]
+        do {
+            newest = try await services.channelReads.newestMessages(
+                in: channel.id, from: first, limit: SlowmodeClock.capacity)
+        } catch { throw .notCommitted }
+        let (now, wall) = (services.clock.milliseconds, services.clock.wallMilliseconds)
+        for (authorID, id) in newest {
+            clock.began(authorID, seconds: seconds, at: now, age: max(0, wall - id.timestampMilliseconds))
+        }
+        return clock
     }
 
     /// Finds the corrections for failed changes that an earlier owner showed and could no longer take back: its void entries have no answer

@@ -35,7 +35,7 @@ distributed actor ChannelActor: KeyedActor {
     let pinTurns = TurnQueue()
     let pollTurns = TurnQueue()
     var limits: ChannelRateLimits
-    var slowmode = SlowmodeClock()
+    var slowmode: SlowmodeClock
     /// How many times a DM began to read whether its people block one another.
     private var blockingReads: UInt64 = 0
 
@@ -43,14 +43,15 @@ distributed actor ChannelActor: KeyedActor {
     typealias SendAnswer = @Sendable (Result<Message, any Error>) -> Void
 
     init(
-        channelID: ChannelID, slot: Slot, conversation: any Conversation, state: ChannelState, loop: RealtimeLoop,
-        system: ClusterActorSystem
+        channelID: ChannelID, slot: Slot, conversation: any Conversation, state: ChannelState, slowmode: SlowmodeClock,
+        loop: RealtimeLoop, system: ClusterActorSystem
     ) {
         actorSystem = system
         self.channelID = channelID
         self.slot = slot
         self.conversation = conversation
         self.state = state
+        self.slowmode = slowmode
         self.loop = loop
         body = ChannelEventBody(channelID: channelID, guildID: state.guildID, epoch: state.epoch)
         if let guildID = state.guildID { loop.channelActivated(in: guildID) }

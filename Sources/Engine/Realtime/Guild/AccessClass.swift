@@ -8,6 +8,11 @@ struct AccessKey: Hashable, Sendable {
     /// Sorted, without `@everyone`.
     var roles: [RoleID]
     var individual: UserID?
+
+    func has(role: RoleID) -> Bool {
+        let place = roles.place(for: role)
+        return place < roles.count && roles[place] == role
+    }
 }
 
 /// The permissions of the members of one class: computed once, shared by all of them.

@@ -160,6 +160,7 @@ distributed actor GuildActor: KeyedActor {
             home.carryOutVoiceOrders(of: plan)
             return plan.reply
         }
+        try await reserveMemberships(of: plan)
         let identifiers = services.identifiers
         let notices = try plan.notices(of: home.guildID, members: home.state?.memberIDs ?? [], at: .now()) {
             () throws(APIError) in try identifiers.next()
@@ -173,6 +174,24 @@ distributed actor GuildActor: KeyedActor {
         home.carryOutVoiceOrders(of: plan)
         await settle(plan, notices)
         return plan.reply
+    }
+
+    /// Refuses a plan that would take somebody over their limit of guilds. Every way into a guild is one of these two changes.
+    private func reserveMemberships(of plan: GuildPlan) async throws(APIError) {
+        for change in plan.changes {
+            let (userID, limit): (UserID, Int)
+            switch change {
+            case .guildCreated(let founding): (userID, limit) = (founding.user.id, Memberships.personLimit)
+            case .memberAdded(_, let user):
+                (userID, limit) = (user.id, user.isBot ? Memberships.botLimit : Memberships.personLimit)
+            default: continue
+            }
+            let hasRoom: Bool
+            do { hasRoom = try await services.memberships.reserve(home.guildID, for: userID, limit: limit) } catch {
+                throw .notCommitted
+            }
+            guard hasRoom else { throw .tooMany("guilds", limit, code: APIError.tooManyGuilds.code) }
+        }
     }
 
     /// Returns the reply to a change that an earlier try already made, here or at an owner that could no longer answer (I4).

@@ -26,6 +26,8 @@ package enum GuildChange: Sendable, Equatable {
     case memberAdded(Member, User)
     case memberUpdated(Member)
     case memberRemoved(UserID)
+    /// The mute of somebody who is no member is stored, or with nil forgotten.
+    case absentMuteSet(UserID, AbsentMute?)
     /// A member's account looks different.
     case userChanged(User)
 

@@ -73,7 +73,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
         if state == nil, case .guildCreated(let founding)? = plan.changes.first { state = GuildState(founding) }
         version += 1
         let sights = state?.threadSights(before: plan.changes, listens: watchers.contains) ?? [:]
-        var events = state?.apply(plan.changes, at: .now()) ?? []
+        var events = state?.apply(plan.changes, at: .now(), listens: watchers.contains) ?? []
         events += state?.threadSyncs(since: sights) ?? []
         for event in events + plan.events { publish(event, .version(version)) }
         for change in plan.changes {

@@ -6,6 +6,10 @@ enum GuildLimits {
     static let children = 50
     /// Overwrites of one channel.
     static let overwrites = 400
+    /// Overwrites of all channels together.
+    static let overwritesOfGuild = 10_000
+    /// Overwrites that one request adds, changes or removes, those copied from a category included.
+    static let overwritesPerRequest = 1_000
     /// Archived ones too, since all are held in memory.
     static let threads = 50_000
     static let activeThreads = 1_000
@@ -15,7 +19,11 @@ enum GuildLimits {
     static let threadMemberships = 1_000_000
     static let emojis = 500
     static let invites = 1000
+    /// Spent invites that one new invite clears away.
+    static let invitesCleared = 3
     static let bans = 100_000
+    /// Mutes of people who have left.
+    static let absentMutes = 10_000
 
     /// Unicode scalar values.
     static let guildName = 1...100

@@ -77,8 +77,11 @@ extension GuildState {
         var permissions: [Permissions] = []
         permissions.reserveCapacity(slots.count)
         var visible = VisibleChannels()
+        let all = overwriteIndex ?? OverwriteIndex(channels, slots: slots)
+        overwriteIndex = all
+        let overwrites = all.overwrites(for: [guild.id, key.individual].compactMap(\.self) + key.roles)
         for (index, id) in slots.channels.enumerated() {
-            let computed = id.flatMap { channels[$0] }.map { compute(key, base, in: $0) } ?? []
+            let computed = id == nil ? [] : compute(key, base, under: overwrites[index])
             permissions.append(computed)
             visible.set(computed, at: index)
         }
@@ -88,10 +91,10 @@ extension GuildState {
         return computed
     }
 
-    private func compute(_ key: AccessKey, _ base: Permissions, in channel: Channel) -> Permissions {
+    private func compute(_ key: AccessKey, _ base: Permissions, under overwrites: [Overwrite]) -> Permissions {
         PermissionComputation.inChannel(
-            base: base, guildID: guild.id, memberID: key.individual ?? UserID(0), hasRole: key.roles.contains,
-            overwrites: channel.overwrites, isTimedOut: false)
+            base: base, guildID: guild.id, memberID: key.individual ?? UserID(0), hasRole: key.has(role:),
+            overwrites: overwrites, isTimedOut: false)
     }
 
     private mutating func shared(_ set: VisibleChannels) -> ChannelVisibility {
@@ -118,7 +121,7 @@ extension GuildState {
         for (key, known) in classes {
             var access = known
             while access.permissions.count <= index { access.permissions.append([]) }
-            let computed = channel.map { compute(key, access.base, in: $0) } ?? []
+            let computed = channel.map { compute(key, access.base, under: $0.overwrites) } ?? []
             access.permissions[index] = computed
             access.visible.set(computed, at: index)
             if access.visible != known.visible || channel == nil { access.visibility = shared(access.visible) }

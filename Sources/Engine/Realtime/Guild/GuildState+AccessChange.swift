@@ -6,12 +6,16 @@ extension GuildState {
     ///
     /// Applies a change of access. Channels leave a member's view before the change's event, so that nobody learns about a channel that was
     /// just taken away. Channels enter the view after it. Members whose view is unchanged get only the event.
+    ///
+    /// - Parameter listens: whose views are compared. If it leaves anybody out there is always a control, because a relay whose
+    ///   listeners were not known must see one (`GuildWatchers.knew`).
     mutating func changingAccess(
-        of affected: [UserID], _ change: (inout GuildState) -> GuildEvent?
+        of affected: [UserID], listens: (UserID) -> Bool = { _ in true }, _ change: (inout GuildState) -> [GuildEvent]
     ) -> [GuildEvent] {
-        let before = affected.map { ($0, visibility(of: $0)) }
+        guard !affected.isEmpty else { return change(&self) }
+        let before = affected.filter(listens).map { ($0, visibility(of: $0)) }
         let former = channels
-        let event = change(&self)
+        let events = change(&self)
         var differences = AccessDifferences(former: former)
         var hides: [AccessChange] = []
         var reveals: [AccessChange] = []
@@ -29,8 +33,8 @@ extension GuildState {
                     AccessChange(userID: userID, visibility: new, revealed: difference.revealed, hidden: []))
             }
         }
-        return (hides.isEmpty ? [] : [.access(hides)]) + (event.map { [$0] } ?? [])
-            + (reveals.isEmpty ? [] : [.access(reveals)])
+        let first: [GuildEvent] = hides.isEmpty && before.count == affected.count ? [] : [.access(hides)]
+        return first + events + (reveals.isEmpty ? [] : [.access(reveals)])
     }
 }
 

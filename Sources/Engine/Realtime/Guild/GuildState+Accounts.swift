@@ -4,7 +4,8 @@ extension GuildState {
     /// Returns the guild changes that follow from an update of a member's account. A deleted account stops being a member. People give
     /// their guilds away before deleting; a guild given to them at that moment is handed on, or ends if it has no other people.
     func changes(with user: User) -> [GuildChange] {
-        guard !isDeleted, let known = members[user.id]?.user else { return [] }
+        guard !isDeleted else { return [] }
+        guard let known = members[user.id]?.user else { return user.isDeleted ? liftedRestrictions(of: user.id) : [] }
         var changes: [GuildChange] = known == user ? [] : [.userChanged(user)]
         guard user.isDeleted else { return changes }
         if guild.ownerID == user.id {
@@ -13,7 +14,7 @@ extension GuildState {
             handedOn.ownerID = heir
             changes.append(.guildUpdated(handedOn))
         }
-        return changes + departure(of: user.id)
+        return changes + departure(of: user.id, keepingRestrictionsFrom: nil)
     }
 
     /// The person with the highest role, of those who are longest here.

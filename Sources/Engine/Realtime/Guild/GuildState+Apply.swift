@@ -3,16 +3,31 @@ import FluxCore
 /// Making changes that are durable, and telling of them (protocol 7.9).
 extension GuildState {
     /// Applies the changes of one plan.
+    /// - Parameter listens: the members who must be told of changes to what they see.
     /// - Returns: what the guild's stream carries next, in this order.
-    package mutating func apply(_ changes: [GuildChange], at now: Timestamp) -> [GuildEvent] {
+    package mutating func apply(
+        _ changes: [GuildChange], at now: Timestamp, listens: (UserID) -> Bool = { _ in true }
+    ) -> [GuildEvent] {
         var events: [GuildEvent] = []
-        for change in changes { events += apply(change, at: now) }
+        var rest = changes[...]
+        while let change = rest.first {
+            // A run of these goes through the members once, not once for each.
+            let channels: [Channel] = rest.popRun { if case .channelUpdated(let channel) = $0 { channel } else { nil } }
+            let codes: [String] = rest.popRun { if case .inviteDeleted(let code) = $0 { code } else { nil } }
+            if channels.isEmpty, codes.isEmpty {
+                events += apply(change, at: now, listens)
+                rest.removeFirst()
+            } else {
+                events += update(channels, listens)
+                events += delete(invites: codes, at: now)
+            }
+        }
         threads.forgetViewers()
         pruneClasses()
         return events
     }
 
-    private mutating func apply(_ change: GuildChange, at now: Timestamp) -> [GuildEvent] {
+    private mutating func apply(_ change: GuildChange, at now: Timestamp, _ listens: (UserID) -> Bool) -> [GuildEvent] {
         switch change {
         case .guildCreated: return []
         case .guildUpdated(let guild): return update(guild)
@@ -20,16 +35,16 @@ extension GuildState {
             markDeleted()
             return [GuildEvent(.guildDelete, body: goneBody(), control: .streamEnded)]
 
-        case .channelCreated(let channel): return create(channel)
-        case .channelUpdated(let channel): return update(channel)
-        case .channelDeleted(let id): return delete(channel: id)
+        case .channelCreated(let channel): return create(channel, listens)
+        case .channelUpdated(let channel): return update([channel], listens)
+        case .channelDeleted(let id): return delete(channel: id, listens)
 
         case .roleCreated(let role):
             setRole(role)
             return [roleEvent(.guildRoleCreate, role)]
-        case .roleUpdated(let role): return update(role)
+        case .roleUpdated(let role): return update(role, listens)
         case .rolesMoved(let positions): return move(positions)
-        case .roleDeleted(let id): return delete(role: id)
+        case .roleDeleted(let id): return delete(role: id, listens)
 
         case .emojiChanged(let emoji):
             setEmoji(emoji)
@@ -43,6 +58,9 @@ extension GuildState {
             return [memberEvent(.guildMemberAdd, of: user.id)]
         case .memberUpdated(let member): return update(member)
         case .memberRemoved(let userID): return endVoiceState(of: userID) + remove(userID)
+        case .absentMuteSet(let userID, let mute):
+            absentMutes[userID] = mute
+            return []
         case .userChanged(let user):
             replaceUser(user)
             return [memberEvent(.guildMemberUpdate, of: user.id)]
@@ -63,7 +81,7 @@ extension GuildState {
                 setInvite(invite)
             }
             return []
-        case .inviteDeleted(let code): return delete(invite: code, at: now)
+        case .inviteDeleted(let code): return delete(invites: [code], at: now)
         case .threadCreated(let thread): return create(thread: thread)
         case .threadUpdated(let thread): return update(thread: thread)
         case .threadDeleted(let id): return delete(thread: id)
@@ -99,7 +117,7 @@ extension GuildState {
                 state.forgetAccess(ofIndividual: owner)
                 state.refreshAccess(of: owner)
             }
-            return GuildEvent(.guildUpdate) { state.writeGuild(to: &$0, withCounts: false) }
+            return [GuildEvent(.guildUpdate) { state.writeGuild(to: &$0, withCounts: false) }]
         }
     }
 
@@ -113,26 +131,28 @@ extension GuildState {
 
     // MARK: Channels
 
-    private mutating func create(_ channel: Channel) -> [GuildEvent] {
-        changingAccess(of: memberIDs) { state in
+    private mutating func create(_ channel: Channel, _ listens: (UserID) -> Bool) -> [GuildEvent] {
+        changingAccess(of: memberIDs, listens: listens) { state in
             state.insert(channel)
             state.refreshAccess(in: channel)
             if let index = state.slots.index(of: channel.id) { state.recomputeAccess(at: index) }
-            return nil
+            return []
         }
     }
 
-    private mutating func update(_ channel: Channel) -> [GuildEvent] {
-        guard let old = channels[channel.id] else { return [] }
-        let touchesAccess = old.overwrites != channel.overwrites
-        return changingAccess(of: touchesAccess ? memberIDs : []) { state in
-            state.replace(channel)
-            if touchesAccess {
-                state.refreshAccess(in: old)
-                state.refreshAccess(in: channel)
-                if let index = state.slots.index(of: channel.id) { state.recomputeAccess(at: index) }
+    private mutating func update(_ changed: [Channel], _ listens: (UserID) -> Bool) -> [GuildEvent] {
+        let changed = changed.filter { channels[$0.id] != nil }
+        let touched = changed.filter { channels[$0.id]?.overwrites != $0.overwrites }
+        let former = touched.compactMap { channels[$0.id] }
+        return changingAccess(of: touched.isEmpty ? [] : memberIDs, listens: listens) { state in
+            for channel in changed { state.replace(channel) }
+            for channel in former + touched { state.refreshAccess(in: channel) }
+            if touched.count > 1 {
+                state.classes = [:]
+            } else if let index = touched.first.flatMap({ state.slots.index(of: $0.id) }) {
+                state.recomputeAccess(at: index)
             }
-            return state.channelEvent(channel.id)
+            return changed.map { state.channelEvent($0.id) }
         }
     }
 
@@ -140,13 +160,13 @@ extension GuildState {
         GuildEvent(.channelUpdate, audience: .viewers(of: id)) { channels[id]?.write(to: &$0) }
     }
 
-    private mutating func delete(channel id: ChannelID) -> [GuildEvent] {
+    private mutating func delete(channel id: ChannelID, _ listens: (UserID) -> Bool) -> [GuildEvent] {
         guard let old = channels[id] else { return [] }
-        for thread in threads.all.values where thread.parentID == id { forget(thread: thread.id) }
-        return changingAccess(of: memberIDs) { state in
+        for thread in threads.all.values.compactMap({ $0.parentID == id ? $0.id : nil }) { forget(thread: thread) }
+        return changingAccess(of: memberIDs, listens: listens) { state in
             if let index = state.removeChannel(id) { state.recomputeAccess(at: index) }
             state.refreshAccess(in: old)
-            return nil
+            return []
         }
     }
 
@@ -157,12 +177,12 @@ extension GuildState {
 
     // MARK: Roles
 
-    private mutating func update(_ role: Role) -> [GuildEvent] {
+    private mutating func update(_ role: Role, _ listens: (UserID) -> Bool) -> [GuildEvent] {
         let touchesAccess = roles[role.id]?.permissions != role.permissions
-        return changingAccess(of: touchesAccess ? holders(of: role.id) : []) { state in
+        return changingAccess(of: touchesAccess ? holders(of: role.id) : [], listens: listens) { state in
             state.setRole(role)
             if touchesAccess { state.forgetAccess(ofRole: role.id) }
-            return state.roleEvent(.guildRoleUpdate, role)
+            return [state.roleEvent(.guildRoleUpdate, role)]
         }
     }
 
@@ -173,9 +193,9 @@ extension GuildState {
         }
     }
 
-    private mutating func delete(role id: RoleID) -> [GuildEvent] {
+    private mutating func delete(role id: RoleID, _ listens: (UserID) -> Bool) -> [GuildEvent] {
         let holders = holders(of: id)
-        return changingAccess(of: holders) { state in
+        return changingAccess(of: holders, listens: listens) { state in
             state.removeRole(id)
             for holder in holders {
                 guard var member = state.members[holder]?.member else { continue }
@@ -184,12 +204,13 @@ extension GuildState {
             }
             state.removeOverwrites(of: id)
             state.forgetAccess(ofRole: id)
-            return GuildEvent(.guildRoleDelete) { writer in
+            let event = GuildEvent(.guildRoleDelete) { writer in
                 writer.beginObject()
                 writer.field("guild_id", state.guild.id)
                 writer.field("role_id", id)
                 writer.endObject()
             }
+            return [event]
         }
     }
 
@@ -234,7 +255,7 @@ extension GuildState {
     private mutating func update(_ member: Member) -> [GuildEvent] {
         changingAccess(of: [member.userID]) { state in
             state.replace(member)
-            return state.memberEvent(.guildMemberUpdate, of: member.userID)
+            return [state.memberEvent(.guildMemberUpdate, of: member.userID)]
         }
     }
 
@@ -242,7 +263,6 @@ extension GuildState {
     private mutating func remove(_ userID: UserID) -> [GuildEvent] {
         guard let user = members[userID]?.user else { return [] }
         removeMember(userID)
-        removeOverwrites(of: userID)
         let departures = threads.joined[userID, default: []].sorted().flatMap { leave(thread: $0, userID) }
         return [
             GuildEvent(
@@ -293,18 +313,32 @@ extension GuildState {
         }
     }
 
-    private mutating func delete(invite code: String, at now: Timestamp) -> [GuildEvent] {
-        guard let invite = invites[code] else { return [] }
-        removeInvite(code)
-        let audience = Audience.users(holders(of: .manageChannels, in: invite.channelID, at: now))
-        return [
-            GuildEvent(.inviteDelete, audience: audience) { writer in
+    private mutating func delete(invites codes: [String], at now: Timestamp) -> [GuildEvent] {
+        var managers: [ChannelID: [UserID]] = [:]
+        return codes.compactMap { code -> GuildEvent? in
+            guard let invite = invites[code] else { return nil }
+            removeInvite(code)
+            let readers = managers[invite.channelID] ?? holders(of: .manageChannels, in: invite.channelID, at: now)
+            managers[invite.channelID] = readers
+            return GuildEvent(.inviteDelete, audience: .users(readers)) { writer in
                 writer.beginObject()
                 writer.field("channel_id", invite.channelID)
                 writer.field("guild_id", invite.guildID)
                 writer.field("code", code)
                 writer.endObject()
             }
-        ]
+        }
+    }
+}
+
+extension ArraySlice<GuildChange> {
+    /// Takes the first changes for as long as `read` finds a value in them.
+    fileprivate mutating func popRun<Value>(_ read: (GuildChange) -> Value?) -> [Value] {
+        var values: [Value] = []
+        while let value = first.flatMap(read) {
+            values.append(value)
+            removeFirst()
+        }
+        return values
     }
 }

@@ -3,12 +3,10 @@ import FluxCore
 /// Keeping people out.
 extension GuildState {
     func banPage(before: UserID?, after: UserID?, limit: Int) -> [Ban] {
-        let inRange = bans.values.filter { ban in
-            (before.map { ban.userID < $0 } ?? true) && (after.map { ban.userID > $0 } ?? true)
-        }
-        let ordered = inRange.sorted { $0.userID < $1.userID }
+        let ordered = bans.keys.filter { id in (before.map { id < $0 } ?? true) && (after.map { id > $0 } ?? true) }
+            .sorted()
         // Before a cursor the nearest ones are wanted, still by growing id.
-        return before != nil && after == nil ? Array(ordered.suffix(limit)) : Array(ordered.prefix(limit))
+        return (before != nil && after == nil ? ordered.suffix(limit) : ordered.prefix(limit)).compactMap { bans[$0] }
     }
 
     func listBans(
@@ -52,8 +50,9 @@ extension GuildState {
         // Ids run ahead of the clock for minutes after a node's restart, and messages are found by theirs.
         let newest = channelsAndThreads.compactMap(\.lastMessageID).max()
         let end = max(request.now, newest?.timestamp ?? request.now)
+        let removal = target == nil ? [] : departure(of: userID, keepingRestrictionsFrom: request.now)
         return GuildPlan(
-            changes: [.banAdded(ban, user: user, by: actor.userID)] + (target == nil ? [] : departure(of: userID)),
+            changes: [.banAdded(ban, user: user, by: actor.userID)] + removal,
             reply: .nothing,
             purge: purge > 0
                 ? MessagePurge(

@@ -40,6 +40,7 @@ extension GuildState {
         // A channel that asks for nothing of its own begins with what its category has.
         channel.overwrites =
             overwrites.isEmpty ? channel.parentID.flatMap { channels[$0]?.overwrites } ?? [] : overwrites
+        try checkLimits(ofChannels: [channel])
         channel.id = try request.mint()
         return GuildPlan(changes: [.channelCreated(channel)], reply: .created { channel.write(to: &$0) })
     }
@@ -67,6 +68,7 @@ extension GuildState {
         if let overwrites = readOverwrites(&reader) { channel.overwrites = overwrites }
         try reader.finish()
         try checkGrants(from: old.overwrites, to: channel.overwrites, held: held, actor)
+        try checkLimits(ofChannels: [channel])
         return GuildPlan(
             changes: channel == old ? [] : [.channelUpdated(channel)], reply: .ok { channel.write(to: &$0) })
     }
@@ -124,6 +126,7 @@ extension GuildState {
         }
         try errors.check()
         let changed = moved.values.filter { channels[$0.id] != $0 }.sorted { $0.id < $1.id }
+        try checkLimits(ofChannels: changed)
         for channel in changed {
             // A position alone belongs to the guild's list: moving one channel shifts others, whoever may manage those.
             guard let old = channels[channel.id],
@@ -168,8 +171,8 @@ extension GuildState {
             reader.refuse("parent_id", code: "CHANNEL_PARENT_INVALID", message: "Not a category of this guild.")
             return .absent
         }
-        let siblings = channels.values.count { $0.parentID == parentID && $0.id != channel.id }
-        guard siblings < GuildLimits.children else {
+        guard channels[channel.id]?.parentID == parentID || childCounts[parentID, default: 0] < GuildLimits.children
+        else {
             reader.refuseFullCategory()
             return .absent
         }

@@ -61,6 +61,8 @@ private struct FoundingForm {
     private mutating func readChannels(_ reader: inout BodyReader, _ request: GuildRequest) throws(APIError) {
         var wanted = reader.list("channels", count: 0...GuildLimits.channels).value ?? []
         if wanted.isEmpty { wanted = [["name": "general"]] }
+        var room = GuildLimits.overwritesPerRequest
+        var childCounts: [ChannelID: Int] = [:]
         for (index, element) in wanted.enumerated() {
             var inner = BodyReader(element, path: ["channels", String(index)])
             let name = inner.require("name", inner.name("name", GuildLimits.channelName))
@@ -68,12 +70,20 @@ private struct FoundingForm {
             var new = Channel(
                 id: try request.mint(), kind: kind, guildID: founding.guild.id, name: name ?? "", position: index)
             GuildState.readFields(of: &new, &inner)
+            // A longer list is refused unread.
+            let listed = element["permission_overwrites"]?.arrayValue?.count ?? 0
+            if listed <= GuildLimits.overwrites { room -= listed }
+            guard room >= 0 else { throw .tooManyOverwritesAtOnce }
             new.overwrites = overwrites(&inner)
             if let parent = channel("parent_id", of: kind == .category ? [] : [.category], &inner) {
                 new.parentID = parent.id
-                if new.overwrites.isEmpty { new.overwrites = parent.overwrites }
-                let siblings = founding.channels.count { $0.parentID == parent.id }
-                if siblings >= GuildLimits.children { inner.refuseFullCategory() }
+                if new.overwrites.isEmpty {
+                    new.overwrites = parent.overwrites
+                    room -= parent.overwrites.count
+                    guard room >= 0 else { throw .tooManyOverwritesAtOnce }
+                }
+                childCounts[parent.id, default: 0] += 1
+                if childCounts[parent.id, default: 0] > GuildLimits.children { inner.refuseFullCategory() }
             }
             founding.channels.append(new)
             if let number = inner.placeholder("id").value { numberedChannels[number] = new }

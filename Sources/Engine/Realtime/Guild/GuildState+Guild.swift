@@ -67,10 +67,10 @@ extension GuildState {
         return GuildPlan(changes: [.guildDeleted], reply: .nothing)
     }
 
-    func leave(_ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func leave(_ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
         // A guild is never without its owner: it is given away or deleted first.
         guard !actor.isOwner else { throw .missingPermissions }
-        return GuildPlan(changes: departure(of: actor.userID), reply: .nothing)
+        return GuildPlan(changes: departure(of: actor.userID, keepingRestrictionsFrom: request.now), reply: .nothing)
     }
 
     /// The guild object of REST and GUILD_UPDATE.

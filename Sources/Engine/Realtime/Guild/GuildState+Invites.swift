@@ -19,19 +19,15 @@ extension GuildState {
         if !isUnique, let same = reusable(like: invite, at: request.now) {
             return GuildPlan(reply: .ok { write(same, to: &$0, request, counts: true) })
         }
-        // Those that let nobody in any more make room.
-        var changes: [GuildChange] = spentInvites(at: request.now).map { .inviteDeleted(code: $0) }
-        guard invites.count - changes.count < GuildLimits.invites else {
-            throw APIError(
-                status: 400, code: 30016, message: "Maximum number of invites reached (\(GuildLimits.invites))")
-        }
-        changes.append(.inviteCreated(invite))
-        return GuildPlan(changes: changes, reply: .ok { write(invite, to: &$0, request, counts: true) })
-    }
-
-    /// The codes of invites that let nobody in any more, in order.
-    func spentInvites(at now: Timestamp) -> [String] {
-        invites.values.filter { $0.isSpent(at: now) }.map(\.code).sorted()
+        let standing = invites.values.filter { !$0.isSpent(at: request.now) }
+        try Quota.invites.requireRoom(
+            used: standing.count, own: standing.count { $0.inviterID == actor.userID },
+            isModerator: actor.permissions.contains(.manageGuild))
+        // Those that let nobody in any more make room. A few at a time, because each event costs a look at every member.
+        let spent = invites.values.filter { $0.isSpent(at: request.now) }.map(\.code).sorted()
+        let changes = spent.prefix(GuildLimits.invitesCleared).map { GuildChange.inviteDeleted(code: $0) }
+        return GuildPlan(
+            changes: changes + [.inviteCreated(invite)], reply: .ok { write(invite, to: &$0, request, counts: true) })
     }
 
     func showInvite(_ code: String, withCounts: Bool, _ request: GuildRequest) throws(APIError) -> GuildPlan {
@@ -52,8 +48,7 @@ extension GuildState {
         guard members.count < Guild.maximumMembers else {
             throw APIError(status: 400, code: 30031, message: "Maximum number of members reached")
         }
-        let member = newMember(user.id, at: request.now)
-        var changes: [GuildChange] = [.memberAdded(member, user), .inviteUsed(code: code)]
+        var changes = arrival(of: user, at: request.now) + [.inviteUsed(code: code)]
         if invite.maxUses > 0, invite.uses + 1 >= invite.maxUses { changes.append(.inviteDeleted(code: code)) }
         return GuildPlan(changes: changes, reply: .ok { write(invite, to: &$0, request, counts: false) })
     }
@@ -106,7 +101,7 @@ extension GuildState {
         guard hierarchy.mayGrant(granted, holding: actor.permissions, from: actor.place) else {
             throw .missingPermissions
         }
-        var member = newMember(botID, at: request.now)
+        var held: [RoleID] = []
         var changes: [GuildChange] = []
         if !granted.isEmpty {
             if roles.count >= GuildLimits.roles { throw .tooManyRoles }
@@ -114,17 +109,10 @@ extension GuildState {
                 id: try request.mint(), guildID: guild.id, name: bot.username, permissions: granted, position: 1,
                 managed: true, botID: botID)
             changes += insertion(of: role)
-            member.roles = [role.id]
+            held = [role.id]
         }
-        changes.append(.memberAdded(member, bot))
+        changes += arrival(of: bot, roles: held, at: request.now)
         return GuildPlan(changes: changes, reply: reply)
-    }
-
-    /// Somebody who comes in, with the time-out that they left with, if that is not over.
-    private func newMember(_ userID: UserID, at now: Timestamp) -> Member {
-        Member(
-            userID: userID, guildID: guild.id, joinedAt: now,
-            timedOutUntil: absentTimeOuts[userID].flatMap { $0 > now ? $0 : nil })
     }
 
     private func standingInvite(_ code: String, at now: Timestamp) throws(APIError) -> Invite {

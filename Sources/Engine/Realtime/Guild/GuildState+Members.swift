@@ -155,19 +155,11 @@ extension GuildState {
         }
     }
 
-    func kick(_ userID: UserID, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func kick(_ userID: UserID, _ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
         try actor.require(.kickMembers)
         guard let target = members[userID] else { throw .unknownMember }
         guard hierarchy.mayAct(on: place(of: target.member), from: actor.place) else { throw .missingPermissions }
-        return GuildPlan(changes: departure(of: userID), reply: .nothing)
-    }
-
-    /// Returns the changes that remove a member, including a bot's managed role.
-    func departure(of userID: UserID) -> [GuildChange] {
-        var changes: [GuildChange] = [.memberRemoved(userID)]
-        let managed = roles.values.filter { $0.botID == userID }.map(\.id).sorted()
-        changes += deletions(of: managed)
-        return changes
+        return GuildPlan(changes: departure(of: userID, keepingRestrictionsFrom: request.now), reply: .nothing)
     }
 
     private func update(_ target: MemberEntry, to member: Member) -> GuildPlan {

@@ -29,6 +29,7 @@ extension GuildState {
             channel.overwrites.append(overwrite)
         }
         try checkGrants(from: old, to: channel.overwrites, held: held, actor)
+        try checkLimits(ofChannels: [channel])
         return GuildPlan(changes: old == channel.overwrites ? [] : [.channelUpdated(channel)], reply: .nothing)
     }
 

@@ -52,7 +52,7 @@ extension GuildState {
         case .summary(let withCounts): return summary(for: actor, withCounts: withCounts)
         case .update: return try updateGuild(request, actor)
         case .delete: return try deleteGuild(actor)
-        case .leave: return try leave(actor)
+        case .leave: return try leave(request, actor)
 
         case .listChannels: return listChannels(for: actor)
         case .channel(let id): return try showChannel(id, request, actor)
@@ -72,7 +72,7 @@ extension GuildState {
         case .updateOwnMember: return try updateOwnMember(request, actor)
         case .addRole(let userID, let roleID): return try changeRole(roleID, of: userID, to: true, actor)
         case .removeRole(let userID, let roleID): return try changeRole(roleID, of: userID, to: false, actor)
-        case .kick(let userID): return try kick(userID, actor)
+        case .kick(let userID): return try kick(userID, request, actor)
 
         case .listBans(let before, let after, let limit):
             return try listBans(before: before, after: after, limit: limit, request, actor)

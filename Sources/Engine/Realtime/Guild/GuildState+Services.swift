@@ -30,8 +30,13 @@ extension GuildState {
                 }
                 writer.key("channels")
                 writer.beginObject()
+                // The threads of one channel give equal permissions to whoever sees them.
+                var inThreads: [ChannelID?: Permissions] = [:]
                 for id in ids {
-                    let held = permissions(of: userID, in: id, at: now)
+                    let thread = threads[id]
+                    if let thread, !sees(userID, thread) { continue }
+                    let held = thread.flatMap { inThreads[$0.parentID] } ?? permissions(of: userID, in: id, at: now)
+                    if let thread { inThreads[thread.parentID] = held }
                     guard held.contains(.viewChannel) else { continue }
                     writer.key(escaping: id.description)
                     writer.permissions(held)
@@ -60,6 +65,6 @@ extension GuildState {
 
     mutating func auditEvent(_ entry: AuditEntry, at now: Timestamp) -> GuildEvent {
         GuildEvent(
-            .guildAuditLogEntryCreate, body: entry.json.encoded(), audience: bots(holding: .viewAuditLog, at: now))
+            .guildAuditLogEntryCreate, body: entry.encoded(), audience: bots(holding: .viewAuditLog, at: now))
     }
 }

@@ -31,6 +31,7 @@ extension GuildState {
         case .memberRemoved(let userID):
             [.deleteMember(userID, guildID: guild.id)]
                 + (threads.joined[userID].map { [Statement.deleteThreadMember(userID, of: $0.sorted())] } ?? [])
+        case .absentMuteSet(let userID, let mute): [.setAbsentMute(mute, of: userID, guildID: guild.id)]
         case .userChanged: []
 
         case .banAdded(let ban, _, let moderator): [.insertBan(ban, by: moderator)]
@@ -63,10 +64,7 @@ extension GuildState {
 
     /// Only the overwrites that differ from what is stored.
     private func overwriteStatements(for channel: Channel) -> [Statement] {
-        let old = channels[channel.id]?.overwrites ?? []
-        let kept = Set(channel.overwrites.map(\.id))
-        let gone = old.filter { !kept.contains($0.id) }
-        let put = channel.overwrites.filter { !old.contains($0) }
+        let (put, gone) = channel.overwrites.changes(from: channels[channel.id]?.overwrites ?? [])
         return gone.map { .deleteOverwrite($0.id, channelID: channel.id, guildID: guild.id) }
             + put.map { .putOverwrite($0, channelID: channel.id, guildID: guild.id) }
     }

@@ -23,6 +23,7 @@ package struct GuildState {
     private(set) var bans: [UserID: Ban] = [:]
     /// When the time-outs end of people who have left: who comes back is met by theirs.
     private(set) var absentTimeOuts: [UserID: Timestamp] = [:]
+    var absentMutes: [UserID: AbsentMute] = [:]
     /// Of members who are not offline.
     private(set) var presences: [UserID: Presence] = [:]
 
@@ -46,6 +47,12 @@ package struct GuildState {
     var sharedVisibility: [VisibleChannels: ChannelVisibility] = [:]
     /// In how many channels a user has an overwrite of their own.
     var individualOverwrites: [UserID: Int] = [:]
+    /// Of all channels together.
+    private(set) var overwriteCount = 0
+    /// Built when first asked for.
+    var overwriteIndex: OverwriteIndex?
+    /// How many channels each category has.
+    private(set) var childCounts: [ChannelID: Int] = [:]
     /// Parts of GUILD_CREATE that are encoded already.
     var bodies = GuildBodyCache()
 
@@ -65,6 +72,7 @@ package struct GuildState {
         for invite in invites { self.invites[invite.code] = invite }
         for ban in bans { self.bans[ban.userID] = ban }
         absentTimeOuts = loaded.absentTimeOuts
+        absentMutes = loaded.absentMutes
         for thread in loaded.threads { threads.insert(thread) }
         filters = loaded.rules.map(RuleFilter.init)
         safety = loaded.safety
@@ -148,20 +156,25 @@ extension GuildState {
         channels[channel.id] = channel
         _ = slots.insert(channel.id)
         countOverwrites(of: channel, by: 1)
+        countChild(channel, by: 1)
         bodies.forgetChannelOrder()
     }
 
     /// A channel takes its new state; its log's head is kept.
     mutating func replace(_ channel: Channel) {
         guard let old = channels[channel.id] else { return }
-        countOverwrites(of: old, by: -1)
         var new = channel
         new.lastMessageID = old.lastMessageID
         new.lastPinAt = old.lastPinAt
         new.lastSeq = old.lastSeq
         new.epoch = old.epoch
         channels[channel.id] = new
-        countOverwrites(of: new, by: 1)
+        if old.overwrites != new.overwrites {
+            countOverwrites(of: old, by: -1)
+            countOverwrites(of: new, by: 1)
+        }
+        countChild(old, by: -1)
+        countChild(new, by: 1)
         bodies.forgetChannel(channel.id)
         if old.position != new.position { bodies.forgetChannelOrder() }
     }
@@ -169,6 +182,7 @@ extension GuildState {
     mutating func removeChannel(_ id: ChannelID) -> Int? {
         guard let old = channels.removeValue(forKey: id) else { return nil }
         countOverwrites(of: old, by: -1)
+        countChild(old, by: -1)
         newestMentions[id] = nil
         bodies.forgetChannel(id)
         bodies.forgetChannelOrder()
@@ -255,7 +269,15 @@ extension GuildState {
         bodies.forgetPresence(presence.userID)
     }
 
+    private mutating func countChild(_ channel: Channel, by step: Int) {
+        guard let parentID = channel.parentID else { return }
+        let count = (childCounts[parentID] ?? 0) + step
+        childCounts[parentID] = count == 0 ? nil : count
+    }
+
     private mutating func countOverwrites(of channel: Channel, by step: Int) {
+        overwriteIndex = nil
+        overwriteCount += step * channel.overwrites.count
         for overwrite in channel.overwrites where overwrite.kind == .member {
             let count = (individualOverwrites[overwrite.id] ?? 0) + step
             individualOverwrites[overwrite.id] = count == 0 ? nil : count

@@ -23,10 +23,12 @@ extension UserActor {
         await settleOpenings()
         await settleCounters()
         let channels: [Channel]
+        let restricting: [GuildID]
         do {
+            restricting = try await services.memberships.guildIDs(restricting: userID)
             channels = try await services.directMessages.list(of: userID, closed: true).map(\.channel)
         } catch { throw APIError.notCommitted }
-        let notices = try guildNotices() + farewells()
+        let notices = try guildNotices(and: Set(restricting)) + farewells()
         let left = try await commitDeletion(notices, record(of: command, answered: .nothing))
         await vanish(into: left)
         let (services, targets) = (services, notices.compactMap(\.target))

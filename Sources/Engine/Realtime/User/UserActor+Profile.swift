@@ -63,10 +63,11 @@ extension UserActor {
     }
 
     /// Tells the user's guilds that the account looks different.
-    func guildNotices() throws(APIError) -> [OutboxEntry] {
+    /// - Parameter others: further guilds to tell.
+    func guildNotices(and others: Set<GuildID> = []) throws(APIError) -> [OutboxEntry] {
         let now = Timestamp.now()
         var entries: [OutboxEntry] = []
-        for guildID in guildIDs {
+        for guildID in guildIDs + others.subtracting(guildIDs) {
             entries.append(
                 GuildNotice.userChanged(userID).entry(id: try services.identifiers.next(), to: guildID, at: now))
         }

@@ -50,5 +50,6 @@ public struct Migration: Sendable {
         Migration(27, "voice", PackageResources._027_voice_sql, oldestReader: 11),
         Migration(28, "quarantine", PackageResources._028_quarantine_sql, oldestReader: 11),
         Migration(29, "deletion", PackageResources._029_deletion_sql, oldestReader: 11),
+        Migration(30, "quotas", PackageResources._030_quotas_sql, oldestReader: 11),
     ]
 }

@@ -88,7 +88,7 @@ struct AccountArchive {
             channel.write(to: &writer, recipients: channel.recipients.filter { $0 != userID }.compactMap { people[$0] })
         }
         writer.endArray()
-        let guilds = try await Memberships(database).guilds(of: userID, limit: Memberships.pageLimit)
+        let guilds = try await Memberships(database).allGuilds(of: userID)
         writer.objects("guilds", guilds) { guild, writer in
             writer.field("id", guild.id)
             writer.field("name", guild.name)

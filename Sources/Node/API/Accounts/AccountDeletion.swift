@@ -32,7 +32,7 @@ struct AccountDeletion: Sendable {
 
     /// Deletes a person's account and their bots. 400/40011 while they own a guild.
     func delete(_ userID: UserID) async throws {
-        let guilds = try await memberships.guilds(of: userID, limit: Memberships.pageLimit)
+        let guilds = try await memberships.allGuilds(of: userID)
         guard !guilds.contains(where: { $0.ownerID == userID }) else { throw Self.ownsGuilds }
         // Nobody else could take care of a bot. Before the account, so that who is told of a failure can try again.
         for entry in try await applications.list(ownedBy: userID) {

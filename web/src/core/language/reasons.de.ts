@@ -25,6 +25,8 @@ inGerman(reasonWords, {
     30005: "Es gibt so viele Rollen, wie es geben kann.",
     30010: "Diese Nachricht hat so viele Arten von Reaktionen, wie sie haben kann.",
     30013: "Es gibt so viele Kanäle, wie es geben kann.",
+    30016: "Du kannst erst wieder einladen, wenn Einladungen ablaufen oder gelöscht werden.",
+    30060: "Es gibt so viele Kanalrechte, wie es geben kann.",
     40007: "Du bist aus dieser Gemeinschaft verbannt.",
     50001: "Das kannst du nicht mehr sehen.",
     50005: "Nur wer sie geschrieben hat, kann sie ändern.",

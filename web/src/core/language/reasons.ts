@@ -25,6 +25,8 @@ export const reasonWords = table({
     30005: "there are as many roles as there can be.",
     30010: "this message has as many kinds of reactions as it can have.",
     30013: "there are as many channels as there can be.",
+    30016: "you cannot make more invitations until some expire or are deleted.",
+    30060: "there are as many channel permissions as there can be.",
     40007: "you were banned from this community.",
     50001: "you cannot see this any more.",
     50005: "only its author can change it.",

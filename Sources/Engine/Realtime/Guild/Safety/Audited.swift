@@ -24,7 +24,10 @@ extension Channel: Audited {
         "auto_archive_duration", "invitable",
     ]
     var auditedObject: JSON {
-        let object = JSON.written { write(to: &$0) }
+        // Overwrites have entries of their own.
+        var bare = self
+        bare.overwrites = []
+        let object = JSON.written { bare.write(to: &$0) }
         let parts = [object.objectValue, object["thread_metadata"]?.objectValue]
         return .object(JSONObject(parts.flatMap { $0?.members ?? [] }))
     }

@@ -35,7 +35,9 @@ extension GuildState {
         case .guildUpdated(let new): difference(.guildUpdate, id, guild, new)
         case .safetyChanged(let new): difference(.guildUpdate, id, safety, new)
         case .channelCreated(let new): difference(.channelCreate, new.id, nil, new) + overwriteDeeds(new)
-        case .channelUpdated(let new): difference(.channelUpdate, new.id, channels[new.id], new) + overwriteDeeds(new)
+        case .channelUpdated(let new):
+            operation.removesMember
+                ? [] : difference(.channelUpdate, new.id, channels[new.id], new) + overwriteDeeds(new)
         case .channelDeleted(let id): difference(.channelDelete, id, channels[id], nil)
         case .threadCreated(let new): difference(.threadCreate, new.id, nil, new)
         case .threadUpdated(let new): difference(.threadUpdate, new.id, threads[new.id], new)
@@ -75,7 +77,9 @@ extension GuildState {
                     action: .commandPermissionUpdate, target: new.id, changes: new.auditChanges(from: old),
                     options: ["application_id": JSON(new.applicationID)])
             ]
-        case .guildCreated, .guildDeleted, .userChanged, .inviteUsed, .threadJoined, .threadLeft, .audited: []
+        case .guildCreated, .guildDeleted, .userChanged, .inviteUsed, .threadJoined, .threadLeft, .audited,
+            .absentMuteSet:
+            []
         }
     }
 
@@ -95,6 +99,7 @@ extension GuildState {
     }
 
     private func overwriteDeeds(_ channel: Channel) -> [Deed] {
+        guard channels[channel.id]?.overwrites != channel.overwrites else { return [] }
         func byID(_ list: [Overwrite]) -> [Snowflake: Overwrite] {
             Dictionary(list.map { ($0.id, $0) }) { first, _ in first }
         }
@@ -116,5 +121,15 @@ extension GuildState {
             changes.append(["key": .string(key), "new_value": .array(named)])
         }
         return changes.isEmpty ? [] : [Deed(action: .memberRolesUpdate, target: member.userID, changes: changes)]
+    }
+}
+
+extension GuildOperation {
+    /// The overwrites that go with the member need no entries of their own.
+    fileprivate var removesMember: Bool {
+        switch self {
+        case .kick, .ban: true
+        default: false
+        }
     }
 }

@@ -63,10 +63,14 @@ extension GuildState {
             && threads[id]?.parentID.map(visibility.contains) == true
     }
 
-    /// The sight of the listeners whom the changes may concern, for each channel with active threads.
-    mutating func threadSights(before changes: [GuildChange], listens: (UserID) -> Bool) -> [UserID: [ChannelID:
-        ThreadSight]]
-    {
+    /// A member's sight of each channel with active threads. Members of one class share it.
+    struct ThreadSights {
+        let access: AccessKey
+        let byParent: [ChannelID: ThreadSight]
+    }
+
+    /// The sights of the listeners whom the changes may concern.
+    mutating func threadSights(before changes: [GuildChange], listens: (UserID) -> Bool) -> [UserID: ThreadSights] {
         guard !threads.active.isEmpty else { return [:] }
         var users: Set<UserID> = []
         var concernsAll = false
@@ -74,31 +78,44 @@ extension GuildState {
             switch change {
             case .memberUpdated(let member): users.insert(member.userID)
             case .guildUpdated(let changed): users.formUnion([guild.ownerID, changed.ownerID])
+            case .channelUpdated(let channel) where channel.overwrites == channels[channel.id]?.overwrites: break
             case .channelUpdated, .roleUpdated, .roleDeleted: concernsAll = true
             default: break
             }
         }
         let listeners = (concernsAll ? memberIDs : Array(users)).filter(listens)
         guard !listeners.isEmpty else { return [:] }
-        var sights: [UserID: [ChannelID: ThreadSight]] = [:]
-        for parentID in Set(threads.active.compactMap { threads[$0]?.parentID }) {
-            for userID in listeners { sights[userID, default: [:]][parentID] = sight(of: userID, under: parentID) }
+        let parents = Set(threads.active.compactMap { threads[$0]?.parentID })
+        var known: [AccessKey: [ChannelID: ThreadSight]] = [:]
+        var sights: [UserID: ThreadSights] = [:]
+        for userID in listeners {
+            guard let access = members[userID]?.access else { continue }
+            if known[access] == nil {
+                known[access] = Dictionary(uniqueKeysWithValues: parents.map { ($0, sight(of: userID, under: $0)) })
+            }
+            sights[userID] = ThreadSights(access: access, byParent: known[access] ?? [:])
         }
         return sights
     }
 
     /// THREAD_LIST_SYNC for those who see other threads than before. Equal members who have joined none of them share one event.
-    mutating func threadSyncs(since sights: [UserID: [ChannelID: ThreadSight]]) -> [GuildEvent] {
+    mutating func threadSyncs(since sights: [UserID: ThreadSights]) -> [GuildEvent] {
         struct View: Hashable {
             var parents: [ChannelID: ThreadSight] = [:]
             var member: UserID?
         }
         var groups: [View: [UserID]] = [:]
+        // By the member's class before and after.
+        var views: [[AccessKey]: View] = [:]
         for (userID, former) in sights {
-            var view = View()
-            for (parentID, old) in former {
-                let new = sight(of: userID, under: parentID)
-                if new != old, new != .nothing { view.parents[parentID] = new }
+            guard let access = members[userID]?.access else { continue }
+            var view = views[[former.access, access]] ?? View()
+            if views[[former.access, access]] == nil {
+                for (parentID, old) in former.byParent {
+                    let new = sight(of: userID, under: parentID)
+                    if new != old, new != .nothing { view.parents[parentID] = new }
+                }
+                views[[former.access, access]] = view
             }
             guard !view.parents.isEmpty else { continue }
             let own = threads.joined[userID, default: []].intersection(threads.active).compactMap {

@@ -80,8 +80,13 @@ extension GuildState {
         try reader.finish()
         try screen(title: channel.name, by: userID, in: parentID, at: now)
         if let messageID, self.channel(messageID) != nil { throw .threadExists }
-        guard threads.all.count < GuildLimits.threads else { throw .tooManyThreads }
-        try requireRoomForActiveThread()
+        try Quota.threads.requireRoom(
+            used: threads.all.count, own: threads.started[userID]?.count ?? 0,
+            isModerator: held.contains(.manageThreads))
+        try requireRoomForActiveThread(of: userID, under: parentID)
+        if !request.command.caller.isBot, !held.contains(.bypassSlowmode) {
+            try checkSlowmode(of: parent, for: userID, at: now)
+        }
 
         details.members[userID] = now
         channel.thread = details
@@ -100,8 +105,17 @@ extension GuildState {
         if channel.kind == .privateThread { reader.bool("invitable").apply(to: &details.isInvitable, default: true) }
     }
 
-    private func requireRoomForActiveThread() throws(APIError) {
-        guard threads.active.count < GuildLimits.activeThreads else { throw .tooManyActiveThreads }
+    private mutating func requireRoomForActiveThread(of userID: UserID, under parentID: ChannelID?) throws(APIError) {
+        let isModerator = sight(of: userID, under: parentID) == .all
+        try Quota.activeThreads.requireRoom(
+            used: threads.active.count, own: threads.activeCount(of: userID), isModerator: isModerator)
+    }
+
+    /// Slow mode allows one new thread in each interval, beside the one message that the channel counts.
+    private func checkSlowmode(of parent: Channel, for userID: UserID, at now: Timestamp) throws(APIError) {
+        guard parent.slowmodeSeconds > 0, let last = threads.lastStart(by: userID, in: parent.id) else { return }
+        let wait = last.adding(seconds: Int64(parent.slowmodeSeconds)).microseconds - now.microseconds
+        if wait > 0 { throw .rateLimited(retryAfter: Double(wait) / 1e6) }
     }
 
     mutating func updateThread(_ id: ChannelID, _ request: GuildRequest) throws(APIError) -> GuildPlan {
@@ -122,9 +136,11 @@ extension GuildState {
         if !old.isModerator {
             guard !needsModerator, old.isStarter || !(isEdited || details.isArchived) else { throw .missingPermissions }
         }
-        if old.details.isArchived {
-            if !details.isArchived { try requireRoomForActiveThread() } else if isEdited { throw .threadArchived }
+        if old.details.isArchived, !details.isArchived {
+            try requireRoomForActiveThread(of: request.callerID, under: channel.parentID)
+            details.unarchivedBy = request.callerID
         }
+        if old.details.isArchived, details.isArchived, isEdited { throw .threadArchived }
         if isRenamed { try screen(title: channel.name, by: request.callerID, in: id, at: request.now) }
         if isRetimed || details.isArchived != old.details.isArchived { details.changedAt = request.now }
         channel.thread = details
@@ -143,7 +159,8 @@ extension GuildState {
         guard var channel = threads[id] else { throw .unknownChannel }
         guard channel.thread?.isArchived == true else { return GuildPlan(reply: .nothing) }
         try checkLock(of: id, for: request.callerID)
-        try requireRoomForActiveThread()
+        try requireRoomForActiveThread(of: request.callerID, under: channel.parentID)
+        channel.thread?.unarchivedBy = request.callerID
         channel.thread?.isArchived = false
         channel.thread?.changedAt = request.now
         return GuildPlan(changes: [.threadUpdated(channel)], reply: .nothing)

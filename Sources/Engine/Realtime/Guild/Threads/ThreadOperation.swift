@@ -35,9 +35,5 @@ extension APIError {
         status: 400, code: 160004, message: "A thread has already been created for this message")
     static let threadArchived = APIError(status: 400, code: 50083, message: "Thread is archived")
     static let threadLocked = APIError(status: 403, code: 160005, message: "Thread is locked")
-    static let tooManyActiveThreads = APIError(
-        status: 400, code: 160006, message: "Maximum number of active threads reached (\(GuildLimits.activeThreads))")
-    static let tooManyThreads = APIError(
-        status: 400, code: 30013, message: "Maximum number of threads reached (\(GuildLimits.threads))")
     static let threadFull = APIError(status: 400, code: 30033, message: "Maximum number of thread participants reached")
 }

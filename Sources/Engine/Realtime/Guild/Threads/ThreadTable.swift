@@ -6,6 +6,8 @@ struct ThreadTable {
     private(set) var active: Set<ChannelID> = []
     /// The threads of each member.
     private(set) var joined: [UserID: Set<ChannelID>] = [:]
+    /// The threads that each person has started.
+    private(set) var started: [UserID: Set<ChannelID>] = [:]
     private(set) var membershipCount = 0
     /// The viewers of private threads, computed when first needed and dropped at each change of the guild.
     var viewers: [ChannelID: [UserID]] = [:]
@@ -21,6 +23,7 @@ struct ThreadTable {
         guard let details = channel.thread else { return }
         all[channel.id] = channel
         if !details.isArchived { active.insert(channel.id) }
+        if let starter = channel.ownerID { started[starter, default: []].insert(channel.id) }
         for userID in details.members.keys { joined[userID, default: []].insert(channel.id) }
         membershipCount += details.members.count
     }
@@ -37,7 +40,10 @@ struct ThreadTable {
 
     mutating func remove(_ id: ChannelID) {
         for userID in all[id]?.thread?.members.keys ?? [:].keys { leave(id, userID) }
-        all[id] = nil
+        if let starter = all.removeValue(forKey: id)?.ownerID {
+            started[starter]?.remove(id)
+            if started[starter]?.isEmpty == true { started[starter] = nil }
+        }
         active.remove(id)
     }
 
@@ -60,6 +66,16 @@ struct ThreadTable {
     }
 
     mutating func forgetViewers() { (viewers, moderators) = ([:], [:]) }
+
+    /// How many of the active threads a person has started or unarchived.
+    func activeCount(of userID: UserID) -> Int {
+        active.count { (all[$0]?.thread?.unarchivedBy ?? all[$0]?.ownerID) == userID }
+    }
+
+    /// When a person last started a thread in a channel.
+    func lastStart(by userID: UserID, in parentID: ChannelID) -> Timestamp? {
+        started[userID]?.compactMap { all[$0]?.parentID == parentID ? all[$0]?.thread?.createdAt : nil }.max()
+    }
 
     /// The active threads whose time without a message is up.
     func idle(at now: Timestamp) -> [Channel] {

@@ -53,7 +53,6 @@ struct GuildRows {
         case "members.delete":
             guard let user = parameters[1].snowflake else { return false }
             members.removeAll { $0.userID == user }
-            for index in channels.indices { channels[index].overwrites.removeAll { $0.id == user } }
         case "overwrites.put":
             guard let index = place(of: parameters[1]), let target = parameters[2].snowflake,
                 case .int(let allow) = parameters[3], case .int(let deny) = parameters[4]

@@ -68,7 +68,7 @@ extension Statement {
             AuditLog.Queries.insert,
             [
                 .id(entry.guildID), .id(entry.id), .id(entry.userID), .int(entry.action.rawValue),
-                .json(entry.json.encoded()),
+                .json(entry.encoded()),
             ])
     }
 }

@@ -115,6 +115,18 @@ public struct Channels: Sendable {
         try page(try await database.run(nonces(of: id, from: first)))
     }
 
+    /// The newest message of each member who has written from `first` on, also if it is deleted. For slow mode.
+    /// - Parameter limit: how many of the newest messages are read.
+    public func newestMessages(
+        in id: ChannelID, from first: MessageID, limit: Int
+    ) async throws(StoreError) -> [(authorID: UserID, id: MessageID)] {
+        var newest: [(authorID: UserID, id: MessageID)] = []
+        for row in try await database.run(Statement(Queries.newestMessages, [.id(id), .id(first), .int(limit)])) {
+            newest.append((try row.id(0), try row.id(1)))
+        }
+        return newest
+    }
+
     private func nonces(of id: ChannelID, from first: MessageID) -> Statement {
         Statement(Queries.nonces, [.id(id), .id(first), .int(noncePage)])
     }
@@ -172,6 +184,14 @@ public struct Channels: Sendable {
             "channels.tail",
             "SELECT \(MessageColumns.columns) FROM messages m WHERE m.channel_id = $1 ORDER BY m.id DESC LIMIT $2",
             [.int8, .int4])
+
+        static let newestMessages = PreparedQuery(
+            "channels.newestMessages",
+            """
+            SELECT author_id, max(id) FROM (
+                SELECT author_id, id, kind FROM messages WHERE channel_id = $1 AND id >= $2 ORDER BY id DESC LIMIT $3) m
+            WHERE kind IN (\(MessageKind.plain.rawValue), \(MessageKind.reply.rawValue)) GROUP BY author_id
+            """, [.int8, .int8, .int4])
 
         static let nonces = PreparedQuery(
             "channels.nonces",

@@ -63,6 +63,10 @@ public struct GuildLoading: Sendable {
             banCount: try row.integer(.position(GuildRow.count + 1)),
             version: try row.integer(.position(GuildRow.count + 2)))
         for row in rows(.timeOuts) { loaded.absentTimeOuts[try row.id(0)] = try row.timestamp(1) }
+        for row in rows(.absentMutes) {
+            loaded.absentMutes[try row.id(0)] = AbsentMute(
+                mute: try row.bool(1), deaf: try row.bool(2), leftAt: try row.timestamp(3))
+        }
         for row in rows(.mentions) { loaded.newestMentions[try row.id(0)] = try row.id(1) }
         loaded.threads = try ThreadRow.read(rows(.threads), members: rows(.threadMembers)).sorted { $0.id < $1.id }
         for row in rows(.rules) {

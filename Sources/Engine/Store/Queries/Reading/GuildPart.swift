@@ -3,7 +3,7 @@ import FluxCore
 /// One of the queries that load a guild. Each is asked for many guilds at once.
 enum GuildPart: String, CaseIterable {
     case guild, roles, channels, overwrites, members, emojis, timeOuts, mentions, threads, threadMembers
-    case rules, safety, stages, voiceStates, voids
+    case rules, safety, stages, voiceStates, voids, absentMutes
 
     /// Returns a statement for each of `allCases`, with at most `limit` rows for each guild.
     static func statements(of ids: [GuildID], limit: Int) -> [Statement] {
@@ -20,7 +20,7 @@ enum GuildPart: String, CaseIterable {
         switch self {
         case .roles, .emojis: 1_000
         case .channels: 2_000
-        case .threads, .timeOuts: 100_000
+        case .threads, .timeOuts, .absentMutes: 100_000
         case .overwrites: 200_000
         case .members: Guild.maximumMembers
         case .mentions, .voids: Self.channels.limit + Self.threads.limit
@@ -57,6 +57,7 @@ enum GuildPart: String, CaseIterable {
         case .emojis: "SELECT \(EmojiRow.columns) FROM emojis e WHERE e.guild_id = wanted.id ORDER BY e.id"
         case .timeOuts:
             "SELECT user_id, ends_at FROM time_outs WHERE guild_id = wanted.id AND ends_at > now() ORDER BY user_id"
+        case .absentMutes: "SELECT user_id, mute, deaf, left_at FROM absent_mutes WHERE guild_id = wanted.id"
         case .mentions:
             """
             SELECT c.id, newest.id FROM channels c CROSS JOIN LATERAL (

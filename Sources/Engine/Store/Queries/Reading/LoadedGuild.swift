@@ -13,6 +13,7 @@ public struct LoadedGuild: Sendable, Equatable {
     public var members: [GuildMember]
     /// When the time-outs end of people who have left.
     public var absentTimeOuts: [UserID: Timestamp]
+    public var absentMutes: [UserID: AbsentMute] = [:]
     public var inviteCount: Int
     public var banCount: Int
     /// Counts the guild's changes.

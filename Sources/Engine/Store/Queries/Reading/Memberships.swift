@@ -2,14 +2,18 @@ import FluxCore
 
 /// Who is in which guild, read from the person's side: what no single guild's owner knows.
 public struct Memberships: Sendable {
-    /// The most guilds or members that one call returns.
+    /// The most guilds or members on one page.
     public static let pageLimit = 1_000
+    /// The most guilds of a person. A bot may create guilds only below it, too.
+    public static let personLimit = 200
+    /// The most guilds of a bot.
+    public static let botLimit = 2_500
 
     private let database: Database
 
     public init(_ database: Database) { self.database = database }
 
-    /// The ids of the person's guilds, ascending, at most `pageLimit`.
+    /// The ids of all the person's guilds, ascending. Older builds and provisioning may have left more than the limit.
     public func guildIDs(of userID: UserID) async throws(StoreError) -> [GuildID] {
         var ids: [GuildID] = []
         for row in try await database.run(Self.statement(of: [userID])) {
@@ -19,7 +23,31 @@ public struct Memberships: Sendable {
     }
 
     static func statement(of userIDs: [UserID]) -> Statement {
-        Statement(Queries.guildIDs, [.ids(userIDs), .int(pageLimit)])
+        Statement(Queries.guildIDs, [.ids(userIDs)])
+    }
+
+    /// Reserves a place for a membership that is about to be committed. The limit holds however many guilds ask at once.
+    /// - Returns: false if the account has `limit` other guilds.
+    public func reserve(_ guildID: GuildID, for userID: UserID, limit: Int) async throws(StoreError) -> Bool {
+        try await database.run(Statement(Queries.reserve, [.id(userID), .id(guildID), .int(limit)])).first?.bool(0)
+            ?? false
+    }
+
+    /// The guilds that keep an overwrite or a mute for somebody, who may have left them.
+    public func guildIDs(restricting userID: UserID) async throws(StoreError) -> [GuildID] {
+        var ids: [GuildID] = []
+        for row in try await database.run(Statement(Queries.restricting, [.id(userID)])) { ids.append(try row.id(0)) }
+        return ids
+    }
+
+    /// All the person's guilds by growing id.
+    public func allGuilds(of userID: UserID) async throws(StoreError) -> [Guild] {
+        var all: [Guild] = []
+        while true {
+            let page = try await guilds(of: userID, after: all.last?.id, limit: Self.pageLimit)
+            all += page
+            if page.count < Self.pageLimit { return all }
+        }
     }
 
     /// A page of the person's guilds by growing id: those above `after` and below `before`; with `before` alone the last
@@ -79,12 +107,22 @@ public struct Memberships: Sendable {
     enum Queries {
         // No join: without statistics, as after a restore, Postgres would read every guild for every user.
         static let guildIDs = PreparedQuery.forEach(
-            "memberships.guildIDs", order: 1, [.int4],
+            "memberships.guildIDs", order: 1, [],
             """
             SELECT m.guild_id FROM members m
             WHERE m.user_id = wanted.id AND (SELECT g.deleted_at IS NULL FROM guilds g WHERE g.id = m.guild_id)
-            ORDER BY m.guild_id LIMIT $2
+            ORDER BY m.guild_id
             """)
+
+        static let reserve = PreparedQuery(
+            "memberships.reserve", "SELECT reserve_guild($1, $2, $3)", [.int8, .int8, .int4], repeatable: true)
+
+        static let restricting = PreparedQuery(
+            "memberships.restricting",
+            """
+            SELECT guild_id FROM overwrites WHERE target_id = $1 AND target_kind = 1
+            UNION SELECT guild_id FROM absent_mutes WHERE user_id = $1
+            """, [.int8])
 
         static let guildsForward = PreparedQuery(
             "memberships.guildsForward",

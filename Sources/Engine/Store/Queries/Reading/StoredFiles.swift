@@ -27,6 +27,14 @@ public struct StoredFiles: Sendable {
         try await database.run(Statement(Queries.begin, [.text(name), .text(key)])).first?.bool(0) ?? false
     }
 
+    /// Takes back the upload of a refused request. If nothing else needs the file, `remove` deletes the caller's copy while
+    /// nobody can upload it again, and then the nodes are told to look for theirs.
+    public func abandonUpload(_ name: String, remove: () async -> Void) async throws(StoreError) {
+        guard try await database.run(Statement(Queries.abandon, [.text(name)])).first?.bool(0) == true else { return }
+        await remove()
+        try await database.run(Statement(Queries.hasten, [.text(name)]))
+    }
+
     /// Gives out files that a node is to remove from the storage that it reaches, within half a minute. What it does not report as removed
     /// is given out again. Nothing is given out during a backup.
     public func takeDoomed(for node: UInt16) async throws(StoreError) -> [Doomed] {
@@ -52,6 +60,11 @@ public struct StoredFiles: Sendable {
         // To run it twice would count an upload that nobody makes.
         static let begin = PreparedQuery(
             "files.begin", "SELECT begin_upload($1, $2)", [.text, .text], repeatable: false)
+
+        static let abandon = PreparedQuery("files.abandon", "SELECT abandon_upload($1)", [.text], repeatable: false)
+
+        static let hasten = PreparedQuery(
+            "files.hasten", "UPDATE files SET due = now() WHERE name = $1 AND removal = 1", [.text], repeatable: false)
 
         // A node that was away looks for what others have removed meanwhile as soon as it is back, and not when the row is due to go.
         static let take = PreparedQuery(

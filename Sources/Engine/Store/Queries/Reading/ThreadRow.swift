@@ -5,7 +5,7 @@ enum ThreadRow {
     /// The guild is `wanted.id`, as in every `GuildPart`.
     static let ofGuild = """
         SELECT \(ChannelRow.columns), t.created_at, t.changed_at, t.idle_minutes, t.archived, t.locked, t.invitable,
-            t.message_count + later.standing, t.total_sent + later.sent
+            t.message_count + later.standing, t.total_sent + later.sent, t.unarchived_by
         FROM channels c JOIN threads t ON t.id = c.id \(ChannelRow.heads)
         CROSS JOIN LATERAL (
             SELECT count(*) AS sent, count(*) - count(deleted_seq) AS standing FROM messages
@@ -33,6 +33,7 @@ enum ThreadRow {
             details.isInvitable = try row.bool(at(5))
             details.messageCount = try row.integer(at(6))
             details.totalSent = try row.integer(at(7))
+            details.unarchivedBy = try row.optionalID(at(8))
             details.members = members[channel.id] ?? [:]
             channel.thread = details
             threads.append(channel)

@@ -12,7 +12,7 @@ public struct LoadedUser: Sendable {
     public var settings: [UInt8]?
     /// Tables in which the person has nothing are missing.
     public var entries: [PersonalTable: PersonalTable.Entries]
-    /// The person's guilds, ascending, at most `Memberships.pageLimit`.
+    /// The person's guilds, ascending.
     public var guildIDs: [GuildID]
     /// The pending outbox entries, in id order, at most `Outbox.pageLimit`.
     public var outbox: [OutboxEntry]

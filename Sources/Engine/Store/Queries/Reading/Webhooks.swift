@@ -16,7 +16,7 @@ public struct Webhooks: Sendable {
         try Self.read(try await database.run(Statement(Queries.list, [.id(guildID)])))
     }
 
-    /// Keeps an avatar for as long as the channel exists, because a message there is about to show it.
+    /// Keeps an avatar for as long as the channel exists, because a message there shows it.
     public func keepPicture(_ hash: String, in channelID: ChannelID) async throws(StoreError) {
         try await database.run(.keepWebhookPicture(hash, in: channelID))
     }

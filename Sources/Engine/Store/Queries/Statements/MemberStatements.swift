@@ -12,7 +12,7 @@ extension Statement {
         Statement(Queries.updateMember, memberParameters(member))
     }
 
-    /// Somebody left or was removed; overwrites for that member go too. A time-out that is running is kept for their return.
+    /// Somebody left or was removed. A time-out that is running is kept for their return.
     public static func deleteMember(_ userID: UserID, guildID: GuildID) -> Statement {
         Statement(Queries.deleteMember, [.id(guildID), .id(userID)])
     }
@@ -67,7 +67,8 @@ extension Statement {
         static let insertMember = PreparedQuery(
             "members.insert",
             """
-            WITH back AS (DELETE FROM time_outs WHERE guild_id = $1 AND user_id = $2)
+            WITH back AS (DELETE FROM time_outs WHERE guild_id = $1 AND user_id = $2),
+                reserved AS (DELETE FROM guild_reservations WHERE guild_id = $1 AND user_id = $2)
             INSERT INTO members (guild_id, user_id, roles, joined_at, timed_out_until, flags, deaf, mute, pending, nick,
                 avatar, banner, bio)
             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
@@ -88,8 +89,7 @@ extension Statement {
         static let deleteMember = PreparedQuery(
             "members.delete",
             """
-            WITH open AS (DELETE FROM overwrites WHERE guild_id = $1 AND target_id = $2),
-                gone AS (DELETE FROM members WHERE guild_id = $1 AND user_id = $2 RETURNING timed_out_until)
+            WITH gone AS (DELETE FROM members WHERE guild_id = $1 AND user_id = $2 RETURNING timed_out_until)
             INSERT INTO time_outs (guild_id, user_id, ends_at)
             SELECT $1, $2, timed_out_until FROM gone WHERE timed_out_until > now()
             ON CONFLICT (guild_id, user_id) DO UPDATE SET ends_at = excluded.ends_at

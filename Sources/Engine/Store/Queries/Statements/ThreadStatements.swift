@@ -11,6 +11,7 @@ extension Statement {
                 .id(channel.id), .timestamp(thread.createdAt), .timestamp(thread.changedAt),
                 .id(channel.lastMessageID ?? Snowflake(0)), .int(thread.messageCount), .int(thread.totalSent),
                 .int(thread.idleMinutes), .bool(thread.isArchived), .bool(thread.isLocked), .bool(thread.isInvitable),
+                .id(thread.unarchivedBy),
             ])
     }
 
@@ -39,11 +40,11 @@ extension Statement {
             "threads.put",
             """
             INSERT INTO threads (id, created_at, changed_at, counted_up_to, message_count, total_sent, idle_minutes,
-                archived, locked, invitable)
-            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)
+                archived, locked, invitable, unarchived_by)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)
             ON CONFLICT (id) DO UPDATE SET changed_at = $3, counted_up_to = $4, message_count = $5, total_sent = $6,
-                idle_minutes = $7, archived = $8, locked = $9, invitable = $10
-            """, [.int8, .timestamptz, .timestamptz, .int8, .int8, .int8, .int4, .bool, .bool, .bool])
+                idle_minutes = $7, archived = $8, locked = $9, invitable = $10, unarchived_by = $11
+            """, [.int8, .timestamptz, .timestamptz, .int8, .int8, .int8, .int4, .bool, .bool, .bool, .int8])
 
         static let setCounts = PreparedQuery(
             "threads.setCounts",

@@ -48,8 +48,11 @@ final class GuildImport {
                 it again, delete it and give the running node a minute to remove its messages
                 """)
         }
+        try await reserveMembership()
         for index in channels.indices { try await writeMessages(of: &channels[index]) }
         let authors = try await writePeople()
+        // The first reservation may have expired meanwhile.
+        try await reserveMembership()
         try await writer.finish(guildRows() + channelRows(channels) + emojiRows(), authors: authors)
         report.say(
             """
@@ -63,6 +66,16 @@ final class GuildImport {
                 The export has no permissions for \(closed) channels and categories, so they are private. To open one, let \
                 @everyone or a role view it in its settings.
                 """)
+        }
+    }
+
+    private func reserveMembership() async throws {
+        let limit = Memberships.personLimit
+        guard try await Memberships(database).reserve(guildID, for: owner.id, limit: limit) else {
+            throw CommandFailure(
+                .failure,
+                "\(owner.username) is in \(limit) guilds, which is the limit. Leave one or name another owner, and import again"
+            )
         }
     }
 
