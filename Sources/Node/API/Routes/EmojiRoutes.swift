@@ -35,13 +35,7 @@ struct EmojiRoutes {
         let id = try services.owners.mintID()
         let isAnimated = try await services.images.keepEmoji(body["image"], as: id)
         body["image"] = nil
-        do {
-            return try await services.perform(
-                .createEmoji(id, isAnimated: isAnimated), on: guild, call, body: .object(body))
-        } catch let error as APIError where error != .serviceUnavailable {
-            // Refused for sure. After an outcome that is not known the emoji may be there and need its picture.
-            await services.images.forgetEmoji(id)
-            throw error
-        }
+        return try await services.perform(
+            .createEmoji(id, isAnimated: isAnimated), on: guild, call, body: .object(body))
     }
 }

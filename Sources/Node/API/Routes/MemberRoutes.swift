@@ -22,10 +22,15 @@ struct MemberRoutes {
             try await services.perform(.member(call.userID()), on: call.id("guild"), call)
         }
         routes.add(.patch, path + "/{user}", access: .user, limit: .guildChange) { call in
-            let body = try await services.images.replaceImages(
-                in: call.json(pictures: ["avatar", "banner"]), keys: ["avatar", "banner"])
-            let operation: GuildOperation =
-                try call.text("user") == "@me" ? .updateOwnMember : .updateMember(call.userID())
+            // Only members themselves set their pictures.
+            let isOwn = try call.text("user") == "@me"
+            var body = try await call.json(pictures: ["avatar", "banner"])
+            if isOwn {
+                body = try await services.images.replaceImages(in: body, keys: ["avatar", "banner"])
+            } else if let members = body.objectValue?.members {
+                body = .object(JSONObject(members.filter { $0.key != "avatar" && $0.key != "banner" }))
+            }
+            let operation: GuildOperation = try isOwn ? .updateOwnMember : .updateMember(call.userID())
             return try await services.perform(operation, on: call.id("guild"), call, body: body)
         }
         // discord.py still renames itself at this path.

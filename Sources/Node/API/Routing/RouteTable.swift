@@ -112,7 +112,7 @@ public final class RouteTable {
     private static func answer(_ call: Call, _ handler: Handler) async throws -> Answer {
         do {
             try call.query.checkCharacters()
-            return try await handler(call)
+            return try await RequestPictures.removedOnRefusal { try await handler(call) }
         } catch let error as HTTPParserError {
             // The request itself is broken; the server says so and closes.
             throw error

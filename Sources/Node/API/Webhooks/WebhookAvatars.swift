@@ -10,6 +10,12 @@ actor WebhookAvatars {
         let channel: ChannelID
     }
 
+    private enum Copy {
+        /// The hash of the channel's copy; nil if there can be none.
+        case known(String?)
+        case downloaded([UInt8])
+    }
+
     /// The cache is emptied at this size.
     private static let capacity = 4096
     /// Messages beyond this many running downloads go without their picture.
@@ -23,8 +29,8 @@ actor WebhookAvatars {
     private let outgoing: OutgoingHTTP
     private let images: ImageStore
     private let webhooks: Webhooks
-    private var cache: [Key: (hash: Task<String?, Never>, until: ContinuousClock.Instant)] = [:]
-    private var downloads = 0
+    private var cache: [Key: (hash: String?, until: ContinuousClock.Instant)] = [:]
+    private var downloads: [Key: Task<[UInt8]?, Never>] = [:]
 
     init(outgoing: OutgoingHTTP, images: ImageStore, webhooks: Webhooks) {
         self.outgoing = outgoing
@@ -32,24 +38,51 @@ actor WebhookAvatars {
         self.webhooks = webhooks
     }
 
-    /// The hash of the stored copy; nil if the address is not public, does not answer in time or has no picture.
-    func hash(of address: String, in channel: ChannelID) async -> String? {
+    /// Sends a message with the hash of the stored copy; with nil if the address is not public, does not answer in time or has no
+    /// picture. The channel keeps the copy unless the message is refused.
+    nonisolated func withCopy(
+        of address: String?, in channel: ChannelID, send: (String?) async throws -> Answer
+    ) async throws -> Answer {
+        guard let address else { return try await send(nil) }
         let key = Key(address: address, channel: channel)
-        if let known = cache[key], known.until > .now { return await known.hash.value }
-        guard downloads < Self.downloadsAtOnce else { return nil }
-        if cache.count >= Self.capacity { cache = [:] }
-        downloads += 1
-        defer { downloads -= 1 }
-        let copying = Task { try? await copy(key) }
-        cache[key] = (copying, .now + Self.lifetime)
-        return await copying.value
+        switch await copy(key) {
+        case .known(let hash): return try await send(hash)
+        case .downloaded(let bytes):
+            guard let hash = try? await images.keep(bytes, field: "avatar_url") else {
+                await remember(nil, for: key)
+                return try await send(nil)
+            }
+            do {
+                let answer = try await send(hash)
+                await keep(hash, for: key)
+                return answer
+            } catch {
+                if (error as? APIError)?.isCertain != true { await keep(hash, for: key) }
+                throw error
+            }
+        }
     }
 
-    private func copy(_ key: Key) async throws -> String? {
-        guard let bytes = try await download(key.address) else { return nil }
-        let hash = try await images.keep(bytes, field: "avatar_url")
-        try await webhooks.keepPicture(hash, in: key.channel)
-        return hash
+    private func copy(_ key: Key) async -> Copy {
+        if let known = cache[key], known.until > .now { return .known(known.hash) }
+        if let running = downloads[key] { return await running.value.map(Copy.downloaded) ?? .known(nil) }
+        guard downloads.count < Self.downloadsAtOnce else { return .known(nil) }
+        let running = Task { try? await download(key.address) }
+        downloads[key] = running
+        let bytes = await running.value
+        downloads[key] = nil
+        if bytes == nil { remember(nil, for: key) }
+        return bytes.map(Copy.downloaded) ?? .known(nil)
+    }
+
+    /// If this fails, the next message tries again.
+    private func keep(_ hash: String, for key: Key) async {
+        if (try? await webhooks.keepPicture(hash, in: key.channel)) != nil { remember(hash, for: key) }
+    }
+
+    private func remember(_ hash: String?, for key: Key) {
+        if cache.count >= Self.capacity { cache = [:] }
+        cache[key] = (hash, .now + Self.lifetime)
     }
 
     /// Each redirect is a request of its own, so each passes the guard against private addresses.

@@ -101,13 +101,13 @@ public struct WebhookMessageRoutes: Sendable {
 
     private func send(_ body: JSON, files: [Attachment] = [], to target: Target) async throws -> Answer {
         let message = try target.read(body)
-        var target = target
-        if let name = message.username { target.webhook.face.name = name }
-        if let address = message.avatarURL, let avatar = await avatars.hash(of: address, in: target.webhook.channelID) {
-            target.webhook.face.avatar = avatar
+        return try await avatars.withCopy(of: message.avatarURL, in: target.webhook.channelID) { avatar in
+            var target = target
+            if let name = message.username { target.webhook.face.name = name }
+            if let avatar { target.webhook.face.avatar = avatar }
+            try await confirm(target)
+            return try await perform(.send(attachments: files), target, body: message.body)
         }
-        try await confirm(target)
-        return try await perform(.send(attachments: files), target, body: message.body)
     }
 
     /// Refuses a webhook that was deleted or moved while the body or the avatar arrived.

@@ -91,11 +91,19 @@ public struct ImageStore: Sendable {
         return hash.text
     }
 
+    /// Removes the picture of a refused request, unless something else shows it. One that cannot be reached now goes later.
+    func abandon(_ name: String, at key: ObjectKey) async {
+        try? await files?.abandonUpload(name) { try? await storage.delete(key) }
+    }
+
     /// Waits while the same picture is being removed, because somebody else has just replaced it.
     private func beginUpload(of name: String, at key: ObjectKey) async throws {
         guard let files else { return }
         for _ in 0..<50 {
-            if try await files.beginUpload(name, at: "\(key)") { return }
+            if try await files.beginUpload(name, at: "\(key)") {
+                RequestPictures.current?.add(name, at: key, in: self)
+                return
+            }
             try await Task.sleep(for: .milliseconds(100))
         }
         throw APIError.serviceUnavailable
