@@ -19,6 +19,15 @@ def begin(owner, *others):
     return group, f"/channels/{group}"
 
 
+def test_a_group_shares_profiles_until_one_leaves(person):
+    ada, bob, cy = (person() for _ in range(3))
+    _, path = begin(ada, bob, cy)
+    until(lambda: bob.get("/users/@me/channels"))
+    assert bob.get(f"/users/{cy.id}/profile")["user"]["id"] == cy.id
+    cy.delete(f"{path}/recipients/{cy.id}")
+    assert bob.refusal("GET", f"/users/{cy.id}/profile") == (403, 50001)
+
+
 def test_people_come_and_go(person):
     ada, bob, cy, dan = (person() for _ in range(4))
     adas, dans = ada.connect(), dan.connect()

@@ -5,6 +5,8 @@ import time
 import pytest
 
 from client import Client, until
+from invoker import Invoker
+from machine import sql
 from operating import admin
 
 MANAGE_GUILD, MANAGE_MESSAGES, EMBED_LINKS, ATTACH_FILES, HISTORY = 1 << 5, 1 << 13, 1 << 14, 1 << 15, 1 << 16
@@ -104,6 +106,16 @@ def test_who_may_not_write_in_a_dm_adds_nothing_there(club, shut_out):
     assert owner.get("/users/@me/channels") == []
 
 
+@pytest.mark.long
+def test_a_poll_that_ends_in_a_blocked_dm_posts_no_result(cluster, club):
+    channel = direct(club.member, club.owner)
+    poll = club.member.send(channel, "", poll=POLL)
+    club.owner.put(f"/users/@me/relationships/{club.member.id}", {"type": 2})
+    sql(cluster.database, f"UPDATE polls SET due = now() WHERE channel_id = {channel}")
+    until(lambda: sql(cluster.database, f"SELECT due IS NULL FROM polls WHERE channel_id = {channel}") == "t")
+    assert [one["id"] for one in club.owner.get(f"/channels/{channel}/messages")] == [poll["id"]]
+
+
 def test_a_borrowed_file_needs_what_an_upload_needs(club):
     member, messages = club.member, f"/channels/{club.channel}/messages"
     elsewhere = direct(member, club.owner)
@@ -168,6 +180,17 @@ def test_a_session_that_moves_still_lacks_the_history(cluster, club):
         assert session.expect("MESSAGE_CREATE", id=reply["id"])["referenced_message"] is None
 
 
+def test_a_bot_without_history_gets_a_reply_without_its_target(club):
+    bot, old = club.owner.make_bot(club.guild, 0), club.owner.send(club.channel, "walrus")
+    reply = club.owner.send(club.channel, "reply", message_reference={"message_id": old["id"]})
+    bot.post(f"/applications/{bot.id}/commands", {"name": "Quote", "type": 3})
+    deny(club, HISTORY)
+    session = bot.connect(intents=0)
+    Invoker(club.owner, bot, club.channel).run("Quote", target_id=reply["id"])
+    given = session.expect("INTERACTION_CREATE")["data"]["resolved"]["messages"][reply["id"]]
+    assert (given["content"], given["referenced_message"]) == ("reply", None)
+
+
 def test_a_moderator_without_history_cannot_have_old_messages_shown(club):
     old = club.owner.send(club.channel, "walrus")
     give(club, MANAGE_MESSAGES)
@@ -216,6 +239,17 @@ def test_a_permission_that_is_lost_while_the_body_arrives(club):
         assert late(member, *request, lambda: owner.delete(membership)) == FORBIDDEN, request
     assert [one["name"] for one in owner.get(hooks)] == ["First"]
     assert owner.refusal("GET", rules) == (404, 10066)
+
+
+def test_a_bot_that_is_kicked_while_its_answer_arrives(club):
+    bot = club.owner.make_bot(club.guild, 0)
+    bot.post(f"/applications/{bot.id}/commands", {"name": "ping", "description": "Text"})
+    session, anyone = bot.connect(intents=0), Client(bot.url)
+    Invoker(club.member, bot, club.channel).run("ping")
+    event = session.expect("INTERACTION_CREATE")
+    anyone.post(f"/interactions/{event['id']}/{event['token']}/callback", {"type": 4, "data": {"content": "pong"}})
+    assert late(anyone, "POST", f"/webhooks/{bot.id}/{event['token']}", {"content": "late"},
+                lambda: club.owner.delete(f"/guilds/{club.guild}/members/{bot.id}")) == (401, 50027)
 
 
 def test_a_credential_that_ends_while_the_body_arrives(cluster, club):
