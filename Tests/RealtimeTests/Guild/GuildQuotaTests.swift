@@ -6,7 +6,9 @@ import Testing
 
 /// What survives leaving, and the limits that keep one member or one request from taking too much.
 @Suite struct GuildQuotaTests {
-    private let (general, hidden, plain) = (GuildWorld.general, GuildWorld.hidden, GuildWorld.plain)
+    private let general = GuildWorld.general
+    private let hidden = GuildWorld.hidden
+    private let plain = GuildWorld.plain
     private let start = GuildOperation.thread(.start, GuildWorld.general)
 
     private func overwrite(allow: Permissions = [], deny: Permissions = []) -> JSON {
