@@ -116,8 +116,10 @@ public struct Call: Sendable {
 
     /// The media type of the body in lower case, without parameters.
     public var contentType: String? {
-        request.headers[.contentType]?.split(separator: ";").first.map {
-            $0.lowercased().filter { $0 != " " && $0 != "\t" }
+        request.headers[.contentType].map { header in
+            // No type is longer (RFC 6838, 4.2), and dropping blanks can join runs of combining marks.
+            let type = header.utf8.prefix(255).prefix { $0 != UInt8(ascii: ";") }
+            return String(decoding: type.filter { $0 != 0x20 && $0 != 0x09 }, as: UTF8.self).lowercased()
         }
     }
 }
