@@ -1,0 +1,359 @@
+"""A valid input for every route and opcode, as the cost test and the stall benchmark start from. A new one needs an entry here."""
+import base64
+import functools
+import re
+import secrets
+from dataclasses import dataclass, field
+
+import httpx
+import pyotp
+from client import Client, Gateway
+from cryptography.hazmat.primitives import serialization
+from cryptography.hazmat.primitives.asymmetric import ec
+from test_groups import befriend
+
+EMBED = {"title": "Title", "description": "Text", "url": "http://127.0.0.1/", "image": {"url": "http://127.0.0.1/a.png"},
+         "fields": [{"name": "Name", "value": "Value"}]}
+MENU = {"type": 1, "components": [{"type": 3, "custom_id": "menu", "options": [{"label": "One", "value": "1", "emoji": {"name": "👍"}}]}]}
+MESSAGE = {"content": "Hello", "embeds": [EMBED], "components": [MENU], "allowed_mentions": {"parse": ["roles"], "users": ["1"]}}
+COMMAND = {"name": "ping", "description": "Ping", "name_localizations": {"de": "ping"},
+           "options": [{"type": 3, "name": "text", "description": "Text", "choices": [{"name": "One", "value": "1"}]}]}
+RULE = {"name": "Rule", "event_type": 1, "trigger_type": 1, "actions": [{"type": 1}], "trigger_metadata": {"keyword_filter": ["word"]}}
+POLL = {"question": {"text": "Well?"}, "answers": [{"poll_media": {"text": "Yes"}}]}
+WRONG_PASSWORD = {"password": "not the password"}
+MESSAGES = "/channels/{channel}/messages"
+
+
+def fresh():
+    return f"n{secrets.token_hex(6)}"
+
+
+def made(path, body, by="owner"):
+    """A property of a World: the id of something that is made at its first use."""
+    return functools.cached_property(lambda world: getattr(world, by).post(world.fill(path), body)["id"])
+
+
+class World:
+    """An administrator's guild with one of everything. Attributes have the names of the paths' parameters."""
+
+    def __init__(self, node):
+        self.node, self.anyone, self.caller = node, Client(node.url), None
+        self.owner, self.member = Client(node.url).register(), Client(node.url).register()
+        httpx.patch(f"{node.admin_url}/admin/v1/users/{self.owner.id}", json={"administrator": True}, headers={"X-Flux-Admin": "1"},
+                    trust_env=False).raise_for_status()
+        self.guild = self.overwrite = self.owner.post("/guilds", {"name": "Club"})["id"]
+        self.channel = self.owner.post(f"/guilds/{self.guild}/channels", {"name": "talk"})["id"]
+        self.owner.invite(self.member, self.channel)
+        self.user, self.answer = self.member.id, 1
+
+    def fill(self, path, **values):
+        return re.sub(r"{(\w+)}", lambda name: str(values.get(name[1]) or getattr(self, name[1])), path)
+
+    def person(self):
+        return Client(self.node.url).register()
+
+    message = made(MESSAGES, {"content": "Hello"})
+    spam = made(MESSAGES, {"content": "Spam"}, by="member")
+    poll = made(MESSAGES, {"poll": POLL})
+    hooked = made("/webhooks/{webhook}/{token}?wait=1", {"content": "Hello"})
+    role = made("/guilds/{guild}/roles", {})
+    rule = made("/guilds/{guild}/auto-moderation/rules", RULE)
+    command = made("/applications/{application}/commands", COMMAND)
+    guild_command = made("/applications/{application}/guilds/{guild}/commands", COMMAND)
+    stage = made("/guilds/{guild}/channels", {"name": "stage", "type": 13})
+    room = made("/guilds/{guild}/channels", {"name": "room", "type": 2})
+    bot = functools.cached_property(lambda self: self.owner.make_bot(self.guild))
+    hook = functools.cached_property(lambda self: self.owner.post(f"/channels/{self.channel}/webhooks", {"name": "Hook"}))
+    application = property(lambda self: self.bot.id)
+    webhook = property(lambda self: self.hook["id"])
+    token = property(lambda self: self.hook["token"])
+
+    @functools.cached_property
+    def picture(self):
+        return httpx.get(f"{self.node.url}/embed/avatars/0.png", trust_env=False).content
+
+    @property
+    def image(self):
+        return "data:image/png;base64," + base64.b64encode(self.picture).decode()
+
+    @functools.cached_property
+    def emoji(self):
+        return self.owner.post(f"/guilds/{self.guild}/emojis", {"name": "wave", "image": self.image})["id"]
+
+    @functools.cached_property
+    def file(self):
+        return self.owner.post(self.fill(MESSAGES), files={"files[0]": ("a.txt", b"a")})["attachments"][0]["id"]
+
+    @functools.cached_property
+    def report(self):
+        return self.owner.post(f"/users/{self.user}/reports", {"category": "spam", "guild_id": self.guild, "queue": "guild"})["id"]
+
+    @functools.cached_property
+    def friend(self):
+        friend = self.person()
+        befriend(self.owner, friend)
+        return friend.id
+
+    @functools.cached_property
+    def direct(self):
+        return self.owner.post("/users/@me/channels", {"recipient_id": self.friend})["id"]
+
+    def call(self):
+        """A DM in whose call the owner is."""
+        if self.caller not in Gateway.opened:
+            self.caller = self.owner.connect()
+            self.caller.send(4, {"guild_id": None, "channel_id": self.direct})
+            self.caller.expect("VOICE_SERVER_UPDATE", channel_id=self.direct)
+        return self.direct
+
+    @functools.cached_property
+    def live_stage(self):
+        stage = self.owner.post(f"/guilds/{self.guild}/channels", {"name": "live", "type": 13})["id"]
+        return self.owner.post("/stage-instances", {"channel_id": stage, "topic": "Bread"})["channel_id"]
+
+    @functools.cached_property
+    def speaker(self):
+        session = self.member.connect()
+        session.send(4, {"guild_id": self.guild, "channel_id": self.stage})
+        session.expect("VOICE_SERVER_UPDATE", channel_id=self.stage)
+        return self.member.id
+
+    def use(self):
+        return {"type": 2, "application_id": self.application, "channel_id": self.channel,
+                "data": {"id": self.command, "options": [{"name": "text", "value": "1"}]}}
+
+    @functools.cached_property
+    def listener(self):
+        return self.bot.connect(intents=0)
+
+    def interaction(self):
+        """The path's values of a new interaction, which can be answered once."""
+        self.listener.passed.clear()
+        self.member.post("/interactions", self.use())
+        event = self.listener.expect("INTERACTION_CREATE")
+        return {"interaction": event["id"], "token": event["token"]}
+
+    def subscription(self):
+        key = ec.generate_private_key(ec.SECP256R1()).public_key()
+        point = key.public_bytes(serialization.Encoding.X962, serialization.PublicFormat.UncompressedPoint)
+        # The node's own port, so that a push message would go nowhere else.
+        return {"endpoint": f"{self.node.url}/push", "keys": {"p256dh": base64.b64encode(point).decode(), "auth": "A" * 22}}
+
+
+@dataclass
+class Valid:
+    """A request that reaches its handler. Where success takes a secret or mail, or ends the account, `refusal` is the handler's status."""
+    body: object
+    by: str = "owner"
+    path: dict = field(default_factory=dict)
+    query: str = ""
+    headers: dict = field(default_factory=dict)
+    refusal: int | None = None
+
+
+def totp(w):
+    return Valid({"secret": pyotp.random_base32(), "code": "x", "password": w.owner.password}, refusal=400)
+
+
+def new_rule(w):
+    """A guild has room for six."""
+    path = f"/guilds/{w.guild}/auto-moderation/rules"
+    for id in {one["id"] for one in w.owner.get(path)} - {w.rule}:
+        w.owner.delete(f"{path}/{id}")
+    return RULE
+
+
+def github(w):
+    commit = {"id": "0" * 40, "message": "Fix", "url": "http://127.0.0.1/c", "author": {"name": "Ada"}}
+    return Valid({"ref": "refs/heads/main", "commits": [commit], "repository": {"full_name": "a/b"}, "sender": {"login": "ada"}},
+                 by="anyone", headers={"X-GitHub-Event": "push"})
+
+
+def slack(w):
+    attachment = {"title": "Title", "text": "<http://127.0.0.1/|Text>", "color": "good", "fields": [{"title": "A", "value": "B"}]}
+    return Valid({"text": "Hello", "attachments": [attachment], "blocks": [{"type": "section", "text": {"text": "Hi"}}]}, by="anyone")
+
+
+# A function of a World gives a body, or a `Valid` with more to say. It is called anew for every request.
+BODIES = {
+    "POST /auth/register": lambda w: Valid({"username": fresh(), "password": fresh()}, by="anyone"),
+    "POST /auth/login": lambda w: Valid({"login": w.owner.name, "password": w.owner.password}, by="anyone"),
+    "POST /auth/mfa/totp": lambda w: Valid({"ticket": "x", "code": "123456"}, by="anyone", refusal=400),
+    "POST /auth/refresh": lambda w: Valid({"refresh_token": "x"}, by="anyone", refusal=401),
+    "POST /auth/sessions/logout": lambda w: {"session_ids": ["1"]},
+    "POST /auth/verify": lambda w: Valid({"token": "x"}, by="anyone", refusal=400),
+    "POST /auth/forgot": lambda w: Valid({"login": fresh()}, by="anyone", refusal=404),
+    "POST /auth/reset": lambda w: Valid({"token": "x", "password": fresh()}, by="anyone", refusal=400),
+    "POST /auth/oidc/finish": lambda w: Valid({"code": "x", "state": "x"}, by="anyone", refusal=400),
+    "POST /users/@me/oidc/link": lambda w: Valid(WRONG_PASSWORD, refusal=400),
+    "POST /users/@me/oidc/unlink": lambda w: {"password": w.owner.password},
+    "POST /users/@me/mfa/totp/enable": totp,
+    "POST /users/@me/mfa/totp/disable": lambda w: Valid({"code": "123456"}, refusal=400),
+    "POST /users/@me/mfa/codes": lambda w: Valid({"code": "123456"}, refusal=400),
+    "POST /users/@me/archive": lambda w: Valid(WRONG_PASSWORD, refusal=400),
+    "POST /users/@me/delete": lambda w: Valid(WRONG_PASSWORD, refusal=400),
+    "PUT /users/@me/push": World.subscription,
+    "POST /admin/settings": lambda w: {"key": "auth.registration", "value": "open"},
+    "PUT /admin/announcement": lambda w: {"text": "News"},
+    "PUT /admin/log-level": lambda w: {"text": "info"},
+    "POST /admin/address-bans": lambda w: {"address": "192.0.2.1", "reason": "Spam"},
+    "POST /admin/users": lambda w: {"username": fresh(), "password": fresh()},
+    "PATCH /admin/users/{user}": lambda w: {"quota_bytes": 1 << 30},
+    "PATCH /admin/users/{user}/profile": lambda w: {"bio": "Hello"},
+    "POST /admin/users/{user}/notices": lambda w: {"text": "Hello"},
+    "POST /admin/users/{user}/password": lambda w: Valid({"password": fresh()}, path={"user": w.friend}),
+    "PATCH /admin/guilds/{guild}": lambda w: {"owner": w.owner.name},
+    "PUT /admin/files/quota": lambda w: {"quota_bytes": None},
+    "PUT /admin/quarantine/{file}": lambda w: {"reason": "Spam"},
+    "PATCH /admin/reports/{report}": lambda w: {"note": "Seen"},
+    "POST /applications": lambda w: {"name": fresh()},
+    "PATCH /applications/@me": lambda w: Valid({"description": "Hello"}, by="bot"),
+    "PATCH /applications/{application}": lambda w: {"description": "Hello"},
+    "PATCH /applications/{application}/bot": lambda w: {"username": fresh()},
+    "POST /oauth2/authorize": lambda w: Valid({"guild_id": w.guild, "authorize": True}, query=f"client_id={w.application}&scope=bot"),
+    "POST /guilds/{guild}/channels": lambda w: {"name": "room", "permission_overwrites": [{"id": w.role, "type": 0, "deny": "4096"}]},
+    "PATCH /guilds/{guild}/channels": lambda w: [{"id": w.channel, "position": 3}],
+    "PATCH /channels/{channel}": lambda w: {"topic": "Bread", "permission_overwrites": [{"id": w.role, "type": 0, "deny": "4096"}]},
+    "PUT /channels/{channel}/permissions/{overwrite}": lambda w: {"type": 0, "allow": "2048"},
+    "POST /channels/events": lambda w: {"channels": [{"id": w.channel, "after_seq": 0}]},
+    "POST /users/@me/channels": lambda w: {"recipients": [w.friend]},
+    "POST /channels/{channel}/messages/{message}/ack": lambda w: {"manual": True},
+    "POST /read-states/ack-bulk": lambda w: {"read_states": [{"channel_id": w.channel, "message_id": w.message}]},
+    "POST /guilds": lambda w: {"name": "Club", "roles": [{"id": 1}], "channels": [{"name": "talk", "permission_overwrites": []}]},
+    "PATCH /guilds/{guild}": lambda w: {"name": "Club", "features": ["COMMUNITY"]},
+    "POST /guilds/{guild}/emojis": lambda w: {"name": fresh(), "image": w.image},
+    "PATCH /guilds/{guild}/emojis/{emoji}": lambda w: {"name": fresh()},
+    "POST /channels/{channel}/invites": lambda w: {"max_age": 60},
+    "PUT /applications/{application}/commands": lambda w: [COMMAND],
+    "POST /applications/{application}/commands": lambda w: COMMAND,
+    "PATCH /applications/{application}/commands/{command}": lambda w: COMMAND,
+    "PUT /applications/{application}/guilds/{guild}/commands": lambda w: [COMMAND],
+    "POST /applications/{application}/guilds/{guild}/commands": lambda w: COMMAND,
+    "PATCH /applications/{application}/guilds/{guild}/commands/{command}": lambda w: Valid(COMMAND, path={"command": w.guild_command}),
+    "PUT /applications/{application}/guilds/{guild}/commands/{command}/permissions":
+        lambda w: Valid({"permissions": [{"id": w.role, "type": 1, "permission": True}]}, path={"command": w.guild_command}),
+    "POST /interactions": World.use,
+    "POST /interactions/{interaction}/{token}/callback": lambda w: Valid({"type": 4, "data": MESSAGE}, by="anyone", path=w.interaction()),
+    "PATCH /guilds/{guild}/members/{user}": lambda w: {"nick": "Nick", "roles": [w.role]},
+    "PATCH /guilds/{guild}/members/{user}/nick": lambda w: Valid({"nick": "Nick"}, path={"user": "@me"}),
+    "POST /guilds/{guild}/roles": lambda w: {"name": "Role"},
+    "PATCH /guilds/{guild}/roles": lambda w: [{"id": w.role, "position": 1}],
+    "PATCH /guilds/{guild}/roles/{role}": lambda w: {"name": "Role"},
+    "PUT /guilds/{guild}/bans/{user}": lambda w: Valid({"delete_message_seconds": 0}, path={"user": w.friend}),
+    "POST /channels/{channel}/messages": lambda w: MESSAGE,
+    "PATCH /channels/{channel}/messages/{message}": lambda w: MESSAGE,
+    "POST /channels/{channel}/messages/bulk-delete": lambda w: {"messages": [str(int(w.message) + step) for step in (1, 2)]},
+    "PUT /channels/{channel}/polls/{message}/answers/@me": lambda w: Valid({"answer_ids": [1]}, path={"message": w.poll}),
+    "POST /guilds/{guild}/auto-moderation/rules": new_rule,
+    "PATCH /guilds/{guild}/auto-moderation/rules/{rule}": lambda w: RULE,
+    "PATCH /guilds/{guild}/safety": lambda w: {"new_member_minutes": 0},
+    "PUT /guilds/{guild}/lockdown": lambda w: {"joined_within_minutes": 0},
+    "POST /channels/{channel}/messages/{message}/reports": lambda w: Valid({"category": "spam"}, path={"message": w.spam}),
+    "POST /users/{user}/reports": lambda w: {"category": "spam"},
+    "PATCH /guilds/{guild}/reports/{report}": lambda w: {"note": "Seen"},
+    "POST /channels/{channel}/threads": lambda w: {"name": "Thread", "type": 11},
+    "POST /channels/{channel}/messages/{message}/threads":
+        lambda w: Valid({"name": "Thread"}, path={"message": w.owner.send(w.channel, "Hello")["id"]}),
+    "PATCH /users/@me": lambda w: {"bio": "Hello"},
+    "PATCH /users/@me/settings": lambda w: {"theme": "dark", "restricted_guilds": ["1"]},
+    "PATCH /users/@me/guilds/{guild}/settings": lambda w: {"channel_overrides": [{"channel_id": w.channel, "muted": True}]},
+    "PUT /users/@me/notes/{user}": lambda w: {"note": "Hello"},
+    "POST /users/@me/relationships": lambda w: {"username": w.member.name},
+    "PUT /users/@me/relationships/{user}": lambda w: Valid({"type": 1}, path={"user": w.friend}),
+    "PATCH /users/@me/relationships/{user}": lambda w: Valid({"nickname": "Nick"}, path={"user": w.friend}),
+    "PATCH /guilds/{guild}/voice-states/{user}": lambda w: Valid({"channel_id": w.stage, "suppress": True}, path={"user": w.speaker}),
+    "POST /stage-instances": lambda w: {"channel_id": w.stage, "topic": "Bread"},
+    "PATCH /stage-instances/{channel}": lambda w: Valid({"topic": "Cake"}, path={"channel": w.live_stage}),
+    "POST /channels/{channel}/call/ring": lambda w: Valid({"recipients": [w.friend]}, path={"channel": w.call()}),
+    "POST /channels/{channel}/call/stop-ringing": lambda w: Valid({"recipients": [w.friend]}, path={"channel": w.call()}),
+    "POST /channels/{channel}/webhooks": lambda w: {"name": "Hook"},
+    "PATCH /webhooks/{webhook}": lambda w: {"name": "Hook"},
+    "PATCH /webhooks/{webhook}/{token}": lambda w: Valid({"name": "Hook"}, by="anyone"),
+    "POST /webhooks/{webhook}/{token}": lambda w: Valid({"content": "Hello", "embeds": [EMBED]}, by="anyone"),
+    "POST /webhooks/{webhook}/{token}/slack": slack,
+    "POST /webhooks/{webhook}/{token}/github": github,
+    "PATCH /webhooks/{webhook}/{token}/messages/{message}":
+        lambda w: Valid({"content": "Hello", "embeds": [EMBED]}, by="anyone", path={"message": w.hooked}),
+}
+
+# Routes whose only input is their path and query.
+WITHOUT_BODY = {f"{method} {path}" for method, paths in {
+    "GET": """
+        /admin/address-bans /admin/announcement /admin/files /admin/files/usage /admin/guilds /admin/guilds/{guild}
+        /admin/guilds/{guild}/members /admin/log-level /admin/messages /admin/online /admin/quarantine /admin/reports
+        /admin/reports/{report} /admin/settings /admin/statistics /admin/users /admin/users/{user} /applications /applications/@me
+        /applications/{application} /applications/{application}/commands /applications/{application}/commands/{command}
+        /applications/{application}/emojis /applications/{application}/entitlements /applications/{application}/guilds/{guild}/commands
+        /applications/{application}/guilds/{guild}/commands/permissions /applications/{application}/guilds/{guild}/commands/{command}
+        /applications/{application}/guilds/{guild}/commands/{command}/permissions /applications/{application}/role-connections/metadata
+        /applications/{application}/skus /auth/methods /auth/registration /auth/sessions /channels/{channel}
+        /channels/{channel}/application-command-index /channels/{channel}/events /channels/{channel}/invites /channels/{channel}/messages
+        /channels/{channel}/messages/pins /channels/{channel}/messages/search /channels/{channel}/messages/{message}
+        /channels/{channel}/messages/{message}/reactions/{emoji} /channels/{channel}/pins
+        /channels/{channel}/polls/{message}/answers/{answer} /channels/{channel}/receipts /channels/{channel}/thread-members
+        /channels/{channel}/thread-members/{user} /channels/{channel}/threads/archived/private /channels/{channel}/threads/archived/public
+        /channels/{channel}/users/@me/threads/archived/private /channels/{channel}/webhooks /gateway /gateway/bot /guilds/{guild}
+        /guilds/{guild}/application-command-index /guilds/{guild}/audit-logs /guilds/{guild}/author-claims
+        /guilds/{guild}/auto-moderation/rules /guilds/{guild}/auto-moderation/rules/{rule} /guilds/{guild}/bans /guilds/{guild}/bans/{user}
+        /guilds/{guild}/channels /guilds/{guild}/emojis /guilds/{guild}/emojis/{emoji} /guilds/{guild}/imported-authors
+        /guilds/{guild}/integrations /guilds/{guild}/invites /guilds/{guild}/members /guilds/{guild}/members/search
+        /guilds/{guild}/members/{user} /guilds/{guild}/messages/search /guilds/{guild}/regions /guilds/{guild}/reports /guilds/{guild}/roles
+        /guilds/{guild}/safety /guilds/{guild}/scheduled-events /guilds/{guild}/soundboard-sounds /guilds/{guild}/stickers
+        /guilds/{guild}/templates /guilds/{guild}/threads/active /guilds/{guild}/vanity-url /guilds/{guild}/voice-states/{user}
+        /guilds/{guild}/webhooks /invites/{code} /oauth2/applications/@me /oauth2/authorize /openapi.json /soundboard-default-sounds
+        /stage-instances/{channel} /sticker-packs /users/@me /users/@me/archive/{code} /users/@me/channels /users/@me/connections
+        /users/@me/guilds /users/@me/guilds/{guild}/member /users/@me/mentions /users/@me/notes/{user} /users/@me/push
+        /users/@me/relationships /users/@me/security /users/@me/server /users/@me/settings /users/{user} /users/{user}/profile
+        /voice/regions /webhooks/{webhook} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/messages/{message}
+    """,
+    "POST": """
+        /admin/users/{user}/logout /applications/{application}/bot /applications/{application}/bot/reset /auth/logout /auth/oidc/start
+        /auth/verify/resend /channels/{channel}/polls/{message}/expire /channels/{channel}/thread-members/{user} /channels/{channel}/typing
+        /guilds/{guild}/delete /guilds/{guild}/imported-authors/{author}/claims/{user}/confirm /invites/{code} /users/@me/push/test
+    """,
+    "DELETE": """
+        /admin/address-bans /admin/announcement /admin/channels/{channel}/messages/{message} /admin/files /admin/guilds/{guild}
+        /admin/log-level /admin/messages /admin/quarantine/{file} /admin/users/{user} /applications/{application}
+        /applications/{application}/commands/{command} /applications/{application}/guilds/{guild}/commands/{command} /channels/{channel}
+        /channels/{channel}/messages/pins/{message} /channels/{channel}/messages/{message} /channels/{channel}/messages/{message}/reactions
+        /channels/{channel}/messages/{message}/reactions/{emoji} /channels/{channel}/messages/{message}/reactions/{emoji}/{user}
+        /channels/{channel}/permissions/{overwrite} /channels/{channel}/pins/{message} /channels/{channel}/recipients/{user}
+        /channels/{channel}/thread-members/{user} /guilds/{guild} /guilds/{guild}/auto-moderation/rules/{rule} /guilds/{guild}/bans/{user}
+        /guilds/{guild}/emojis/{emoji} /guilds/{guild}/imported-authors/{author}/claims/{user} /guilds/{guild}/lockdown
+        /guilds/{guild}/members/{user} /guilds/{guild}/members/{user}/roles/{role} /guilds/{guild}/roles/{role} /invites/{code}
+        /stage-instances/{channel} /users/@me/guilds/{guild} /users/@me/notices/{notice} /users/@me/push /users/@me/relationships/{user}
+        /webhooks/{webhook} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/messages/{message}
+    """,
+    "PUT": """
+        /channels/{channel}/messages/pins/{message} /channels/{channel}/messages/{message}/reactions/{emoji}/{user}
+        /channels/{channel}/pins/{message} /channels/{channel}/recipients/{user} /channels/{channel}/thread-members/{user}
+        /guilds/{guild}/imported-authors/{author}/claims/{user} /guilds/{guild}/members/{user}/roles/{role}
+    """,
+}.items() for path in paths.split()}
+
+# A client's payloads, by the names of `GatewayOpcode`: the number and the body. None stands for one whose body is never parsed.
+GATEWAY = {
+    "identify": (2, lambda w: {"token": w.owner.token, "properties": {"os": "linux"}, "presence": {"activities": [{"name": "Go"}]}}),
+    "resume": (6, lambda w: {"token": w.owner.token, "session_id": "x", "seq": 0}),
+    "presenceUpdate": (3, lambda w: {"status": "idle", "activities": [{"name": "Go", "state": "Won", "emoji": {"name": "👍"}}]}),
+    "voiceStateUpdate": (4, lambda w: {"guild_id": w.guild, "channel_id": w.room}),
+    "requestGuildMembers": (8, lambda w: {"guild_id": w.guild, "query": "p", "limit": 1, "user_ids": [w.user]}),
+    "messageSend": (100, lambda w: {"channel_id": w.channel, "nonce": fresh(), **MESSAGE}),
+    "heartbeat": (1, None), "lazyRequest": (14, None), "soundboardRequest": (31, None), "channelInfoRequest": (43, None),
+}
+GATEWAY_DOWN = {"dispatch", "reconnect", "invalidSession", "hello", "heartbeatAcknowledgement", "messageSendAcknowledgement"}
+
+
+def offer(sections):
+    head = ["v=0", "a=group:BUNDLE " + " ".join(map(str, range(sections))), "a=ice-ufrag:abcd", "a=ice-pwd:" + "p" * 22,
+            "a=fingerprint:sha-256 " + ":".join(["AB"] * 32), "a=setup:actpass"]
+    parts = [f"m=audio 9 UDP/TLS/RTP/SAVPF 111\r\na=mid:{mid}\r\na=rtpmap:111 opus/48000/2" for mid in range(sections)]
+    return {"protocol": "webrtc", "sdp": "\r\n".join(head + parts) + "\r\n", "tracks": [{"mid": "0", "source": "microphone"}]}
+
+
+# The same for `MediaOpcode`, and the heartbeat. Identify and resume have only 4 KiB.
+VOICE = {
+    "selectProtocol": (1, lambda w: offer(1)), "speaking": (5, lambda w: {"speaking": 1}), "heights": (100, lambda w: {"heights": {"0": 1}}),
+    "heartbeat": (3, lambda w: {"t": 1}),
+}
+VOICE_DOWN = {"ready", "sessionDescription", "resumed", "clientsConnect", "clientDisconnect", "quality", "limit"}

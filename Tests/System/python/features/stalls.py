@@ -1,0 +1,158 @@
+"""Measures how long one request or frame holds an event loop. `scripts/measure-stalls` runs it."""
+import argparse
+import contextlib
+import re
+import sys
+import threading
+import time
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).parents[4] / "scripts"))
+
+import largest
+from client import PATIENCE, Client
+from costly import OPCODES, Opcode, Route
+from costly_routes import BODIES, World
+from nodes import Cluster
+from websockets.sync.client import connect
+
+AIM = 0.050
+
+
+class Probe(threading.Thread):
+    """Pings the one loop of a node without a pause. The loop was held for as long as a ping waited, but for no longer than the loop's
+    thread ran meanwhile: the rest was the machine's doing. The media thread answers no ping, so all of its time counts."""
+
+    def __init__(self, node):
+        super().__init__(daemon=True)
+        self.node, self.longest, self.pings = node, 0.0, 0
+        self.open()
+        tasks = [task for task in Path(f"/proc/{node.process.pid}/task").iterdir() if (task / "comm").read_text().startswith("NIO-ELT")]
+        before = {task: self.ran(task) for task in tasks}
+        for _ in range(1000):
+            self.ping()
+        self.loop = max(tasks, key=lambda task: self.ran(task) - before[task])
+        self.others = [task for task in tasks if task != self.loop]
+        self.start()
+
+    @staticmethod
+    def ran(task):
+        return int((task / "schedstat").read_text().split()[0]) / 1e9
+
+    def open(self):
+        self.opened = time.monotonic()
+        self.socket = connect(self.node.url.replace("http", "ws", 1) + "/?v=10&encoding=json", proxy=None).__enter__()
+
+    def ping(self):
+        assert self.socket.ping().wait(PATIENCE), "the node does not answer"
+
+    def run(self):
+        ran = self.ran(self.loop)
+        while self.node.process.poll() is None:
+            # A connection that has not identified ends after 30 s.
+            if time.monotonic() - self.opened > 20:
+                self.socket.close()
+                self.open()
+            start = time.monotonic()
+            self.ping()
+            waited, before, ran = time.monotonic() - start, ran, self.ran(self.loop)
+            self.longest = max(self.longest, min(waited, ran - before))
+            self.pings += 1
+            time.sleep(0.001)
+
+    def settle(self):
+        """Waits for a ping that began after this call."""
+        wanted = self.pings + 2
+        while self.pings < wanted:
+            assert self.is_alive()
+            time.sleep(0.0005)
+
+    def begin(self):
+        self.longest, self.before = 0.0, [self.ran(task) for task in self.others]
+
+    def held(self):
+        return max(self.longest, *(self.ran(task) - before for task, before in zip(self.others, self.before)))
+
+
+class Meter:
+    def __init__(self, nodes):
+        self.nodes, self.probes, self.results = nodes, [Probe(node) for node in nodes], []
+        self.failures = 0
+
+    @contextlib.contextmanager
+    def attempt(self, name):
+        """A request that fails also fails the run, but the others are still measured."""
+        try:
+            yield
+        except Exception as error:
+            self.failures += 1
+            print(f"   failed  {name}: {error!r:.200}", flush=True)
+
+    def once(self, send):
+        for probe in self.probes:
+            probe.settle()
+            probe.begin()
+        send()
+        for probe in self.probes:
+            probe.settle()
+        return max(probe.held() for probe in self.probes)
+
+    def measure(self, name, prepare, nodes):
+        """`prepare(node)` returns the sending. A time near the aim is taken three times, and the middle one counts."""
+        with self.attempt(name):
+            self.results.append((max(self.middle(prepare, node, not name.endswith("once")) for node in nodes), name))
+
+    def middle(self, prepare, node, is_repeatable):
+        times = [self.once(prepare(node))]
+        if is_repeatable and times[0] > AIM / 2:
+            times += [self.once(prepare(node)) for _ in range(2)]
+        return sorted(times)[len(times) // 2]
+
+
+def measure_all(meter, wanted):
+    nodes, first = meter.nodes, meter.nodes[0]
+    for kind in largest.KINDS:
+        if wanted(f"largest {kind.__name__}"):
+            with meter.attempt(kind.__name__):
+                world = World(first)
+                for name, send in kind(world):
+                    meter.measure(f"largest: {name}", lambda node: lambda: send(Client(node.url, world.owner.token)), nodes)
+    document = Client(first.url).get("/openapi.json")
+    for name in filter(wanted, [*BODIES, *OPCODES]):
+        with meter.attempt(name):
+            measure_target(meter, name, Route(World(first), name, document) if name in BODIES else Opcode(World(first), name))
+
+
+def measure_target(meter, name, target):
+    nodes = meter.nodes
+    for one in target.whole_inputs():
+        meter.measure(f"{name}: {one.name}", lambda node: target.prepare(one.body("costly"), node), nodes)
+        meter.measure(f"{name}: {one.name}, beyond the limit", lambda node: target.prepare(one.body("beyond"), node), nodes[:1])
+    for turn, one in enumerate(target.field_inputs()):
+        meter.measure(f"{name}: {one.name}", lambda node: target.prepare(one.body("costly"), node), [nodes[turn % len(nodes)]])
+
+
+def main():
+    parser = argparse.ArgumentParser(prog="scripts/measure-stalls", description=__doc__)
+    parser.add_argument("flux", help="the path of the binary")
+    parser.add_argument("--only", default="", metavar="REGEX", help="routes, opcodes or kinds, such as 'largest|POST /guilds$'")
+    parser.add_argument("--show", type=int, default=15, metavar="COUNT", help="how many of the longest to print")
+    arguments = parser.parse_args()
+    # Of two nodes one does not own the actor, so the body and the reply also cross a link.
+    cluster = Cluster(2, ["--rate-limits", "off", "--set", "loops=1"], program=arguments.flux)
+    try:
+        meter = Meter(cluster.nodes)
+        measure_all(meter, re.compile(arguments.only).search)
+    finally:
+        threading.excepthook = lambda _: None
+        cluster.stop()
+    results = sorted(meter.results, reverse=True)
+    for held, name in results[:arguments.show]:
+        print(f"{held * 1000:6.1f} ms  {name}")
+    over = sum(held > AIM for held, _ in results)
+    print(f"{len(results)} inputs; {over} held a loop for more than {AIM * 1000:.0f} ms; {meter.failures} failed")
+    return 1 if over or meter.failures else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
