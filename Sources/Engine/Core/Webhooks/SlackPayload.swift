@@ -14,7 +14,11 @@ public enum SlackPayload {
         let content = self.text(ofBlocks: blocks) ?? text.map { markdown($0) }
         var fitter = EmbedFitter()
         let embeds = attachments.prefix(MessageLimits.embeds).map { embed($0, &fitter) }
-        let callsEveryone = ["<!everyone", "<!channel", "<!here"].contains { text?.contains($0) == true }
+        // By bytes, because searching a `String` is quadratic in a row of flags.
+        let tags = Array((text ?? "").utf8).split(separator: UInt8(ascii: "<"), omittingEmptySubsequences: false)
+        let callsEveryone = tags.dropFirst().contains { tag in
+            ["!everyone", "!channel", "!here"].contains { tag.starts(with: $0.utf8) }
+        }
         return JSON(members: [
             "content": EmbedFitter.cut(content, contentLimit).map(JSON.string), "embeds": .array(embeds),
             "username": EmbedFitter.cut(payload["username"]?.stringValue, Webhook.nameLength.upperBound).map(
