@@ -52,7 +52,8 @@ def messages(w, count=100):
         yield f"history of {kind} messages", call("GET", f"{path}?limit=100&after=0")
         yield f"pins of {kind} messages", call("GET", f"{path}/pins")
         yield f"log of {kind} messages", call("GET", f"/channels/{channel}/events?after_seq=0&limit=500")
-        yield f"mentions in {kind} messages", call("GET", "/users/@me/mentions?limit=100")
+        if "content" in body:
+            yield f"mentions in {kind} messages", call("GET", "/users/@me/mentions?limit=100")
         seq = w.owner.get(f"/channels/{channel}")["last_seq"]
         for id in ids:
             w.owner.send(channel, "Yes", message_reference={"message_id": id})
@@ -63,10 +64,10 @@ def messages(w, count=100):
 
 
 def guilds(w):
+    overwrites = [{"id": role, "type": 0, "deny": "2048"} for role in (2, 3)]
     founding = {"name": "Large", "roles": [{"id": index, "name": FACE * 100} for index in range(1, 251)],
-                "channels": [{"name": FACE * 100, "topic": FACE * 350, "permission_overwrites": [{"id": 2, "type": 0, "deny": "2048"}]}
-                             for _ in range(500)]}
-    yield "found a guild of 250 roles and 500 channels", call("POST", "/guilds", founding)
+                "channels": [{"name": FACE * 100, "topic": FACE * 320, "permission_overwrites": overwrites}] * 500}
+    yield "found a guild of 250 roles, 500 channels and 1,000 overwrites", call("POST", "/guilds", founding)
     guild = w.owner.post("/guilds", founding)["id"]
     channels, roles = ([one["id"] for one in w.owner.get(f"/guilds/{guild}/{kind}")] for kind in ("channels", "roles"))
 

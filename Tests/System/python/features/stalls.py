@@ -60,13 +60,6 @@ class Probe(threading.Thread):
             self.pings += 1
             time.sleep(0.001)
 
-    def settle(self):
-        """Waits for a ping that began after this call."""
-        wanted = self.pings + 2
-        while self.pings < wanted:
-            assert self.is_alive()
-            time.sleep(0.0005)
-
     def begin(self):
         self.longest, self.before = 0.0, [self.ran(task) for task in self.others]
 
@@ -88,13 +81,19 @@ class Meter:
             self.failures += 1
             print(f"   failed  {name}: {error!r:.200}", flush=True)
 
+    def settle(self):
+        """Waits until each probe has the answer to a ping that began after this call."""
+        for probe, wanted in [(probe, probe.pings + 2) for probe in self.probes]:
+            while probe.pings < wanted:
+                assert probe.is_alive()
+                time.sleep(0.0005)
+
     def once(self, send):
+        self.settle()
         for probe in self.probes:
-            probe.settle()
             probe.begin()
         send()
-        for probe in self.probes:
-            probe.settle()
+        self.settle()
         return max(probe.held() for probe in self.probes)
 
     def measure(self, name, prepare, nodes):

@@ -274,7 +274,8 @@ def test_the_logs_of_many_channels_share_a_bound(world):
 
 @pytest.mark.long
 def test_notification_settings_share_a_bound(world):
-    answers = [world.owner.request("PATCH", f"/users/@me/guilds/{id}/settings", {"extra": "x" * 60_000}) for id in range(1, 37)]
+    guilds = [world.owner.post("/guilds", {"name": "Club"})["id"] for _ in range(36)]
+    answers = [world.owner.request("PATCH", f"/users/@me/guilds/{id}/settings", {"extra": "x" * 60_000}) for id in guilds]
     assert [answer.status_code for answer in answers] == [200] * 34 + [413] * 2
 
 
