@@ -52,6 +52,8 @@ import Testing
         case .votesOfTheDead: deadly
         case .reactionVoidsForgotten: crowded
         case .sendsOvertake: restless
+        case .sendsOutliveOwner: SimulationConfiguration(seconds: 7)
+        case .readWithoutLease: SimulationConfiguration(seconds: 29)
         default: eventful
         }
     }
@@ -91,11 +93,13 @@ extension PlantedBug {
     fileprivate var broken: String {
         switch self {
         case .noFencing: "I1"
-        case .sequenceRestarts, .deliveredTwiceAfterResume, .sendsOvertake: "I2"
+        case .sequenceRestarts, .deliveredTwiceAfterResume, .sendsOvertake, .sendsOutliveOwner: "I2"
         case .acknowledgedBeforeCommit: "I3"
         case .nonceForgotten: "I4"
         case .noRetraction, .conversationNotRetracted, .reactionVoidsForgotten: "I5"
-        case .snapshotBeforeRegistering, .frozenTooEarly, .conversationGapIgnored, .staleUserViewKept: "I6"
+        case .snapshotBeforeRegistering, .frozenTooEarly, .conversationGapIgnored, .staleUserViewKept,
+            .readWithoutLease:
+            "I6"
         case .accessTakenBeforeConfirmation, .deliveryWithoutLease: "I7"
         case .votesOfTheDead: "I9"
         case .outboxForgotten, .outboxUnswept: "I11"
@@ -109,12 +113,15 @@ extension PlantedBug {
             1
         case .conversationGapIgnored: 2
         case .noFencing, .frozenTooEarly: 3
-        case .sendsOvertake, .snapshotBeforeRegistering, .staleUserViewKept: 4
+        case .sendsOvertake, .snapshotBeforeRegistering: 4
         case .outboxUnswept: 5
+        case .staleUserViewKept: 6
         case .votesOfTheDead: 10
         case .deliveryWithoutLease: 33
         case .conversationNotRetracted: 53
         case .reactionVoidsForgotten: 195
+        case .sendsOutliveOwner: 26
+        case .readWithoutLease: 2_109_821_065
         }
     }
 }

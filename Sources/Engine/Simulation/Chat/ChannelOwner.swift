@@ -15,6 +15,14 @@ final class ChannelOwner {
         case notCommitted
         /// The slot was lost in the middle: the next owner knows.
         case slotLost
+
+        /// Whether the write has failed, so that later ones go on without it.
+        var isFailure: Bool {
+            switch self {
+            case .refused, .notCommitted: true
+            case .done, .slotLost: false
+            }
+        }
     }
 
     typealias Respond = (Answer) -> Void
@@ -260,14 +268,15 @@ final class ChannelOwner {
     }
 
     /// Reads what somebody may read when all that is live is final; nil if they may not, or it cannot be had now: the slot is
-    /// another owner's, as something shows that was stored since.
+    /// another owner's.
     func read<Value>(
         for userID: UserID, _ question: @escaping (MessageDatabase) -> Value, _ respond: @escaping (Value?) -> Void
     ) {
         guard home.permits(.readMessageHistory, to: userID, in: id) else { return respond(nil) }
         state.whenSettled { [unowned self] in
-            world.read(for: node) { [id] in
-                (value: question($0), epoch: $0.log(of: id).head.epoch)
+            world.read(for: node) { [self] in
+                let lease = world.bug == .readWithoutLease ? nil : world.cluster.database.lease(of: home.slot)
+                return (value: question($0), epoch: max($0.log(of: id).head.epoch, lease?.epoch ?? 0))
             } _: { [self] stored in
                 guard let stored, stored.epoch <= state.epoch, home.permits(.readMessageHistory, to: userID, in: id)
                 else { return respond(nil) }

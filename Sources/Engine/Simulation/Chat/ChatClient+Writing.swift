@@ -49,9 +49,9 @@ extension ChatClient {
         let key = NonceTable.Key(authorID: userID, nonce: send.nonce)
         let connection = connection
         say { session in
-            session.node.send(key, in: send.channel) { answer in
-                // Whether or not the client hears of it: it goes again by itself, behind later ones.
-                if case .done = answer {} else { self.sendOrder.excuse(send.number) }
+            session.node.send(key, in: send.channel) {
+                self.sendOrder.excuse(send.number)
+            } _: { answer in
                 self.hear(connection) { $0.answered(send, answer) }
             }
         }

@@ -63,8 +63,8 @@ final class ChatNode {
     @exclusivity(unchecked) var sends: [UInt64: SendCall] = [:]
     @exclusivity(unchecked) var stalledSends = StalledCalls<SendCall>(maximumCount: 20_000, maximumBytes: 20_000)
     var sendsAreTicking = false
-    /// To whom there is a link.
-    var linked: Set<NodeID> = []
+    /// The process at the other end of each link. A node that has restarted gets nothing over its former link.
+    var links = NodeMap<ChatNode>()
 
     init(_ identity: NodeIdentity, world: ChatWorld, minter: SnowflakeMinter) {
         self.identity = identity
@@ -141,7 +141,7 @@ final class ChatNode {
         confirmations = PendingConfirmations<StreamHead>()
         (owners, activations, people, held, calls) = ([:], [:], OwnedPeople(), SlotArray(), [:])
         (arrivals, claims, former) = ([:], [:], [])
-        sends = [:]
+        (sends, links) = ([:], NodeMap())
         stalledSends = StalledCalls(maximumCount: 0, maximumBytes: 0)
     }
 

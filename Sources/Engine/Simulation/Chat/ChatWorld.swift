@@ -192,10 +192,10 @@ final class ChatWorld: @unchecked Sendable {
     }
 
     /// Carries a client's send or its answer. On a real link nothing arrives behind what was lost: it is lost itself, soon.
-    func sendInOrder(from node: ChatNode, to peer: NodeID, _ work: @escaping (ChatNode) -> Void) {
-        let way = SimulatedNetwork.Direction(from: node.id, to: peer)
-        guard let target = nodes[peer], target.isRunning, !silenced.contains(way) else { return }
-        guard let arrival = cluster.network.arrival(from: node.id, to: peer, at: now, using: &random) else {
+    func sendInOrder(from node: ChatNode, to target: ChatNode, _ work: @escaping (ChatNode) -> Void) {
+        let way = SimulatedNetwork.Direction(from: node.id, to: target.id)
+        guard target.isRunning, !silenced.contains(way) else { return }
+        guard let arrival = cluster.network.arrival(from: node.id, to: target.id, at: now, using: &random) else {
             silenced.insert(way)
             return after(milliseconds(500...4_000)) { [self] in change { $0.breakLink(way.source, way.target) } }
         }

@@ -8,6 +8,10 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case sequenceRestarts
     /// A send leaves though earlier ones to the same channel wait for an answer of another owner.
     case sendsOvertake
+    /// A node takes sends that were meant for its former process and epoch, behind others that were lost with these.
+    case sendsOutliveOwner
+    /// An owner answers reads without checking its lease.
+    case readWithoutLease
     /// A new owner does not load the nonces.
     case nonceForgotten
     /// A new owner tells relays that all they have shown stands.

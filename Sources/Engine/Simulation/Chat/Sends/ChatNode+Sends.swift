@@ -12,14 +12,16 @@ extension ChatNode {
     private var currentTick: Int64 { Int64(world.now.inMilliseconds / 50) }
 
     /// Makes a send; answered once.
+    /// - Parameter failed: is told at once when a try fails, even if that answer gets lost.
     func send(
-        _ nonce: NonceTable.Key, in channel: ChannelID, _ completion: @escaping (ChannelOwner.Answer) -> Void
+        _ nonce: NonceTable.Key, in channel: ChannelID, failed: @escaping () -> Void,
+        _ completion: @escaping (ChannelOwner.Answer) -> Void
     ) {
         guard let place = world.places[channel] else { return completion(.refused) }
         lastCall += 1
         let call = SendCall(
             order: lastCall, nonce: nonce, channel: channel, place: place, deadline: world.now + Self.patience,
-            completion: completion)
+            failed: failed, completion: completion)
         sends[call.order] = call
         startTicking()
         route(call)
@@ -31,18 +33,22 @@ extension ChatNode {
         guard !stalledSends.holds(call.address), !stalledSends.waitsForAnswer(call.address) else {
             return stall(call)
         }
-        guard let owner = slots.owner(of: call.address.slot), owner == id || linked.contains(owner) else {
-            return stall(call)
-        }
+        let known = slots[call.address.slot]
+        guard let owner = known.node, let process = owner == id ? self : links[owner] else { return stall(call) }
         call.attempts += 1
         call.sentTo = owner
+        world.auditor.trace(world.now, "node \(id) sends \(call.nonce.nonce) to node \(owner), epoch \(known.epoch)")
         if world.bug != .sendsOvertake { stalledSends.left(call, order: call.order, to: call.address) }
-        guard owner != id else { return take(call, from: self) }
-        world.sendInOrder(from: self, to: owner) { [self] target in target.take(call, from: self) }
+        guard owner != id else { return take(call, at: known.epoch, from: self) }
+        let target = world.bug == .sendsOutliveOwner ? world.nodes[owner] ?? process : process
+        world.sendInOrder(from: self, to: target) { [self] in $0.take(call, at: known.epoch, from: self) }
     }
 
     /// At the owner, or whoever was taken for it.
-    private func take(_ call: SendCall, from edge: ChatNode) {
+    private func take(_ call: SendCall, at epoch: Epoch, from edge: ChatNode) {
+        guard owned[call.place.slot] == epoch || world.bug == .sendsOutliveOwner else {
+            return redirect(call, to: edge)
+        }
         admit(call.place.slot) { [self] isOwner in
             guard isOwner else { return redirect(call, to: edge) }
             channel(call.channel, in: call.place) { [self] owner in
@@ -65,6 +71,7 @@ extension ChatNode {
     }
 
     private func answer(_ call: SendCall, to edge: ChatNode, _ answer: ChannelOwner.Answer) {
+        if answer.isFailure { call.failed() }
         reply(to: edge) { [id] edge in
             guard edge.waits(for: call, from: id) else { return }
             if case .slotLost = answer { return edge.makeAgain(with: call) }
@@ -73,7 +80,7 @@ extension ChatNode {
     }
 
     private func reply(to edge: ChatNode, _ work: @escaping (ChatNode) -> Void) {
-        if edge === self { work(self) } else { world.sendInOrder(from: self, to: edge.id, work) }
+        if edge === self { work(self) } else { world.sendInOrder(from: self, to: edge, work) }
     }
 
     private func waits(for call: SendCall, from node: NodeID) -> Bool {
@@ -104,13 +111,13 @@ extension ChatNode {
 
     /// The link to a node is there.
     func linkMade(to peer: NodeID) {
-        linked.insert(peer)
+        links[peer] = world.nodes[peer]
         wakeSends { [slots] in slots.owner(of: $0.slot) == peer }
     }
 
     /// Repeats the sends that were in flight over a lost link.
     func loseSends(to peer: NodeID) {
-        linked.remove(peer)
+        links[peer] = nil
         for call in sends.values.filter({ $0.sentTo == peer }).sorted(by: { $0.order < $1.order })
         where call.sentTo == peer { makeAgain(with: call) }
     }
@@ -162,6 +169,7 @@ extension ChatNode {
         if stalledSends.ended(order: call.order, at: call.address, isAnswered: isAnswered) {
             world.atEndOfTurn { [self] in wakeSends { $0.slot == slot } }
         }
+        if answer.isFailure { call.failed() }
         call.completion(answer)
     }
 }

@@ -11,6 +11,7 @@ final class SendCall {
     let place: ChatPlace
     /// When it is given up.
     let deadline: Duration
+    let failed: () -> Void
     let completion: (ChannelOwner.Answer) -> Void
     /// The node that was asked last; nil while it waits.
     var sentTo: NodeID?
@@ -22,13 +23,14 @@ final class SendCall {
 
     init(
         order: UInt64, nonce: NonceTable.Key, channel: ChannelID, place: ChatPlace, deadline: Duration,
-        completion: @escaping (ChannelOwner.Answer) -> Void
+        failed: @escaping () -> Void, completion: @escaping (ChannelOwner.Answer) -> Void
     ) {
         self.order = order
         self.nonce = nonce
         self.channel = channel
         self.place = place
         self.deadline = deadline
+        self.failed = failed
         self.completion = completion
     }
 

@@ -9,10 +9,10 @@ struct SendOrder {
 
     /// By channel, in the order of sending.
     private var places: [ChannelID: [Place]] = [:]
-    /// Sends that were refused once: they were made again later.
+    /// Sends that have failed once: a repeat stands behind later ones (protocol 10.2).
     private var excused: Set<Int> = []
 
-    /// A send was refused, for now or for good.
+    /// A try of a send has failed.
     mutating func excuse(_ number: Int) { excused.insert(number) }
 
     /// A send is durable. - Returns: one that was made before it and stands behind it, or the other way round.
