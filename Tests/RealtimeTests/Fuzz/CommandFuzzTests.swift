@@ -51,7 +51,7 @@ import Testing
             ]
         ),
         (.updateRole(GuildWorld.low), ["name": "r", "permissions": "9223372036854775807", "unicode_emoji": "👍"]),
-        (.integration(.createWebhook(GuildWorld.general, token: "t")), ["name": "hook", "avatar": nil]),
+        (.integration(.createWebhook(GuildWorld.general, token: "t", origin: "o")), ["name": "hook", "avatar": nil]),
         (
             .integration(.setCommandPermissions(GuildWorld.bot, GuildWorld.bot)),
             ["permissions": [["id": "3001", "type": 1, "permission": true]]]

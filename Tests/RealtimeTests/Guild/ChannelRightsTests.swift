@@ -69,7 +69,7 @@ import Testing
     @Test func aWebhookIsOneChangeOfItsGuild() throws {
         var world = World(modPermissions: .manageWebhooks)
         func create(in channel: ChannelID) -> GuildOperation {
-            .integration(.createWebhook(channel, token: "t"))
+            .integration(.createWebhook(channel, token: "t", origin: "o"))
         }
         let body: JSON = ["name": "Hook"]
         #expect(world.refusal(create(in: World.general), by: World.plain, body) == 50013)
@@ -83,7 +83,7 @@ import Testing
     @Test func integrationOperationsCrossTheWire() throws {
         let (one, other) = (Snowflake(7), Snowflake(8))
         let integrations: [IntegrationOperation] = [
-            .createWebhook(one, token: "t"), .updateWebhook(one), .deleteWebhook(one),
+            .createWebhook(one, token: "t", origin: "o"), .updateWebhook(one, origin: "o"), .deleteWebhook(one),
             .setCommandPermissions(one, other),
         ]
         let operations = integrations.map(GuildOperation.integration)

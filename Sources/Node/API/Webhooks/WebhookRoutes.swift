@@ -51,12 +51,12 @@ public struct WebhookRoutes: Sendable {
         guard let guild = try await services.owners.guild(of: channel) else { throw APIError.notInDirectMessage }
         try await requireManager(of: channel, in: guild, call)
         let token = SecureRandom.text(byteCount: Self.tokenBytes)
-        return try await perform(.createWebhook(channel, token: token), on: guild, call)
+        return try await perform(.createWebhook(channel, token: token, origin: origin), on: guild, call)
     }
 
     private func update(_ call: Call) async throws -> Answer {
         let webhook = try await find(call)
-        return try await perform(.updateWebhook(webhook.id), on: webhook.guildID, call)
+        return try await perform(.updateWebhook(webhook.id, origin: origin), on: webhook.guildID, call)
     }
 
     private func delete(_ call: Call) async throws -> Answer {

@@ -237,7 +237,7 @@ def test_a_permission_that_is_lost_while_the_body_arrives(club):
     ]:
         owner.put(membership)
         assert late(member, *request, lambda: owner.delete(membership)) == FORBIDDEN, request
-    assert [one["name"] for one in owner.get(hooks)] == ["First"]
+    assert owner.get(hooks) == [hook]
     assert owner.refusal("GET", rules) == (404, 10066)
 
 

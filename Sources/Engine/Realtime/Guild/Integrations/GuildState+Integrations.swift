@@ -4,7 +4,7 @@ import FluxCore
 extension GuildState {
     mutating func plan(_ operation: IntegrationOperation, _ request: GuildRequest) throws(APIError) -> GuildPlan {
         switch operation {
-        case .createWebhook(let channelID, let token):
+        case .createWebhook(let channelID, let token, let origin):
             try requireWebhookHome(channelID, request)
             guard let creator = members[request.callerID]?.user else { throw .missingAccess }
             var reader = request.reader
@@ -14,8 +14,8 @@ extension GuildState {
             let webhook = Webhook(
                 id: try request.mint(), guildID: guild.id, channelID: channelID, creator: creator, face: face,
                 token: token)
-            return try put(webhook, over: nil, request)
-        case .updateWebhook(let id):
+            return try put(webhook, over: nil, origin: origin, request)
+        case .updateWebhook(let id, let origin):
             let old = try webhookToManage(id, request)
             var (new, reader) = (old, request.reader)
             new.face.name = reader.name("name", Webhook.nameLength).value ?? old.face.name
@@ -26,7 +26,7 @@ extension GuildState {
             }
             try reader.finish()
             if new.channelID != old.channelID { try requireWebhookHome(new.channelID, request) }
-            return try put(new, over: old, request)
+            return try put(new, over: old, origin: origin, request)
         case .deleteWebhook(let id):
             return GuildPlan(changes: [.webhookDeleted(try webhookToManage(id, request))], reply: .nothing)
         case .setCommandPermissions(let applicationID, let id):
@@ -53,7 +53,9 @@ extension GuildState {
         guard channels[channelID]?.kind.holdsMessages == true else { throw .wrongChannelKind }
     }
 
-    private func put(_ webhook: Webhook, over old: Webhook?, _ request: GuildRequest) throws(APIError) -> GuildPlan {
+    private func put(_ webhook: Webhook, over old: Webhook?, origin: String, _ request: GuildRequest) throws(APIError)
+        -> GuildPlan
+    {
         let stored = request.planning.integrations
         if webhook.channelID != old?.channelID,
             stored.webhooks.count(where: { $0.channelID == webhook.channelID }) >= Webhook.perChannel
@@ -63,7 +65,7 @@ extension GuildState {
         if old == nil, stored.webhooks.count >= Webhook.perGuild { throw .tooManyGuildWebhooks }
         return GuildPlan(
             changes: webhook == old ? [] : [.webhookChanged(webhook, from: old)],
-            reply: .ok { webhook.write(to: &$0, origin: stored.origin, withCreator: request.command.caller != .nobody) }
+            reply: .ok { webhook.write(to: &$0, origin: origin, withCreator: request.command.caller != .nobody) }
         )
     }
 

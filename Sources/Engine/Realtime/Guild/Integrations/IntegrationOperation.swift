@@ -3,10 +3,10 @@ import FluxCore
 
 /// A change of a guild's webhooks (protocol 5.9) or of its rules about commands (5.10).
 public enum IntegrationOperation: Sendable, Equatable {
-    /// Body: `name`, `avatar`. The token was drawn by the edge.
-    case createWebhook(ChannelID, token: String)
+    /// Body: `name`, `avatar`. The edge has drawn the token, and names its own origin for the reply's `url`.
+    case createWebhook(ChannelID, token: String, origin: String)
     /// Body: `name`, `avatar`, `channel_id`. `Caller.nobody` holds the webhook's token, which the edge has checked.
-    case updateWebhook(WebhookID)
+    case updateWebhook(WebhookID, origin: String)
     /// The caller is as for `updateWebhook`.
     case deleteWebhook(WebhookID)
     /// Body: `permissions`. The id is a command's, or the application's for all its commands.
@@ -17,13 +17,15 @@ extension IntegrationOperation: WireCodable {
     public func encode(to writer: inout WireWriter) {
         writer.require(WireVersion(rawValue: 5))
         switch self {
-        case .createWebhook(let channelID, let token):
+        case .createWebhook(let channelID, let token, let origin):
             writer.byte(1)
             writer.value(channelID)
             writer.string(token)
-        case .updateWebhook(let id):
+            writer.string(origin)
+        case .updateWebhook(let id, let origin):
             writer.byte(2)
             writer.value(id)
+            writer.string(origin)
         case .deleteWebhook(let id):
             writer.byte(3)
             writer.value(id)
@@ -36,8 +38,8 @@ extension IntegrationOperation: WireCodable {
 
     public init(from reader: inout WireReader) throws(WireError) {
         switch try reader.byte() {
-        case 1: self = .createWebhook(try reader.value(), token: try reader.string())
-        case 2: self = .updateWebhook(try reader.value())
+        case 1: self = .createWebhook(try reader.value(), token: try reader.string(), origin: try reader.string())
+        case 2: self = .updateWebhook(try reader.value(), origin: try reader.string())
         case 3: self = .deleteWebhook(try reader.value())
         case 4: self = .setCommandPermissions(try reader.value(), try reader.value())
         case let other: throw .unknownCase(UInt64(other))

@@ -9,8 +9,6 @@ struct StoredIntegrations: Sendable {
     var command: ApplicationCommand?
     /// The guild's rules about the application's commands, by their id.
     var rules: [Snowflake: CommandPermissions] = [:]
-    /// The origin in a webhook's `url`.
-    var origin = ""
 }
 
 extension RealtimeServices {
@@ -20,8 +18,7 @@ extension RealtimeServices {
     {
         do {
             guard case .setCommandPermissions(let applicationID, let id) = operation else {
-                return StoredIntegrations(
-                    webhooks: try await Webhooks(database).list(in: guildID), origin: settings.mediaBase)
+                return StoredIntegrations(webhooks: try await Webhooks(database).list(in: guildID))
             }
             let commands = ApplicationCommands(database)
             return StoredIntegrations(
