@@ -1,0 +1,283 @@
+"""Who may use each route and opcode, and who gets each event. CONTRIBUTING.md says how to add an entry."""
+from dataclasses import dataclass, field
+
+LOSSES = {"kick", "ban", "time-out", "block", "lost role", "demoted", "hidden channel", "no history", "deleted account"}
+
+# What a request needs, as the losses that take it away. Join them with |.
+VIEW = set()
+HISTORY = {"no history"}
+WRITE = {"time-out", "block"}
+STAFF = {"time-out", "lost role", "demoted"}
+
+
+@dataclass(frozen=True, eq=False)
+class Place:
+    name: str
+    closed_by: set  # The losses that take all of it.
+    limited_by: set  # The losses that can take a part of it.
+
+    def lost_by(self, need):
+        return self.closed_by | (need & self.limited_by)
+
+
+ANYWHERE = Place("anywhere", {"deleted account"}, LOSSES)
+GUILD = Place("guild", {"deleted account", "kick", "ban"}, LOSSES - {"block"})
+TEXT, THREAD, VOICE, STAGE = (Place(name, GUILD.closed_by | {"lost role", "hidden channel"}, GUILD.limited_by)
+                              for name in ("text", "thread", "voice", "stage"))
+# Nobody is a member of it: they see it by MANAGE_THREADS, also during a time-out.
+PRIVATE_THREAD = Place("private thread", TEXT.closed_by | {"demoted"}, GUILD.limited_by)
+DM = Place("DM", {"deleted account"}, {"block"})
+GROUP = Place("group", {"deleted account", "kick"}, set())
+
+THREADS = [PRIVATE_THREAD, THREAD]
+GUILD_CHATS = [*THREADS, TEXT]
+CHATS = [*GUILD_CHATS, DM, GROUP]
+CHANNELS = [*CHATS, VOICE, STAGE]
+
+
+@dataclass(eq=False)
+class Entry:
+    """A request. In its path, query and body, {name} stands for that attribute of access_scene.Names."""
+    route: str | int  # A route of the OpenAPI description, or an opcode.
+    need: set
+    body: object = None
+    query: str = ""
+    names: dict = field(default_factory=dict)  # Other attributes for the route's segments.
+    by: str = "person"  # Or their "bot". With "owner", everybody else is refused.
+    filters: bool = False  # It changes nothing shared, and may leave out what is lost instead of refusing.
+    shows: str = ""  # Why it may name what its caller cannot see.
+    answer: str = ""  # Of an opcode: a pattern for the Listener's line that says that it worked.
+    places: list = field(default_factory=list)
+
+
+def entry(route, need, body=None, **options):
+    names = {key: options.pop(key) for key in list(options) if key not in Entry.__dataclass_fields__}
+    return Entry(route, need, body, names=names, **options)
+
+
+def at(places, *entries):
+    for one in entries:
+        one.places = places if isinstance(places, list) else [places]
+    return entries
+
+
+C, G = "/channels/{channel}", "/guilds/{guild}"
+M, COMMANDS = C + "/messages/{message}", "/applications/{application}" + G + "/commands"
+SAY = {"content": "{secret}"}
+COMMAND = {"name": "ping", "description": "Text"}
+RULE = {"name": "{staff_secret}", "event_type": 1, "trigger_type": 1, "enabled": True, "actions": [{"type": 1}],
+        "trigger_metadata": {"keyword_filter": ["casino"]}}
+JOIN = {"guild_id": "{host}", "channel_id": "{channel}", "self_mute": False, "self_deaf": False}
+AS_DISCORD = "As on Discord, this permission covers hidden channels too."
+
+# The member who keeps access makes these in order, so an entry that destroys something stands after those that use it.
+ENTRIES = [
+    *at(DM,
+        entry(f"POST {C}/call/ring", WRITE, {}),
+        entry(f"POST {C}/call/stop-ringing", WRITE, {"recipients": ["{owner}"]})),
+    *at([GROUP, STAGE, VOICE], entry(4, WRITE, JOIN, answer="VOICE_SERVER_UPDATE.*{channel}")),
+    *at(CHANNELS, entry(f"GET {C}", VIEW)),
+    *at(CHATS,
+        entry(f"GET {C}/messages", HISTORY),
+        entry(f"GET {C}/messages/search", HISTORY, query="content=old"),
+        entry(f"GET {C}/events", HISTORY, query="after_seq=0"),
+        entry("POST /channels/events", HISTORY, {"channels": [{"id": "{channel}", "after_seq": 0}]}, filters=True),
+        entry(f"GET {C}/pins", HISTORY),
+        entry(f"GET {C}/messages/pins", HISTORY),
+        entry(f"GET {M}", HISTORY),
+        entry(f"GET {M}/reactions/{{emoji}}", HISTORY, emoji="thumb"),
+        entry(f"GET {C}/polls/{{message}}/answers/{{answer}}", HISTORY, message="poll"),
+        entry(f"GET {C}/application-command-index", VIEW),
+        entry(f"POST {M}/ack", VIEW, {}, filters=True),
+        entry("POST /read-states/ack-bulk", VIEW, {"read_states": [{"channel_id": "{channel}", "message_id": "{message}"}]},
+              filters=True),
+        entry(f"POST {M}/reports", HISTORY, {"category": "spam"}),
+        entry(f"POST {C}/typing", WRITE),
+        entry(f"POST {C}/messages", WRITE, SAY),
+        entry(f"POST {C}/messages", WRITE | HISTORY, {**SAY, "message_reference": {"message_id": "{message}"}}),
+        entry(f"POST {C}/messages", HISTORY, {"message_reference": {"type": 1, "channel_id": "{channel}", "message_id": "{message}"}},
+              channel="own_channel"),
+        entry(100, WRITE, {**SAY, "channel_id": "{channel}", "nonce": "n"}, answer='op:101.*{channel}.*"seq"'),
+        entry(f"PATCH {M}", WRITE, SAY, message="own_message"),
+        entry(f"PUT {M}/reactions/{{emoji}}/{{user}}", WRITE | HISTORY, emoji="thumb", user="me"),
+        entry(f"DELETE {M}/reactions/{{emoji}}/{{user}}", VIEW, emoji="thumb", user="me"),
+        entry(f"PUT {C}/polls/{{message}}/answers/@me", WRITE | HISTORY, {"answer_ids": ["1"]}, message="poll"),
+        entry(f"PUT {C}/polls/{{message}}/answers/@me", WRITE | HISTORY, {"answer_ids": []}, message="poll"),
+        entry(f"POST {C}/polls/{{message}}/expire", WRITE, message="own_poll"),
+        entry(f"DELETE {C}/pins/{{message}}", STAFF | HISTORY),
+        entry(f"PUT {C}/pins/{{message}}", WRITE | STAFF | HISTORY),
+        entry(f"DELETE {C}/messages/pins/{{message}}", STAFF | HISTORY),
+        entry(f"PUT {C}/messages/pins/{{message}}", WRITE | STAFF | HISTORY),
+        entry(f"DELETE {M}", VIEW, message="own_message")),
+    *at([DM, GROUP], entry(f"GET {C}/receipts", VIEW)),
+    *at(GUILD_CHATS,
+        entry("POST /interactions", WRITE,
+              {"type": 2, "application_id": "{app}", "channel_id": "{channel}", "data": {"id": "{app_command}"}}),
+        entry(f"PATCH {M}", STAFF | HISTORY, {"flags": 4}),
+        entry(f"DELETE {M}/reactions/{{emoji}}/{{user}}", STAFF, emoji="heart", user="owner"),
+        entry(f"DELETE {M}/reactions/{{emoji}}", STAFF, emoji="thumb"),
+        entry(f"DELETE {M}/reactions", STAFF),
+        entry(f"DELETE {M}", STAFF, message="spare_message"),
+        entry(f"POST {C}/messages/bulk-delete", STAFF, {"messages": ["{poll}", "1999999999999999999"]})),
+    *at(THREADS,
+        entry(f"GET {C}/thread-members", VIEW),
+        entry(f"GET {C}/thread-members/{{user}}", VIEW, user="owner"),
+        entry(f"POST {C}/thread-members/{{user}}", VIEW, user="me"),
+        entry(f"PUT {C}/thread-members/{{user}}", WRITE),
+        entry(f"DELETE {C}/thread-members/{{user}}", STAFF),
+        entry(f"PATCH {C}", STAFF, {"archived": True}),
+        entry(f"PATCH {C}", WRITE, {"archived": False})),
+    *at(TEXT,
+        entry(f"GET {C}/threads/archived/public", HISTORY),
+        entry(f"GET {C}/threads/archived/private", HISTORY | STAFF),
+        entry(f"GET {C}/users/@me/threads/archived/private", HISTORY),
+        entry(f"POST {C}/threads", WRITE, {"name": "{secret}", "type": 11}),
+        entry(f"POST {M}/threads", WRITE | HISTORY, {"name": "{secret}"}),
+        entry(f"PATCH {C}", STAFF, {"topic": "{secret}"}),
+        entry(f"PATCH {G}/channels", STAFF, [{"id": "{channel}", "parent_id": "{category}"}]),
+        entry(f"PUT {C}/permissions/{{overwrite}}", STAFF, {"type": 1, "allow": "64"}, overwrite="user"),
+        entry(f"DELETE {C}/permissions/{{overwrite}}", STAFF, overwrite="user"),
+        entry(f"GET {C}/invites", STAFF),
+        entry(f"POST {C}/invites", WRITE, {"unique": True}),
+        entry(f"GET {C}/webhooks", STAFF),
+        entry(f"POST {C}/webhooks", STAFF, {"name": "{secret}"}),
+        entry("GET /webhooks/{webhook}", STAFF),
+        entry("PATCH /webhooks/{webhook}", STAFF, {"name": "New"}),
+        entry("DELETE /webhooks/{webhook}", STAFF),
+        entry(f"PATCH {G}/reports/{{report}}", STAFF | HISTORY, {"state": "resolved"})),
+    *at(STAGE,
+        entry("GET /stage-instances/{channel}", VIEW),
+        entry("PATCH /stage-instances/{channel}", STAFF, {"topic": "New"}),
+        entry("DELETE /stage-instances/{channel}", STAFF),
+        entry("POST /stage-instances", STAFF, {"channel_id": "{channel}", "topic": "{secret}"}),
+        entry(f"GET {G}/voice-states/{{user}}", VIEW),
+        entry(f"PATCH {G}/voice-states/{{user}}", STAFF, {"channel_id": "{channel}", "suppress": False}),
+        entry(f"PATCH {G}/members/{{user}}", STAFF, {"mute": True}),
+        entry(f"PATCH {G}/members/{{user}}", STAFF, {"channel_id": None})),
+    *at(GROUP,
+        entry(f"PATCH {C}", VIEW, {"name": "{secret} 2"}),
+        entry(f"PUT {C}/recipients/{{user}}", VIEW, user="friend"),
+        entry(f"DELETE {C}/recipients/{{user}}", VIEW, user="friend", by="owner")),
+    *at(ANYWHERE,
+        entry("GET /users/@me/guilds", VIEW),
+        entry("GET /users/@me/channels", VIEW),
+        entry("GET /users/@me/mentions", VIEW),
+        entry("GET /users/@me/relationships", VIEW),
+        entry("GET /oauth2/authorize", VIEW, query="client_id={app}"),
+        entry("GET /users/{user}/profile", VIEW, query="with_mutual_guilds=true&guild_id={guild}", user="owner", filters=True),
+        entry("PUT /users/@me/relationships/{user}", {"block"}, {}, user="owner"),
+        entry("POST /users/@me/relationships", {"block"}, {"username": "{owner_name}"}),
+        entry("POST /users/@me/channels", {"block"}, {"recipients": ["{owner}", "{friend}"]}),
+        entry("POST /invites/{code}", {"ban"}, {})),
+    *at(GUILD,
+        *(entry(f"GET {G}{path}", VIEW) for path in (
+            "", "/channels", "/roles", "/members/{user}", "/emojis", "/emojis/{emoji}", "/threads/active",
+            "/application-command-index", "/imported-authors", "/author-claims", "/stickers", "/soundboard-sounds", "/scheduled-events",
+            "/regions")),
+        *(entry(f"GET {G}{path}", STAFF) for path in (
+            "/bans", "/safety", "/webhooks", "/reports", "/auto-moderation/rules", "/auto-moderation/rules/{rule}", "/templates",
+            "/integrations", "/vanity-url")),
+        entry(f"GET {G}/audit-logs", STAFF, shows=AS_DISCORD),
+        entry(f"GET {G}/invites", STAFF, shows=AS_DISCORD),
+        entry(f"GET {G}/bans/{{user}}", STAFF, user="banned"),
+        entry(f"GET {G}/members", VIEW, query="limit=100"),
+        entry(f"GET {G}/members/search", VIEW, query="query=p&limit=100"),
+        entry(f"GET {G}/messages/search", VIEW, query="content=old"),
+        entry("GET /users/@me/guilds/{guild}/member", VIEW),
+        entry("GET /users/{user}/profile", VIEW, query="guild_id={guild}"),
+        entry("POST /users/{user}/reports", VIEW, {"category": "spam", "guild_id": "{guild}"}),
+        entry(8, VIEW, {"guild_id": "{guild}", "query": "", "limit": 0}, answer="GUILD_MEMBERS_CHUNK.*{user}"),
+        entry(f"PATCH {G}", STAFF, {"description": "{secret}"}),
+        entry(f"POST {G}/channels", STAFF, {"name": "{secret}"}),
+        entry(f"POST {G}/roles", STAFF, {"name": "{secret}", "permissions": "0"}),
+        entry(f"PATCH {G}/roles", STAFF, [{"id": "{role}", "position": 1}]),
+        entry(f"PATCH {G}/roles/{{role}}", STAFF, {"hoist": True}),
+        entry(f"PUT {G}/members/{{user}}/roles/{{role}}", STAFF),
+        entry(f"DELETE {G}/members/{{user}}/roles/{{role}}", STAFF),
+        entry(f"DELETE {G}/roles/{{role}}", STAFF),
+        entry(f"PATCH {G}/members/{{user}}", STAFF, {"nick": "New"}),
+        entry(f"PATCH {G}/members/{{user}}", WRITE, {"nick": "New"}, user="me"),
+        entry(f"PATCH {G}/members/{{user}}", WRITE, {"bio": "New"}, user="me"),
+        entry(f"PATCH {G}/members/{{user}}/nick", WRITE, {"nick": "Newer"}, user="me"),
+        entry(f"POST {G}/emojis", STAFF, {"name": "{secret}2", "image": "{picture}"}),
+        entry(f"PATCH {G}/emojis/{{emoji}}", STAFF, {"name": "renamed"}),
+        entry(f"DELETE {G}/emojis/{{emoji}}", STAFF),
+        entry(f"POST {G}/auto-moderation/rules", STAFF, RULE),
+        entry(f"PATCH {G}/auto-moderation/rules/{{rule}}", STAFF, {"enabled": False}),
+        entry(f"DELETE {G}/auto-moderation/rules/{{rule}}", STAFF),
+        entry(f"PATCH {G}/safety", STAFF, {"new_member_mentions": 5}),
+        entry(f"PUT {G}/lockdown", STAFF, {"joined_within_minutes": 0}),
+        entry(f"DELETE {G}/lockdown", STAFF),
+        entry("DELETE /invites/{code}", STAFF),
+        entry("POST /oauth2/authorize", STAFF, {"guild_id": "{guild}", "permissions": "0", "authorize": True},
+              query="client_id={spare_app}&scope=bot"),
+        entry(f"GET {COMMANDS}", VIEW, by="bot", filters=True),
+        entry(f"GET {COMMANDS}/{{command}}", VIEW, by="bot"),
+        entry(f"POST {COMMANDS}", VIEW, {**COMMAND, "name": "pong"}, by="bot"),
+        entry(f"PATCH {COMMANDS}/{{command}}", VIEW, {"description": "New"}, by="bot"),
+        entry(f"DELETE {COMMANDS}/{{command}}", VIEW, by="bot"),
+        entry(f"PUT {COMMANDS}", VIEW, [COMMAND], by="bot"),
+        entry(f"GET {COMMANDS}/permissions", STAFF, application="app"),
+        entry(f"GET {COMMANDS}/{{command}}/permissions", STAFF, application="app", command="app_command"),
+        entry(f"PUT {COMMANDS}/{{command}}/permissions", STAFF, {"permissions": []}, application="app", command="app_command"),
+        entry(f"PUT {G}/imported-authors/{{author}}/claims/{{user}}", VIEW, user="me"),
+        entry(f"DELETE {G}/imported-authors/{{author}}/claims/{{user}}", VIEW, user="me"),
+        entry(f"POST {G}/imported-authors/{{author}}/claims/{{user}}/confirm", VIEW, by="owner"),
+        entry(f"DELETE {G}/bans/{{user}}", STAFF, user="banned"),
+        entry(f"DELETE {G}/members/{{user}}", STAFF),
+        entry(f"PUT {G}/bans/{{user}}", STAFF, {})),
+    *at([*GUILD_CHATS, VOICE, STAGE], entry(f"DELETE {C}", STAFF)),
+    *at([DM, GROUP], entry(f"DELETE {C}", VIEW)),
+]
+
+# These follow the check of the events, because they end the guild for those who listen.
+LAST_ENTRIES = [
+    *at(GUILD,
+        entry("DELETE /users/@me/guilds/{guild}", VIEW),
+        entry(f"DELETE {G}", VIEW, by="owner"),
+        entry(f"POST {G}/delete", VIEW, by="owner", guild="spare_guild")),
+]
+
+# What each event needs in the places whose ids it holds. One of the entries, or Scene.cause_events, must cause it.
+EVENTS = [
+    ([GUILD], VIEW, """GUILD_CREATE GUILD_UPDATE GUILD_DELETE GUILD_ROLE_CREATE GUILD_ROLE_UPDATE GUILD_ROLE_DELETE GUILD_MEMBER_ADD
+        GUILD_MEMBER_UPDATE GUILD_MEMBER_REMOVE GUILD_MEMBERS_CHUNK GUILD_BAN_ADD GUILD_BAN_REMOVE GUILD_EMOJIS_UPDATE PRESENCE_UPDATE"""),
+    ([GUILD], STAFF, """GUILD_AUDIT_LOG_ENTRY_CREATE AUTO_MODERATION_RULE_CREATE AUTO_MODERATION_RULE_UPDATE
+        AUTO_MODERATION_RULE_DELETE AUTO_MODERATION_ACTION_EXECUTION REPORT_UPDATE"""),
+    ([GUILD, *CHANNELS], VIEW, """CHANNEL_CREATE CHANNEL_UPDATE CHANNEL_DELETE CHANNEL_PINS_UPDATE CHANNEL_RECIPIENT_ADD
+        CHANNEL_RECIPIENT_REMOVE MESSAGE_CREATE MESSAGE_UPDATE MESSAGE_DELETE MESSAGE_DELETE_BULK MESSAGE_REACTION_ADD
+        MESSAGE_REACTION_REMOVE MESSAGE_REACTION_REMOVE_ALL MESSAGE_REACTION_REMOVE_EMOJI MESSAGE_POLL_VOTE_ADD MESSAGE_POLL_VOTE_REMOVE
+        TYPING_START THREAD_CREATE THREAD_UPDATE THREAD_DELETE THREAD_LIST_SYNC THREAD_MEMBER_UPDATE THREAD_MEMBERS_UPDATE WEBHOOKS_UPDATE
+        VOICE_STATE_UPDATE VOICE_SERVER_UPDATE CALL_CREATE CALL_UPDATE CALL_DELETE STAGE_INSTANCE_CREATE STAGE_INSTANCE_UPDATE
+        STAGE_INSTANCE_DELETE"""),
+    ([GUILD, *CHANNELS], {"block"}, "READ_RECEIPT"),
+    ([GUILD, *CHANNELS], STAFF, "INVITE_CREATE INVITE_DELETE"),
+]
+
+# Routes (a path stands for all its methods, * for any text), opcodes and events without an entry, by reason.
+EXEMPT = {
+    "It concerns only the caller's own account.": """
+        /auth/* /users/@me /users/@me/archive /users/@me/archive/{code} /users/@me/connections /users/@me/delete /users/@me/mfa/*
+        /users/@me/notes/{user} /users/@me/notices/{notice} /users/@me/oidc/* /users/@me/push /users/@me/push/test /users/@me/security
+        /users/@me/server /users/@me/settings /users/@me/guilds/{guild}/settings DELETE:/users/@me/relationships/{user}
+        PATCH:/users/@me/relationships/{user} POST:/guilds
+        USER_UPDATE USER_SETTINGS_UPDATE USER_GUILD_SETTINGS_UPDATE USER_NOTE_UPDATE SESSIONS_REPLACE MESSAGE_ACK RELATIONSHIP_ADD
+        RELATIONSHIP_UPDATE RELATIONSHIP_REMOVE op:3""",
+    "It concerns only the caller's own application.": """
+        /applications /applications/@me /applications/{application} /applications/{application}/bot /applications/{application}/bot/reset
+        /applications/{application}/commands /applications/{application}/commands/{command} /oauth2/applications/@me
+        APPLICATION_COMMAND_PERMISSIONS_UPDATE""",
+    "It is the same for everybody.": "/gateway /gateway/bot /openapi.json /users/{user} ANNOUNCEMENT_UPDATE",
+    "Its token or code is the permission, and no member owns that.": """
+        GET:/invites/{code} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/github /webhooks/{webhook}/{token}/slack
+        /webhooks/{webhook}/{token}/messages/{message} /interactions/{interaction}/{token}/callback""",
+    "It is for the server's administrators; test_access.py tries every such route without that right.": "/admin/*",
+    "Flux lacks the feature, so the response is always empty.": """
+        /applications/{application}/emojis /applications/{application}/entitlements /applications/{application}/skus
+        /applications/{application}/role-connections/metadata /soundboard-default-sounds /sticker-packs /voice/regions op:14 op:31 op:43""",
+    "It answers the caller's own request, which has an entry.": """
+        INTERACTION_CREATE INTERACTION_SUCCESS INTERACTION_FAILURE INTERACTION_MODAL_CREATE APPLICATION_COMMAND_AUTOCOMPLETE_RESPONSE
+        VOICE_REFUSAL op:101""",
+    "It keeps the connection and carries no data of its own.": "op:0 op:1 op:7 op:9 op:10 op:11",
+    "test_access.py opens and resumes a session after each loss.": "op:2 op:6 READY RESUMED",
+}

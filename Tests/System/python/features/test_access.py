@@ -1,0 +1,223 @@
+"""Each way of losing access against each route, opcode and event. The entries are in access_table.py.
+
+One run serves all tests. The members lose their access and try every request. Then the member who has kept it makes the same requests,
+while the others listen.
+"""
+import json
+import re
+from collections import defaultdict
+from fnmatch import fnmatchcase
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from access_scene import KEEPER, Names, Scene
+from access_table import ANYWHERE, DM, ENTRIES, EVENTS, EXEMPT, GROUP, GUILD, GUILD_CHATS, HISTORY, LAST_ENTRIES, LOSSES, VIEW
+from client import Client
+
+SOURCES = Path(__file__).parents[4] / "Sources"
+EVENT_NEEDS = {name: (places, need) for places, need, names in EVENTS for name in names.split()}
+
+
+@pytest.fixture(scope="module")
+def operations(cluster):
+    paths = Client(cluster.nodes[0].url).get("/openapi.json")["paths"]
+    return {f"{method.upper()} {path}": operation for path, item in paths.items() for method, operation in item.items()}
+
+
+def test_everything_has_an_entry(operations):
+    opcodes = re.findall(r"case \w+ = (\d+)", next(SOURCES.rglob("GatewayOpcode.swift")).read_text())
+    events = re.findall(r'case \.\w+: "([A-Z_]+)"', next(SOURCES.rglob("EventKind.swift")).read_text())
+    existing = {route.replace(" ", ":") for route in operations} | {f"op:{number}" for number in opcodes} | set(events)
+    entered = {f"op:{one.route}" if isinstance(one.route, int) else one.route.replace(" ", ":") for one in ENTRIES + LAST_ENTRIES}
+    entered |= set(EVENT_NEEDS)
+    exempt = {pattern: {one for one in existing if fnmatchcase(one, f"*:{pattern}" if pattern[0] == "/" else pattern)}
+              for patterns in EXEMPT.values() for pattern in patterns.split()}
+    assert existing - entered.union(*exempt.values()) == set(), "these need an entry in access_table.py"
+    assert (entered - existing) | {pattern for pattern, found in exempt.items() if not found} == set(), "these do not exist"
+
+
+class Request:
+    """An entry, as one member makes it in one place."""
+
+    def __init__(self, scene, entry, place, member):
+        names = Names(scene, place, member)
+        self.entry, self.loss, self.body = entry, member.loss, names.fill(entry.body)
+        self.client = {"person": member, "bot": member.bot, "owner": scene.owner if member.loss == KEEPER else member}[entry.by]
+        self.is_lost = member.loss in (LOSSES if entry.by == "owner" else place.lost_by(entry.need))
+        self.title = f"{entry.route} {entry.body or ''} in the {place.name}"
+        self.answer, self.method = names.fill(entry.answer), None
+        if not self.answer:
+            self.method, path = entry.route.split()
+            path = re.sub(r"\{(\w+)\}", lambda name: "{%s}" % entry.names.get(name[1], name[1]), path)
+            self.path = names.fill(f"{path}?{entry.query}")
+
+    def make(self):
+        if self.method:
+            return self.client.request(self.method, self.path, self.body)
+        self.client.session.send(self.entry.route, self.body)
+
+
+def is_refusal(response):
+    # Discord has 400 for a blocked person's friend request and group, and for one who is not in the call.
+    return response.status_code in (401, 403, 404) or response.status_code == 400 and response.json()["code"] in (80001, 50033, 40032)
+
+
+class Run:
+    """`faults` lists what went wrong, by test and loss."""
+
+    def __init__(self, scene):
+        self.scene, self.faults, self.seen_with_access = scene, defaultdict(list), ""
+        self.losers = [one for one in scene.members.values() if one.loss != KEEPER]
+        requests = [Request(scene, entry, place, member)
+                    for entry in ENTRIES + LAST_ENTRIES for place in entry.places for member in scene.members_of(place)]
+        scene.connect()
+        self.lose_access_while_away()
+        sessions = self.sessions_from_now_on()
+        self.try_without_access([one for one in requests if one.loss != KEEPER])
+        scene.cause_events()
+        kept = [one for one in requests if one.loss == KEEPER]
+        self.make_with_access([one for one in kept if one.entry in ENTRIES])
+        scene.drain()
+        self.check_events(sessions, requests)
+        self.make_with_access([one for one in kept if one.entry in LAST_ENTRIES])
+        scene.owner.session.wait("GUILD_DELETE")
+
+    def check_secrets(self, loss, text, source):
+        for (place, need), secret in self.scene.secrets.items():
+            if loss in place.lost_by(need) and secret in text:
+                self.faults["secrets", loss].append(f"{source} shows a secret of the {place.name}")
+
+    def lose_access_while_away(self):
+        """Each member has a second session, which is cut before the loss and resumed after it."""
+        scene = self.scene
+        away = {member: scene.listen(member) for member in scene.members.values()}
+        for session in away.values():
+            session.cut()
+        scene.take_access()
+        places = [*GUILD_CHATS, GROUP]
+        for place in places:
+            scene.owner.send(scene.channels[place], f"later in the {place.name}")
+        scene.drain()
+        for member, session in away.items():
+            resumed = scene.listen(member, resumes=session)
+            assert resumed.has("RESUMED") == (member.loss != "deleted account"), member.loss
+            for place in places:
+                may_see = member in scene.members_of(place) and member.loss not in place.lost_by(VIEW)
+                if resumed.has(f"MESSAGE_CREATE.*later in the {place.name}") != may_see:
+                    self.faults["events", member.loss].append(f"RESUME {'lacks' if may_see else 'replays'} a message of the {place.name}")
+
+    def sessions_from_now_on(self):
+        """Of each member and their bot: the session that saw the loss, from here on, and a new one."""
+        sessions = []
+        for member in self.scene.members.values():
+            for client in member, member.bot:
+                for session, start in (client.session, len(client.session.frames)), (self.scene.listen(client), 0):
+                    sessions.append(SimpleNamespace(member=member, listener=session, start=start))
+        return sessions
+
+    def try_without_access(self, requests):
+        owner = self.scene.owner
+        reads = {one.path for one in requests if one.method == "GET"}
+
+        def state():
+            self.scene.drain()
+            # Leaves out what drain() changes: the owner's nickname, and with it the audit log.
+            return {path: re.sub(r'"nick":"[0-9a-f]{12}"', "", owner.request("GET", path).text)
+                    for path in reads if "audit-logs" not in path}
+
+        before, start = state(), len(owner.session.frames)
+        for request in requests:
+            is_read = request.method == "GET" or request.entry.filters
+            if not (request.is_lost or is_read) or (response := request.make()) is None:
+                continue
+            if not request.entry.shows or request.is_lost:
+                self.check_secrets(request.loss, response.text, request.title)
+            allowed = [is_refusal(response) and (request.is_lost or request.entry.filters),
+                       response.is_success and (not request.is_lost or request.entry.filters)]
+            if not any(allowed):
+                self.faults["refusals", request.loss].append(f"{request.title}: {response.status_code} {response.text[:80]}")
+        after = state()
+        self.faults["changes"] += [f"GET {path} has changed" for path in before if before[path] != after[path]]
+        self.faults["changes"] += [
+            f"the owner got {frame['t']}: {str(frame['d'])[:200]}" for frame in owner.session.frames[start:]
+            if frame.get("t") not in (None, "PRESENCE_UPDATE", "USER_NOTE_UPDATE") and frame["d"].get("user", {}).get("id") != owner.id]
+
+    def make_with_access(self, requests):
+        for request in requests:
+            if (response := request.make()) is None:
+                request.client.session.wait(request.answer)
+            elif response.is_success:
+                self.seen_with_access += response.text
+            else:
+                self.faults["access"].append(f"{request.title}: {response.status_code} {response.text[:200]}")
+
+    def check_events(self, sessions, requests):
+        for request in requests:
+            if request.answer and request.is_lost and request.client.session.has(request.answer):
+                self.faults["refusals", request.loss].append(f"op {request.title} worked")
+        for session in sessions:
+            member = session.member
+            ids = {**self.scene.channels, GUILD: self.scene.guild, DM: getattr(member, "dm", "no DM")}
+            for frame in session.listener.frames[session.start:]:
+                name, text = frame.get("t"), json.dumps(frame)
+                places, need = EVENT_NEEDS.get(name, ([], VIEW))
+                for place in places:
+                    if ids[place] in text and member.loss in place.lost_by(need):
+                        self.faults["events", member.loss].append(f"{name} of the {place.name}")
+                if name == "GUILD_AUDIT_LOG_ENTRY_CREATE":
+                    # It names hidden channels, as the audit log does.
+                    continue
+                if name == "MESSAGE_UPDATE" and member.loss in HISTORY:
+                    # An edit or a pin shows its own message to every viewer, as on Discord.
+                    text = json.dumps({**frame["d"], "content": ""})
+                self.check_secrets(member.loss, text, name or f"op {frame['op']}")
+
+
+@pytest.fixture(scope="module")
+def run(cluster):
+    scene = Scene(cluster)
+    try:
+        yield Run(scene)
+    finally:
+        scene.close()
+
+
+def assert_none(faults):
+    if faults:
+        pytest.fail("\n".join(dict.fromkeys(faults)), pytrace=False)
+
+
+def test_every_request_works_with_access(run):
+    assert_none(run.faults["access"])
+
+
+def test_every_secret_and_event_shows_with_access(run):
+    keeper = run.scene.members[KEEPER]
+    names = {frame.get("t") for client in (keeper, keeper.bot, run.scene.owner) for frame in client.session.frames}
+    assert set(EVENT_NEEDS) - names == set()
+    secrets = {secret: place.name for (place, _), secret in run.scene.secrets.items() if place is not ANYWHERE}
+    assert [place for secret, place in secrets.items() if secret not in run.seen_with_access] == []
+
+
+def test_refused_requests_change_nothing(run):
+    assert_none(run.faults["changes"])
+
+
+@pytest.mark.parametrize("loss", sorted(LOSSES))
+@pytest.mark.parametrize("subject", ["refusals", "secrets", "events"])
+def test_after_a_loss(run, subject, loss):
+    assert_none(run.faults[subject, loss])
+
+
+def test_a_deleted_account_is_refused_everywhere(run, operations):
+    member = run.scene.members["deleted account"]
+    for route, operation in operations.items():
+        method, path = re.sub(r"\{\w+\}", "1", route).split()
+        for client in (member, member.bot) if operation["security"] else ():
+            assert client.request(method, path).status_code == 401, route
+
+
+def test_a_guilds_owner_is_no_administrator(run, operations):
+    for method, path in (re.sub(r"\{\w+\}", "1", route).split() for route in operations if " /admin/" in route):
+        assert run.scene.owner.refusal(method, path) == (403, 50013), path
