@@ -13,9 +13,7 @@ extension MessageRenderer {
     /// The page, cut to the events that fit into one reply. The first one always does.
     func fitting(_ page: ChannelEventPage, of channelID: ChannelID) async throws(APIError) -> ChannelEventPage {
         var page = page
-        try await cut(&page, of: channelID) { event in
-            if case .created(let message) = event.body { message.repliedTo } else { event.updatedID.map { [$0] } ?? [] }
-        }
+        try await cut(&page, of: channelID, shown: \.shown)
         // An update shows its message as it stands. Those that are left are small enough to be read, and may be replies in turn.
         let updated: [Message]
         do {
@@ -23,7 +21,11 @@ extension MessageRenderer {
         } catch { throw .notCommitted }
         var targets: [MessageID: [MessageID]] = [:]
         for message in updated where !message.repliedTo.isEmpty { targets[message.id] = message.repliedTo }
-        if !targets.isEmpty { try await cut(&page, of: channelID) { $0.updatedID.flatMap { targets[$0] } ?? [] } }
+        guard !targets.isEmpty else { return page }
+        try await cut(&page, of: channelID) { event in
+            let quoted: [MessageID] = event.updatedID.flatMap { targets[$0] } ?? []
+            return event.shown + quoted
+        }
         return page
     }
 
@@ -68,6 +70,12 @@ extension ChannelEvent {
         case .logged(_, _, let payload): payload.count
         case .void: 0
         }
+    }
+
+    /// The other messages that it shows: a reply's target, or the message of an update.
+    fileprivate var shown: [MessageID] {
+        if case .created(let message) = body { return message.repliedTo }
+        return updatedID.map { [$0] } ?? []
     }
 
     fileprivate var updatedID: MessageID? {
