@@ -2,6 +2,7 @@
 import argparse
 import contextlib
 import re
+import signal
 import sys
 import threading
 import time
@@ -99,7 +100,10 @@ class Meter:
     def measure(self, name, prepare, nodes):
         """`prepare(node)` returns the sending. A time near the aim is taken three times, and the middle one counts."""
         with self.attempt(name):
-            self.results.append((max(self.middle(prepare, node, not name.endswith("once")) for node in nodes), name))
+            held = max(self.middle(prepare, node, not name.endswith("once")) for node in nodes)
+            self.results.append((held, name))
+            if held > AIM or name.startswith("largest"):
+                print(f"{held * 1000:6.1f} ms  {name}", file=sys.stderr, flush=True)
 
     def middle(self, prepare, node, is_repeatable):
         times = [self.once(prepare(node))]
@@ -137,6 +141,7 @@ def main():
     parser.add_argument("--only", default="", metavar="REGEX", help="routes, opcodes or kinds, such as 'largest|POST /guilds$'")
     parser.add_argument("--show", type=int, default=15, metavar="COUNT", help="how many of the longest to print")
     arguments = parser.parse_args()
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
     # Of two nodes one does not own the actor, so the body and the reply also cross a link.
     cluster = Cluster(2, ["--rate-limits", "off", "--set", "loops=1"], program=arguments.flux)
     try:
