@@ -4,11 +4,11 @@ import Testing
 /// Every seed that has ever failed. A world plays the same up to its end, however long it is, so each ends just after its violation.
 @Suite struct FailedSeedTests {
     /// A send failed, its error was lost, and its repeat was stored behind later sends.
-    @Test(arguments: [(15, 30), (33, 16), (45, 32), (58, 56), (60, 45), (131, 19)])
+    @Test(arguments: [(15, 30), (33, 16), (45, 32), (58, 56), (60, 45), (83, 48), (91, 44), (131, 19)])
     func aFailedSendMayBeOvertaken(seed: UInt64, seconds: Int) { replay(seed, for: seconds) }
 
     /// A host died with some sends, and its next process was sent the following ones.
-    @Test(arguments: [(26, 7), (83, 48), (91, 44), (200, 52)])
+    @Test(arguments: [(26, 7), (200, 52)])
     func aLinkEndsWithItsProcess(seed: UInt64, seconds: Int) { replay(seed, for: seconds) }
 
     /// An owner that had lost its lease served a log without its successor's events.
