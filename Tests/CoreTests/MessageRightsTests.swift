@@ -3,7 +3,8 @@ import Testing
 
 /// What an edit, and a file from elsewhere, ask of a member.
 @Suite struct MessageRightsTests {
-    private let (author, other) = (UserID(3), UserID(4))
+    private let author = UserID(3)
+    private let other = UserID(4)
 
     private func message(kind: MessageKind = .plain, embeds: JSON = [], snapshots: JSON = []) -> Message {
         Message(
