@@ -22,6 +22,8 @@ LANGUAGE sql STABLE AS $$ SELECT convert_to(blank_users(convert_from(body, 'UTF8
 
 -- Messages: the mentions of a forward and the users of an interaction.
 
+-- First, because the trigger needs this lock, and taking it after the rows' locks would deadlock with a running node.
+LOCK TABLE messages IN SHARE ROW EXCLUSIVE MODE;
 UPDATE messages SET extras = blank_users(extras) WHERE position('"username":'::bytea IN extras) > 0;
 
 CREATE FUNCTION blank_message_users() RETURNS trigger
