@@ -12,7 +12,7 @@ public struct FoldedText: Sendable {
 
     /// Charges for the work first. Nil if `steps` falls below 0.
     public init?(_ text: String, steps: inout Int) {
-        steps -= 12 * text.utf8.count
+        steps -= 12 * text.unicodeScalars.count
         guard steps >= 0 else { return nil }
         self.init(text)
     }
