@@ -26,6 +26,7 @@ extension ChannelActor {
         case .send(let attachments):
             return try await send(command, attachments: attachments, as: admit(sender, authorID))
         case .ephemeral(let id, let attachments):
+            if isDirect { try await requireAdmission(of: authorID) }
             return try await ephemeral(id, command, attachments: attachments, as: admit(sender, authorID))
         case .message(let id):
             let message = try await settledMessage(id)
