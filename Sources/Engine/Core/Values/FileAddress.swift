@@ -37,6 +37,9 @@ public enum FileAddress {
     /// Whether a browser may reach an uploaded file at an address. The host does not count, because a server has many names.
     static func isUpload(_ address: String) -> Bool {
         if address.utf8.starts(with: stored.utf8) { return true }
+        // Bots that come from Discord keep their pictures there.
+        let foreign = ["https://cdn.discordapp.com/", "https://media.discordapp.net/"]
+        if foreign.contains(where: { address.utf8.starts(with: $0.utf8) }) { return false }
         let segments = address.utf8.prefix { $0 != UInt8(ascii: "?") && $0 != UInt8(ascii: "#") }
             .split { $0 == UInt8(ascii: "/") || $0 == UInt8(ascii: "\\") }
             .dropFirst(2)

@@ -75,7 +75,7 @@ extension GuildState {
         from old: [Overwrite], to new: [Overwrite], held: Permissions, _ actor: GuildActing
     ) throws(APIError) {
         guard old != new else { return }
-        var changed: Permissions = []
+        var (granted, taken): (Permissions, Permissions) = ([], [])
         // By kind, because an overwrite that keeps its id and changes its kind no longer applies.
         for kind in [Overwrite.Kind.role, .member] {
             func byID(_ list: [Overwrite]) -> [Snowflake: Overwrite] {
@@ -83,11 +83,19 @@ extension GuildState {
             }
             let (before, after) = (byID(old), byID(new))
             for id in Set(before.keys).union(after.keys) {
-                changed.formUnion((after[id]?.allow ?? []).symmetricDifference(before[id]?.allow ?? []))
-                changed.formUnion((after[id]?.deny ?? []).symmetricDifference(before[id]?.deny ?? []))
+                let (oldAllow, newAllow): (Permissions, Permissions) = (before[id]?.allow ?? [], after[id]?.allow ?? [])
+                let (oldDeny, newDeny): (Permissions, Permissions) = (before[id]?.deny ?? [], after[id]?.deny ?? [])
+                granted.formUnion(newAllow.subtracting(oldAllow).union(oldDeny.subtracting(newDeny)))
+                taken.formUnion(oldAllow.subtracting(newAllow).union(newDeny.subtracting(oldDeny)))
             }
         }
-        guard hierarchy.mayGrant(changed, holding: held, from: actor.place) else { throw .missingPermissions }
+        // A read-only channel takes these from its moderators too, who must still be able to deny them.
+        let sending = actor.permissions.intersection([
+            .sendMessages, .sendTTSMessages, .attachFiles, .embedLinks, .mentionEveryone,
+        ])
+        guard hierarchy.mayGrant(granted, holding: held, from: actor.place),
+            hierarchy.mayGrant(taken, holding: held.union(sending), from: actor.place)
+        else { throw .missingPermissions }
     }
 }
 

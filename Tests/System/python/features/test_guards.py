@@ -131,7 +131,8 @@ def test_a_borrowed_file_needs_what_an_upload_needs(club):
         assert member.refusal("POST", messages, body) == FORBIDDEN, body
     assert member.refusal("PATCH", path(plain), embed) == FORBIDDEN
     member.patch(path(shown), {"content": "as before", **embed})
-    member.post(messages, {"embeds": [{"image": {"url": "https://example.org/a.png"}}]})
+    for outside in "https://example.org/a.png", "https://cdn.discordapp.com/attachments/1/2/logo.png":
+        member.post(messages, {"embeds": [{"image": {"url": outside}}]})
 
     deny(club, EMBED_LINKS)
     assert member.refusal("POST", messages, gallery) == FORBIDDEN
@@ -197,6 +198,17 @@ def test_a_moderator_without_history_cannot_have_old_messages_shown(club):
     deny(club, HISTORY)
     for method, target, body in ("PATCH", path(old), {"flags": 4}), ("PUT", pin(old), None), ("POST", path(old) + "/threads", {"name": "a"}):
         assert club.member.refusal(method, target, body) == FORBIDDEN
+
+
+def test_a_moderator_mutes_in_a_read_only_channel_but_cannot_open_it(club):
+    send, overwrites = 1 << 11, f"/channels/{club.channel}/permissions"
+    role = club.owner.post(f"/guilds/{club.guild}/roles", {"permissions": str(MANAGE_ROLES)})["id"]
+    muted = club.owner.post(f"/guilds/{club.guild}/roles", {"permissions": "0"})["id"]
+    club.owner.put(f"/guilds/{club.guild}/members/{club.member.id}/roles/{role}")
+    deny(club, send)
+    club.member.put(f"{overwrites}/{muted}", {"type": 0, "deny": str(send | ATTACH_FILES)})
+    for change in {"allow": str(send)}, {"deny": str(send | ATTACH_FILES | MANAGE_MESSAGES)}:
+        assert club.member.refusal("PUT", f"{overwrites}/{muted}", {"type": 0, **change}) == FORBIDDEN
 
 
 def test_a_profile_needs_a_conversation_that_both_have(person):
