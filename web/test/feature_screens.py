@@ -89,7 +89,7 @@ def community_screens(nia, greta, node: Node) -> Screens:
         "claims": lambda: at(imported(), menu, "Imported authors")(),
         "new-filter": at(f"{club}/settings/filters", "Filter words and links"),
         **{f"guild-{name}": at(f"{club}/settings/{name}") for name in ("emoji", "webhooks", "commands", "safety", "audit", "reports")},
-        **{name: at(f"/settings/{name}") for name in ("account", "security", "logins", "bots", "push")},
+        **{name: at(f"/settings/{name}") for name in ("account", "security", "logins", "bots")},
         "two-step": at("/settings/security", "Set it up"),
         **{f"admin-{name}": at(f"/admin/{name}") for name in ("overview", "users", "guilds", "reports", "files", "addresses", "settings")},
         "admin-user": at(f"/admin/users/{greta.id}"),

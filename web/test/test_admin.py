@@ -209,7 +209,7 @@ def test_push_is_switched_on_and_shown(server, people):
     ada = people("ada", server.nodes[0], keeps=True, permissions=["notifications"])
     ada.context.add_init_script(SUBSCRIBE)
     ada.register()
-    page = ada.go("/settings/push")
+    page = ada.go("/settings/notifications")
     page.evaluate("navigator.serviceWorker.ready")
     page.get_by_role("switch").click()
     expect(page.get_by_role("button", name="Send a test")).to_be_visible()

@@ -23,6 +23,7 @@ def test_a_newer_version_is_offered_and_the_open_page_works_on(people, tmp_path)
         ada = people("ada", server.nodes[0])
         ada.register()
         ada.page.wait_for_function("() => navigator.serviceWorker.controller !== null")
+        second = ada.tab()
         # Plain HTTP has no service worker that would find the new version.
         lin = people("lin", server.nodes[0], base_url="http://chat.lan")
         lin.register()
@@ -50,6 +51,9 @@ def test_a_newer_version_is_offered_and_the_open_page_works_on(people, tmp_path)
         ada.page.get_by_role("button", name="Use it").click()
         ada.page.wait_for_function("() => document.querySelector('script[src*=next]') !== null")
         expect(ada.page.get_by_role("tab", name="Add a friend")).to_be_visible()
+        # For another tab the new worker is active already.
+        second.get_by_role("button", name="Use it").click()
+        second.wait_for_function("() => document.querySelector('script[src*=next]') !== null")
     finally:
         server.stop()
 

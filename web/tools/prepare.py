@@ -12,6 +12,7 @@ import emoji
 import fontpkg_hanken_grotesk
 from fontTools.subset import Subsetter
 from fontTools.ttLib import TTFont
+from pymdownx import twemoji_db
 
 REACT = "19.2.4"
 root = Path(__file__).parent.parent
@@ -70,6 +71,13 @@ def font() -> None:
     text.save(modules / "fonts/text.woff2")
 
 
+def discord_names() -> dict[str, str]:
+    """Map EmojiOne's short names, which Discord uses, to characters without variation selectors. The usual name of each comes first."""
+    chars = {name: "".join(chr(int(point, 16)) for point in one["unicode"].split("-")) for name, one in twemoji_db.emoji.items()}
+    chars |= {alias: chars[name] for alias, name in twemoji_db.aliases.items() if alias not in chars}
+    return {name.strip(":"): char.replace("\ufe0f", "") for name, char in chars.items()}
+
+
 def emoji_names() -> None:
     """Write all emoji in Unicode's order, a line each: character, English name, German name, short names, whether it has skin tones.
 
@@ -80,6 +88,10 @@ def emoji_names() -> None:
     found = [re.fullmatch(r"[^;]+; fully-qualified +# (\S+) E[\d.]+ (.+)", line) for line in lines]
     tone = "\U0001f3fd"
     toned = {match[1].replace(tone, "").replace("\ufe0f", "") for match in found if match and tone in match[1]}
+    discord = discord_names()
+    names_of: dict[str, list[str]] = {}
+    for name, char in discord.items():
+        names_of.setdefault(char, []).append(name)
     out = []
     for line, match in zip(lines, found):
         if line.startswith("# group: ") and "Component" not in line:
@@ -88,10 +100,13 @@ def emoji_names() -> None:
             continue
         char, name = match.groups()
         known = emoji.EMOJI_DATA.get(char, {})
-        short = [alias.strip(":") for alias in [*known.get("alias", []), known.get("en", "")]]
+        bare = char.replace("\ufe0f", "")
+        others = [alias.strip(":").lower() for alias in [*known.get("alias", []), known.get("en", "")]]
+        # Where GitHub and Discord mean different emoji by one name, Discord's meaning holds.
+        short = [*names_of.get(bare, []), *(alias for alias in others if alias not in discord)]
         german = known.get("de", name).strip(":").replace("_", " ")
-        has_tones = "1" if char.replace("\ufe0f", "") in toned else ""
-        out.append("\t".join([char, name, german, " ".join(dict.fromkeys(short)).lower(), has_tones]))
+        has_tones = "1" if bare in toned else ""
+        out.append("\t".join([char, name, german, " ".join(dict.fromkeys(short)), has_tones]))
     folder = modules / "emoji-names"
     folder.mkdir()
     (folder / "index.js").write_text(f"export default {json.dumps(chr(10).join(out), ensure_ascii=False)};\n")

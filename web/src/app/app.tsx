@@ -1,16 +1,16 @@
-import { useEffect, useRef } from "react";
-import { settle } from "../core/page/settled";
+import { useEffect, useRef, useState } from "react";
+import { settle, settled } from "../core/page/settled";
 import { type Place, placeAt } from "../core/places";
 import { client } from "../core/start";
 import { Account } from "../features/account/account";
 import { Slot } from "../features/slots/slots";
 import { address, go } from "../ui/address";
 import { Brand } from "../ui/mark";
+import { isTouch } from "../ui/media";
 import { Opened } from "../ui/over";
 import { lazily, Part } from "../ui/part";
 import { title } from "../ui/title";
 import { Toasts } from "../ui/toast";
-import { Tips } from "../ui/tooltip";
 import { useValue } from "../ui/value";
 import { useWords } from "../ui/words";
 import { Frame } from "./frame";
@@ -21,6 +21,7 @@ import { homeAddress, lastRoom } from "./visited";
 import { appWords } from "./words";
 
 const Invitation = lazily(() => import("./later").then((later) => later.Invitation));
+const Tips = lazily(() => settled.then(() => import("../ui/tips")).then((view) => view.Tips));
 const SettingsRoom = lazily(() => import("./settings").then((settings) => settings.SettingsRoom));
 
 /** The whole client: the door, or the room that the address names, and what lies over it. */
@@ -30,7 +31,7 @@ export function App() {
   const name = useValue(() => title.get(), []);
   useEffect(() => client.notices.setTitle(name), [name]);
   useArrival(place);
-  useKeys(place);
+  useKeys();
   useEffect(() => {
     // A channel says so itself, when its messages are there.
     const isChannel = place.at === "channel" ? place.guild || place.channel : place.at === "home" && homeAddress();
@@ -52,7 +53,9 @@ export function App() {
       {phase === "in" && <Overlays />}
       {phase === "in" && <Slot name="over" props={{}} />}
       <Opened />
-      <Tips />
+      <Part onBroken={() => {}}>
+        <Tips />
+      </Part>
       <Toasts />
     </>
   );
@@ -60,9 +63,17 @@ export function App() {
 
 function Starting() {
   const words = useWords(appWords);
+  const line = useValue(() => client.line.get().state, []);
+  const [isLate, setLate] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(setLate, 8000, true);
+    return () => clearTimeout(timer);
+  }, []);
+  const trouble = line === "offline" ? words.offline : line === "away" || (isLate && line !== "open") ? words.away : "";
   return (
-    <main className="door starting" aria-busy="true" aria-label={words.starting}>
+    <main className="door starting" aria-busy={!trouble} aria-label={words.starting}>
       <Brand />
+      {trouble && <p role="alert">{`${trouble} ${words.retrying}`}</p>}
     </main>
   );
 }
@@ -131,8 +142,8 @@ function Inside({ place, cameIn }: { place: Place; cameIn: boolean }) {
 }
 
 /**
- * After a step to another screen the keyboard and the screen reader go on there, unless the screen has put the focus somewhere itself. Its
- * heading is read out.
+ * After a step to another screen the keyboard and the screen reader go on there, unless the screen has put the focus somewhere itself: in
+ * the message field, or else at the heading. On a touch screen the field would bring up the keyboard.
  */
 function useArrival(place: Place): void {
   const screen = place.at === "channel" ? `${place.guild} ${place.channel}` : address.get();
@@ -141,7 +152,14 @@ function useArrival(place: Place): void {
     if (former.current === screen) return;
     former.current = screen;
     const main = document.querySelector("main");
-    if (!main || main.contains(document.activeElement) || document.querySelector("dialog:modal")) return;
+    const active = document.activeElement;
+    if (!main || (active !== main && main.contains(active)) || document.querySelector("dialog:modal")) return;
+    const field = isTouch() ? null : main.querySelector<HTMLTextAreaElement>(".composer textarea");
+    if (field) {
+      field.focus({ preventScroll: true });
+      field.setSelectionRange(field.value.length, field.value.length);
+      return;
+    }
     const heading = main.querySelector<HTMLElement>("h1") ?? main;
     heading.tabIndex = -1;
     heading.focus({ preventScroll: true });

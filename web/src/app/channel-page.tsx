@@ -64,13 +64,24 @@ export function ChannelPage({ guild, channel: id, message, members }: ChannelPag
         <Slot name="header" props={{ channel: id, guild: channel.guild_id }} />
         <PinsButton channel={id} />
         {members && (
-          <Tool icon="members" label={words.members} aria-pressed={members.isOpen} onClick={members.toggle} />
+          <Tool
+            icon="members"
+            label={words.members}
+            shortcut="Ctrl+U"
+            aria-pressed={members.isOpen}
+            onClick={members.toggle}
+          />
         )}
-        <button type="button" className="find" onClick={() => show({ what: "jump" })} {...tip(words.jump, "Ctrl+K")}>
-          <Icon name="jump" />
-          <span>{words.goTo}</span>
-          <kbd>Ctrl K</kbd>
-        </button>
+        <Tool
+          icon="jump"
+          className="jump-button"
+          label={words.jump}
+          shortcut="Ctrl+K"
+          onClick={() => show({ what: "jump" })}
+        />
+        <Slot name="search" props={{ channel: id, guild: channel.guild_id }}>
+          <span className="find" />
+        </Slot>
       </header>
       <Strips />
       <Slot name="room" props={{ channel }} />
@@ -83,7 +94,15 @@ function GuildTitle({ channel }: { channel: Channel }) {
   return (
     <>
       <Icon name={iconOf(channel)} />
-      <h1 dir="auto">{channel.name}</h1>
+      <h1 dir="auto">
+        {channel.topic ? (
+          <button type="button" aria-haspopup="dialog" onClick={() => show({ what: "topic", channel: channel.id })}>
+            {channel.name}
+          </button>
+        ) : (
+          channel.name
+        )}
+      </h1>
       <p dir="auto" title={channel.topic || undefined}>
         {channel.thread_metadata ? (
           <Part>

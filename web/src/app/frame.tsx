@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { hear } from "../core/hear";
 import type { Id } from "../core/model/types";
 import { settled } from "../core/page/settled";
 import { addressOf, type Place } from "../core/places";
@@ -10,6 +11,7 @@ import { Rail } from "../features/guilds/rail";
 import { Me } from "../features/profile/me";
 import { panel, Slot } from "../features/slots/slots";
 import { go } from "../ui/address";
+import { useBack } from "../ui/back";
 import { Link } from "../ui/link";
 import { sideBySide, useMedia } from "../ui/media";
 import { lazily, Part } from "../ui/part";
@@ -66,6 +68,10 @@ export function Frame({ place }: { place: Place }) {
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a panel belongs to its guild
   useEffect(() => () => panel.set(null), [guild]);
+
+  useEffect(() => hear({ MENTION_PRESSED: () => setOver(false) }), []);
+  useBack(() => setOver(false), showsMembers && !hasRoom);
+  useBack(() => panel.set(null), Boolean(aside) && !hasRoom);
 
   const toggle = () => {
     panel.set(null);

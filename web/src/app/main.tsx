@@ -1,5 +1,8 @@
 import { createRoot } from "react-dom/client";
 import { client } from "../core/start";
+import { refuseStrayDrops } from "../features/composer/anywhere";
+import { brief } from "../features/markdown/brief";
+import { namesIn } from "../features/markdown/names";
 import { go } from "../ui/address";
 import { leaveKeysToInputMethod } from "../ui/input-method";
 import { keepSeenHeight } from "../ui/seen-height";
@@ -12,7 +15,9 @@ import "./style.css";
 liveWithTranslation();
 leaveKeysToInputMethod();
 keepSeenHeight();
+refuseStrayDrops();
 client.notices.openWith(go);
+client.notices.describeWith((text, guild) => brief(text, namesIn(guild)));
 void mountFeatures();
 const root = document.getElementById("root");
 keepLook().then(() => root && createRoot(root).render(<App />));

@@ -1,8 +1,9 @@
 import { isThread } from "../core/model/types";
-import { hide, overlay } from "../core/overlays";
+import { hide, type Overlay, overlay } from "../core/overlays";
 import { client } from "../core/start";
 import { ChannelMenu } from "../features/channels/menu";
 import { NewChannel } from "../features/channels/new-channel";
+import { Topic } from "../features/channels/topic";
 import { ConversationMenu } from "../features/direct/menu";
 import { GuildMenu } from "../features/guilds/menu";
 import { NewGuild } from "../features/guilds/new-guild";
@@ -10,8 +11,9 @@ import { InvitePeople } from "../features/invites/invite-people";
 import { Forward } from "../features/jump/forward";
 import { Jump } from "../features/jump/jump";
 import { Keys } from "../features/jump/keys";
-import { MemberTools } from "../features/members/tools";
+import { MemberTools, useMemberItems } from "../features/members/tools";
 import { PersonCard } from "../features/profile/card";
+import { PersonMenu } from "../features/profile/relation";
 import { StatusDialog } from "../features/profile/status";
 import { ThreadMenu } from "../features/threads/menu";
 import { useValue } from "../ui/value";
@@ -42,6 +44,10 @@ export function Wanted() {
           onClose={hide}
         />
       );
+    case "person-menu":
+      return <MenuOfPerson {...wanted} key={wanted.user} />;
+    case "topic":
+      return <Topic {...wanted} onClose={hide} />;
     case "forward":
       return <Forward {...wanted} onClose={hide} />;
     case "status":
@@ -53,4 +59,8 @@ export function Wanted() {
     default:
       return null;
   }
+}
+
+function MenuOfPerson({ user, guild, at }: Extract<Overlay, { user: string }>) {
+  return <PersonMenu user={user} guild={guild} at={at} tools={useMemberItems(guild ?? "", user)} onClose={hide} />;
 }

@@ -3,6 +3,7 @@ import { type Api, ApiError } from "./api/api";
 import { call, HttpApi, json } from "./api/http";
 import { uploader } from "./api/upload";
 import type { Client, Limits, Phase, WhichMembers } from "./client";
+import { serverNow } from "./clock";
 import { Database } from "./database/database";
 import { FollowUps } from "./follow-ups";
 import { Gateway } from "./gateway/gateway";
@@ -10,6 +11,7 @@ import type { Payload } from "./gateway/payloads";
 import { announce } from "./hear";
 import { ChannelHistories } from "./history/channel-histories";
 import { DatabaseHistoryKeep } from "./history/history-keep";
+import { now } from "./language/times";
 import type { Id, Message } from "./model/types";
 import { LocalNotices } from "./notices/local-notices";
 import { Courier } from "./outbox/courier";
@@ -77,7 +79,7 @@ export class FluxClient implements Client {
     alone: (task) => alone("outbox", task),
     tell: (news) => this.#others?.postMessage(news),
   });
-  readonly drafts = new LocalDrafts();
+  readonly drafts = new LocalDrafts((draft) => this.#others?.postMessage({ draft }));
 
   readonly histories: ChannelHistories = new ChannelHistories({
     api: this.api,
@@ -117,7 +119,7 @@ export class FluxClient implements Client {
     addEventListener("pagehide", () => this.#save());
     setInterval(() => {
       this.histories.save();
-      this.store.look(Date.now());
+      this.store.look(serverNow());
       if (this.#gateway.isOpen) void this.histories.repair();
     }, regularly);
     addEventListener("storage", ({ key }) => {
@@ -213,7 +215,8 @@ export class FluxClient implements Client {
 
   async #open(user: Id): Promise<void> {
     this.#others = new BroadcastChannel(`flux ${user}`);
-    this.#others.onmessage = ({ data }) => this.outbox.heard(data as News);
+    this.#others.onmessage = ({ data }: MessageEvent<News & { draft?: Id }>) =>
+      data.draft ? this.drafts.heard(data.draft) : this.outbox.heard(data);
     try {
       const database = await Database.open(`flux ${user}`);
       this.#database = database;
@@ -276,6 +279,8 @@ export class FluxClient implements Client {
   /** How large files may be is the operator's choice, and may be another after an upgrade. */
   async #askLimits(): Promise<void> {
     const { limits } = await this.api.get<Gate>("/gateway").catch((): Gate => ({}));
+    // The response has also told the server's time.
+    now.set(serverNow());
     if (!limits) return;
     this.limits.set({
       fileSize: limits.attachment_size,
@@ -298,7 +303,7 @@ export class FluxClient implements Client {
     this.histories.take(t, d);
     announce(t, d);
     // State that changes all the time is not worth a save of everything.
-    if (!/^(MESSAGE|TYPING|PRESENCE|READ|VOICE)/.test(t)) {
+    if (!/^(MESSAGE|TYPING|PRESENCE|READ_|VOICE)/.test(t)) {
       this.#saving ??= setTimeout(() => this.#saveStore(), Math.max(soon, this.#saved + rarely - Date.now()));
     }
     switch (t) {

@@ -5,8 +5,8 @@ const listeners = new Set<Handlers>();
 
 /**
  * Calls the handlers for each later event, after the store has taken it, until the returned function is called. READY means that events
- * may have been missed. The client has two events of its own. LOGGED_OUT: forget everything about the person. CHANNEL_PRESSED: they
- * pressed a channel in the list.
+ * may have been missed. The client has events of its own. LOGGED_OUT: forget everything about the person. CHANNEL_PRESSED: they
+ * pressed a channel in the list. MENTION_PRESSED: they want to mention this user. SHORTCUT: they pressed the keys for this action.
  */
 export function hear(handlers: Handlers): () => void {
   listeners.add(handlers);

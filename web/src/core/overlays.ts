@@ -4,18 +4,13 @@ import { Cell } from "./reactive";
 /** An element that was pressed, or the point where. */
 export type Spot = Element | { x: number; y: number };
 
-/** Where a menu that somebody asks for by the right button or the menu key belongs: the key has no point of its own. */
-export function spotOf(event: { clientX: number; clientY: number; currentTarget: Element }): Spot {
-  return event.clientX ? { x: event.clientX, y: event.clientY } : event.currentTarget;
-}
-
 /**
  * An overlay that any part of the app can show over the page. A feature says what it wants to see and need not know who shows it:
  * `show({ what: "person", user, guild, at: event.currentTarget })`.
  */
 export type Overlay =
-  /** The card of a person, beside what was pressed. */
-  | { what: "person"; user: Id; guild?: Id; at: Spot }
+  /** The card or the menu of a person, beside what was pressed. */
+  | { what: "person" | "person-menu"; user: Id; guild?: Id | undefined; at: Spot }
   /** The menu of a community, a channel or a conversation. */
   | { what: "guild-menu" | "channel-menu" | "conversation-menu"; id: Id; at: Spot; side?: "beside" | "end" }
   /** A link to invite people with. */
@@ -24,6 +19,8 @@ export type Overlay =
   | { what: "new-channel"; guild: Id; parent?: Id; kind?: "category" }
   /** Make a guild, or join one. */
   | { what: "new-guild"; step?: "make" | "join" }
+  /** The whole topic of a channel. */
+  | { what: "topic"; channel: Id }
   /** Pass a message on. */
   | { what: "forward"; message: Message }
   /** The person's status, which everybody can see. */

@@ -1,4 +1,5 @@
 import { type FormEvent, type ReactNode, useEffect, useId, useLayoutEffect, useRef } from "react";
+import { useBack } from "./back";
 import { Button, Tool } from "./button";
 import { useFocusReturn } from "./float";
 import { ToastsHere } from "./toast";
@@ -20,6 +21,7 @@ interface ModalProps {
 export function Modal({ onClose, isFirm, label, labelledBy, className, children }: ModalProps) {
   const element = useRef<HTMLDialogElement>(null);
   useFocusReturn(element);
+  useBack(onClose);
   useLayoutEffect(() => {
     const dialog = element.current;
     dialog?.showModal();

@@ -1,4 +1,5 @@
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef } from "react";
+import { useBack } from "./back";
 import { type Box, position, type Side } from "./place";
 
 /** The anchor of a floating element: an element, or the point that was pressed. */
@@ -14,6 +15,8 @@ interface FloatProps {
   /** Its name for screen readers. */
   label: string;
   at: Anchor;
+  /** What it must not cover, if that is more than `at`. */
+  beside?: Element | undefined;
   side?: Side;
   /** Called by Escape, by a press elsewhere, and when the focus goes away. */
   onClose(): void;
@@ -26,9 +29,19 @@ interface FloatProps {
  * Something over the page: a menu, a profile, a picker. It takes the focus when it opens (to the element with `autofocus`, or to the first one
  * that can be reached) and gives it back when it closes. Render it to open it.
  */
-export function Float({ label, at, side = "start", onClose, className, role = "dialog", children }: FloatProps) {
+export function Float({
+  label,
+  at,
+  beside,
+  side = "start",
+  onClose,
+  className,
+  role = "dialog",
+  children,
+}: FloatProps) {
   const element = useRef<HTMLDivElement>(null);
   useFocusReturn(element);
+  useBack(onClose);
   const close = useRef(onClose);
   close.current = onClose;
 
@@ -36,7 +49,7 @@ export function Float({ label, at, side = "start", onClose, className, role = "d
     const float = element.current;
     if (!float) return;
     float.showPopover();
-    const put = () => position(float, boxOf(at), side);
+    const put = () => position(float, boxOf(beside ?? at), side);
     put();
     const watcher = new ResizeObserver(put);
     watcher.observe(float);
@@ -45,7 +58,7 @@ export function Float({ label, at, side = "start", onClose, className, role = "d
       watcher.disconnect();
       window.removeEventListener("resize", put);
     };
-  }, [at, side]);
+  }, [at, beside, side]);
 
   useEffect(() => {
     const float = element.current;
@@ -81,6 +94,10 @@ export function Float({ label, at, side = "start", onClose, className, role = "d
       role={role}
       aria-label={label}
       tabIndex={-1}
+      // Only a sheet has a backdrop to press (menu.css).
+      onClick={(event) =>
+        event.target === event.currentTarget && event.clientY < event.currentTarget.offsetTop && onClose()
+      }
       onBlur={(event) => {
         // By Tab beyond its end; a press elsewhere has its own way, and a window that loses the focus keeps it open. What opened it gets
         // the focus when it is pressed, and closes it by its own click.

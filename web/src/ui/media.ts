@@ -12,5 +12,8 @@ export function useMedia(query: string): boolean {
   );
 }
 
+/** Whether a finger is the only pointer, and the keyboard is on the screen. */
+export const isTouch = (): boolean => matchMedia("(hover: none) and (pointer: coarse)").matches;
+
 /** Whether list and page stand side by side; on a phone they take turns. */
 export const sideBySide = "(min-width: 721px)";

@@ -14,7 +14,7 @@ export interface MenuItem {
   /** For a choice that is on or off. */
   checked?: boolean;
   disabled?: boolean;
-  run(): void;
+  run(press: { readonly shiftKey: boolean }): void;
 }
 
 /** Items, and lines between groups of them; what is false is left out. */
@@ -28,7 +28,7 @@ interface MenuProps {
   onClose(): void;
 }
 
-/** A menu beside an element or at the point of a press. Render it to open it; arrows, Home, End and letters move in it. */
+/** A menu beside an element or at the point of a press. On a phone it is a sheet from below. Render it to open it; arrows, Home, End and letters move in it. */
 export function Menu({ label, at, side, items, onClose }: MenuProps) {
   const typed = useRef({ text: "", at: 0 });
   const key = (event: KeyboardEvent<HTMLDivElement>) => {
@@ -67,10 +67,10 @@ export function Menu({ label, at, side, items, onClose }: MenuProps) {
               aria-disabled={item.disabled || undefined}
               className={item.hard ? "hard" : undefined}
               tabIndex={-1}
-              onClick={() => {
+              onClick={(event) => {
                 if (item.disabled) return;
                 onClose();
-                item.run();
+                item.run(event);
               }}
             >
               {item.icon && <Icon name={item.icon} />}

@@ -25,6 +25,9 @@ export class ApiError extends Error {
   }
 }
 
+/** The code of a failure that the client finds itself: a file to be sent cannot be read. */
+export const unreadableFile = 1;
+
 /** The REST API below `/api/v10`. Paths begin with a slash. A 204 answers undefined. */
 export interface Api {
   get<T>(path: string, query?: Record<string, string | number | boolean | undefined>, signal?: AbortSignal): Promise<T>;
@@ -35,7 +38,8 @@ export interface Api {
     signal?: AbortSignal,
   ): Promise<T>;
   post<T>(path: string, body?: unknown): Promise<T>;
-  put<T>(path: string, body?: unknown): Promise<T>;
-  patch<T>(path: string, body?: unknown): Promise<T>;
-  delete<T>(path: string, body?: unknown): Promise<T>;
+  /** `reason` goes into a guild's audit log. */
+  put<T>(path: string, body?: unknown, reason?: string): Promise<T>;
+  patch<T>(path: string, body?: unknown, reason?: string): Promise<T>;
+  delete<T>(path: string, body?: unknown, reason?: string): Promise<T>;
 }

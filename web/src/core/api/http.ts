@@ -1,3 +1,4 @@
+import { learnTime } from "../clock";
 import { type Api, ApiError } from "./api";
 import { refusal } from "./refusal";
 
@@ -42,16 +43,16 @@ export class HttpApi implements Api {
     return this.#ask(path, { method: "POST", ...json(body) });
   }
 
-  put<T>(path: string, body?: unknown): Promise<T> {
-    return this.#ask(path, { method: "PUT", ...json(body) });
+  put<T>(path: string, body?: unknown, reason?: string): Promise<T> {
+    return this.#ask(path, { method: "PUT", ...json(body, reason) });
   }
 
-  patch<T>(path: string, body?: unknown): Promise<T> {
-    return this.#ask(path, { method: "PATCH", ...json(body) });
+  patch<T>(path: string, body?: unknown, reason?: string): Promise<T> {
+    return this.#ask(path, { method: "PATCH", ...json(body, reason) });
   }
 
-  delete<T>(path: string, body?: unknown): Promise<T> {
-    return this.#ask(path, { method: "DELETE", ...json(body) });
+  delete<T>(path: string, body?: unknown, reason?: string): Promise<T> {
+    return this.#ask(path, { method: "DELETE", ...json(body, reason) });
   }
 
   async #ask<T>(path: string, request: RequestInit): Promise<T> {
@@ -74,7 +75,10 @@ export async function call<T>(send: typeof fetch, path: string, request: Request
   let response: Response;
   let body: string;
   try {
+    const asked = Date.now();
     response = await send(base + path, { ...request, signal });
+    // A response from a cache tells the time at which it was stored.
+    if (!response.headers.has("Age")) learnTime(response.headers.get("Date"), asked);
     body = await response.text();
   } catch (error) {
     // Who gave up is told so; all else is a line that does not work.
@@ -85,10 +89,13 @@ export async function call<T>(send: typeof fetch, path: string, request: Request
   return (body === "" ? undefined : JSON.parse(body)) as T;
 }
 
-export function json(body: unknown): RequestInit {
+export function json(body: unknown, reason?: string): RequestInit {
   // The browser writes the type of a form itself, with its boundary.
   if (body instanceof FormData) return { body };
-  return body === undefined ? {} : { headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) };
+  // Half a character, as a length limit leaves it, cannot be encoded.
+  const headers = reason ? { "X-Audit-Log-Reason": encodeURIComponent(reason.replace(/\p{Cs}/gu, "")) } : {};
+  if (body === undefined) return { headers };
+  return { headers: { ...headers, "Content-Type": "application/json" }, body: JSON.stringify(body) };
 }
 
 /** AbortSignal.any, which browsers have had only since 2024. */

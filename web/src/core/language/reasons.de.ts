@@ -12,6 +12,7 @@ inGerman(reasonWords, {
   forbidden: "Das darfst du hier nicht.",
   tooLarge: "Es ist zu groß.",
   codes: {
+    1: "Eine Datei lässt sich nicht lesen. Vielleicht ist sie ein Ordner, oder sie wurde verschoben oder geändert.",
     10002: "Diesen Bot gibt es nicht mehr.",
     10003: "Diesen Kanal gibt es nicht mehr.",
     10004: "Diese Gemeinschaft gibt es nicht mehr.",

@@ -12,6 +12,7 @@ export const reasonWords = table({
   forbidden: "you may not do that here.",
   tooLarge: "it is too large.",
   codes: {
+    1: "a file cannot be read. It may be a folder, or it was moved or changed.",
     10002: "this bot is not there any more.",
     10003: "this channel is not there any more.",
     10004: "this community is not there any more.",

@@ -1,9 +1,10 @@
+import { serverNow } from "../clock";
 import { Cell } from "../reactive";
 import { language } from "./words";
 
 /** The time now (milliseconds since 1970), to the half minute: what says "5 minutes ago" reads it and stays right. */
-export const now = new Cell(Date.now());
-if ("document" in globalThis) setInterval(() => now.set(Date.now()), 30_000);
+export const now = new Cell(serverNow());
+if ("document" in globalThis) setInterval(() => now.set(serverNow()), 30_000);
 
 const dayLength = 86_400_000;
 const formats = new Map<string, Intl.DateTimeFormat>();

@@ -160,6 +160,9 @@ export interface Embed {
   fields?: { name: string; value: string; inline?: boolean }[];
 }
 
+/** The flag of a message that notifies nobody. */
+export const silentFlag = 4096;
+
 export const MessageType = {
   plain: 0,
   added: 1,

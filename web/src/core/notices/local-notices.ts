@@ -1,3 +1,4 @@
+import type { Id } from "../model/types";
 import { Cell } from "../reactive";
 import type { NoticeChoice, Notices } from "./notices";
 
@@ -9,6 +10,7 @@ const choiceKey = "flux.notices";
 export class LocalNotices implements Notices {
   readonly choice = new Cell<NoticeChoice>({ desktop: true, sound: true });
   readonly permission = new Cell(permitted());
+  describe: (text: string, guild: Id | undefined) => string = (text) => text;
   #title = "Flux";
   #count = 0;
   #go: (address: string) => void = () => {};
@@ -41,6 +43,10 @@ export class LocalNotices implements Notices {
 
   openWith(go: (address: string) => void): void {
     this.#go = go;
+  }
+
+  describeWith(describe: LocalNotices["describe"]): void {
+    this.describe = describe;
   }
 
   /** Somebody pressed a notification. */

@@ -1,3 +1,4 @@
+import type { Id } from "../model/types";
 import type { Value } from "../reactive";
 
 /** The ways in which this browser notifies the person of a message. */
@@ -18,4 +19,6 @@ export interface Notices {
   setTitle(title: string): void;
   /** How a click on a notification goes to a place such as `/channels/1/2/3`. */
   openWith(go: (address: string) => void): void;
+  /** How a message's text becomes a notification's: with names in the place of ids, and without spoilers. */
+  describeWith(describe: (text: string, guild: Id | undefined) => string): void;
 }

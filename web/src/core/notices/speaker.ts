@@ -1,3 +1,4 @@
+import { serverNow } from "../clock";
 import { words } from "../language/words";
 import type { Id, Message } from "../model/types";
 import { textOf } from "../model/types";
@@ -41,7 +42,7 @@ export class Speaker {
   }
 
   #speak(hasTurn: boolean): void {
-    const news = stillNews(this.#store, this.#gathered, Date.now());
+    const news = stillNews(this.#store, this.#gathered, serverNow());
     this.#gathered = [];
     if (!hasTurn || news.length === 0) return;
     const { desktop, sound } = this.#notices.choice.get();
@@ -63,7 +64,10 @@ export class Speaker {
     const address = `/channels/${guild ?? "@me"}/${last.channel_id}/${messages[0]?.id}`;
     const folder = author.avatar_guild ? `/guilds/${guild}/users/${author.id}/avatars` : `/avatars/${author.id}`;
     const options: NotificationOptions = {
-      body: messages.length > 1 ? words(texts).more(messages.length) : textOf(last) || words(texts).file,
+      body:
+        messages.length > 1
+          ? words(texts).more(messages.length)
+          : this.#notices.describe(textOf(last), guild) || words(texts).file,
       // A later one of the same channel takes the place of this one.
       tag: last.channel_id,
       data: address,

@@ -1,19 +1,17 @@
 import { isAfter } from "../model/ids";
 import type { Message } from "../model/types";
-import { RelationshipType } from "../model/types";
+import { RelationshipType, silentFlag } from "../model/types";
 import type { Memory } from "../store/memory";
 import { calls } from "../store/mentions";
 
 /** Older messages arrived while the page slept: a returning person sees them without a sound. */
 const freshness = 60_000;
-/** The flag of a message whose author wants to disturb nobody. */
-const silent = 4096;
 
 /** Whether the person wants to hear of a message, by what they have chosen for its guild and channel. */
 export function isWanted(store: Memory, message: Message): boolean {
   const me = store.me.get();
   const channel = store.channels.peek(message.channel_id);
-  if (!me || !channel || message.author.id === me.id || message.flags & silent) return false;
+  if (!me || !channel || message.author.id === me.id || message.flags & silentFlag) return false;
   if (store.settings.get().status === "dnd") return false;
   if (store.relationships.peek(message.author.id)?.type === RelationshipType.blocked) return false;
   if (store.isMuted(channel)) return false;

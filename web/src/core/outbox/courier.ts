@@ -2,7 +2,7 @@ import type { Api } from "../api/api";
 import type { Upload } from "../api/upload";
 import type { Sent } from "../gateway/gateway";
 import { type LogAnswer, logPage } from "../history/log";
-import type { Emoji, Message, OwnUser } from "../model/types";
+import { type Emoji, type Message, type OwnUser, silentFlag } from "../model/types";
 import type { Job } from "./queue";
 
 /** The result of a finished job, in the form of the event that it will cause or has caused. */
@@ -90,7 +90,13 @@ export class Courier {
       message_reference: { message_id: job.reply.message.id, fail_if_not_exists: false },
       allowed_mentions: { parse: ["users", "roles", "everyone"], replied_user: job.reply.mention },
     };
-    const body = { content: job.content, nonce: job.key, enforce_nonce: true, ...reply };
+    const body = {
+      content: job.content,
+      nonce: job.key,
+      enforce_nonce: true,
+      ...reply,
+      ...(job.silent && { flags: silentFlag }),
+    };
     if (files.length === 0) {
       return this.#stored(job, await this.#world.send({ ...body, channel_id: job.channel }));
     }
@@ -117,7 +123,7 @@ export class Courier {
       attachments: [],
       embeds: [],
       type: job.reply ? 19 : 0,
-      flags: 0,
+      flags: job.silent ? silentFlag : 0,
       nonce: job.key,
     };
     if (!job.reply) return message;

@@ -6,6 +6,7 @@ import { type KeptFile, newKey } from "./queue";
 /** Where drafts lie between visits. */
 export interface DraftKeep {
   all(): Promise<[Id, Draft][]>;
+  get(channel: Id): Promise<Draft | undefined>;
   /** Keeps a channel's draft, or forgets it. */
   put(channel: Id, draft: Draft | undefined): Promise<void>;
 }
@@ -17,7 +18,7 @@ export class DatabaseDraftKeep implements DraftKeep {
   readonly #database: Database;
   readonly #keys = new WeakMap<File, string>();
   /** The files that are written down for each channel. */
-  readonly #written = new Map<Id, ReadonlySet<string>>();
+  readonly #written = new Map<Id, ReadonlyMap<string, File>>();
   /** The last draft that each channel was given. */
   readonly #latest = new Map<Id, object>();
 
@@ -27,21 +28,21 @@ export class DatabaseDraftKeep implements DraftKeep {
 
   async all(): Promise<[Id, Draft][]> {
     const drafts = await this.#database.all<KeptDraft>("drafts");
-    return Promise.all(
-      drafts.map(async ({ key: channel, files, ...draft }): Promise<[Id, Draft]> => {
-        this.#written.set(channel, new Set(files.map(({ key }) => key)));
-        const read = await Promise.all(files.map((file) => this.#read(file)));
-        return [channel, { ...draft, files: read.flatMap((file) => file ?? []) }];
-      }),
-    );
+    return Promise.all(drafts.map(async (kept): Promise<[Id, Draft]> => [kept.key, await this.#read(kept)]));
+  }
+
+  async get(channel: Id): Promise<Draft | undefined> {
+    const kept = await this.#database.get<KeptDraft>("drafts", channel);
+    if (!kept) this.#written.delete(channel);
+    return kept && this.#read(kept);
   }
 
   async put(channel: Id, draft: Draft | undefined): Promise<void> {
     const turn = {};
     this.#latest.set(channel, turn);
-    const written = this.#written.get(channel) ?? new Set();
+    const written = this.#written.get(channel) ?? new Map<string, File>();
     const files = (draft?.files ?? []).map(({ file, ...more }) => ({ file, more, key: this.#keyOf(file) }));
-    const present = new Set(files.map(({ key }) => key));
+    const present = new Map(files.map(({ key, file }) => [key, file]));
     const added = files.filter(({ key }) => !written.has(key));
     const bytes = await Promise.all(added.map(async ({ key, file }) => ({ key, bytes: await file.arrayBuffer() })));
     // Reading a file takes a moment: a draft that was sent meanwhile must not come back.
@@ -50,7 +51,9 @@ export class DatabaseDraftKeep implements DraftKeep {
     const notes = files.map(({ key, more, file: { name, size, type } }) => ({ key, name, size, type, ...more }));
     await this.#database.write([
       ...bytes.map((put) => ({ shelf: "files" as const, put })),
-      ...[...written].filter((key) => !present.has(key)).map((key) => ({ shelf: "files" as const, delete: key })),
+      ...[...written.keys()]
+        .filter((key) => !present.has(key))
+        .map((key) => ({ shelf: "files" as const, delete: key })),
       draft ? { shelf: "drafts", put: { ...draft, key: channel, files: notes } } : { shelf: "drafts", delete: channel },
     ]);
   }
@@ -61,13 +64,24 @@ export class DatabaseDraftKeep implements DraftKeep {
     return key;
   }
 
-  async #read({ key, name, type, description }: KeptFile): Promise<DraftFile | undefined> {
-    const kept = await this.#database.get<{ bytes: ArrayBuffer }>("files", key);
-    if (!kept) return undefined;
-    const file = new File([kept.bytes], name, { type });
-    this.#keys.set(file, key);
-    return description === undefined ? { file } : { file, description };
+  /** Files that are known already are not read again: another tab's typing would have that done twice a second. */
+  async #read({ key: channel, files: notes, ...draft }: KeptDraft): Promise<Draft> {
+    const written = new Map<string, File>();
+    const files: DraftFile[] = [];
+    for (const { key, name, type, description } of notes) {
+      let file = this.#written.get(channel)?.get(key);
+      if (!file) {
+        const kept = await this.#database.get<{ bytes: ArrayBuffer }>("files", key);
+        if (!kept) continue;
+        file = new File([kept.bytes], name, { type });
+      }
+      this.#keys.set(file, key);
+      written.set(key, file);
+      files.push(description === undefined ? { file } : { file, description });
+    }
+    this.#written.set(channel, written);
+    return { ...draft, files };
   }
 }
 
-export const forgetfulDraftKeep: DraftKeep = { all: async () => [], put: async () => {} };
+export const forgetfulDraftKeep: DraftKeep = { all: async () => [], get: async () => undefined, put: async () => {} };

@@ -10,6 +10,7 @@ function disk(...kept: [Id, string][]) {
   const drafts = new Map<Id, Draft>(kept.map(([channel, content]) => [channel, { content, files: [] }]));
   const keep: DraftKeep = {
     all: async () => [...drafts],
+    get: async (channel) => drafts.get(channel),
     async put(channel, draft) {
       if (draft) drafts.set(channel, draft);
       else drafts.delete(channel);
@@ -40,4 +41,24 @@ test("what was typed, or sent, before the disk was ready counts more than what l
   await drafts.open(keep);
   assert.deepEqual([drafts.get("1").content, drafts.has("2")], ["new", false]);
   assert.deepEqual(texts(), [["1", "new"]]);
+});
+
+test("tabs share a draft: it shows in both, goes from both when it is sent, and never replaces what is being typed", async () => {
+  const { keep } = disk();
+  const first: LocalDrafts = new LocalDrafts((channel) => second.heard(channel));
+  const second: LocalDrafts = new LocalDrafts((channel) => first.heard(channel));
+  const write = async (tab: LocalDrafts, content: string) => {
+    tab.set("1", { content, files: [] });
+    tab.flush();
+    await new Promise((done) => setTimeout(done));
+  };
+  for (const tab of [first, second]) await tab.open(keep);
+  await write(first, "only once");
+  assert.equal(second.get("1").content, "only once");
+  await write(second, "");
+  assert.equal(first.has("1"), false);
+  second.set("1", { content: "typing", files: [] });
+  await write(first, "older");
+  assert.equal(second.get("1").content, "typing");
+  second.close();
 });

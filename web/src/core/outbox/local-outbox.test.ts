@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { ApiError } from "../api/api";
+import { ApiError, unreadableFile } from "../api/api";
 import type { Message } from "../model/types";
 import { settled } from "../test/channel";
 import type { Courier, Outcome } from "./courier";
 import { MemoryKeep } from "./keep";
 import { LocalOutbox, type News } from "./local-outbox";
-import type { Job } from "./queue";
+import { due, type Job } from "./queue";
 
 /** The way to a server that the test makes slow, deaf or unfriendly. It stores a nonce once, as the real one does. */
 class Road {
@@ -250,4 +250,48 @@ test("edits, deletions and reactions show at once; what a refused edit said is k
   first.again("5");
   await rest();
   assert.deepEqual([road.stored.at(-1), first.complaint("5")], ["mine", null]);
+});
+
+test("text passes a slow upload, and nothing else changes places", () => {
+  const job = (key: string) =>
+    ({ key, channel: "1", deed: "send", files: key.startsWith("file") ? [{}] : [] }) as unknown as Job;
+  const next = (keys: string, busy: string[], slow: string[]) =>
+    due(keys.split(" ").map(job), new Set(busy), new Set(slow), 0).map(({ key }) => key);
+  const uploads = ["1 files"];
+  assert.deepEqual(next("file text", [], []), ["file"]);
+  assert.deepEqual(next("file text", uploads, []), []);
+  assert.deepEqual(next("file file2 text text2", uploads, uploads), ["text"]);
+  assert.deepEqual(next("text file", [], uploads), ["text"]);
+  assert.deepEqual(next("text file", ["1"], uploads), []);
+});
+
+const upload = (blob = new Blob(["bytes"])) => ({
+  content: "clip",
+  files: [{ file: Object.assign(blob, { name: "clip" }) as File }],
+});
+
+test("an upload that takes long, or keeps failing, holds up no text", async () => {
+  for (const trouble of ["slow" as const, new ApiError(0, 0, "no answer")]) {
+    const { keep, road, first, write } = browser();
+    await first.open(keep);
+    road.trouble = [trouble];
+    first.send("1", upload());
+    write("a");
+    while (road.stored.length === 0) await settled();
+    assert.deepEqual(road.stored, ["a"]);
+    road.go();
+    while (first.pending("1").length > 0) await settled();
+    assert.deepEqual(road.stored, ["a", "clip"]);
+  }
+});
+
+test("a file that cannot be read fails with its reason, and lets others pass", async () => {
+  const { keep, road, first, write } = browser();
+  await first.open(keep);
+  const arrayBuffer = () => Promise.reject(new Error("NotFoundError"));
+  first.send("1", upload(Object.assign(new Blob(["folder"]), { arrayBuffer, slice: () => ({ arrayBuffer }) })));
+  write("a");
+  await rest();
+  const [failed] = first.pending("1");
+  assert.deepEqual([failed?.state, (failed?.error as ApiError).code, road.tried], ["failed", unreadableFile, ["a"]]);
 });

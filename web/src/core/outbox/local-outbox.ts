@@ -1,3 +1,4 @@
+import { ApiError, unreadableFile } from "../api/api";
 import { isSameEmoji } from "../history/block";
 import type { Place } from "../history/log";
 import type { Emoji, Id, Message } from "../model/types";
@@ -6,7 +7,7 @@ import type { Courier, Outcome } from "./courier";
 import { type Keep, MemoryKeep } from "./keep";
 import type { Complaint, Draft, Outbox, Pending } from "./outbox";
 import { overlay } from "./overlay";
-import { afterFailure, type Deed, due, errorOf, inOrder, isDoubtful, type Job, newKey, wakeAt } from "./queue";
+import { afterFailure, type Deed, due, errorOf, inOrder, isDoubtful, type Job, laneOf, newKey, wakeAt } from "./queue";
 
 export interface OutboxWorld {
   readonly courier: Courier;
@@ -35,6 +36,8 @@ interface Work {
 }
 
 const longestPause = 30_000;
+/** So long later messages wait for an upload: a small file and the words about it keep their order. */
+const headStart = 1000;
 
 /** The queue of what this browser has for the server, and the one who works it off. */
 export class LocalOutbox implements Outbox {
@@ -47,8 +50,10 @@ export class LocalOutbox implements Outbox {
   /** The jobs that the database will hold in a moment; null for those that will be gone. */
   readonly #unwritten = new Map<string, Job | null>();
   readonly #blobs = new Map<string, Blob>();
-  /** Channels in which something went wrong that passes, with how often, and until when they rest. */
-  readonly #pauses = new Map<Id, { times: number; until: number }>();
+  /** Lanes in which something went wrong that passes, with how often, and until when they rest. */
+  readonly #pauses = new Map<string, { times: number; until: number }>();
+  /** Lanes whose upload has used up its head start. */
+  readonly #slow = new Set<string>();
   #turn: Promise<void> | undefined;
   #stir = () => {};
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -73,13 +78,19 @@ export class LocalOutbox implements Outbox {
     return overlay(messages, jobs);
   }
 
-  send(channel: Id, draft: Draft): void {
+  send(channel: Id, draft: Draft, silent = false): void {
     const files = draft.files.map(({ file, description }) => {
       const key = newKey();
       this.#blobs.set(key, file);
       return { key, name: file.name, size: file.size, type: file.type, ...(description && { description }) };
     });
-    this.#add(channel, { deed: "send", content: draft.content, reply: draft.reply ?? null, files });
+    this.#add(channel, {
+      deed: "send",
+      content: draft.content,
+      reply: draft.reply ?? null,
+      files,
+      ...(silent && { silent }),
+    });
   }
 
   forward(channel: Id, message: Message): void {
@@ -105,7 +116,7 @@ export class LocalOutbox implements Outbox {
     const job = this.#find(key);
     if (!job) return;
     const { refusal, notBefore, ...anew } = job;
-    this.#pauses.delete(job.channel);
+    this.#pauses.delete(laneOf(job));
     this.#put(this.#checked(anew as Job));
   }
 
@@ -173,6 +184,7 @@ export class LocalOutbox implements Outbox {
     this.#unwritten.clear();
     this.#blobs.clear();
     this.#pauses.clear();
+    this.#slow.clear();
     this.#jobs.set([]);
   }
 
@@ -300,12 +312,12 @@ export class LocalOutbox implements Outbox {
   #due(): Job[] {
     const now = Date.now();
     const keys = this.#working.get();
-    const busy = new Set(this.#jobs.get().flatMap(({ key, channel }) => (keys.has(key) ? [channel] : [])));
-    for (const [channel, { until }] of this.#pauses) if (until > now) busy.add(channel);
-    return due(this.#jobs.get(), busy, now);
+    const busy = new Set(this.#jobs.get().flatMap((job) => (keys.has(job.key) ? [laneOf(job)] : [])));
+    for (const [lane, { until }] of this.#pauses) if (until > now) busy.add(lane);
+    return due(this.#jobs.get(), busy, this.#slow, now);
   }
 
-  /** One job a channel at a time, until nothing is due. */
+  /** One job a lane at a time, until nothing is due. */
   async #workOff(): Promise<void> {
     const under = new Set<Promise<void>>();
     for (;;) {
@@ -316,6 +328,8 @@ export class LocalOutbox implements Outbox {
         }
       }
       if (under.size === 0) return;
+      // A job that waits for its time must not wait for a long upload as well.
+      this.#plan();
       const news = new Promise<void>((stir) => {
         this.#stir = stir;
       });
@@ -328,13 +342,15 @@ export class LocalOutbox implements Outbox {
     const { signal } = work.control;
     this.#working.update((working) => new Map([...working, [job.key, work]]));
     const { courier } = this.#world;
+    const late = setTimeout(() => this.#letPass(job), headStart);
     try {
       const found = isDoubtful(job, Date.now()) ? await courier.find(job) : undefined;
       const files = job.deed === "send" && !found ? await this.#filesOf(job) : [];
       const outcome = found
         ? { t: "MESSAGE_CREATE", d: found }
         : await courier.deliver(job, files, (bytes) => work.sent.set(bytes), signal);
-      this.#pauses.delete(job.channel);
+      this.#pauses.delete(laneOf(job));
+      this.#slow.delete(laneOf(job));
       together(() => {
         this.#world.settled(outcome);
         this.#stop(job);
@@ -345,6 +361,13 @@ export class LocalOutbox implements Outbox {
       this.#stop(job);
       if (!signal.aborted) this.#failed(job, error);
     }
+    clearTimeout(late);
+  }
+
+  #letPass(job: Job): void {
+    if (laneOf(job) === job.channel) return;
+    this.#slow.add(laneOf(job));
+    this.#stir();
   }
 
   #stop(job: Job): void {
@@ -359,8 +382,9 @@ export class LocalOutbox implements Outbox {
     } else if (next) {
       this.#put(next);
     } else {
-      const times = (this.#pauses.get(job.channel)?.times ?? 0) + 1;
-      this.#pauses.set(job.channel, { times, until: Date.now() + Math.min(longestPause, 500 * 2 ** times) });
+      const times = (this.#pauses.get(laneOf(job))?.times ?? 0) + 1;
+      this.#pauses.set(laneOf(job), { times, until: Date.now() + Math.min(longestPause, 500 * 2 ** times) });
+      this.#letPass(job);
     }
   }
 
@@ -368,9 +392,17 @@ export class LocalOutbox implements Outbox {
     return Promise.all(
       job.files.map(async ({ key, name, type }) => {
         const blob = this.#blobs.get(key);
-        if (blob) return blob;
-        const bytes = await this.#keep.file(key);
-        if (!bytes) throw new Error("The file is not there any more.");
+        // A folder, or a file that has changed since it was chosen, would fail like a lost connection, again and again.
+        if (
+          blob &&
+          (await blob
+            .slice(0, 1)
+            .arrayBuffer()
+            .catch(() => false))
+        )
+          return blob;
+        const bytes = await this.#keep.file(key).catch(() => undefined);
+        if (!bytes) throw new ApiError(-1, unreadableFile, "The file cannot be read.");
         return new File([bytes], name, { type });
       }),
     );
@@ -410,6 +442,7 @@ export class LocalOutbox implements Outbox {
         : null,
       files,
       ...(job.forward && { forward: job.forward }),
+      ...(job.silent && { silent: true }),
       writtenAt: job.writtenAt,
       state: job.refusal ? "failed" : work ? "sending" : "waits",
       until: !job.refusal && job.notBefore && job.notBefore > Date.now() ? job.notBefore : null,

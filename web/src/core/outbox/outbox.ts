@@ -22,6 +22,7 @@ export interface Pending {
   readonly files: readonly OutgoingFile[];
   /** The message that this one passes on; then it has nothing of its own. */
   readonly forward?: Message;
+  readonly silent?: boolean;
   readonly writtenAt: number;
   /** `waits`: for the line or for its turn. `failed`: the server refused it; it stays until it is sent or taken back. */
   readonly state: "waits" | "sending" | "failed";
@@ -49,10 +50,11 @@ export interface Complaint {
   readonly text?: string;
 }
 
-/** The actions taken here that the server has not stored yet. They survive a reload and a closed tab, and happen once each, in order. */
+/** The actions taken here that the server has not stored yet. They survive a reload and a closed tab, and happen once each, in order, except that a slow upload holds up only later uploads. */
 export interface Outbox {
   pending(channel: Id): readonly Pending[];
-  send(channel: Id, draft: Draft): void;
+  /** `silent`: it notifies nobody. */
+  send(channel: Id, draft: Draft, silent?: boolean): void;
   /** Passes a message on to a channel, as it is when it is sent. */
   forward(channel: Id, message: Message): void;
   retry(key: string): void;

@@ -33,6 +33,7 @@ export type Deed =
       readonly files: readonly KeptFile[];
       /** The message that this one passes on. */
       readonly forward?: Message;
+      readonly silent?: boolean;
     }
   | { readonly deed: "edit"; readonly message: Id; readonly content: string }
   | { readonly deed: "remove"; readonly message: Id }
@@ -59,13 +60,25 @@ export function inOrder(jobs: Iterable<Job>): Job[] {
   return [...jobs].sort((a, b) => a.writtenAt - b.writtenAt || (a.key < b.key ? -1 : 1));
 }
 
+/** A lane does one job at a time. Each channel has two: one for uploads, one for everything else. */
+export function laneOf(job: Job): string {
+  return job.deed === "send" && job.files.length > 0 ? `${job.channel} files` : job.channel;
+}
+
 /**
- * The next job of each channel that is not busy. Within a channel one waits for the other; one that was refused lets others pass.
+ * The jobs to begin now. Within a channel each waits for the one before it, with two exceptions: a refused job lets all others pass, and
+ * uploads in a `slow` lane let text pass. `busy` lanes begin nothing.
  */
-export function due(jobs: readonly Job[], busy: ReadonlySet<Id>, now: number): Job[] {
-  const first = new Map<Id, Job>();
-  for (const job of jobs) if (!job.refusal && !first.has(job.channel)) first.set(job.channel, job);
-  return [...first.values()].filter((job) => !busy.has(job.channel) && (job.notBefore ?? 0) <= now);
+export function due(jobs: readonly Job[], busy: ReadonlySet<string>, slow: ReadonlySet<string>, now: number): Job[] {
+  const taken = new Set<string>();
+  return jobs.filter((job) => {
+    if (job.refusal) return false;
+    const lane = laneOf(job);
+    const isNext = !taken.has(lane) && !taken.has(job.channel);
+    taken.add(lane);
+    if (!slow.has(lane)) taken.add(job.channel);
+    return isNext && !busy.has(lane) && (job.notBefore ?? 0) <= now;
+  });
 }
 
 /** When the next job is due that was told to wait; infinite when there is none. */

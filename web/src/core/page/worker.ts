@@ -59,6 +59,8 @@ export class Worker {
   #offer({ waiting }: ServiceWorkerRegistration, container: ServiceWorkerContainer): void {
     if (!waiting || !container.controller) return;
     this.#upgrade.set(() => {
+      // Another tab has asked already, so no change of the controller will follow.
+      if (waiting.state !== "installed") return location.reload();
       // Only the page that asked loads anew. Others go on with the files they began with.
       container.addEventListener("controllerchange", () => location.reload(), { once: true });
       waiting.postMessage("upgrade");

@@ -1,3 +1,4 @@
+import { serverNow } from "../clock";
 import { compareIds, idAt, isAfter } from "../model/ids";
 import { channelPermissions, directPermissions, guildPermissions, Permission } from "../model/permissions";
 import {
@@ -255,7 +256,7 @@ export class Memory extends LiveTables implements Store {
     const thread = channel.thread_metadata;
     const ruling = thread ? this.channels.get(channel.parent_id ?? "") : channel;
     if (!ruling) return 0n;
-    return channelPermissions(base, channel.guild_id, self, ruling.permission_overwrites ?? [], Date.now(), thread);
+    return channelPermissions(base, channel.guild_id, self, ruling.permission_overwrites ?? [], serverNow(), thread);
   }
 
   #listChannels(guild: Id): readonly Channel[] {

@@ -1,8 +1,7 @@
-import type { MouseEvent } from "react";
 import { announce } from "../../core/hear";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id, isVoice } from "../../core/model/types";
-import { show, spotOf } from "../../core/overlays";
+import { show } from "../../core/overlays";
 import { channelAddress } from "../../core/places";
 import { readList, remembered } from "../../core/remembered";
 import { client } from "../../core/start";
@@ -11,6 +10,7 @@ import { Button, Tool } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { useOrder } from "../../ui/order";
+import { contextMenu } from "../../ui/press";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { Slot } from "../slots/slots";
@@ -20,11 +20,7 @@ import { channelListWords } from "./list-words";
 /** The categories that are folded in this browser. */
 const folded = remembered<readonly Id[]>("folded", [], readList);
 
-const openMenu = (id: Id) => (event: MouseEvent<HTMLElement>) => {
-  event.preventDefault();
-  event.stopPropagation();
-  show({ what: "channel-menu", id, at: spotOf(event) });
-};
+const menuOf = (id: Id) => contextMenu((at) => show({ what: "channel-menu", id, at }));
 
 /** The channels of a community that the person may view. `isPage`: nothing else is on the screen. */
 export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | undefined; isPage: boolean }) {
@@ -49,11 +45,7 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
         return (
           <section key={category?.id ?? ""} aria-label={category?.name ?? undefined}>
             {category && (
-              <h3
-                aria-level={isPage ? 2 : undefined}
-                {...(manages ? item(category.id) : {})}
-                onContextMenu={openMenu(category.id)}
-              >
+              <h3 aria-level={isPage ? 2 : undefined} {...(manages ? item(category.id) : {})} {...menuOf(category.id)}>
                 <button type="button" aria-expanded={!isFolded} onClick={() => fold(category.id, !isFolded)}>
                   <Icon name="down" />
                   <span dir="auto">{category.name}</span>
@@ -69,7 +61,7 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
             )}
             <ul>
               {channels.map((channel) => (
-                <li key={channel.id} {...(manages ? item(channel.id) : {})} onContextMenu={openMenu(channel.id)}>
+                <li key={channel.id} {...(manages ? item(channel.id) : {})} {...menuOf(channel.id)}>
                   <ChannelLink channel={channel} isOpen={open === channel.id} isFolded={isFolded} />
                   <Threads parent={channel.id} open={open} isFolded={isFolded} />
                 </li>
@@ -104,7 +96,7 @@ function Threads({ parent, open, isFolded }: { parent: Id; open: Id | undefined;
   return (
     <ul className="thread-links">
       {threads.map((thread) => (
-        <li key={thread.id} onContextMenu={openMenu(thread.id)}>
+        <li key={thread.id} {...menuOf(thread.id)}>
           <ChannelLink channel={thread} isOpen={open === thread.id} isFolded={isFolded} />
         </li>
       ))}

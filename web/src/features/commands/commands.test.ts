@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { matching } from "./entries";
+import { matching, offered } from "./entries";
 import { inputOfOption, optionsOf, problemOf } from "./inputs";
 import { type Option, OptionType } from "./types";
 
@@ -28,4 +28,13 @@ test("a number is checked before it is sent as one", () => {
     ["0", "1.5", "1,5"],
   );
   assert.deepEqual(optionsOf([option], new Map([["n", ["1,5"]]])), [{ name: "n", value: 1.5 }]);
+});
+
+test("built-in commands are offered beside the bots', and a whole name comes first", () => {
+  const commands = ["meme", "shrug"].map((name) => ({ id: name, application_id: "1", version: "1", type: 1, name }));
+  const found = (text: string) => offered(commands, text).map((one) => ("command" in one ? "bot " : "") + one.title);
+  assert.deepEqual(found("/me"), ["me", "bot meme"]);
+  assert.deepEqual(found("/s"), ["bot shrug", "shrug", "spoiler"]);
+  assert.deepEqual(found("/shrug"), ["bot shrug", "shrug"]);
+  assert.deepEqual(found("/spoiler he dies"), []);
 });

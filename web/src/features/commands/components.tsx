@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useState } from "react";
+import { serverNow } from "../../core/clock";
 import { timeOf } from "../../core/model/ids";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -24,9 +25,9 @@ const tokenLife = 15 * 60_000;
 export function Thinking({ message }: Slots["message"]) {
   const words = useWords(commandWords);
   const end = timeOf(message.id) + tokenLife;
-  const [isOver, setOver] = useState(() => Date.now() > end);
+  const [isOver, setOver] = useState(() => serverNow() > end);
   useEffect(() => {
-    const timer = setTimeout(() => setOver(true), Math.max(0, end - Date.now()));
+    const timer = setTimeout(() => setOver(true), Math.max(0, end - serverNow()));
     return () => clearTimeout(timer);
   }, [end]);
   return <p className="component-thinking">{isOver ? words.silent : words.thinking}</p>;

@@ -1,4 +1,5 @@
 import { language } from "../../core/language/words";
+import { builtIns } from "../../core/outbox/built-in";
 import { type Command, CommandType, type Named, type Option, OptionType } from "./types";
 
 /** Something that `/` can run: a command, or one of its subcommands. */
@@ -26,8 +27,10 @@ function leaves(command: Command, path: readonly Option[] = []): Entry[] {
   ];
 }
 
+export type Match = Entry & { rest: string };
+
 /** The entries that a text with a leading slash may mean, best first. Words after a whole name are its `rest`. */
-export function matching(commands: readonly Command[], text: string): (Entry & { rest: string })[] {
+export function matching(commands: readonly Command[], text: string): Match[] {
   const typed = text.slice(1).toLowerCase();
   const rank = ({ title }: Entry) =>
     [`${typed} `.startsWith(`${title} `), title.startsWith(typed), title.includes(` ${typed}`)].indexOf(true);
@@ -38,6 +41,14 @@ export function matching(commands: readonly Command[], text: string): (Entry & {
     .sort((a, b) => rank(a) - rank(b) || a.title.localeCompare(b.title))
     .slice(0, 100)
     .map((entry) => ({ ...entry, rest: text.slice(entry.title.length + 1).trim() }));
+}
+
+/** The bots' commands and the built-in ones that match. A whole name comes first, and of two alike, the bot's. */
+export function offered(commands: readonly Command[], text: string): (Match | { title: keyof typeof builtIns })[] {
+  const typed = text.slice(1).toLowerCase();
+  const own = (Object.keys(builtIns) as (keyof typeof builtIns)[]).filter((name) => name.startsWith(typed));
+  const isWhole = ({ title }: { title: string }) => Number(`${typed} `.startsWith(`${title} `));
+  return [...matching(commands, text), ...own.map((title) => ({ title }))].sort((a, b) => isWhole(b) - isWhole(a));
 }
 
 /** The `data` of an interaction, with the options inside their subcommand and group. */

@@ -4,7 +4,7 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import type { Slots } from "../slots/slots";
 import { CommandForm } from "./command-form";
-import { dataOf, matching } from "./entries";
+import { dataOf, type Match, offered } from "./entries";
 import { commandsIn, refreshCommands } from "./interact";
 import { performOrSay } from "./perform";
 import { InteractionType } from "./types";
@@ -18,9 +18,8 @@ export function Picker({ channel, guild, text, setText, field, onSent }: Slots["
   const words = useWords(commandWords);
   const id = useId();
   const { data, loading } = useValue(() => commandsIn(channel), [channel]);
-  const entries = useValue(() => matching(data?.application_commands ?? [], text), [data, text]);
-  type Found = (typeof entries)[number];
-  const [chosen, setChosen] = useState<Found>();
+  const entries = useValue(() => offered(data?.application_commands ?? [], text), [data, text]);
+  const [chosen, setChosen] = useState<Match>();
   const [mark, setMark] = useState({ text, index: 0 });
   const [closedAt, setClosedAt] = useState<string>();
   /** Enter came before the list did. Sending at once would show a command's options to everybody. */
@@ -30,12 +29,13 @@ export function Picker({ channel, guild, text, setText, field, onSent }: Slots["
   const current = isActive ? entries[marked] : undefined;
   useEffect(refreshCommands, []);
 
-  const targetOf = ({ command }: Found) => ({ application: command.application_id, channel, guild });
+  const targetOf = ({ command }: Match) => ({ application: command.application_id, channel, guild });
   const finish = () => {
     setText("");
     onSent();
   };
-  const choose = (entry: Found) => {
+  const choose = (entry: (typeof entries)[number]) => {
+    if (!("command" in entry)) return setText(`/${entry.title} `);
     if (entry.options.length > 0) return setChosen(entry);
     finish();
     performOrSay(targetOf(entry), { type: InteractionType.command, data: dataOf(entry, []) });
@@ -43,8 +43,10 @@ export function Picker({ channel, guild, text, setText, field, onSent }: Slots["
 
   useLayoutEffect(() => {
     const submit = (event: Event) => {
-      if (current) choose(current);
-      else if (isActive && loading && heldAt !== text) setHeldAt(text);
+      const waits = isActive && loading && heldAt !== text && !(current && "command" in current);
+      // A built-in command whose name is complete is the composer's to send.
+      if (waits) setHeldAt(text);
+      else if (current && ("command" in current || text.trim() !== `/${current.title}`)) choose(current);
       else if (!chosen) return;
       event.preventDefault();
     };
@@ -56,7 +58,7 @@ export function Picker({ channel, guild, text, setText, field, onSent }: Slots["
       if (step) setMark({ text, index: (marked + step + entries.length) % entries.length });
       else if (event.key === "Escape") setClosedAt(text);
       else if (event.key !== "Tab") return;
-      else if (current.options.length > 0) choose(current);
+      else if (!("command" in current) || current.options.length > 0) choose(current);
       else setText(`/${current.title}`);
       event.preventDefault();
     };
@@ -104,11 +106,12 @@ export function Picker({ channel, guild, text, setText, field, onSent }: Slots["
       onMouseDown={(event) => event.preventDefault()}
     >
       {entries.map((entry, index) => {
-        const application = data?.applications.find((one) => one.id === entry.command.application_id);
+        const command = "command" in entry ? entry.command : undefined;
+        const application = data?.applications.find((one) => one.id === command?.application_id);
         return (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the keys of the field choose
           <div
-            key={entry.command.id + entry.title}
+            key={`${command?.id} ${entry.title}`}
             id={id + index}
             role="option"
             tabIndex={-1}
@@ -117,8 +120,8 @@ export function Picker({ channel, guild, text, setText, field, onSent }: Slots["
           >
             {application && <Face user={application.bot} size="little" />}
             <b dir="auto">/{entry.title}</b>
-            <small dir="auto">{entry.description}</small>
-            <small dir="auto">{application?.name}</small>
+            <small dir="auto">{"command" in entry ? entry.description : words.builtIns[entry.title]}</small>
+            <small dir="auto">{command ? application?.name : words.builtIn}</small>
           </div>
         );
       })}

@@ -3,6 +3,14 @@ import { table } from "../../core/language/words";
 export const commandWords = table(
   {
     commands: "Commands",
+    builtIn: "Built-in",
+    builtIns: {
+      me: "Shows your text in italics.",
+      shrug: "Adds a shrug to your message.",
+      spoiler: "Marks your message as a spoiler.",
+      tableflip: "Adds a table flip to your message.",
+      unflip: "Puts the table back.",
+    },
     notLoaded: "The commands were not loaded",
     run: "Run",
     cancel: "Cancel",
@@ -44,6 +52,14 @@ export const commandWords = table(
   },
   {
     commands: "Befehle",
+    builtIn: "Integriert",
+    builtIns: {
+      me: "Zeigt deinen Text kursiv.",
+      shrug: "Hängt ein Schulterzucken an deine Nachricht an.",
+      spoiler: "Markiert deine Nachricht als Spoiler.",
+      tableflip: "Hängt einen umgeworfenen Tisch an deine Nachricht an.",
+      unflip: "Stellt den Tisch wieder hin.",
+    },
     notLoaded: "Die Befehle wurden nicht geladen",
     run: "Ausführen",
     cancel: "Abbrechen",

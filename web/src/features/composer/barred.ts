@@ -1,3 +1,4 @@
+import { serverNow } from "../../core/clock";
 import { dateAndTime } from "../../core/language/times";
 import { words } from "../../core/language/words";
 import { isTimedOut, Permission } from "../../core/model/permissions";
@@ -20,7 +21,7 @@ export function whyBarred(id: Id): string | undefined {
   }
   const member = store.members(guild).get(me.id);
   const until = member?.communication_disabled_until;
-  if (member && until && isTimedOut(member, Date.now())) return say.timedOut(dateAndTime(Date.parse(until)));
+  if (member && until && isTimedOut(member, serverNow())) return say.timedOut(dateAndTime(Date.parse(until)));
   return store.permissions({ channel: id }) & Permission.sendMessages
     ? undefined
     : channel.thread_metadata?.locked
@@ -41,5 +42,8 @@ export function lastWritten(id: Id): number {
   const me = client.store.me.get()?.id;
   const stored = client.histories.get(id)?.messages.findLast(({ author }) => author.id === me);
   const waiting = client.outbox.pending(id).at(-1);
-  return Math.max(stored ? Date.parse(stored.timestamp) : 0, waiting?.writtenAt ?? 0);
+  return Math.max(
+    stored ? Date.parse(stored.timestamp) : 0,
+    waiting ? waiting.writtenAt + serverNow() - Date.now() : 0,
+  );
 }

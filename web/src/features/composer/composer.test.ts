@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { random } from "../../../test/random";
-import { filesPasted, lengthOf, marked, marksFor } from "./keys";
+import { enterSends, filesPasted, isCharacter, lengthOf, marked, marksFor } from "./keys";
 import { askedAt, fitting, taken } from "./suggest";
 import { fromWire, type Known, toWire } from "./wire";
 
@@ -135,4 +135,23 @@ test("text from a word processor stays text, a file from a file manager is a fil
 
 test("characters are counted as the server counts them", () => {
   assert.equal(lengthOf("aé😂👩‍🚀"), 6);
+});
+
+const plain = { key: "Enter", shiftKey: false, ctrlKey: false, altKey: false, metaKey: false };
+
+test("Enter makes a line in an open code block, with Shift, and on a touch screen; with Ctrl it always sends", () => {
+  assert.deepEqual(
+    ["hi", "```py", "```py\nx\n```", "`x`"].map((before) => enterSends(plain, before, false)),
+    [true, false, true, true],
+  );
+  assert.equal(enterSends({ ...plain, shiftKey: true }, "hi", false), false);
+  assert.equal(enterSends(plain, "hi", true), false);
+  assert.equal(enterSends({ ...plain, ctrlKey: true }, "```", true), true);
+});
+
+test("letters, accents and what AltGr writes go to the field; Space and shortcuts do not", () => {
+  for (const key of ["h", "Ä", "/", "Dead", "𠮷"]) assert.ok(isCharacter({ ...plain, key }), key);
+  for (const key of [" ", "Enter", "Tab", "F8"]) assert.ok(!isCharacter({ ...plain, key }), key);
+  assert.ok(isCharacter({ ...plain, key: "@", ctrlKey: true, altKey: true }));
+  assert.ok(!isCharacter({ ...plain, key: "c", ctrlKey: true }) && !isCharacter({ ...plain, key: "c", metaKey: true }));
 });

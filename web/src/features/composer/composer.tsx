@@ -1,19 +1,23 @@
-import { type KeyboardEvent, memo, type Ref, useImperativeHandle, useMemo, useRef, useState } from "react";
+import { type KeyboardEvent, memo, type Ref, useEffect, useImperativeHandle, useMemo, useRef, useState } from "react";
+import { hear } from "../../core/hear";
+import { isEphemeral } from "../../core/history/ephemeral";
 import { Permission } from "../../core/model/permissions";
-import type { Id } from "../../core/model/types";
+import { type Id, MessageType } from "../../core/model/types";
+import { corrected, expand, reactionIn } from "../../core/outbox/built-in";
 import type { Draft, DraftFile } from "../../core/outbox/outbox";
 import { client } from "../../core/start";
 import { Button, Tool } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { lazily, Part } from "../../ui/part";
+import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { EmojiFloat } from "../emoji/float";
-import { book, loadBook } from "../emoji/load";
+import { withNames } from "../emoji/load";
 import { sizeText } from "../files/size";
 import { Slot } from "../slots/slots";
+import { useInputAnywhere } from "./anywhere";
 import { whyBarred } from "./barred";
-import { useDropped } from "./drop";
 import { lengthOf } from "./keys";
 import { nameableIn } from "./known";
 import { sentOf } from "./options";
@@ -42,9 +46,14 @@ const nearLimit = 200;
 /** Where one writes. What stands in it is the channel's draft: text, files and what it answers to. */
 export const Composer = memo(function Composer(props: ComposerProps) {
   const barred = useValue(() => whyBarred(props.channel), [props.channel]);
-  if (barred) return <p className="barred">{barred}</p>;
+  if (barred) return <Barred why={barred} />;
   return <Writing {...props} />;
 });
+
+function Barred({ why }: { why: string }) {
+  useInputAnywhere({ onFiles: () => toast(why) });
+  return <p className="barred">{why}</p>;
+}
 
 function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
   const words = useWords(composerWords);
@@ -87,10 +96,10 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
     if (next.trim()) tell();
   };
 
-  const add = (files: readonly File[]) => {
+  const add = (files: readonly File[], [folder]: readonly string[] = []) => {
     if (!mayAddFiles) return setProblem(words.noFiles);
     const fitting: DraftFile[] = [];
-    let refused: string | undefined;
+    let refused = folder && words.folder(folder);
     for (const file of files) {
       if (file.size > limits.fileSize) refused = words.tooLarge(file.name, sizeText(limits.fileSize));
       else if (file.size === 0) refused = words.empty(file.name);
@@ -101,15 +110,40 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
     if (fitting.length > 0) change({ files: [...draft.files, ...fitting] });
     box.current?.focus();
   };
-  const isDropping = useDropped(add);
+  const isDropping = useInputAnywhere({
+    onFiles: add,
+    onText: (pasted) => {
+      box.current?.focus();
+      if (pasted) box.current?.insert(pasted);
+    },
+  });
+  useEffect(
+    () =>
+      hear({
+        MENTION_PRESSED: (user: Id) => {
+          box.current?.focus();
+          const gap = /\S$/.test(client.drafts.get(channel).content) ? " " : "";
+          box.current?.insert(`${gap}${fromWire(`<@${user}>`, nameable.get().known)} `);
+        },
+      }),
+    [channel, nameable],
+  );
 
-  const content = toWire(text, nameable.get().known).trim();
-  const left = limits.text - lengthOf(content);
+  /** Worked out again when sending: the names of emoji may have come since the last drawing. */
+  const outgoing = () => {
+    const { text: expanded, silent } = expand(text);
+    const content = toWire(expanded, nameable.get().known);
+    return { content, silent, left: limits.text - lengthOf(content) };
+  };
+  const { left } = outgoing();
   const send = () => {
-    if (content === "" && draft.files.length === 0) return;
-    if (left < 0) return setProblem(words.tooLong(-left));
+    const { content, silent, left } = outgoing();
     const { reply, files } = draft;
-    client.outbox.send(channel, { content, files, ...(reply && { reply }) });
+    if (content === "" && files.length === 0) return;
+    if (left < 0) return setProblem(words.tooLong(-left));
+    if (reply || files.length > 0 || !actOnLast(channel, content)) {
+      client.outbox.send(channel, { content, files, ...(reply && { reply }) }, silent);
+    }
     client.drafts.set(channel, nothing);
     setKnown(client.drafts.get(channel));
     setText("");
@@ -119,13 +153,7 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
   };
   const latest = useRef(send);
   latest.current = send;
-  /** Whoever types `:joy:` and Enter at once is faster than the names of the emoji. */
-  const sendNamed = () => {
-    if (book.get() || !/:[\w+-]+:/.test(text)) return send();
-    loadBook()
-      .catch(() => {})
-      .then(() => latest.current());
-  };
+  const sendNamed = () => withNames(text, () => latest.current());
   const sendAsFile = () => {
     const file = new File([text], "message.txt", { type: "text/plain" });
     setText("");
@@ -173,7 +201,9 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
       )}
       {field && <Slot name="composer" props={{ channel, guild, text, setText: write, field, onSent }} />}
       <div className="line">
-        {mayAddFiles && <Tool icon="add" label={words.addFile} onClick={() => picker.current?.click()} />}
+        {mayAddFiles && (
+          <Tool icon="add" label={words.addFile} shortcut="Ctrl+Shift+U" onClick={() => picker.current?.click()} />
+        )}
         <input
           ref={picker}
           type="file"
@@ -196,7 +226,6 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
           onChange={write}
           onSend={sendNamed}
           onKey={key}
-          onFiles={add}
         />
         {left <= nearLimit && (
           <span className={left < 0 ? "left over" : "left"} title={words.leftLabel(left)}>
@@ -208,6 +237,7 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
         <Tool
           icon="emoji"
           label={words.emoji}
+          shortcut="Ctrl+E"
           aria-expanded={picking !== undefined}
           onClick={(event) => setPicking(picking ? undefined : event.currentTarget)}
         />
@@ -217,7 +247,9 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
       </div>
       {picking && (
         <EmojiFloat
+          // Above the whole form, so that the text stays in sight.
           at={picking}
+          beside={form ?? undefined}
           guild={guild}
           channel={channel}
           onPick={(emoji) => box.current?.insert(fromWire(sentOf(emoji), nameable.get().known))}
@@ -226,6 +258,23 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
       )}
     </form>
   );
+}
+
+/** Does what `+👍` or `s/old/new` asks for. Returns false for any other content, which is a message. */
+function actOnLast(channel: Id, content: string): boolean {
+  const timeline = client.histories.get(channel);
+  const messages = timeline && !timeline.hasNewer ? timeline.messages.filter((one) => !isEphemeral(one)) : [];
+  const last = messages.at(-1);
+  const emoji = reactionIn(content);
+  const me = client.store.me.get()?.id;
+  const own = messages.findLast(
+    ({ author, type }) => author.id === me && (type === MessageType.plain || type === MessageType.reply),
+  );
+  const edited = own && corrected(own.content, content);
+  if (last && emoji) client.outbox.react(last, emoji, true);
+  else if (own && edited) client.outbox.edit(own, edited);
+  else return false;
+  return true;
 }
 
 /** Makes the next message of a channel an answer, or none. What is written already stays. */

@@ -28,6 +28,17 @@ export function marked(
   return { start, end, text: mark + text.slice(start, end) + mark };
 }
 
+/** Whether Enter sends, with this text before the caret. A touch keyboard has no Shift for a new line, and a send button beside it. */
+export function enterSends({ shiftKey, ctrlKey, metaKey }: Press, before: string, isTouch: boolean): boolean {
+  if (ctrlKey || metaKey) return true;
+  return !shiftKey && !isTouch && before.split("```").length % 2 === 1;
+}
+
+/** Whether a key writes a character. Space does not count: it presses buttons and scrolls. AltGr is reported as Ctrl and Alt. */
+export function isCharacter({ key, ctrlKey, altKey, metaKey }: Press): boolean {
+  return (key === "Dead" || (lengthOf(key) === 1 && key !== " ")) && !metaKey && (!ctrlKey || altKey);
+}
+
 /** The contents of a clipboard. */
 export interface Clip {
   readonly text: string;

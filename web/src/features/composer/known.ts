@@ -54,7 +54,7 @@ export function nameableIn(channel: Id): Derived<Nameable> {
             .reverse()
             .flatMap((id) => (store.guilds.get(id)?.emojis ?? []).map((emoji) => [emoji.name, emoji] as const)),
         ),
-        character: (name) => book.get()?.named(name)?.char,
+        character: (name) => book.get()?.character(name),
       },
     };
   });

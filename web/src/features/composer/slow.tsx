@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { serverNow } from "../../core/clock";
 import type { Id } from "../../core/model/types";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
@@ -10,13 +11,13 @@ export function Slow({ channel }: { channel: Id }) {
   const words = useWords(composerWords);
   const seconds = useValue(() => slowness(channel), [channel]);
   const last = useValue(() => (slowness(channel) ? lastWritten(channel) : 0), [channel]);
-  const [now, setNow] = useState(Date.now);
+  const [now, setNow] = useState(serverNow);
   const left = Math.ceil((last + seconds * 1000 - now) / 1000);
   const isWaiting = left > 0;
   useEffect(() => {
-    setNow(Date.now());
+    setNow(serverNow());
     if (!isWaiting || !last) return;
-    const timer = setInterval(() => setNow(Date.now()), 1000);
+    const timer = setInterval(() => setNow(serverNow()), 1000);
     return () => clearInterval(timer);
   }, [isWaiting, last]);
   if (!seconds) return null;

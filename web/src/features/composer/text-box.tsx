@@ -13,11 +13,12 @@ import type { Id } from "../../core/model/types";
 import type { Derived } from "../../core/reactive";
 import { client } from "../../core/start";
 import { Face } from "../../ui/face";
+import { isTouch } from "../../ui/media";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { Glyph } from "../emoji/glyph";
-import { loadBook } from "../emoji/load";
-import { filesPasted, marked, marksFor } from "./keys";
+import { hasEmojiName, loadBook } from "../emoji/load";
+import { enterSends, marked, marksFor } from "./keys";
 import type { Nameable } from "./known";
 import { type Option, optionsFor } from "./options";
 import { askedAt, taken } from "./suggest";
@@ -42,23 +43,11 @@ interface TextBoxProps {
   onSend(): void;
   /** Other keys, before anything else is done with them; `event.preventDefault()` takes one. */
   onKey?(event: KeyboardEvent<HTMLTextAreaElement>): void;
-  onFiles?(files: readonly File[]): void;
   ref?: Ref<TextBoxHandle>;
 }
 
 /** A field that grows with its text, and suggests people, channels and emoji while they are being named. */
-export function TextBox({
-  channel,
-  nameable,
-  value,
-  onChange,
-  onSend,
-  onKey,
-  onFiles,
-  ref,
-  label,
-  placeholder,
-}: TextBoxProps) {
+export function TextBox({ channel, nameable, value, onChange, onSend, onKey, ref, label, placeholder }: TextBoxProps) {
   const area = useRef<HTMLTextAreaElement>(null);
   const [caret, setCaret] = useState(0);
   /** Escape has closed the list for what begins there. */
@@ -77,9 +66,10 @@ export function TextBox({
   );
   const current = options.find(({ key }) => key === markedKey) ?? options[0];
   useMembersNamed(channel, sign === "@" ? query : "");
+  const needsBook = sign === ":" || hasEmojiName(value);
   useEffect(() => {
-    if (sign === ":") loadBook().catch(() => {});
-  }, [sign]);
+    if (needsBook) loadBook().catch(() => {});
+  }, [needsBook]);
 
   useImperativeHandle(ref, () => ({
     focus: () => {
@@ -137,7 +127,7 @@ export function TextBox({
       type(event.currentTarget, next.text);
       event.currentTarget.setSelectionRange(next.start, next.start + next.text.length);
       event.preventDefault();
-    } else if (event.key === "Enter" && !event.shiftKey) {
+    } else if (event.key === "Enter" && enterSends(event, text.slice(0, selectionStart), isTouch())) {
       event.preventDefault();
       onSend();
     }
@@ -154,7 +144,7 @@ export function TextBox({
         aria-autocomplete="list"
         aria-controls={isOpen && options.length > 0 ? `${id}list` : undefined}
         aria-activedescendant={isOpen && current ? `${id}${current.key}` : undefined}
-        enterKeyHint="send"
+        enterKeyHint="enter"
         value={value}
         onChange={(event) => {
           setCaret(event.target.selectionStart);
@@ -163,15 +153,6 @@ export function TextBox({
         }}
         onSelect={(event) => setCaret(event.currentTarget.selectionStart)}
         onKeyDown={key}
-        onPaste={(event) => {
-          const files = filesPasted({
-            text: event.clipboardData.getData("text/plain"),
-            files: [...event.clipboardData.files],
-          });
-          if (files.length === 0 || !onFiles) return;
-          event.preventDefault();
-          onFiles(files);
-        }}
       />
       {isOpen && options.length > 0 && (
         <div className="suggestions" role="listbox" id={`${id}list`} aria-label={words.suggestions}>

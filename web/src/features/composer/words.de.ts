@@ -16,6 +16,7 @@ inGerman(composerWords, {
   tooLong: (count: number) => `Das sind ${count} Zeichen zu viel für eine Nachricht.`,
   asFile: "Als Datei senden",
   tooLarge: (name: string, size: string) => `${name} ist zu groß. Eine Datei darf ${size} haben.`,
+  folder: (name: string) => `${name} ist ein Ordner. Packe ihn als ZIP oder lade die Dateien darin hoch.`,
   empty: (name: string) => `${name} ist leer.`,
   tooMany: (count: number) => `Mit einer Nachricht gehen höchstens ${count} Dateien.`,
   drop: "Loslassen, um die Dateien hinzuzufügen",

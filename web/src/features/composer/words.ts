@@ -15,6 +15,7 @@ export const composerWords = table({
   tooLong: (count: number) => `This is ${count} characters too long for one message.`,
   asFile: "Send it as a file",
   tooLarge: (name: string, size: string) => `${name} is too large. A file may have ${size}.`,
+  folder: (name: string) => `${name} is a folder. Zip it, or upload the files in it.`,
   empty: (name: string) => `${name} is empty.`,
   tooMany: (count: number) => `At most ${count} files go with one message.`,
   drop: "Let go to add the files",

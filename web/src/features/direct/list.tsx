@@ -1,6 +1,5 @@
-import type { MouseEvent } from "react";
 import { type Channel, ChannelType, type Id } from "../../core/model/types";
-import { show, spotOf } from "../../core/overlays";
+import { show } from "../../core/overlays";
 import { addressOf, channelAddress } from "../../core/places";
 import { client } from "../../core/start";
 import { isMuting } from "../../core/store/muting";
@@ -9,6 +8,7 @@ import { Face } from "../../ui/face";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { open as openDialog } from "../../ui/over";
+import { contextMenu } from "../../ui/press";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { ChooseFriends } from "./choose-friends";
@@ -24,10 +24,7 @@ export function DirectList({ open, isPage }: { open: Id | "friends" | undefined;
   const { make } = useWords(groupWords);
   const channels = useValue(() => client.store.directChannels(), []);
   const asked = useValue(() => [...client.store.relationships.values()].filter(({ type }) => type === 3).length, []);
-  const openMenu = (id: Id) => (event: MouseEvent<HTMLElement>) => {
-    event.preventDefault();
-    show({ what: "conversation-menu", id, at: spotOf(event) });
-  };
+  const menuOf = (id: Id) => contextMenu((at) => show({ what: "conversation-menu", id, at }));
   return (
     <>
       <header>
@@ -54,7 +51,7 @@ export function DirectList({ open, isPage }: { open: Id | "friends" | undefined;
         {channels.length > 0 ? (
           <ul className="conversations">
             {channels.map((channel) => (
-              <li key={channel.id} onContextMenu={openMenu(channel.id)}>
+              <li key={channel.id} {...menuOf(channel.id)}>
                 <Conversation channel={channel} isOpen={open === channel.id} />
               </li>
             ))}

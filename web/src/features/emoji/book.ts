@@ -1,4 +1,4 @@
-import { folded } from "./forms";
+import { folded, toned, tones } from "./forms";
 /** An emoji of Unicode. `short` are the names that people type between colons; the first is the usual one. */
 export interface Entry {
   readonly char: string;
@@ -35,6 +35,13 @@ export class Book {
   /** The emoji that is written `:name:`. */
   named(name: string): Entry | undefined {
     return this.#short.get(name.toLowerCase());
+  }
+
+  /** The character that is written `:name:`, also with a skin tone as in `:wave_tone2:`. */
+  character(name: string): string | undefined {
+    const [, base = name, tone = "0"] = /^(.+)_tone([1-5])$/.exec(name) ?? [];
+    const found = this.named(base);
+    return found && toned(found, tones[Number(tone)] ?? "");
   }
 
   /** Returns the entry for a character, whatever its skin tone. */

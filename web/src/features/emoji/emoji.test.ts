@@ -42,3 +42,16 @@ test("what is used often comes first, and what was used long ago makes room", ()
   assert.deepEqual(ranked(counts).slice(0, 3), ["🎿", "🏔️", "👍"]);
   assert.deepEqual(ranked({}).length, 8);
 });
+
+test("Discord's names are known beside GitHub's, and win where the two differ", () => {
+  const names =
+    "slight_smile upside_down rolling_eyes flag_de hugging nerd money_mouth one heart satellite tada slightly_smiling_face wave_tone3";
+  assert.equal(
+    names
+      .split(" ")
+      .map((name) => book.character(name))
+      .join(" "),
+    "🙂 🙃 🙄 🇩🇪 🤗 🤓 🤑 1️⃣ ❤️ 📡 🎉 🙂 👋🏽",
+  );
+  assert.deepEqual([book.of("🙂")?.short[0], book.character("nothing_tone2")], ["slight_smile", undefined]);
+});

@@ -9,6 +9,7 @@ const Picker = lazily(() => import("./picker").then((view) => view.EmojiPicker))
 
 interface EmojiFloatProps {
   at: Anchor;
+  beside?: Element | undefined;
   onPick(emoji: string): void;
   onClose(): void;
   guild?: Id | undefined;
@@ -17,11 +18,11 @@ interface EmojiFloatProps {
 }
 
 /** The emoji picker over the page, loaded when it is first wanted. */
-export function EmojiFloat({ at, onClose, ...picker }: EmojiFloatProps) {
+export function EmojiFloat({ at, beside, onClose, ...picker }: EmojiFloatProps) {
   const words = useWords(emojiWords);
   return (
     <Part>
-      <Float label={words.emoji} at={at} side="end" onClose={onClose}>
+      <Float label={words.emoji} at={at} beside={beside} side="end" onClose={onClose}>
         <Part waiting={<div className="emoji" aria-busy="true" />}>
           <Picker {...picker} onClose={onClose} />
         </Part>

@@ -16,3 +16,19 @@ export function loadBook(): Promise<Book> {
   });
   return asked;
 }
+
+export const hasEmojiName = (text: string): boolean => /:[\w+-]+:/.test(text);
+
+let waiting: (() => void) | undefined;
+
+/** Runs `send` once the emoji in a text can be looked up: `:joy:` and Enter may come before the names. A second Enter meanwhile counts once. */
+export function withNames(text: string, send: () => void): void {
+  if (book.get() || !hasEmojiName(text)) {
+    waiting = undefined;
+    send();
+    return;
+  }
+  waiting = send;
+  const run = () => waiting === send && send();
+  loadBook().then(run, run);
+}

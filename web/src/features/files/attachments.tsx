@@ -5,12 +5,12 @@ import { open } from "../../ui/over";
 import { lazily, Part } from "../../ui/part";
 import { tip } from "../../ui/tooltip";
 import { useWords } from "../../ui/words";
-import { Blur } from "./blur";
 import { boxFor, isCovered, kindOf } from "./kind";
 import { pathOf } from "./path";
 import { sizeText } from "./size";
 import { fileWords } from "./words";
 
+const Blur = lazily(() => import("./blur").then((view) => view.Blur));
 const Viewer = lazily(() => import("./viewer").then((view) => view.Viewer));
 
 /** One picture may have this much room; several share it. */
@@ -73,7 +73,11 @@ function Picture({ file, isAlone, onOpen }: PictureProps) {
       aria-label={isHidden ? words.covered : name}
       onClick={() => (isHidden ? setHidden(false) : onOpen())}
     >
-      {state === "loading" && <Blur hash={file.placeholder} />}
+      {state === "loading" && file.placeholder && (
+        <Part onBroken={() => {}}>
+          <Blur hash={file.placeholder} />
+        </Part>
+      )}
       <img
         src={file.url}
         alt=""
@@ -88,10 +92,25 @@ function Picture({ file, isAlone, onOpen }: PictureProps) {
 }
 
 function Other({ file }: { file: Attachment }) {
+  const words = useWords(fileWords);
+  const [isHidden, setHidden] = useState(isCovered(file.filename));
   const kind = kindOf(file);
+  const { width, height } = boxFor(file.width || 16, file.height || 9, mostRoom);
+  const size = file.width ? { width, aspectRatio: `${width} / ${height}` } : { aspectRatio: "16 / 9" };
+  if (isHidden) {
+    return (
+      <button
+        type="button"
+        className="file covered"
+        style={kind === "video" ? size : undefined}
+        onClick={() => setHidden(false)}
+      >
+        <Icon name="eye" />
+        {words.covered}
+      </button>
+    );
+  }
   if (kind === "video") {
-    const { width, height } = boxFor(file.width || 16, file.height || 9, mostRoom);
-    const size = file.width ? { width, aspectRatio: `${width} / ${height}` } : { aspectRatio: "16 / 9" };
     return (
       // biome-ignore lint/a11y/useMediaCaption: people send films without captions
       <video

@@ -8,7 +8,7 @@ inGerman(fileWords, {
   openPicture: (name: string) => `Bild öffnen: ${name}`,
   download: (name: string) => `${name} herunterladen`,
   downloadThis: "Herunterladen",
-  covered: "Verborgenes Bild. Zeigen",
+  covered: "Spoiler anzeigen",
   missing: "Dieses Bild lässt sich nicht zeigen.",
   previous: "Voriges Bild",
   next: "Nächstes Bild",

@@ -7,7 +7,7 @@ export const fileWords = table({
   openPicture: (name: string) => `Open the picture: ${name}`,
   download: (name: string) => `Download ${name}`,
   downloadThis: "Download",
-  covered: "Hidden picture. Show it",
+  covered: "Show spoiler",
   missing: "This picture cannot be shown.",
   previous: "Previous picture",
   next: "Next picture",

@@ -15,6 +15,7 @@ import { attempt } from "../../ui/toast";
 import { tip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
+import { personMenu } from "../faces/person";
 import { AddFriend } from "./add-friend";
 import { friendWords } from "./words";
 
@@ -128,7 +129,7 @@ function Friend({ relationship: { id, type, user } }: { relationship: Relationsh
         : presence?.text || `@${known.username}`;
   return (
     <li>
-      <Link className="person" to={addressOf({ at: "person", user: id })}>
+      <Link className="person" to={addressOf({ at: "person", user: id })} {...personMenu(id)}>
         <Face user={known} status={isFriend ? (presence?.status ?? "offline") : undefined} />
         <span className="who-name">
           <b dir="auto">{name}</b>

@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useState } from "react";
+import { serverNow } from "../../core/clock";
 import { longDate } from "../../core/language/times";
 import { isTimedOut } from "../../core/model/permissions";
 import type { Guild, Id, Member } from "../../core/model/types";
@@ -88,7 +89,7 @@ function Row({ guild, member, tools }: { guild: Id; member: Member; tools: React
   );
   const notes = [
     `@${user.username}`,
-    isTimedOut(member, Date.now()) && words.timedOut,
+    isTimedOut(member, serverNow()) && words.timedOut,
     roles,
     words.joined(longDate(Date.parse(member.joined_at))),
   ];

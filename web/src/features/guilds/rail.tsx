@@ -1,16 +1,15 @@
-import type { MouseEvent } from "react";
 import type { Id } from "../../core/model/types";
-import { show, spotOf } from "../../core/overlays";
+import { show } from "../../core/overlays";
 import { addressOf } from "../../core/places";
 import { client } from "../../core/start";
 import { Crest } from "../../ui/face";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { reordered, useOrder } from "../../ui/order";
+import { contextMenu } from "../../ui/press";
 import { tip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { arrangeGuilds, stepped } from "./order";
 import { railWords } from "./rail-words";
 
 /** The communities one is in, and the way to direct messages. `open`: the guild on the page, null for direct messages. */
@@ -18,13 +17,11 @@ export function Rail({ open }: { open: Id | null | undefined }) {
   const words = useWords(railWords);
   const order = useValue(() => client.store.guildOrder.get(), []);
   const item = useOrder({
-    move: (id, spot, other) => arrangeGuilds(reordered(order, id, spot, other)),
-    step: (id, by) => stepped(order, id, by)?.(),
+    move: (id, spot, other) =>
+      import("./order").then(({ arrangeGuilds }) => arrangeGuilds(reordered(order, id, spot, other))),
+    step: (id, by) => import("./order").then(({ stepped }) => stepped(order, id, by)?.()),
   });
-  const openMenu = (id: Id) => (event: MouseEvent<HTMLElement>) => {
-    event.preventDefault();
-    show({ what: "guild-menu", id, at: spotOf(event), side: "beside" });
-  };
+  const menuOf = (id: Id) => contextMenu((at) => show({ what: "guild-menu", id, at, side: "beside" }));
   return (
     <nav className="rail" aria-label={words.communities}>
       <DirectLink isOpen={open === null} />
@@ -32,7 +29,7 @@ export function Rail({ open }: { open: Id | null | undefined }) {
       {order.length > 0 && (
         <ul>
           {order.map((id) => (
-            <li key={id} {...item(id)} onContextMenu={openMenu(id)}>
+            <li key={id} {...item(id)} {...menuOf(id)}>
               <GuildLink id={id} isOpen={open === id} />
             </li>
           ))}

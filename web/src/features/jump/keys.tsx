@@ -20,6 +20,8 @@ export function KeyList() {
     ["Ctrl /", words.keysKey],
     ["Alt ↑ ↓", words.channel],
     ["Alt Shift ↑ ↓", words.unreadChannel],
+    ["Ctrl Alt ↑ ↓", words.guild],
+    ["Shift Esc", words.readGuild],
     ["Alt ↑ ↓", words.move],
     ["↑ ↓", words.list],
     ["Ctrl Shift M", words.mute],
@@ -32,6 +34,14 @@ export function KeyList() {
     ["↑", words.edit],
     ["↑ ↓", words.walk],
     ["E R F", words.deeds],
+    ["Esc", words.readChannel],
+    ["PgUp PgDn", words.scroll],
+    ["Shift PgUp", words.firstUnread],
+    ["Ctrl E", words.emoji],
+    ["Ctrl P", words.pins],
+    ["Ctrl U", words.members],
+    ["Ctrl F", words.search],
+    ["Ctrl Shift U", words.upload],
   ] as const;
   return (
     <>

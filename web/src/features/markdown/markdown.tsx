@@ -1,13 +1,13 @@
 import { type KeyboardEvent, type ReactNode, useMemo, useState } from "react";
 import { fullDate } from "../../core/language/times";
 import type { Id } from "../../core/model/types";
-import { show } from "../../core/overlays";
 import { channelAddress, placeAt } from "../../core/places";
 import { client } from "../../core/start";
 import { Link } from "../../ui/link";
 import { lazily, Part } from "../../ui/part";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
+import { personButton } from "../faces/person";
 import { blocks } from "./blocks";
 import { areEmoji } from "./emoji-only";
 import { Fence } from "./fence";
@@ -189,11 +189,7 @@ function Person({ id, guild }: { id: Id; guild: Id | undefined }) {
   const name = useValue(() => namesIn(guild).user(id), [id, guild]);
   const isMe = useValue(() => client.store.me.get()?.id === id, [id]);
   return (
-    <button
-      type="button"
-      className={isMe ? "mention me-too" : "mention"}
-      onClick={(event) => show({ what: "person", user: id, ...(guild && { guild }), at: event.currentTarget })}
-    >
+    <button type="button" className={isMe ? "mention me-too" : "mention"} {...personButton(id, guild)}>
       {`@${name}`}
     </button>
   );

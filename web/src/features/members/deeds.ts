@@ -26,11 +26,11 @@ export function powers(guild: Id, user: Id) {
 }
 
 /** Changes a member, and shows it at once. `change` is what `PATCH /guilds/{guild}/members/{user}` takes. */
-export function changeMember(guild: Id, member: Member, change: Partial<Member>): Promise<void> {
+export function changeMember(guild: Id, member: Member, change: Partial<Member>, reason?: string): Promise<void> {
   const isMe = member.user.id === client.store.me.get()?.id;
   const told = (now: Member) => ["GUILD_MEMBER_UPDATE", { ...now, guild_id: guild }] as const;
   const path = isMe && "nick" in change ? "@me" : member.user.id;
   return foreseen([told({ ...member, ...change })], [told(member)], () =>
-    client.api.patch(`/guilds/${guild}/members/${path}`, change),
+    client.api.patch(`/guilds/${guild}/members/${path}`, change, reason),
   );
 }

@@ -1,7 +1,6 @@
 import { useCallback, useEffect, useState } from "react";
 import { hear } from "../../core/hear";
 import type { Guild, Id, Member } from "../../core/model/types";
-import { show } from "../../core/overlays";
 import { client } from "../../core/start";
 import { Tool } from "../../ui/button";
 import { Icon } from "../../ui/icon";
@@ -10,6 +9,7 @@ import { tinted } from "../../ui/tint";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { MemberFace } from "../faces/member-face";
+import { personButton } from "../faces/person";
 import { byName, grouped, type Line, viewersOf } from "./groups";
 import { askedOf, askOn } from "./offline";
 import { memberWords } from "./words";
@@ -145,11 +145,7 @@ function Person({ guild, member }: { guild: Id; member: Member }) {
   const isOwner = useValue(() => client.store.guilds.get(guild)?.owner_id === id, [id, guild]);
   const status = presence?.status ?? "offline";
   return (
-    <button
-      type="button"
-      className={`person ${status === "offline" ? "off" : ""}`}
-      onClick={(event) => show({ what: "person", user: id, guild, at: event.currentTarget })}
-    >
+    <button type="button" className={`person ${status === "offline" ? "off" : ""}`} {...personButton(id, guild)}>
       <MemberFace guild={guild} user={member.user} size="little" status={status} />
       <span>
         <span className="person-name">

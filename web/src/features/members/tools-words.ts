@@ -12,6 +12,8 @@ export const toolWords = table(
     timeOut: "Time out",
     timeOutTitle: (name: string) => `Time out for ${name}`,
     timeOutText: "They can read, but not write, speak or react until it is over.",
+    reason: "Reason",
+    reasonHint: "Optional. It is saved in the audit log.",
     howLong: "For",
     spans: {
       "60": "one minute",
@@ -52,6 +54,8 @@ export const toolWords = table(
     timeOut: "Auszeit",
     timeOutTitle: (name: string) => `Auszeit für ${name}`,
     timeOutText: "Lesen geht, schreiben, sprechen und reagieren erst wieder, wenn sie vorbei ist.",
+    reason: "Grund",
+    reasonHint: "Optional. Er wird im Audit-Log gespeichert.",
     howLong: "Für",
     spans: {
       "60": "eine Minute",

@@ -1,14 +1,16 @@
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
+import { serverNow } from "../../core/clock";
 import { isTimedOut } from "../../core/model/permissions";
 import { rankOf } from "../../core/model/rank";
 import type { Id, Member } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { Ask, Dialog } from "../../ui/dialog";
+import { Dialog } from "../../ui/dialog";
 import { Field, Select, Switch } from "../../ui/field";
 import { MenuButton, type MenuItems } from "../../ui/menu";
 import { open } from "../../ui/over";
 import { attempt } from "../../ui/toast";
+import { uiWords } from "../../ui/ui-words";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { changeMember, powers } from "./deeds";
@@ -17,6 +19,14 @@ import { toolWords } from "./tools-words";
 /** A menu of what the person may do with a member: name, roles, time-out, kick, ban. Nothing where they may do nothing. */
 export function MemberTools({ guild, user }: { guild: Id; user: Id }) {
   const words = useWords(toolWords);
+  const name = useValue(() => client.store.nameOf(user, guild), [guild, user]);
+  const items = useMemberItems(guild, user);
+  return items.length > 0 && <MenuButton label={words.menu(name)} items={() => items} />;
+}
+
+/** The same actions as items for another menu. */
+export function useMemberItems(guild: Id, user: Id): MenuItems {
+  const words = useWords(toolWords);
   const member = useValue(() => client.store.members(guild).get(user), [guild, user]);
   const name = useValue(() => client.store.nameOf(user, guild), [guild, user]);
   // Compared as text: each look makes a new object.
@@ -24,9 +34,9 @@ export function MemberTools({ guild, user }: { guild: Id; user: Id }) {
     () => Object.entries(powers(guild, user)).flatMap(([deed, may]) => (may ? [deed] : [])),
     [guild, user],
   );
-  if (!member || can.length === 0) return null;
+  if (!member || can.length === 0) return [];
   const props = { guild, member, name };
-  const items = (): MenuItems => [
+  return [
     can.includes("rename") && {
       label: words.rename,
       icon: "edit",
@@ -39,7 +49,7 @@ export function MemberTools({ guild, user }: { guild: Id; user: Id }) {
     },
     "line",
     can.includes("timeOut") &&
-      (isTimedOut(member, Date.now())
+      (isTimedOut(member, serverNow())
         ? {
             label: words.endTimeOut,
             icon: "clock",
@@ -60,7 +70,6 @@ export function MemberTools({ guild, user }: { guild: Id; user: Id }) {
       run: () => open((close) => <Ban {...props} onClose={close} />),
     },
   ];
-  return <MenuButton label={words.menu(name)} items={items} />;
 }
 
 interface DeedProps {
@@ -130,57 +139,115 @@ function Roles({ guild, member: first, name, onClose }: DeedProps) {
   );
 }
 
+interface SanctionProps {
+  title: string;
+  text: string;
+  /** The button's label. */
+  action: string;
+  /** Returns whether it worked; if not, the dialog stays with its reason. */
+  onConfirm(reason: string): Promise<boolean>;
+  onClose(): void;
+  children?: ReactNode;
+}
+
+/** Confirms a timeout, kick or ban, and asks for the reason that the audit log keeps. */
+function Sanction({ title, text, action, onConfirm, onClose, children }: SanctionProps) {
+  const words = useWords(toolWords);
+  const { cancel } = useWords(uiWords);
+  const [reason, setReason] = useState("");
+  const [isBusy, setBusy] = useState(false);
+  const confirm = async () => {
+    if (isBusy) return;
+    setBusy(true);
+    if (await onConfirm(reason.trim())) onClose();
+    setBusy(false);
+  };
+  return (
+    <Dialog title={title} onClose={onClose} onSubmit={confirm}>
+      <p>{text}</p>
+      {children}
+      <Field
+        label={words.reason}
+        hint={words.reasonHint}
+        value={reason}
+        onChange={setReason}
+        maxLength={512}
+        autoComplete="off"
+        dir="auto"
+        data-autofocus
+      />
+      <div className="answers">
+        <Button kind="plain" onClick={onClose}>
+          {cancel}
+        </Button>
+        <Button kind="hard" submit busy={isBusy}>
+          {action}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}
+
 function TimeOut({ guild, member, name, onClose }: DeedProps) {
   const words = useWords(toolWords);
   const [span, setSpan] = useState("600");
-  const start = () => {
-    const communication_disabled_until = new Date(Date.now() + Number(span) * 1000).toISOString();
-    attempt(words.notTimedOut, () => changeMember(guild, member, { communication_disabled_until }));
-    onClose();
+  const start = (reason: string) => {
+    const communication_disabled_until = new Date(serverNow() + Number(span) * 1000).toISOString();
+    return attempt(words.notTimedOut, () => changeMember(guild, member, { communication_disabled_until }, reason));
   };
   return (
-    <Dialog title={words.timeOutTitle(name)} onClose={onClose} onSubmit={start}>
-      <p>{words.timeOutText}</p>
+    <Sanction
+      title={words.timeOutTitle(name)}
+      text={words.timeOutText}
+      action={words.timeOut}
+      onConfirm={start}
+      onClose={onClose}
+    >
       <Select
         label={words.howLong}
         value={span}
         onChange={setSpan}
         options={Object.entries(words.spans).map(([value, label]) => ({ value, label }))}
       />
-      <div className="answers">
-        <Button submit>{words.timeOut}</Button>
-      </div>
-    </Dialog>
+    </Sanction>
   );
 }
 
 function Kick({ guild, member, name, onClose }: DeedProps) {
   const words = useWords(toolWords);
-  const kick = () => attempt(words.notKicked, () => client.api.delete(`/guilds/${guild}/members/${member.user.id}`));
+  const kick = (reason: string) =>
+    attempt(words.notKicked, () => client.api.delete(`/guilds/${guild}/members/${member.user.id}`, undefined, reason));
   return (
-    <Ask title={words.kickTitle(name)} answer={words.kickIt} hard onAnswer={kick} onClose={onClose}>
-      <p>{words.kickText}</p>
-    </Ask>
+    <Sanction
+      title={words.kickTitle(name)}
+      text={words.kickText}
+      action={words.kickIt}
+      onConfirm={kick}
+      onClose={onClose}
+    />
   );
 }
 
 function Ban({ guild, member, name, onClose }: DeedProps) {
   const words = useWords(toolWords);
   const [seconds, setSeconds] = useState("0");
-  const ban = () =>
+  const ban = (reason: string) =>
     attempt(words.notBanned, async () => {
-      await client.api.put(`/guilds/${guild}/bans/${member.user.id}`, { delete_message_seconds: Number(seconds) });
+      await client.api.put(
+        `/guilds/${guild}/bans/${member.user.id}`,
+        { delete_message_seconds: Number(seconds) },
+        reason,
+      );
       client.queries.invalidate(`bans/${guild}`);
     });
   return (
-    <Ask title={words.banTitle(name)} answer={words.ban} hard onAnswer={ban} onClose={onClose}>
-      <p>{words.banText}</p>
+    <Sanction title={words.banTitle(name)} text={words.banText} action={words.ban} onConfirm={ban} onClose={onClose}>
       <Select
         label={words.clean}
         value={seconds}
         onChange={setSeconds}
         options={Object.entries(words.cleaning).map(([value, label]) => ({ value, label }))}
       />
-    </Ask>
+    </Sanction>
   );
 }

@@ -1,6 +1,5 @@
 import { useState } from "react";
 import { words } from "../../core/language/words";
-import { idAt, timeOf } from "../../core/model/ids";
 import type { Message } from "../../core/model/types";
 import { show } from "../../core/overlays";
 import { channelAddress } from "../../core/places";
@@ -9,12 +8,14 @@ import { Tool } from "../../ui/button";
 import { copy } from "../../ui/copy";
 import { Ask } from "../../ui/dialog";
 import type { Anchor } from "../../ui/float";
+import { isTouch } from "../../ui/media";
 import { Menu, type MenuItems } from "../../ui/menu";
 import { open } from "../../ui/over";
 import { attempt } from "../../ui/toast";
 import { useWords } from "../../ui/words";
 import { EmojiFloat } from "../emoji/float";
 import { useOffered } from "../slots/slots";
+import { useHasBar, useShift } from "./bar";
 import { isText, useRights } from "./rights";
 import { type Room, useRoom } from "./room";
 import { ToDay } from "./to-day";
@@ -23,18 +24,22 @@ import { messageWords } from "./words";
 interface ActionsProps {
   message: Message;
   isOwn: boolean;
+  isOver: boolean;
+  hasFocus: boolean;
   /** Where a press has opened the menu. */
   at: { x: number; y: number } | undefined;
   onClose(): void;
 }
 
 /** The actions shown over a message under the pointer, and its menu. */
-export function Actions({ message, isOwn, at, onClose }: ActionsProps) {
+export function Actions({ message, isOwn, isOver, hasFocus, at, onClose }: ActionsProps) {
   const room = useRoom();
   const say = useWords(messageWords);
   const rights = useRights(room.channel);
   const [more, setMore] = useState<Element>();
   const [reacting, setReacting] = useState<Element | { x: number; y: number }>();
+  const hasBar = useHasBar(isOver, hasFocus);
+  const isShiftHeld = useShift();
   const anchor = at ?? more;
   const closeMenu = () => {
     setMore(undefined);
@@ -43,7 +48,7 @@ export function Actions({ message, isOwn, at, onClose }: ActionsProps) {
   const react = (from: Element | { x: number; y: number }) => setReacting(from);
   return (
     <>
-      <div className="actions">
+      <div className={hasBar ? "actions" : "actions unseen"}>
         {rights.react && (
           <Tool
             icon="emoji"
@@ -59,6 +64,9 @@ export function Actions({ message, isOwn, at, onClose }: ActionsProps) {
         )}
         {isText(message) && (
           <Tool icon="passOn" label={say.forward} shortcut="F" onClick={() => show({ what: "forward", message })} />
+        )}
+        {isShiftHeld && isOver && (isOwn || rights.manage) && (
+          <Tool icon="delete" className="hard" label={say.remove} onClick={() => client.outbox.remove(message)} />
         )}
         <Tool
           icon="more"
@@ -90,7 +98,7 @@ function MessageMenu({
   at,
   onReact,
   onClose,
-}: Omit<ActionsProps, "at"> & { at: Anchor; onReact(): void }) {
+}: Pick<ActionsProps, "message" | "isOwn" | "onClose"> & { at: Anchor; onReact(): void }) {
   const room = useRoom();
   const say = useWords(messageWords);
   const rights = useRights(room.channel);
@@ -116,7 +124,12 @@ function MessageMenu({
     "line",
     ...offered,
     "line",
-    (isOwn || rights.manage) && { label: say.remove, icon: "delete", hard: true, run: () => askToRemove(message) },
+    (isOwn || rights.manage) && {
+      label: say.remove,
+      icon: "delete",
+      hard: true,
+      run: ({ shiftKey }) => (shiftKey ? client.outbox.remove(message) : askToRemove(message)),
+    },
   ];
   return <Menu label={say.message} at={at} side="end" items={items} onClose={onClose} />;
 }
@@ -137,8 +150,8 @@ function pin(message: Message): void {
 
 /** Sets the read state to just before the message. */
 function markUnread(message: Message, room: Room): void {
-  room.markUnread();
-  const before = idAt(timeOf(message.id));
+  room.markUnread(message.id);
+  const before = String(BigInt(message.id) - 1n);
   const path = `/channels/${message.channel_id}/messages/${before}/ack`;
   const mark = (state: object) => client.foresee("MESSAGE_ACK", { channel_id: message.channel_id, ...state });
   attempt(words(messageWords).notMarked, async () => {
@@ -164,6 +177,7 @@ export function askToRemove(message: Message): void {
       onClose={close}
     >
       <p>{say.removeHint}</p>
+      {!isTouch() && <p>{say.removeTip}</p>}
     </Ask>
   ));
 }

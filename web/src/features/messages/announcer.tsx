@@ -1,10 +1,11 @@
 import { useEffect, useRef, useState } from "react";
+import { serverNow } from "../../core/clock";
 import { words } from "../../core/language/words";
 import type { Id, Message } from "../../core/model/types";
 import { textOf } from "../../core/model/types";
 import { brief } from "../markdown/brief";
 import { namesIn } from "../markdown/names";
-import { authorName } from "./person";
+import { authorName, isBlocked } from "./person";
 import { messageWords } from "./words";
 
 /** In a busy channel a screen reader says the last one of what came within this time. */
@@ -14,8 +15,9 @@ const pause = 600;
 export function Announcer({ messages, guild, me }: { messages: readonly Message[]; guild: Id | undefined; me: Id }) {
   const [said, setSaid] = useState("");
   const last = messages.at(-1);
-  const opened = useRef(Date.now());
-  const isNews = last && last.author.id !== me && Date.parse(last.timestamp) > opened.current;
+  const opened = useRef(serverNow());
+  const isNews =
+    last && last.author.id !== me && !isBlocked(last.author.id) && Date.parse(last.timestamp) > opened.current;
   const waiting = useRef<Message | undefined>(undefined);
   useEffect(() => {
     if (!last || !isNews) return;

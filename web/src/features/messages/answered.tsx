@@ -4,7 +4,7 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { brief } from "../markdown/brief";
 import { namesIn } from "../markdown/names";
-import { authorName } from "./person";
+import { authorName, isBlocked } from "./person";
 import { useRoom } from "./room";
 import { messageWords } from "./words";
 
@@ -15,7 +15,8 @@ export function Answered({ message }: { message: Message }) {
   const answered = message.referenced_message;
   const name = useValue(() => answered && authorName(answered, room.guild), [answered, room.guild]);
   const text = useValue(() => answered && brief(textOf(answered), namesIn(room.guild)), [answered, room.guild]);
-  if (!answered) return <p className="reply">{words.gone}</p>;
+  const isHidden = useValue(() => answered && isBlocked(answered.author.id), [answered]);
+  if (!answered || isHidden) return <p className="reply">{answered ? words.blocked(1) : words.gone}</p>;
   return (
     <button type="button" className="reply" title={words.toAnswered} onClick={() => room.jumpTo(answered.id)}>
       <span className="hidden">{words.answered}</span>

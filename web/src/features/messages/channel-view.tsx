@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from "react";
+import { hear } from "../../core/hear";
 import { isEphemeral } from "../../core/history/ephemeral";
 import { reason } from "../../core/language/reasons";
 import { clock } from "../../core/language/times";
@@ -22,6 +23,7 @@ import { Announcer } from "./announcer";
 import { Day } from "./day";
 import { MessageView } from "./message";
 import { PendingView, takeBack } from "./pending";
+import { blockedPeople } from "./person";
 import { firstAfter } from "./reading";
 import { isText, useRights } from "./rights";
 import { type Room, RoomContext } from "./room";
@@ -53,6 +55,9 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
   const me = useValue(() => client.store.me.get()?.id ?? "", []);
   const line = useValue(() => visit.line.get(), [visit]);
   const target = useValue(() => visit.target.get(), [visit]);
+  const marked = useValue(() => visit.marked.get(), [visit]);
+  const blocked = useValue(blockedPeople, []);
+  const [unfolded, setUnfolded] = useState<readonly Id[]>([]);
   const rights = useRights(channel);
   /** The row that is being edited: of a message that is still on its way, the field opens when it has arrived. */
   const [editing, setEditing] = useState<{ key: string; text: string | undefined }>();
@@ -69,7 +74,10 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
   );
   const messages = timeline?.messages ?? noMessages;
   const isWhole = timeline !== undefined && !timeline.hasOlder && !timeline.loading && !timeline.error;
-  const rows = useMemo(() => visit.rows.of(messages, pending, isWhole), [visit, messages, pending, isWhole]);
+  const rows = useMemo(
+    () => visit.rows.of(messages, pending, isWhole, { authors: blocked, opened: unfolded }),
+    [visit, messages, pending, isWhole, blocked, unfolded],
+  );
 
   const first = useRef(message);
   useEffect(() => {
@@ -99,7 +107,16 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
     // The code for message actions loads once messages show: when it is needed, the network may be gone.
     settled.then(() => import("./later")).catch(() => {});
   }, [opened]);
-  useTypingAnywhere(composer);
+  useEffect(
+    () =>
+      hear({
+        SHORTCUT: (action: string) =>
+          action === "markRead" && client.drafts.get(channel).reply
+            ? answerTo(channel, undefined)
+            : visit.shortcut(action),
+      }),
+    [visit, channel],
+  );
 
   const room = useMemo<Room>(
     () => ({
@@ -114,7 +131,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
         answerTo(channel, { message, mention: true });
         composer.current?.focus();
       },
-      markUnread: () => visit.pause(),
+      markUnread: (id) => visit.marked.set(id),
     }),
     [channel, guild, visit],
   );
@@ -134,12 +151,17 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
     visit.list?.focus(last.key);
     setEditing({ key: last.key, text: undefined });
   }, [visit, me]);
+  /** Whether the focus came by keyboard. Once a key is down, `:focus-visible` holds either way. */
+  const byKeyboard = useRef(false);
   const key = (event: KeyboardEvent) => {
     const { target } = event;
     if (!(target instanceof HTMLElement) || !target.dataset.message) return;
-    if (event.key === "Escape") return composer.current?.focus();
+    if (event.key === "Escape" && !event.shiftKey && byKeyboard.current) {
+      event.preventDefault();
+      return composer.current?.focus();
+    }
     // After a press with the mouse, letters are meant for the field.
-    if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || !target.matches(":focus-visible")) return;
+    if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || !byKeyboard.current) return;
     const chosen = messages.find((one) => one.id === target.dataset.message && !isEphemeral(one));
     if (chosen && event.key === "r" && rights.write) room.answer(chosen);
     else if (chosen && event.key === "e" && rights.react) setReacting({ message: chosen, at: target });
@@ -150,13 +172,13 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
 
   /** The message above which "New" stands; nothing of one's own is new. */
   const firstNew = useMemo(() => {
-    if (line === undefined) return undefined;
+    if (marked || line === undefined) return marked;
     const index = firstAfter(
       messages.map(({ id }) => id),
       line,
     );
-    return messages.slice(index).find(({ author }) => author.id !== me)?.id;
-  }, [line, messages, me]);
+    return messages.slice(index).find(({ author }) => author.id !== me && !blocked.includes(author.id))?.id;
+  }, [marked, line, messages, me, blocked]);
 
   const isEmpty = messages.length === 0 && pending.length === 0;
   const render = useCallback(
@@ -177,6 +199,15 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
             />
           ) : "pending" in row ? (
             <PendingView pending={row.pending} goesOn={goesOn} />
+          ) : "blocked" in row ? (
+            <Blocked
+              count={row.blocked.length}
+              isOpen={row.isOpen}
+              onToggle={() => {
+                const ids = row.blocked.map(({ id }) => id);
+                setUnfolded((all) => (row.isOpen ? all.filter((id) => !ids.includes(id)) : [...all, ...ids]));
+              }}
+            />
           ) : (
             <Beginning name={name} isDirect={!guild}>
               {isEmpty && beginning}
@@ -195,7 +226,13 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
   return (
     <RoomContext value={room}>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: it hears the keys of the messages within */}
-      <div className="conversation" onKeyDown={key}>
+      <div
+        className="conversation"
+        onKeyDown={key}
+        onFocus={({ target }) => {
+          byKeyboard.current = target.matches(":focus-visible");
+        }}
+      >
         {!opened ? (
           <Loading />
         ) : timeline?.error && isEmpty ? (
@@ -257,22 +294,14 @@ function nameOf(id: Id): string {
   return channel ? client.store.titleOf(channel) : "";
 }
 
-/** Whoever begins to type, wherever the focus is, writes into the field. */
-function useTypingAnywhere(field: { readonly current: TextBoxHandle | null }): void {
-  useEffect(() => {
-    const key = (event: globalThis.KeyboardEvent) => {
-      const isLetter = event.key.length === 1 && event.key !== " " && !event.ctrlKey && !event.metaKey && !event.altKey;
-      const isFree =
-        event.target === document.body || (event.target instanceof Element && event.target.closest("[role=log]"));
-      const writes =
-        event.target instanceof Element &&
-        event.target.closest("input, textarea, select, button, a, video, audio, .float");
-      if (!isLetter || event.defaultPrevented || !isFree || writes || document.querySelector("dialog:modal")) return;
-      field.current?.focus();
-    };
-    document.addEventListener("keydown", key);
-    return () => document.removeEventListener("keydown", key);
-  }, [field]);
+/** A run of messages from blocked people. */
+function Blocked({ count, isOpen, onToggle }: { count: number; isOpen: boolean; onToggle(): void }) {
+  const words = useWords(messageWords);
+  return (
+    <button type="button" className="blocked" data-focus aria-expanded={isOpen} onClick={onToggle}>
+      {words.blocked(count)} <b>{isOpen ? words.hide : words.show}</b>
+    </button>
+  );
 }
 
 function NewLine() {

@@ -6,6 +6,7 @@ import { useWords } from "../../ui/words";
 import { nameableIn } from "../composer/known";
 import { TextBox, type TextBoxHandle } from "../composer/text-box";
 import { fromWire, toWire } from "../composer/wire";
+import { withNames } from "../emoji/load";
 import { useRoom } from "./room";
 import { messageWords } from "./words";
 
@@ -27,7 +28,7 @@ export function EditField({ message, text: start }: { message: Message; text: st
     unsaved.delete(message.id);
     room.edit(undefined);
   };
-  const save = () => {
+  const store = () => {
     const content = toWire(text, nameable.get().known).trim();
     close();
     if (content === message.content) return;
@@ -38,6 +39,9 @@ export function EditField({ message, text: start }: { message: Message; text: st
       client.outbox.edit(message, content);
     }
   };
+  const latest = useRef(store);
+  latest.current = store;
+  const save = () => withNames(text, () => latest.current());
   return (
     <div className="edit">
       <TextBox

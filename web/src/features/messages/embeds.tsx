@@ -70,6 +70,11 @@ function EmbedPicture({ url, width, height }: { url: string; width?: number; hei
   const own = useValue(() => client.store.origin.get(), []);
   if (!URL.canParse(url)) return null;
   const { origin, host } = new URL(url);
-  if (origin !== own && origin !== location.origin) return <To url={url}>{words.picture(host)}</To>;
+  if (origin !== own && origin !== location.origin)
+    return (
+      <p>
+        <To url={url}>{words.picture(host)}</To>
+      </p>
+    );
   return <img src={pathOf(url)} alt="" width={width} height={height} />;
 }

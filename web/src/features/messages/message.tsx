@@ -3,7 +3,6 @@ import { isEphemeral } from "../../core/history/ephemeral";
 import { clock, fullDate } from "../../core/language/times";
 import { words } from "../../core/language/words";
 import { type Id, isByWebhook, type Message, MessageType } from "../../core/model/types";
-import { show } from "../../core/overlays";
 import { client } from "../../core/start";
 import { Face } from "../../ui/face";
 import { Icon } from "../../ui/icon";
@@ -11,15 +10,15 @@ import { lazily, Part } from "../../ui/part";
 import { tinted } from "../../ui/tint";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
+import { personButton } from "../faces/person";
 import { Attachments } from "../files/attachments";
 import { Markdown } from "../markdown/markdown";
 import { Slot } from "../slots/slots";
 import { Answered } from "./answered";
-import { Complaint } from "./complaint";
 import { EditField } from "./edit";
 import { Embeds } from "./embeds";
 import { Forwarded } from "./forwarded";
-import { authorFace, authorName } from "./person";
+import { authorFace, authorName, isBlocked } from "./person";
 import { usePress } from "./press";
 import { Reactions } from "./reactions";
 import { isSpoken } from "./rights";
@@ -28,6 +27,7 @@ import { SystemLine } from "./system";
 import { messageWords } from "./words";
 
 const Actions = lazily(() => import("./later").then((later) => later.Actions));
+const Complaint = lazily(() => import("./later").then((later) => later.Complaint));
 
 interface MessageViewProps {
   message: Message;
@@ -81,7 +81,7 @@ export const MessageView = memo(function MessageView(props: MessageViewProps) {
       )}
       {(isOver || hasFocus || at) && !props.isEdited && !isEphemeral(message) && (
         <Part>
-          <Actions message={message} isOwn={isOwn} at={at} onClose={close} />
+          <Actions message={message} isOwn={isOwn} isOver={isOver} hasFocus={hasFocus} at={at} onClose={close} />
         </Part>
       )}
     </article>
@@ -91,7 +91,7 @@ export const MessageView = memo(function MessageView(props: MessageViewProps) {
 /** Whether a message calls the person: by name, by role, or as one of all. */
 function isCalledBy(message: Message, guild: Id | undefined): boolean {
   const me = client.store.me.get()?.id;
-  if (!me || message.author.id === me) return false;
+  if (!me || message.author.id === me || isBlocked(message.author.id)) return false;
   if (message.mention_everyone || message.mentions.some(({ id }) => id === me)) return true;
   if (!guild || message.mention_roles.length === 0) return false;
   const roles = client.store.members(guild).get(me)?.roles ?? [];
@@ -102,6 +102,7 @@ function Spoken({ message, id, goesOn, isEdited, editText }: MessageViewProps & 
   const room = useRoom();
   const words = useWords(messageWords);
   const time = Date.parse(message.timestamp);
+  const hasComplaint = useValue(() => client.outbox.complaint(message.id) !== null, [message.id]);
   return (
     <>
       {message.type === MessageType.reply && <Answered message={message} />}
@@ -155,7 +156,11 @@ function Spoken({ message, id, goesOn, isEdited, editText }: MessageViewProps & 
           </p>
         )}
         {message.reactions && message.reactions.length > 0 && <Reactions message={message} />}
-        <Complaint message={message} />
+        {hasComplaint && (
+          <Part>
+            <Complaint message={message} />
+          </Part>
+        )}
       </div>
     </>
   );
@@ -192,7 +197,7 @@ function AuthorFace({ message }: { message: Message }) {
       tabIndex={-1}
       className="author-face"
       aria-label={words.profile(name)}
-      onClick={(event) => profile(message, room.guild, event.currentTarget)}
+      {...personButton(message.author.id, room.guild)}
     >
       <Face user={face} />
     </button>
@@ -228,13 +233,9 @@ function Author({ message, id, isHidden = false }: { message: Message; id: strin
       className={`author ${className}`}
       style={style}
       dir="auto"
-      onClick={(event) => profile(message, room.guild, event.currentTarget)}
+      {...personButton(message.author.id, room.guild)}
     >
       {name}
     </button>
   );
-}
-
-function profile(message: Message, guild: Id | undefined, at: Element): void {
-  show({ what: "person", user: message.author.id, ...(guild && { guild }), at });
 }

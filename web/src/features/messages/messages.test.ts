@@ -3,7 +3,7 @@ import test from "node:test";
 import type { Message } from "../../core/model/types";
 import type { Pending } from "../../core/outbox/outbox";
 import { firstAfter, lineAfter, Reading } from "./reading";
-import { joint, Rows } from "./rows";
+import { joint, messagesBefore, type Row, Rows } from "./rows";
 
 const message = (id: string, author: string, minute: number, more: Partial<Message> = {}): Message => ({
   id,
@@ -110,4 +110,33 @@ test("the line above new messages stands still during a visit", () => {
   assert.equal(lineAfter("11", { ...unseen, hasFocus: false }), "15");
   // Others are still waiting to be read: the line is theirs.
   assert.equal(lineAfter("11", { ...unseen, upTo: "12", hasFocus: false }), "11");
+});
+
+test("a run of blocked people's messages is one row until it is opened, and counts as read with it", () => {
+  const rows = new Rows();
+  const all = [
+    message("1", "ada", 0),
+    message("2", "troll", 1),
+    message("3", "imp", 1),
+    message("4", "ada", 2),
+    message("5", "troll", 3),
+  ];
+  const of = (...opened: string[]) => rows.of(all, [], true, { authors: ["troll", "imp"], opened });
+  const folded = of();
+  assert.deepEqual(
+    folded.map(({ key }) => key),
+    ["beginning", "1", "blocked 2", "4", "blocked 5"],
+  );
+  assert.equal(rows.keyOf(all[2] as Message), "blocked 2");
+  assert.deepEqual(
+    [0, 1, 2, 3, 4, 5].map((index) => messagesBefore(folded, index)),
+    [0, 0, 1, 3, 4, 5],
+  );
+  assert.deepEqual(joint(folded[2], folded[3] as Row, "me"), { goesOn: false, day: undefined });
+  const opened = of("3");
+  assert.deepEqual(
+    opened.map(({ key }) => key),
+    ["beginning", "1", "blocked 2", "2", "3", "4", "blocked 5"],
+  );
+  assert.deepEqual([rows.keyOf(all[2] as Message), messagesBefore(opened, 5)], ["3", 3]);
 });

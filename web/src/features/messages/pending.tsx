@@ -2,6 +2,7 @@ import { memo, useId } from "react";
 import { reason } from "../../core/language/reasons";
 import { clock, clockWithSeconds } from "../../core/language/times";
 import type { Id, Message } from "../../core/model/types";
+import { silentPrefix } from "../../core/outbox/built-in";
 import type { Draft, Pending } from "../../core/outbox/outbox";
 import { client } from "../../core/start";
 import { lazily, Part } from "../../ui/part";
@@ -119,7 +120,7 @@ export function takeBack({ key, channel }: Pending): boolean {
   const { content, files, reply } = client.drafts.get(channel);
   const answered = reply ?? answeredIn(channel, taken);
   client.drafts.set(channel, {
-    content: [taken.content, content].filter(Boolean).join("\n"),
+    content: (taken.silent ? silentPrefix : "") + [taken.content, content].filter(Boolean).join("\n"),
     files: [
       ...taken.files.flatMap(({ blob, name, type, description }) =>
         blob ? { file: new File([blob], name, { type }), ...(description && { description }) } : [],

@@ -1,5 +1,5 @@
 import type { Id, Message, User } from "../../core/model/types";
-import { isByWebhook } from "../../core/model/types";
+import { isByWebhook, RelationshipType } from "../../core/model/types";
 import { client } from "../../core/start";
 
 /**
@@ -23,3 +23,12 @@ export function authorFace(
 ): User {
   return isByWebhook(message) ? message.author : client.store.faceOf(message.author, guild);
 }
+
+/** The ids of the people whom the person has blocked. To be read in a view. */
+export function blockedPeople(): readonly Id[] {
+  return [...client.store.relationships.values()].flatMap(({ id, type }) =>
+    type === RelationshipType.blocked ? id : [],
+  );
+}
+
+export const isBlocked = (user: Id): boolean => client.store.relationships.get(user)?.type === RelationshipType.blocked;

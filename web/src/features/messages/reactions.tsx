@@ -3,10 +3,10 @@ import type { Emoji, Id, Message, Reaction, User } from "../../core/model/types"
 import { client } from "../../core/start";
 import { open } from "../../ui/over";
 import { lazily, Part } from "../../ui/part";
+import { longPress } from "../../ui/press";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { Glyph } from "../emoji/glyph";
-import { useFinger } from "./press";
 import { useRoom } from "./room";
 import { messageWords } from "./words";
 
@@ -46,7 +46,7 @@ function ReactionButton({ message, reaction }: { message: Message; reaction: Rea
         <Reactors message={message} guild={room.guild} onClose={close} />
       </Part>
     ));
-  const press = useFinger(openAll);
+  const press = longPress(openAll);
   const name = reaction.emoji.id ? `:${reaction.emoji.name}:` : reaction.emoji.name;
   const who = useValue(() => {
     const users = isAsked ? reactors(message, reaction) : undefined;

@@ -11,7 +11,7 @@ export interface Room {
   edit(message: Message | undefined, text?: string): void;
   answer(message: Message): void;
   /** The person has marked something as unread: what is on the screen does not count as read now. */
-  markUnread(): void;
+  markUnread(message: Id): void;
 }
 
 const nothing = () => {};

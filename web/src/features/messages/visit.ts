@@ -1,3 +1,4 @@
+import { serverNow } from "../../core/clock";
 import type { Timeline } from "../../core/history/histories";
 import { compareIds, isAfter } from "../../core/model/ids";
 import type { Id, Message } from "../../core/model/types";
@@ -7,7 +8,7 @@ import type { ListHandle } from "../../ui/list/list";
 import type { Place, Sight, Target } from "../../ui/list/scroll-position";
 import { keepPlace, placeIn } from "./kept-places";
 import { firstAfter, type Line, lineAfter, Reading } from "./reading";
-import { type Row, Rows } from "./rows";
+import { messagesBefore, type Row, Rows } from "./rows";
 
 /** Where somebody wants to go: to a message or a moment, to the first message behind one, or to a kept place. */
 type Wish =
@@ -41,13 +42,14 @@ export class Visit {
   readonly opened = new Cell<{ readonly start: Target | undefined } | undefined>(undefined);
   /** "New" stands behind this message. */
   readonly line = new Cell<Line>(undefined);
+  /** The message that was marked as unread. "New" stands above it, and nothing counts as read until the next visit. */
+  readonly marked = new Cell<Id | undefined>(undefined);
   /** The message that a jump has led to. */
   readonly target = new Cell<Id | undefined>(undefined);
   readonly above = new Cell<News | undefined>(undefined);
   readonly below = new Cell<News | "none" | undefined>(undefined);
   readonly #reading = new Reading();
   #isSeeking = false;
-  #isPaused = false;
   /** New messages are about to come that were written before the visit. */
   #isLate = false;
   #newest: Id | undefined;
@@ -73,7 +75,7 @@ export class Visit {
     // The server counts one's own message as read only a moment after it was sent.
     const last = histories.get(this.channel)?.messages.at(-1);
     const hasJustWritten =
-      last && last.author.id === store.me.get()?.id && Math.abs(Date.now() - Date.parse(last.timestamp)) < 5000;
+      last && last.author.id === store.me.get()?.id && Math.abs(serverNow() - Date.parse(last.timestamp)) < 5000;
     if (hasJustWritten) this.#reading.joined();
     const upTo = isUnread && !hasJustWritten ? this.#readUpTo() : null;
     // The line has its place before anything counts as read.
@@ -115,13 +117,20 @@ export class Visit {
 
   markAllRead(): void {
     this.#reading.joined();
+    this.marked.set(undefined);
+    this.line.set(undefined);
     client.histories.seenAll([this.channel]);
     this.above.set(undefined);
   }
 
-  /** Keeps messages that were marked as unread that way until the next visit. */
-  pause(): void {
-    this.#isPaused = true;
+  /** Does what a key in features/shortcuts asks for. */
+  shortcut(action: string): void {
+    const line = this.marked.get() ? this.#readUpTo() : this.line.get();
+    if (action === "markRead") {
+      this.markAllRead();
+      void this.goToEnd();
+    } else if (action !== "firstUnread") this.list?.page(action === "pageUp" ? -1 : 1);
+    else if (line) void this.#go({ after: line, share: 0.25 });
   }
 
   /** The timeline has changed: a new message may want a line above it. */
@@ -166,10 +175,9 @@ export class Visit {
     if (!this.#last || !timeline || this.#isSeeking) return;
     const { rows, sight } = this.#last;
     const ids = timeline.messages.map(({ id }) => id);
-    const offset = rows[0] && !("message" in rows[0]) && !("pending" in rows[0]) ? 1 : 0;
-    const first = Math.max(0, sight.first - offset);
-    const last = Math.min(ids.length - 1, sight.read - offset);
-    if (isLookedAt() && !this.#isPaused) this.#read({ ids, hasOlder: timeline.hasOlder, first, last }, sight.atEnd);
+    const first = messagesBefore(rows, sight.first);
+    const last = Math.min(ids.length, messagesBefore(rows, sight.read + 1)) - 1;
+    if (isLookedAt() && !this.marked.get()) this.#read({ ids, hasOlder: timeline.hasOlder, first, last }, sight.atEnd);
     this.#tellNews(timeline, ids, first, last, sight);
   };
 

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { serverNow } from "../../core/clock";
 import { saveChannelSettings, saveGuildSettings } from "../../core/deeds";
 import { dateAndTime } from "../../core/language/times";
 import type { GuildSettings, Id, NoticeChoice } from "../../core/model/types";
@@ -76,7 +77,7 @@ function Mute({ choice, onChange }: { choice: NoticeChoice | undefined; onChange
     if (minutes) setDuration(value);
     onChange({
       muted: value !== "no",
-      mute_config: minutes ? { end_time: new Date(Date.now() + minutes * 60_000).toISOString() } : null,
+      mute_config: minutes ? { end_time: new Date(serverNow() + minutes * 60_000).toISOString() } : null,
     });
   };
   return (

@@ -17,6 +17,7 @@ export function PinsButton({ channel }: { channel: Id }) {
       <Tool
         icon="pin"
         label={words.pinned}
+        shortcut="Ctrl+P"
         aria-expanded={at !== undefined}
         onClick={(event) => setAt(at ? undefined : event.currentTarget)}
       />

@@ -19,7 +19,7 @@ import { profileWords } from "./words";
 
 interface PersonCardProps {
   user: Id;
-  guild?: Id;
+  guild?: Id | undefined;
   at: Anchor;
   /** Further actions available for this person here. */
   tools?: ReactNode;

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { serverNow } from "../../core/clock";
 import { saveSettings } from "../../core/deeds";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -25,7 +26,7 @@ export function StatusDialog({ onClose }: { onClose(): void }) {
     onClose();
   };
   const save = () => {
-    const time = endOf(end, Date.now());
+    const time = endOf(end, serverNow());
     const expires_at = time === null ? null : new Date(time).toISOString();
     const says = text.trim() || null;
     say(says || emoji ? { text: says, emoji_name: emoji || null, expires_at } : null);

@@ -1,11 +1,9 @@
 import { hear } from "../../core/hear";
-import { words } from "../../core/language/words";
-import { offer } from "../slots/slots";
-import { PushPage } from "./push-page";
+import { mount } from "../slots/slots";
+import { PushSection } from "./section";
 import { closeNotifications, forget, hasPush, renew } from "./subscription";
-import { pushWords } from "./words";
 
-offer("settings", () => [{ id: "push", label: words(pushWords).title, icon: "send", view: () => <PushPage /> }]);
+mount("notifications", PushSection);
 
 /** Nobody has asked for this work, and the next connection repeats it. */
 const quietly = (work: Promise<void>) => void work.catch(() => {});

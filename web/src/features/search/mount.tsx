@@ -1,6 +1,7 @@
 import { useEffect, useRef } from "react";
-import { Tool } from "../../ui/button";
+import { Icon } from "../../ui/icon";
 import { lazily } from "../../ui/part";
+import { tip } from "../../ui/tooltip";
 import { useWords } from "../../ui/words";
 import { mount, panel } from "../slots/slots";
 import type { Scope } from "./choices";
@@ -37,15 +38,12 @@ function SearchButton({ guild, channel }: Scope) {
     return () => removeEventListener("keydown", key);
   }, []);
   return (
-    <Tool
-      ref={button}
-      className="search-button"
-      icon="search"
-      label={words.search}
-      shortcut={words.shortcut}
-      onClick={open}
-    />
+    <button ref={button} type="button" className="find search-button" {...tip(words.search, "Ctrl+F")} onClick={open}>
+      <Icon name="search" />
+      <span>{words.short}</span>
+      <kbd>{words.shortcut}</kbd>
+    </button>
   );
 }
 
-mount("header", SearchButton);
+mount("search", SearchButton);

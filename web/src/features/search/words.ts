@@ -11,6 +11,7 @@ const examples = (person: string, date: string) => ({
 export const searchWords = table(
   {
     search: "Search messages",
+    short: "Search",
     shortcut: "Ctrl+F",
     close: "Close the search",
     filters: "Filters",
@@ -37,6 +38,7 @@ export const searchWords = table(
   },
   {
     search: "Nachrichten durchsuchen",
+    short: "Suchen",
     shortcut: "Strg+F",
     close: "Suche schließen",
     filters: "Filter",

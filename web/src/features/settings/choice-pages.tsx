@@ -9,6 +9,7 @@ import { Choices, Select, Switch } from "../../ui/field";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
+import { Slot } from "../slots/slots";
 import { settingsWords } from "./words";
 
 /** The settings, and how to change them: at once, without a button. */
@@ -90,6 +91,7 @@ export function NotificationsPage() {
           onChange={(sound) => notices.choose({ sound })}
         />
       </div>
+      <Slot name="notifications" props={{}} />
       {guilds.length > 0 && (
         <section>
           <h2>{words.perGuild}</h2>

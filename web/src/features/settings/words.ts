@@ -88,7 +88,7 @@ export const settingsWords = table(
     perGuild: "By community",
     perGuildHint: "Your choice here holds on all your devices.",
     everything: "All messages",
-    mentions: "Only what is for you",
+    mentions: "Mentions only",
     nothing: "Nothing",
     of: (name: string) => `Notifications of ${name}`,
 
@@ -192,7 +192,7 @@ export const settingsWords = table(
     perGuild: "Je Gemeinschaft",
     perGuildHint: "Was du hier wählst, gilt auf allen deinen Geräten.",
     everything: "Alle Nachrichten",
-    mentions: "Nur was für dich ist",
+    mentions: "Nur Erwähnungen",
     nothing: "Nichts",
     of: (name: string) => `Benachrichtigungen von ${name}`,
 

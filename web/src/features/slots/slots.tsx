@@ -24,6 +24,8 @@ export interface Slots {
   "composer-tool": InChannel;
   /** Among the buttons above a channel. */
   header: InChannel;
+  /** At the end of those buttons. */
+  search: InChannel;
   /** Between a channel's header and its messages. */
   room: { channel: Channel };
   /** Below a channel's link in the list. */
@@ -34,6 +36,8 @@ export interface Slots {
   over: object;
   /** Above a channel's first message. */
   beginning: InChannel;
+  /** On the settings page for notifications. */
+  notifications: object;
   /** A line above the messages. */
   strip: object;
   /** At the end of a person's card. */

@@ -81,6 +81,10 @@ export function addressOf({ guild, channel }: Place): string {
   return channelAddress({ id: channel, ...(guild && { guild_id: guild }) });
 }
 
+/** Firefox pairs with no loopback address, which is where a node that listens on one takes its media. */
+const isFirefoxOnLoopback =
+  navigator.userAgent.includes("Firefox/") && /^(127\.[\d.]+|\[::1\]|(.+\.)?localhost)$/.test(location.hostname);
+
 function perform(deed: Deed): void {
   if (deed.do === "ask") {
     // The main gateway may have died with the media, and its own pauses are too long for a conversation.
@@ -88,6 +92,7 @@ function perform(deed: Deed): void {
     tell(deed.place.guild, deed.place.channel, deed.reconnect);
   } else if (deed.do === "leave") tell(deed.guild, null);
   else if (deed.do === "dial") dial(deed.place, deed.token);
+  else if (deed.why === "unreachable" && isFirefoxOnLoopback) toast(words(voiceWords).loopback);
   else if (deed.why !== "left" && deed.why !== "refused") toast(words(voiceWords).ended[deed.why]);
 }
 

@@ -32,7 +32,7 @@ export function Tiles({ states, large, onChoose }: TilesProps) {
     const box = element.current;
     if (!box) return;
     const fit = () =>
-      box.style.setProperty("--tile", `${tileWidth(count, box.offsetWidth - 1, box.offsetHeight - 1, gap)}px`);
+      box.style.setProperty("--tile", `${tileWidth(count, box.clientWidth - 1, box.offsetHeight - 1, gap)}px`);
     const watcher = new ResizeObserver(fit);
     watcher.observe(box, { box: "border-box" });
     return () => watcher.disconnect();

@@ -105,6 +105,8 @@ export const voiceWords = table(
     notRung: "The call did not ring",
     notShared: "The screen was not shared. Check that your system lets this browser record it.",
     unsupported: "This browser cannot make calls: WebRTC is missing or turned off.",
+    loopback:
+      "Firefox cannot call a server on 127.0.0.1. Set voice.listen to a network address of this computer, or use another browser.",
     tooMuch: "You send more than this server allows. Turn off your camera or screen.",
     mayNotJoin: "You lack the permission to join this channel.",
     mayNotSpeak: "You can listen here, but lack the permission to speak.",
@@ -242,6 +244,8 @@ export const voiceWords = table(
     notRung: "Es hat nicht geklingelt",
     notShared: "Der Bildschirm wurde nicht geteilt. Prüfe, ob dein System diesem Browser die Aufnahme erlaubt.",
     unsupported: "Dieser Browser kann keine Gespräche führen: WebRTC fehlt oder ist ausgeschaltet.",
+    loopback:
+      "Firefox kann keinen Server auf 127.0.0.1 anrufen. Setze voice.listen auf eine Netzwerkadresse dieses Computers oder nutze einen anderen Browser.",
     tooMuch: "Du sendest mehr, als dieser Server erlaubt. Schalte Kamera oder Bildschirm aus.",
     mayNotJoin: "Dir fehlt die Berechtigung, diesem Kanal beizutreten.",
     mayNotSpeak: "Du kannst hier zuhören, darfst aber nicht sprechen.",

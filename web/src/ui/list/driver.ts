@@ -101,6 +101,11 @@ export class ListDriver<Row> {
     this.#settle(false);
   }
 
+  page(by: -1 | 1): void {
+    this.#takeOver();
+    this.#scroller?.scrollBy(0, by * this.#scroller.clientHeight * 0.85);
+  }
+
   /** Brings a row into the page and gives it the focus: the element with `data-focus` in it. */
   focus(key: string): void {
     this.position.reveal(key);

@@ -15,6 +15,8 @@ import type { Place, Sight, Target } from "./scroll-position";
 export interface ListHandle {
   go(target: Target | "end"): void;
   focus(key: string): void;
+  /** Scrolls by a screen, as the page keys do. */
+  page(by: -1 | 1): void;
 }
 
 interface ListProps<Row> {
@@ -55,7 +57,7 @@ export function List<Row>({ label, rows, keyOf, hasEnd, start, render, onSight, 
     driver.onSight = (sight, place) => onSight?.(sight, place);
     driver.drawn();
   });
-  useImperativeHandle(ref, () => ({ go: (target) => driver.go(target), focus: (key) => driver.focus(key) }), [driver]);
+  useImperativeHandle(ref, () => driver, [driver]);
 
   const step = (event: KeyboardEvent<HTMLDivElement>) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || !(event.target instanceof Element)) return;

@@ -11,7 +11,7 @@ import { askServer, hasPush, subscribe, unsubscribe } from "./subscription";
 import { pushWords } from "./words";
 
 /** Switches push on or off for this browser. */
-export function PushPage() {
+export function PushSection() {
   const words = useWords(pushWords);
   const isOn = Boolean(useQuery("push", askServer).data?.endpoint);
   const [pending, setPending] = useState<boolean>();
@@ -31,9 +31,17 @@ export function PushPage() {
     setPending(undefined);
   };
   const test = () => client.api.post("/users/@me/push/test").then(() => toast(words.sent));
-  if (!hasPush) return <p>{words.missing}</p>;
+  if (!hasPush) {
+    return (
+      <section>
+        <h2>{words.title}</h2>
+        <p>{words.missing}</p>
+      </section>
+    );
+  }
   return (
-    <div className="sheet">
+    <section>
+      <h2>{words.title}</h2>
       <div className="options">
         <Switch label={words.label} hint={words.hint} checked={pending ?? isOn} onChange={choose} />
       </div>
@@ -46,6 +54,6 @@ export function PushPage() {
           </Button>
         </div>
       )}
-    </div>
+    </section>
   );
 }

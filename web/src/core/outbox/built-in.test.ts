@@ -1,0 +1,36 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import { corrected, expand, reactionIn } from "./built-in";
+
+test("built-in commands make their message, and other text stays as it is", () => {
+  for (const [typed, sent] of [
+    ["/spoiler he dies", "||he dies||"],
+    ["/spoiler\nhe dies\nin the end ", "||he dies\nin the end||"],
+    ["/spoiler a || b", "||a \\|\\| b||"],
+    ["/spoiler", ""],
+    ["/me waves", "_waves_"],
+    ["/shrug", "¯\\_(ツ)_/¯"],
+    ["/tableflip why", "why (╯°□°)╯︵ ┻━┻"],
+    ["/meme", "/meme"],
+    ["/me/photos", "/me/photos"],
+    ["/constructor x", "/constructor x"],
+    ["try /shrug", "try /shrug"],
+    ["@silently", "@silently"],
+  ] as const) {
+    assert.deepEqual(expand(typed), { text: sent, silent: false });
+  }
+  assert.deepEqual(expand("@silent /me sleeps"), { text: "_sleeps_", silent: true });
+});
+
+test("a plus and one emoji is a reaction", () => {
+  for (const emoji of ["👍", "👍🏽", "❤️", "🇩🇪", "👩‍🚀", "1️⃣"]) assert.equal(reactionIn(`+${emoji}`), emoji);
+  assert.equal(reactionIn("+<a:hut:12>"), "hut:12");
+  for (const text of ["+1", "+", "+👍👍", "+👍 yes", "👍", "+:unknown:"]) assert.equal(reactionIn(text), undefined);
+});
+
+test("s/old/new corrects the first place, as plain text", () => {
+  assert.equal(corrected("teh hut, teh rope", "s/teh/the"), "the hut, teh rope");
+  assert.equal(corrected("a.c costs 5", "s/5/$&5/"), "a.c costs $&5");
+  assert.equal(corrected("very very", "s/very /"), "very");
+  for (const text of ["s/x/y", "s/a.c/x", "s//x", "s/he", "s/abc/"]) assert.equal(corrected("abc", text), undefined);
+});

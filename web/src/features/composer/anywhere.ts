@@ -1,0 +1,75 @@
+import { useEffect, useRef, useState } from "react";
+import { filesPasted, isCharacter } from "./keys";
+
+/** What the message field takes, wherever on the page it happens. */
+interface Input {
+  /** `folders` are the names of those that came with the files: they cannot be sent. */
+  onFiles(files: readonly File[], folders: readonly string[]): void;
+  /** Text was pasted, or without a text, typing begins. */
+  onText?(text?: string): void;
+}
+
+const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes("Files") === true;
+const isWithin = ({ target }: Event, selector: string) =>
+  target instanceof Element && target.closest(selector) !== null;
+/** These keep the keys and the clipboard while they have the focus. */
+const others = "input, textarea, select, video, audio, .float";
+
+/** Keeps the browser from leaving the page for a file that is dropped where nothing takes it. */
+export function refuseStrayDrops(): void {
+  const refuse = (event: DragEvent) => {
+    if (event.defaultPrevented || !event.dataTransfer || !hasFiles(event) || isWithin(event, "[type=file]")) return;
+    event.preventDefault();
+    event.dataTransfer.dropEffect = "none";
+  };
+  addEventListener("dragover", refuse);
+  addEventListener("drop", refuse);
+}
+
+/** Hears of typing, pasting and dropping anywhere on the page, unless a dialog is open. Returns whether files are held over the page. */
+export function useInputAnywhere(input: Input): boolean {
+  const [isOver, setOver] = useState(false);
+  const latest = useRef(input);
+  latest.current = input;
+  useEffect(() => {
+    const end = new AbortController();
+    const on = <K extends keyof DocumentEventMap>(name: K, take: (event: DocumentEventMap[K]) => void) =>
+      document.addEventListener(name, (event) => document.querySelector("dialog:modal") || take(event), end);
+    const takeFiles = (event: Event, { files, items }: DataTransfer) => {
+      event.preventDefault();
+      const entries = [...items].map((item) => item.webkitGetAsEntry());
+      const folders = entries.flatMap((entry) => (entry?.isDirectory ? entry.name : []));
+      latest.current.onFiles(
+        [...files].filter(({ name }) => !folders.includes(name)),
+        folders,
+      );
+    };
+    on("keydown", (event) => {
+      // The field gets the focus before the browser writes the character.
+      if (isCharacter(event) && !event.defaultPrevented && !isWithin(event, others)) latest.current.onText?.();
+    });
+    on("paste", (event) => {
+      const clip = event.clipboardData;
+      const isInField = isWithin(event, ".composer > .line textarea");
+      if (!clip || (isWithin(event, others) && !isInField)) return;
+      const text = clip.getData("text/plain");
+      if (filesPasted({ text, files: [...clip.files] }).length > 0) takeFiles(event, clip);
+      else if (text && !isInField) {
+        event.preventDefault();
+        latest.current.onText?.(text);
+      }
+    });
+    on("dragover", (event) => {
+      if (!hasFiles(event)) return;
+      event.preventDefault();
+      setOver(true);
+    });
+    on("dragleave", (event) => event.relatedTarget === null && setOver(false));
+    on("drop", (event) => {
+      setOver(false);
+      if (event.dataTransfer && hasFiles(event)) takeFiles(event, event.dataTransfer);
+    });
+    return () => end.abort();
+  }, []);
+  return isOver;
+}

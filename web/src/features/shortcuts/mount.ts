@@ -1,0 +1,86 @@
+import { announce } from "../../core/hear";
+import { ChannelType, type Id } from "../../core/model/types";
+import { addressOf, channelAddress, placeAt } from "../../core/places";
+import { client } from "../../core/start";
+import { address, go } from "../../ui/address";
+import { nameOf, nextAfter } from "./keys";
+
+interface Here {
+  readonly guild: Id | null;
+  readonly channel?: Id | undefined;
+}
+
+/** In the order of the list, with the threads that the person follows. */
+function channelsAround({ guild }: Here) {
+  const { store } = client;
+  return (guild ? store.channelsOf(guild) : store.directChannels())
+    .filter(({ type }) => type !== ChannelType.category)
+    .flatMap((one) => [one, ...store.followedThreads(one.id)]);
+}
+
+const isUnread = ({ id }: { id: Id }) => client.store.unread({ channel: id }).unread;
+
+function toChannel(here: Here, by: -1 | 1, isWanted?: typeof isUnread): void {
+  const list = channelsAround(here);
+  const next = nextAfter(
+    list,
+    list.findIndex(({ id }) => id === here.channel),
+    by,
+    isWanted,
+  );
+  if (next) go(channelAddress(next));
+}
+
+function toGuild({ guild }: Here, by: -1 | 1): void {
+  const list = [null, ...client.store.guildOrder.get()];
+  const next = nextAfter(list, list.indexOf(guild), by);
+  if (next !== undefined) go(addressOf({ at: "channel", guild: next }));
+}
+
+/** Presses the button whose tip names these keys. */
+const button = (_: Here, keys: string) => document.querySelector<HTMLElement>(`main [data-keys="${keys}"]`)?.click();
+/** Leaves it to the open channel. */
+const tell = (action: string) => () => announce("SHORTCUT", action);
+
+/** Discord's keys, as far as browsers leave them to a page. None is on Alt with a letter: on many keyboards that writes a letter. */
+const shortcuts: Readonly<Record<string, (here: Here, keys: string) => void>> = {
+  "Alt+ArrowUp": (here) => toChannel(here, -1),
+  "Alt+ArrowDown": (here) => toChannel(here, 1),
+  "Alt+Shift+ArrowUp": (here) => toChannel(here, -1, isUnread),
+  "Alt+Shift+ArrowDown": (here) => toChannel(here, 1, isUnread),
+  "Ctrl+Alt+ArrowUp": (here) => toGuild(here, -1),
+  "Ctrl+Alt+ArrowDown": (here) => toGuild(here, 1),
+  Escape: tell("markRead"),
+  "Shift+Escape": (here) => {
+    client.histories.seenAll(
+      channelsAround(here)
+        .filter(isUnread)
+        .map(({ id }) => id),
+    );
+    announce("SHORTCUT", "markRead");
+  },
+  PageUp: tell("pageUp"),
+  PageDown: tell("pageDown"),
+  "Shift+PageUp": tell("firstUnread"),
+  "Ctrl+E": button,
+  "Ctrl+P": button,
+  "Ctrl+U": button,
+  "Ctrl+Shift+U": button,
+};
+
+const isMac = /Mac|iP(hone|ad)/.test(navigator.userAgent);
+
+document.addEventListener("keydown", (event) => {
+  // Autofill sends this event without a key.
+  if (!event.key || event.defaultPrevented || document.querySelector("dialog:modal")) return;
+  const keys = nameOf(event, isMac);
+  const run = shortcuts[keys];
+  const place = placeAt(address.get());
+  if (!run || place.at !== "channel" || client.phase.get() !== "in") return;
+  // What lies over or beside the channel keeps its keys, but a picker closes by those that opened it.
+  const isElsewhere = event.target instanceof Element && event.target.closest(".float, .panel, select");
+  if (isElsewhere && run !== button) return;
+  if (keys.includes("Page") && event.target instanceof Element && event.target.closest("nav, aside")) return;
+  event.preventDefault();
+  run(place, keys);
+});

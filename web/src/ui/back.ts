@@ -1,0 +1,10 @@
+import { useEffect, useRef } from "react";
+import { closeOnBack } from "./address";
+import { sideBySide } from "./media";
+
+/** Makes the browser's Back close something while it covers the page. Unless told, that is whenever the screen is a phone's. */
+export function useBack(onClose: () => void, isCovering = !matchMedia(sideBySide).matches): void {
+  const latest = useRef(onClose);
+  latest.current = onClose;
+  useEffect(() => (isCovering ? closeOnBack(() => latest.current()) : undefined), [isCovering]);
+}
