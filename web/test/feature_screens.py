@@ -66,7 +66,7 @@ def community_screens(nia, greta, node: Node) -> Screens:
 
     def commands() -> None:
         at("plans")()
-        page.get_by_label("Message to").clear()
+        page.get_by_role("textbox", name="Message #").clear()
         page.keyboard.type("/")
         page.get_by_role("option").first.wait_for()
 
@@ -76,21 +76,21 @@ def community_screens(nia, greta, node: Node) -> Screens:
         page.keyboard.press("Enter")
         page.get_by_role("list", name="Results").wait_for()
 
-    menu = "Menu of the community"
+    menu = "Community menu"
     return {
         "poll-and-components": at("plans"),
-        "new-poll": at("plans", "Start a poll"),
+        "new-poll": at("plans", "Create poll"),
         "thread": at("Ropes"),
         "threads": at("plans", "Threads"),
         "search": search,
         "commands": commands,
-        "guild-profile": at(club, menu, "Your name and picture here"),
+        "guild-profile": at(club, menu, "Edit community profile"),
         "notifications": at(club, menu, "Notifications"),
         "claims": lambda: at(imported(), menu, "Imported authors")(),
-        "new-filter": at(f"{club}/settings/filters", "Filter words and links"),
+        "new-filter": at(f"{club}/settings/filters", "Block words and links"),
         **{f"guild-{name}": at(f"{club}/settings/{name}") for name in ("emoji", "webhooks", "commands", "safety", "audit", "reports")},
         **{name: at(f"/settings/{name}") for name in ("account", "security", "logins", "bots")},
-        "two-step": at("/settings/security", "Set it up"),
+        "two-step": at("/settings/security", "Set up"),
         **{f"admin-{name}": at(f"/admin/{name}") for name in ("overview", "users", "guilds", "reports", "files", "addresses", "settings")},
         "admin-user": at(f"/admin/users/{greta.id}"),
         "admin-guild": at(f"/admin/guilds/{guild}"),
@@ -125,8 +125,8 @@ def voice_screens(nia, maren) -> Screens:
 
     def stage() -> None:
         meet("Winter talk", 13)
-        offered(nia, "Go on stage")
-        offered(maren, "Ask to speak")
+        offered(nia, "Speak on stage")
+        offered(maren, "Request to speak")
         hears(maren.person)
 
     def ringing() -> None:

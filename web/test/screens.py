@@ -113,8 +113,8 @@ def screens(nia: Visit, greta: Visit, guest: Visit, newcomer: Visit) -> dict[str
     def refusal() -> None:
         page.route("**/api/v10/users/@me/relationships/**", lambda route: route.fulfill(status=500, body="{}"))
         nia.go("/channels/@me/friends")
-        page.get_by_role("tab", name="Requests").click()
-        page.get_by_role("button", name="Accept the request of Bea").click()
+        page.get_by_role("tab", name="Pending").click()
+        page.get_by_role("button", name="Accept request from Bea").click()
         page.get_by_text("Try again").wait_for()
 
     return {

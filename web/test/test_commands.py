@@ -91,12 +91,12 @@ def test_commands(server, people, bot):
     (bot.folder / "key").write_bytes(bytes.fromhex(KEY_HEADER + hers.get_by_label("Public key").input_value()))
     hers.get_by_label("Interactions endpoint").fill(f"http://127.0.0.1:{bot.server_port}")
     hers.keyboard.press("Enter")
-    expect(hers.get_by_text("The address is saved.")).to_be_visible()
+    expect(hers.get_by_text("URL saved")).to_be_visible()
     hers, his = (one.go(f"/channels/{guild}/{channel}") for one in (ada, ben))
 
     # A command by the keyboard, with a mistake.
-    hers.get_by_label("Message to").fill("/")
-    expect(hers.get_by_role("option")).to_have_count(2)
+    hers.get_by_role("textbox", name="Message #").fill("/")
+    expect(hers.get_by_role("option").filter(has_not_text="Built-in")).to_have_count(2)
     look(ada, "picker")
     hers.keyboard.type("pl\n")
     expect(hers.get_by_role("combobox", name="goal")).to_be_focused()
@@ -104,13 +104,13 @@ def test_commands(server, people, bot):
     look(ada, "options")
     for key in ["ArrowDown", "Tab", "2", "0", "Tab", "b", "e", "n", "Enter", "Enter"]:
         hers.keyboard.press(key)
-    expect(hers.get_by_text("The highest value is 12.")).to_be_visible()
+    expect(hers.get_by_text("The maximum is 12.")).to_be_visible()
     hers.get_by_label("map").set_input_files({"name": "way.gpx", "mimeType": "text/xml", "buffer": b"<gpx/>"})
     hers.get_by_label("hours").fill("3")
     bot.reply = {"type": 5}
     hers.keyboard.press("Enter")
     expect(his.get_by_text("Thinking")).to_be_visible()
-    expect(hers.get_by_label("Message to")).to_be_focused()
+    expect(hers.get_by_role("textbox", name="Message #")).to_be_focused()
     goal, hours, guide, track = (one["value"] for one in bot.heard["data"]["options"][0]["options"])
     resolved = bot.heard["data"]["resolved"]
     assert (goal, hours, resolved["users"][guide]["username"], resolved["attachments"][track]["filename"]) == ("lake", 3, ben.name, "way.gpx")
@@ -137,7 +137,7 @@ def test_commands(server, people, bot):
     form.get_by_role("option").first.click()
     bot.reply = {}
     form.get_by_role("button", name="Submit").click()
-    expect(form.get_by_text("The bot did not answer.")).to_be_visible()
+    expect(form.get_by_text("The bot did not respond.")).to_be_visible()
     look(ben, "modal")
     bot.reply = {"type": 7, "data": {"components": [{"type": 10, "content": "One has joined"}]}}
     form.get_by_role("button", name="Submit").click()
@@ -148,7 +148,7 @@ def test_commands(server, people, bot):
     expect(hers.get_by_role("log")).not_to_contain_text("Noted")
 
     # A text that is no command is a message, and context commands act on it and on its author.
-    his.get_by_label("Message to").fill("/etc/hosts")
+    his.get_by_role("textbox", name="Message #").fill("/etc/hosts")
     his.keyboard.press("Enter")
     message = hers.get_by_role("article").filter(has_text="/etc/hosts")
     bot.reply = {"type": 4, "data": {"content": "Done"}}
@@ -162,14 +162,14 @@ def test_commands(server, people, bot):
 
     # A rule takes a command away.
     ada.go(f"/channels/{guild}/settings/commands")
-    hers.get_by_label("Rules for").select_option(label="Ranger: /hike")
+    hers.get_by_label("Permissions for").select_option(label="Ranger: /hike")
     hers.get_by_role("combobox", name="Add a role").press_sequentially("everyone\n")
     hers.get_by_role("switch", name="@everyone").uncheck()
     look(ada, "rules")
     hers.get_by_role("button", name="Save").click()
     expect(hers.get_by_role("button", name="Save")).to_be_hidden()
-    his.get_by_label("Message to").fill("/")
-    expect(his.get_by_role("option")).to_have_count(1)
+    his.get_by_role("textbox", name="Message #").fill("/")
+    expect(his.get_by_role("option").filter(has_not_text="Built-in")).to_have_count(1)
     his.keyboard.press("Enter")
     expect(hers.get_by_role("switch", name="@everyone")).not_to_be_checked()
     expect(his.get_by_role("log")).to_contain_text("used /weather")

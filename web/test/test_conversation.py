@@ -80,7 +80,7 @@ def test_what_is_written_offline_goes_out_once_and_in_order(server, people):
     say(ada, "four")
     expect(ada.page.locator(".message.waits")).to_have_count(4)
     expect(evening.shown(ada, "notes.txt")).to_be_visible()
-    mouse.press_on(ada.page.get_by_role("article").filter(has_text="First"), "React")
+    mouse.press_on(ada.page.get_by_role("article").filter(has_text="First"), "Add reaction")
     ada.page.get_by_role("button", name=re.compile("thumbs up", re.I)).first.click()
     ada.until(lambda: len(ada.kept("jobs")), 5)
 
@@ -97,7 +97,7 @@ def test_what_is_written_offline_goes_out_once_and_in_order(server, people):
     for person in (ada, lin):
         expect(evening.shown(person, "notes.txt")).to_be_visible()
         expect(messages(person)).to_have_text(["First", "one", "two", "three", "four"])
-        expect(person.page.get_by_role("button", name="👍, one reaction")).to_be_visible()
+        expect(person.page.get_by_role("button", name="👍, 1 reaction")).to_be_visible()
     ada.until(lambda: ada.kept("jobs"), [])
     stored = ada.stored(channel)
     assert [message["content"] for message in stored] == ["First", "one", "two", "three", "four"]

@@ -23,7 +23,7 @@ def test_forwarding(server, people):
     dialog.get_by_label("Add a message").fill("for Saturday")
     dialog.get_by_role("button", name="Send").click()
 
-    page.get_by_role("button", name="Go there").click()
+    page.get_by_role("button", name="Jump", exact=True).click()
     forwarded = page.get_by_role("article").filter(has_text="Forwarded")
     expect(forwarded).to_contain_text("The footbridge is closed")
     expect(page.get_by_role("article").filter(has_text="for Saturday")).to_be_visible()

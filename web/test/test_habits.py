@@ -113,6 +113,23 @@ def test_built_in_commands(scene):
     ada.until(lambda: last()["content"], "the hut")
 
 
+def test_quick_reactions(scene):
+    ada, _, _ = scene()
+    page, said = ada.page, message(ada.page, "good evening")
+    reaction = said.get_by_role("button", name="😂, 1 reaction")
+    said.hover()
+    said.get_by_role("button", name="React with 😂").click()
+    expect(reaction).to_be_visible()
+    # It has moved to the front, and in the menu it can be taken back by keyboard.
+    said.get_by_text("good evening").click(button="right")
+    expect(item(page, "Reply")).to_be_focused()
+    ada.check_access("menu of a message")
+    page.keyboard.press("Home")
+    expect(page.get_by_role("menuitemcheckbox", name="React with 😂", checked=True)).to_be_focused()
+    page.keyboard.press("Enter")
+    expect(reaction).to_have_count(0)
+
+
 def test_files_hold_nothing_up(scene, tmp_path):
     ada, ben, place = scene(service_workers="block")
     page = ada.page

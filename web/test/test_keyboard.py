@@ -43,7 +43,7 @@ def two(server, people):
 def test_daily_life(two, server, people):
     ada, ben = two
     page = ada.page
-    press(page, "Start a poll")
+    press(page, "Create poll")
     write(page, "Question", "When?")
     for day in ("Friday", "Sunday\n"):
         page.keyboard.press("Tab")
@@ -53,17 +53,17 @@ def test_daily_life(two, server, people):
 
     page.keyboard.press("Control+f")
     keys.write(page.get_by_role("searchbox"), "rope\n")
-    press(page, "Show it in #tour")
+    press(page, "Jump to #tour")
     keys.press_on(message(page, "a rope"), "More")
-    press(page, "Start a thread")
-    write(page, "Name of the thread", "Ropes\n")
+    press(page, "Create thread")
+    write(page, "Thread name", "Ropes\n")
     expect(page.get_by_role("heading", name="Ropes", level=1)).to_be_visible()
     keys.write(field(page), "I do\n")
 
-    press(page, "Menu of the community", "Your name and picture here")
-    write(page, "Name in this community", "Captain\n")
+    press(page, "Community menu", "Edit community profile")
+    write(page, "Nickname", "Captain\n")
     expect(message(page, "I do")).to_contain_text("Captain")
-    press(page, "Menu of the community", "Notifications")
+    press(page, "Community menu", "Notifications")
     with page.expect_response("**/settings"):
         keys.press(page.get_by_role("radio", checked=True))
         page.keyboard.press("ArrowDown")
@@ -74,7 +74,7 @@ def test_daily_life(two, server, people):
     for friend in (ben, cem):
         ada.befriend(friend)
     keys.press(page.locator(".rail").get_by_role("link").first)
-    press(page, "Start a group")
+    press(page, "Create group")
     for friend in (ben, cem):
         keys.press(page.get_by_role("checkbox", name=friend.name))
     keys.press(page.locator("dialog .button.main"))
@@ -83,23 +83,23 @@ def test_daily_life(two, server, people):
 
 def test_settings_of_a_community_and_an_account(two):
     page = two[0].page
-    press(page, "Menu of the community")
+    press(page, "Community menu")
     keys.press(page.get_by_role("menuitem", name="Settings"))
-    press(page, "Webhooks", "Make a webhook")
+    press(page, "Webhooks", "Create webhook")
     write(page, "Name", "Weather\n")
-    press(page, "Delete Weather", "Delete the webhook")
-    shows(page, "There are no webhooks yet.")
+    press(page, "Delete Weather", "Delete webhook")
+    shows(page, "No webhooks yet")
     press(page, "Emoji")
     with page.expect_file_chooser() as chooser:
-        keys.press(page.get_by_role("button", name="Add an emoji"))
+        keys.press(page.get_by_role("button", name="Upload emoji"))
     chooser.value.set_files({"name": "sun.png", "mimeType": "image/png", "buffer": png(64, 64)})
     keys.press(page.locator("dialog .button.main"))
     expect(page.locator("img[src*='/emojis/']")).to_be_visible()
-    press(page, "Filters", "Filter words and links")
+    press(page, "AutoMod", "Block words and links")
     write(page, "Words", "spam")
     write(page, "Name", "Manners\n")
     expect(page.get_by_role("button", name="Edit Manners")).to_be_visible()
-    press(page, "Raids and new members")
+    press(page, "Raid protection")
     with page.expect_response(lambda answer: answer.request.method != "GET"):
         press(page, "Lockdown")
     press(page, "Audit log")
@@ -110,11 +110,11 @@ def test_settings_of_a_community_and_an_account(two):
     press(page, "Account", "Download my data")
     with page.expect_download():
         write(page, "Your password", PASSWORD + "\n")
-    press(page, "Security", "Set it up")
+    press(page, "Security", "Set up")
     write(page, "Your password", PASSWORD)
     write(page, "Code", code_of(page.locator(".two-step-key code").inner_text()) + "\n")
-    press(page, "I have saved them", "Logins")
-    shows(page, "Where you are logged in.")
+    press(page, "I have saved them", "Devices")
+    shows(page, "These devices are logged in")
 
 
 def test_reports_and_administration(two, server):
@@ -124,17 +124,17 @@ def test_reports_and_administration(two, server):
     page.reload()
     page.get_by_role("button", name="Search messages").wait_for()
     keys.press_on(message(page, "a rope"), "More")
-    press(page, "Report", "Send report")
-    keys.press(page.get_by_role("link", name="Look at reports").first)
+    press(page, "Report", "Submit report")
+    keys.press(page.get_by_role("link", name="View reports").first)
     press(page, "Delete message", "Delete message")
-    shows(page, "There is nothing here.")
+    shows(page, "No results")
     page.go_back()
     keys.press(page.locator(".me > button").first)
     keys.press(page.get_by_role("menuitem", name="Administ"))
-    write(page, "Text for everybody", "We move at ten.")
-    press(page, "Announce", "Take down", "Banned addresses")
-    write(page, "Address or network", "192.0.2.8\n")
-    press(page, "Lift: 192.0.2.8", "Accounts")
+    write(page, "Announcement text", "We move at ten.")
+    press(page, "Publish", "Remove announcement", "IP bans")
+    write(page, "IP address or range", "192.0.2.8\n")
+    press(page, "Unban: 192.0.2.8", "Accounts")
     keys.write(page.get_by_role("searchbox"), ben.name)
     press(page, ben.name, "Change: Quota")
     write(page, "Quota in MB", "1\n")

@@ -43,16 +43,16 @@ def test_a_newer_version_is_offered_and_the_open_page_works_on(people, tmp_path)
         server.nodes[0].stop()
         server.nodes[0].start()
         for person in (ada, lin):
-            expect(person.page.get_by_text("A newer version is there.")).to_be_visible()
+            expect(person.page.get_by_text("An update is available.")).to_be_visible()
 
         # Lazily loaded code still loads, and nobody is thrown out of the page.
         ada.page.get_by_role("link", name="Friends").first.click()
-        expect(ada.page.get_by_role("tab", name="Add a friend")).to_be_visible()
-        ada.page.get_by_role("button", name="Use it").click()
+        expect(ada.page.get_by_role("tab", name="Add friend")).to_be_visible()
+        ada.page.get_by_role("button", name="Reload").click()
         ada.page.wait_for_function("() => document.querySelector('script[src*=next]') !== null")
-        expect(ada.page.get_by_role("tab", name="Add a friend")).to_be_visible()
+        expect(ada.page.get_by_role("tab", name="Add friend")).to_be_visible()
         # For another tab the new worker is active already.
-        second.get_by_role("button", name="Use it").click()
+        second.get_by_role("button", name="Reload").click()
         second.wait_for_function("() => document.querySelector('script[src*=next]') !== null")
     finally:
         server.stop()

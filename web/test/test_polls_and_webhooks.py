@@ -35,10 +35,10 @@ def inspect(person, screen):
 def test_a_poll(club):
     ada, lin, guild, channel = club
     page = ada.go(f"/channels/{guild}/{channel}")
-    page.get_by_role("button", name="Start a poll").click()
+    page.get_by_role("button", name="Create poll").click()
     page.get_by_label("Question").fill("When do we walk?")
     page.keyboard.press("Enter")
-    expect(page.get_by_text("Give at least two answers.")).to_be_visible()
+    expect(page.get_by_text("Enter at least two answers.")).to_be_visible()
     for day in ("Friday", "Saturday", "Sunday"):
         page.keyboard.press("Tab")
         page.keyboard.insert_text(day)
@@ -60,11 +60,11 @@ def test_a_poll(club):
     expect(answer(lin, "Sunday")).to_have_attribute("aria-pressed", "true")
     inspect(ada, "poll")
 
-    page.get_by_role("button", name="End the poll").click()
-    page.get_by_role("dialog").get_by_role("button", name="End the poll").click()
+    page.get_by_role("button", name="End poll").click()
+    page.get_by_role("dialog").get_by_role("button", name="End poll").click()
     expect(lin.page.get_by_role("article").filter(has_text="Most votes: Sunday")).to_be_visible()
     expect(answer(lin, "Sunday")).to_be_disabled()
-    lin.page.get_by_role("button", name="Who voted").click()
+    lin.page.get_by_role("button", name="View votes").click()
     expect(lin.page.get_by_role("dialog").get_by_role("listitem")).to_have_count(2)
     inspect(lin, "voters")
 
@@ -79,13 +79,13 @@ def post(server, address, body):
 def test_a_webhook(club, server):
     ada, lin, guild, _ = club
     page = ada.go(f"/channels/{guild}/settings/webhooks")
-    page.get_by_role("button", name="Make a webhook").click()
+    page.get_by_role("button", name="Create webhook").click()
     page.get_by_label("Name", exact=True).fill("Weather")
     page.locator("dialog input[type=file]").set_input_files({"name": "sun.png", "mimeType": "image/png", "buffer": png(64, 64)})
     page.locator("dialog dialog .button.main").click()
     page.get_by_role("button", name="Save").click()
-    page.get_by_role("button", name="Change Weather").click()
-    address = page.get_by_label("Address", exact=True).input_value()
+    page.get_by_role("button", name="Edit Weather").click()
+    address = page.get_by_label("Webhook URL", exact=True).input_value()
     inspect(ada, "webhook")
     page.get_by_label("Name", exact=True).fill("Forecast")
     page.keyboard.press("Enter")
@@ -99,6 +99,6 @@ def test_a_webhook(club, server):
     inspect(lin, "webhook-message")
 
     page.get_by_role("button", name="Delete Forecast").click()
-    page.get_by_role("button", name="Delete the webhook").click()
-    expect(page.get_by_text("There are no webhooks yet.")).to_be_visible()
+    page.get_by_role("button", name="Delete webhook").click()
+    expect(page.get_by_text("No webhooks yet")).to_be_visible()
     assert post(server, address, {"content": "again"}) == 404

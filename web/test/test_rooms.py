@@ -51,7 +51,7 @@ def test_the_first_evening_by_keyboard_alone(server, people):
     keys.write(page.get_by_label("Name", exact=True), ada.name)
     keys.write(password, "short")
     page.keyboard.press("Enter")
-    expect(page.get_by_text("3 more characters are needed.")).to_be_visible()
+    expect(page.get_by_text("Add 3 more characters.")).to_be_visible()
     expect(password).to_be_focused()
     for person in (ada, lin):
         evening.register(person, keys)
@@ -75,14 +75,14 @@ def test_a_server_in_the_local_network(server, people):
 
     page.locator("input[type=file]").set_input_files({"name": "ridge.png", "mimeType": "image/png", "buffer": png(64, 36)})
     evening.say(ada, "The ridge", mouse)
-    expect(lin.page.get_by_role("button", name="Open the picture: ridge.png").locator("img")).to_have_js_property("naturalWidth", 64)
+    expect(lin.page.get_by_role("button", name="Open image: ridge.png").locator("img")).to_have_js_property("naturalWidth", 64)
     mouse.press_on(page.get_by_role("article").filter(has_text="The ridge"), "More")
-    page.get_by_role("menuitem", name="Copy the text").click()
+    page.get_by_role("menuitem", name="Copy text").click()
     expect(page.get_by_text("Copied")).to_be_visible()
 
     # Each of two tabs sends what both know of: it is there once.
     other = ada.tab(page.url)
-    field = other.get_by_role("textbox", name=re.compile("^Message to"))
+    field = other.get_by_role("textbox", name=re.compile("^Message "))
     expect(field).to_be_visible()
     ada.line.cut()
     for text in ("one", "two"):
@@ -148,7 +148,7 @@ def test_axe_finds_nothing_on_any_screen(server, people):
 
     go(page, f"/channels/{guild}/{channel}")
     for name, opening in {
-        "menu": lambda: page.get_by_role("button", name="Menu of the community").click(),
+        "menu": lambda: page.get_by_role("button", name="Community menu").click(),
         "card": lambda: page.get_by_role("complementary", name="Members").get_by_role("button", name=lin.name).click(),
         "jump": lambda: page.keyboard.press("Control+k"),
         "keys": lambda: page.keyboard.press("Control+/"),
@@ -188,7 +188,7 @@ def test_addresses_titles_and_the_focus(server, people):
     expect(page.get_by_role("heading", name="gear swap", exact=True)).to_be_visible()
 
     # An overlay that opens takes the focus and gives it back.
-    menu = page.get_by_role("button", name="Menu of the community")
+    menu = page.get_by_role("button", name="Community menu")
     menu.focus()
     page.keyboard.press("Enter")
     expect(page.get_by_role("menuitem", name="Invite people")).to_be_focused()
@@ -214,12 +214,12 @@ def test_addresses_titles_and_the_focus(server, people):
     # A link for somebody who is not logged in leads there all the same.
     page.get_by_role("link", name="Settings").click()
     page.get_by_role("button", name="Log out").click()
-    expect(page.get_by_role("heading", name="Good to see you")).to_be_visible()
+    expect(page.get_by_role("heading", name="Welcome back")).to_be_visible()
     ada.go(f"/channels/{guild}/{second}")
-    page.get_by_label("Name or e-mail address").fill(ada.name)
+    page.get_by_label("Username or email").fill(ada.name)
     page.get_by_role("textbox", name="Password").fill("not the password")
     page.keyboard.press("Enter")
-    expect(page.get_by_text("No account has this name and this password.")).to_be_visible()
+    expect(page.get_by_text("Wrong username or password.")).to_be_visible()
     page.get_by_role("textbox", name="Password").fill(PASSWORD)
     page.keyboard.press("Enter")
     expect(page.get_by_role("heading", name="gear swap", exact=True)).to_be_visible()
@@ -235,36 +235,36 @@ def test_running_a_community(server, people):
     join(lin, ada, channel)
     page, other = ada.go(f"/channels/{guild}/{channel}"), lin.go(f"/channels/{guild}/{channel}")
 
-    page.get_by_role("button", name="Menu of the community").click()
-    page.get_by_role("menuitem", name="New channel").click()
+    page.get_by_role("button", name="Community menu").click()
+    page.get_by_role("menuitem", name="Create channel").click()
     page.get_by_label("Name", exact=True).fill("hut keys")
-    page.get_by_role("switch", name="Only for some").check()
-    page.get_by_role("button", name="Make the channel").click()
+    page.get_by_role("switch", name="Private").check()
+    page.get_by_role("button", name="Create channel").click()
     expect(page.get_by_role("heading", name="hut keys")).to_be_visible()
 
     go(page, f"/channels/{guild}/settings/roles")
-    page.get_by_role("button", name="New role").click()
+    page.get_by_role("button", name="Create role").click()
     page.get_by_label("Name", exact=True).fill("Guides")
     page.get_by_role("button", name="Green").click()
-    page.get_by_role("switch", name="Stand apart").check()
+    page.get_by_role("switch", name="Show separately").check()
     # Another page is looked at: what was not saved waits.
     go(page, f"/channels/{guild}/settings/members")
-    expect(page.get_by_role("heading", name="Members")).to_be_visible()
+    expect(page.get_by_role("heading", name="Online")).to_be_visible()
     page.go_back()
-    expect(page.get_by_text("3 changes are not saved")).to_be_visible()
+    expect(page.get_by_text("3 unsaved changes")).to_be_visible()
     page.get_by_role("button", name="Save").click()
-    expect(page.get_by_text("changes are not saved")).to_have_count(0)
+    expect(page.get_by_text("unsaved change")).to_have_count(0)
 
     go(page, f"/channels/{guild}/settings/members")
-    page.get_by_role("button", name=re.compile(f"with {lin.name}")).click()
+    page.get_by_role("button", name=re.compile(f"Manage {lin.name}")).click()
     page.get_by_role("menuitem", name="Roles").click()
     page.get_by_role("switch", name="Guides").check()
     page.keyboard.press("Escape")
-    expect(other.get_by_role("heading", name="Guides, 1")).to_be_visible()
+    expect(other.get_by_role("heading", name="Guides — 1")).to_be_visible()
 
     go(page, f"/channels/{guild}/settings/channels")
     page.get_by_role("link", name="hut keys").click()
-    page.get_by_label("Add a role or a person").fill("gui")
+    page.get_by_label("Add members or roles").fill("gui")
     page.get_by_role("button", name="Guides").click()
     expect(other.get_by_role("link", name="hut keys")).to_have_count(0)
     page.get_by_role("button", name="Save").click()
@@ -278,13 +278,13 @@ def test_running_a_community(server, people):
         expect(person.locator(".channel .name")).to_have_text(["hut keys", "general"])
 
     page.get_by_role("complementary", name="Members").get_by_role("button", name=lin.name).click()
-    page.get_by_role("button", name=re.compile("^What you can do")).click()
+    page.get_by_role("button", name=re.compile("^Manage")).click()
     page.get_by_role("menuitem", name="Ban").click()
     page.get_by_role("button", name="Ban", exact=True).click()
     expect(other.get_by_role("heading", name=re.compile("^(You are not in|Welcome)"))).to_be_visible()
     go(page, f"/channels/{guild}/settings/bans")
-    page.get_by_role("button", name=f"Let {lin.name} back in").click()
-    expect(page.get_by_text("Nobody is banned.")).to_be_visible()
+    page.get_by_role("button", name=f"Unban {lin.name}").click()
+    expect(page.get_by_text("No bans")).to_be_visible()
 
 
 def test_a_bot_is_made_and_put_into_a_community(server, people):
@@ -292,14 +292,14 @@ def test_a_bot_is_made_and_put_into_a_community(server, people):
     ada.register()
     guild, channel = make_guild(ada)
     page = ada.go("/settings/bots")
-    page.get_by_role("button", name="Make a bot").click()
-    page.get_by_label("Its name").fill("Bulletin")
+    page.get_by_role("button", name="Create bot").click()
+    page.get_by_label("Bot name").fill("Bulletin")
     page.keyboard.press("Enter")
-    token = page.get_by_role("textbox", name="Its token").input_value()
-    page.get_by_role("button", name="I have it").click()
+    token = page.get_by_role("textbox", name="Token").input_value()
+    page.get_by_role("button", name="Done").click()
     assert token not in page.content(), "the token shows once"
-    page.get_by_role("button", name="Put it there").click()
-    expect(page.get_by_text("Bulletin is in Club")).to_be_visible()
+    page.get_by_role("button", name="Add to community").click()
+    expect(page.get_by_text("Bulletin was added to Club")).to_be_visible()
     answer = page.evaluate(
         """async ([channel, token]) => {
             const headers = { Authorization: `Bot ${token}`, "Content-Type": "application/json" };
@@ -330,7 +330,7 @@ def test_a_refusal_says_why_and_offers_another_try(server, people):
     page.route(re.compile("/users/@me/settings$"), answer)
     page.get_by_role("button", name=re.compile("Your status and profile")).click()
     page.get_by_role("menuitemcheckbox", name="Do not disturb").click()
-    expect(page.get_by_text("That was not kept: you lack the permission.")).to_be_visible()
+    expect(page.get_by_text("Could not save: you do not have permission.")).to_be_visible()
     expect(page.get_by_role("button", name=re.compile("Online. Your status"))).to_be_visible()
     refuses[0] = False
     page.get_by_role("button", name="Try again").click()
@@ -360,7 +360,7 @@ def test_a_page_that_the_browser_translates_lives_on(server, people):
         page.evaluate(translate)
         go(page, address)
         settled(page)
-        expect(page.get_by_text("This part does not work")).to_have_count(0)
+        expect(page.get_by_text("This part of the page could not be shown")).to_have_count(0)
     go(page, f"/channels/{guild}/{channel}")
     page.evaluate(translate)
     ada.call("PATCH", f"/channels/{channel}", {"name": "hall"})
@@ -381,8 +381,8 @@ def test_a_browser_that_keeps_nothing(server, people):
     ada.register()
     guild, channel = make_guild(ada)
     page = ada.go(f"/channels/{guild}/{channel}")
-    expect(page.get_by_text("This browser keeps nothing.")).to_be_visible()
-    page.get_by_role("textbox", name=re.compile("^Message to")).fill("All the same")
+    expect(page.get_by_text("Browser storage is not available.")).to_be_visible()
+    page.get_by_role("textbox", name=re.compile("^Message ")).fill("All the same")
     page.keyboard.press("Enter")
     expect(page.get_by_role("article").filter(has_text="All the same")).to_be_visible()
 
@@ -394,7 +394,7 @@ def test_a_screen_whose_file_is_gone_after_an_upgrade(server, people):
     ada.register()
     guild, channel = make_guild(ada)
     page = ada.go(f"/channels/{guild}/{channel}")
-    page.get_by_role("textbox", name=re.compile("^Message to")).fill("half a")
+    page.get_by_role("textbox", name=re.compile("^Message ")).fill("half a")
     loads = []
     page.on("load", lambda: loads.append(1))
     gone = [True]
@@ -411,7 +411,7 @@ def test_a_screen_whose_file_is_gone_after_an_upgrade(server, people):
     expect(page.get_by_role("heading", name="Profile")).to_be_visible()
     assert len(loads) == 1
     page.get_by_role("link", name="Close").click()
-    expect(page.get_by_role("textbox", name=re.compile("^Message to"))).to_have_value("half a")
+    expect(page.get_by_role("textbox", name=re.compile("^Message "))).to_have_value("half a")
 
 
 @pytest.mark.parametrize("width", [360, 1280])
@@ -421,7 +421,7 @@ def test_from_right_to_left(server, people, width):
     ada.register()
     guild, channel = make_guild(ada)
     page = ada.go("/settings/language")
-    page.get_by_role("switch", name="From right to left").check()
+    page.get_by_role("switch", name="Right-to-left layout").check()
     expect(page.locator("html")).to_have_attribute("dir", "rtl")
     go(page, f"/channels/{guild}")
     rail = page.get_by_role("navigation", name="Communities")
@@ -437,7 +437,7 @@ def test_from_right_to_left(server, people, width):
 def test_german_and_the_choice_of_a_language(server, people):
     ada = people("ada", server.nodes[0], locale="de-DE")
     page = ada.go()
-    expect(page.get_by_role("button", name="Mein Konto anlegen")).to_be_visible()
+    expect(page.get_by_role("button", name="Konto erstellen")).to_be_visible()
     assert page.evaluate("document.documentElement.lang") == "de"
     ada.register()
     page = ada.go("/settings/language")
@@ -445,3 +445,6 @@ def test_german_and_the_choice_of_a_language(server, people):
     expect(page.get_by_role("heading", name="Language")).to_be_visible()
     page.reload()
     expect(page.get_by_role("heading", name="Language")).to_be_visible()
+    page.get_by_role("combobox", name="Language").select_option(label="日本語 (machine-translated)")
+    expect(page.get_by_role("heading", name="言語")).to_be_visible()
+    assert page.evaluate("document.documentElement.lang") == "ja"

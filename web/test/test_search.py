@@ -50,14 +50,14 @@ def test_searching_and_claiming(server, people, tmp_path):
     panel.get_by_role("button", name="Robert (robert)").click()
     page.keyboard.press("Enter")
     expect(hits).to_have_count(1)
-    hits.get_by_role("link", name="Show it in #talk").click()
+    hits.get_by_role("link", name="Jump to #talk").click()
     expect(page.get_by_role("article").filter(has_text="is closed")).to_be_in_viewport()
     field.press("Escape")
     expect(button).to_be_focused()
 
     ada.go(f"/channels/{guild}/{talk['id']}")
     for person, deed in [(bob, "This is me: Robert"), (ada, "Confirm")]:
-        person.page.get_by_role("button", name="Menu of the community").click()
+        person.page.get_by_role("button", name="Community menu").click()
         person.page.get_by_role("menuitem", name="Imported authors").click()
         person.page.get_by_role("button", name=deed).click()
         expect(person.page.get_by_text(f"{bob.name} claims to be Robert")).to_be_attached()

@@ -36,7 +36,7 @@ def club(owner: Person, *guests: Person, name: str = "tour") -> dict:
 
 
 def field(page: Page) -> Locator:
-    return page.get_by_role("textbox", name="Message to")
+    return page.get_by_role("textbox", name=re.compile("^Message "))
 
 
 def log(page: Page) -> Locator:
@@ -156,7 +156,7 @@ def test_a_draft_belongs_to_its_channel(server, people, tmp_path):
     say(lin, place, "Who comes along?")
     ada.go(place["address"])
     message(ada.page, "Who comes along?").hover()
-    ada.page.get_by_role("button", name="Answer").click()
+    ada.page.get_by_role("button", name="Reply").click()
     field(ada.page).fill("I do, with")
     (tmp_path / "list.txt").write_text("snowshoes")
     ada.page.locator("input[type=file]").set_input_files(tmp_path / "list.txt")
@@ -164,11 +164,11 @@ def test_a_draft_belongs_to_its_channel(server, people, tmp_path):
     def is_there() -> None:
         expect(field(ada.page)).to_have_value("I do, with")
         expect(ada.page.get_by_role("button", name="Remove list.txt")).to_be_visible()
-        expect(ada.page.get_by_text(f"Answer to {lin.name}", exact=True)).to_be_visible()
+        expect(ada.page.get_by_text(f"Replying to {lin.name}", exact=True)).to_be_visible()
 
     is_there()
     ada.page.get_by_role("link", name="rules").click()
-    expect(ada.page.get_by_text("You may read here, but not write.")).to_be_visible()
+    expect(ada.page.get_by_text("You do not have permission to send messages")).to_be_visible()
     expect(field(ada.page)).to_have_count(0)
     ada.page.get_by_role("link", name="tour").click()
     is_there()
@@ -215,17 +215,17 @@ def test_a_refused_message_stays_until_it_is_sent(server, people):
     ada.go(f"/channels/@me/{channel}")
     field(ada.page).fill("Are you there?")
     ada.page.keyboard.press("Enter")
-    expect(ada.page.get_by_text("Not sent: this person takes no messages from you.")).to_be_visible()
+    expect(ada.page.get_by_text("Not sent: this user is not accepting messages from you.")).to_be_visible()
     ada.page.get_by_role("button", name="Try again").click()
     ada.page.reload()
-    expect(ada.page.get_by_text("Not sent: this person takes no messages from you.")).to_be_visible()
-    ada.page.get_by_role("button", name="Take back").click()
+    expect(ada.page.get_by_text("Not sent: this user is not accepting messages from you.")).to_be_visible()
+    ada.page.get_by_role("button", name="Cancel").click()
     expect(field(ada.page)).to_have_value("Are you there?")
     expect(message(ada.page, "Are you there?")).to_have_count(0)
     lin.call("DELETE", f"/users/@me/relationships/{me}")
     field(ada.page).press("Enter")
     expect(message(ada.page, "Are you there?")).to_be_visible()
-    expect(ada.page.get_by_role("button", name="Take back")).to_have_count(0)
+    expect(ada.page.get_by_role("button", name="Cancel")).to_have_count(0)
 
 
 def test_marks_links_and_words(server, people):
@@ -369,7 +369,7 @@ def test_the_place_is_kept(server, people):
     ada.page.wait_for_timeout(300)
     before = rows(ada.page)
     ada.page.get_by_role("link", name="other").click()
-    expect(ada.page.get_by_text("This is the beginning of other")).to_be_visible()
+    expect(ada.page.get_by_text("This is the start of other")).to_be_visible()
     ada.page.get_by_role("link", name="tour").click()
     for step in ("came back", "loaded the page anew"):
         held = next(iter(before))
@@ -411,14 +411,14 @@ def test_it_lives_through_a_translation(server, people):
     ada.page.evaluate(TRANSLATE)
     lin.call("PATCH", f"/channels/{place['channel']}/messages/{first}", {"content": "five *six* seven ||eight||"})
     lin.call("POST", f"/channels/{place['channel']}/typing")
-    expect(ada.page.get_by_text(f"{lin.name} is writing")).to_be_visible()
+    expect(ada.page.get_by_text(f"{lin.name} is typing")).to_be_visible()
     lin.call("PUT", f"/channels/{place['channel']}/messages/{first}/reactions/%F0%9F%91%8D/@me")
     lin.call("DELETE", f"/channels/{place['channel']}/messages/{second}")
     expect(message(ada.page, "to be deleted")).to_have_count(0)
     edited = message(ada.page, "five six seven")
     expect(edited).not_to_contain_text("two")
-    edited.get_by_role("button", name="👍").click()
-    edited.get_by_role("button", name="Hidden text").click()
+    edited.get_by_role("button", name="👍, ").click()
+    edited.get_by_role("button", name="Show spoiler").click()
     write(ada, "still here")
     ada.page.get_by_role("button", name="Members").first.click()
     ada.go("/channels/@me")
@@ -435,7 +435,7 @@ def test_the_emoji_picker_shows_the_tab_that_was_pressed_last(server, people):
         for (const tab of document.querySelectorAll("[role=tab]")) tab.click(); }""")
     expect(ada.page.get_by_role("tab", name="Flags")).to_have_attribute("aria-selected", "true")
     expect(ada.page.get_by_role("button", name="chequered flag")).to_be_visible()
-    ada.page.get_by_role("searchbox", name="Search an emoji").fill("daumen hoch")
+    ada.page.get_by_role("searchbox", name="Search emoji").fill("daumen hoch")
     ada.page.keyboard.press("Enter")
     expect(field(ada.page)).to_have_value("👍")
     field(ada.page).press("Enter")
@@ -455,8 +455,8 @@ def test_files_go_out_and_come_in(server, people, tmp_path):
         large.truncate(26 << 20)
     ada.page.locator("input[type=file]").set_input_files([tmp_path / name for name in ("large.bin", "ridge.png", "valley.png")])
     expect(ada.page.get_by_role("alert")).to_contain_text("large.bin is too large")
-    ada.page.get_by_role("button", name="Describe ridge.png").click()
-    ada.page.get_by_label("What does it show?").fill("The ridge at noon")
+    ada.page.get_by_role("button", name="Edit ridge.png").click()
+    ada.page.get_by_label("Description").fill("The ridge at noon")
     ada.page.get_by_role("button", name="Save").click()
     field(ada.page).fill("Two pictures")
     field(ada.page).press("Enter")
@@ -519,7 +519,7 @@ def test_all_of_it_by_keyboard(server, people):
     write(ada, "mine")
     # Arrow up in the empty field edits the last one of one's own.
     ada.page.keyboard.press("ArrowUp")
-    expect(ada.page.get_by_role("textbox", name="Edit your message")).to_be_focused()
+    expect(ada.page.get_by_role("textbox", name="Edit message")).to_be_focused()
     ada.page.keyboard.type(", changed")
     ada.page.keyboard.press("Enter")
     expect(message(ada.page, "mine, changed")).to_contain_text("edited")
@@ -536,9 +536,9 @@ def test_all_of_it_by_keyboard(server, people):
     expect(answer.get_by_role("button", name="second")).to_be_visible()
     answer.focus()
     ada.page.keyboard.press("e")
-    ada.page.get_by_role("searchbox", name="Search an emoji").fill("mountain")
+    ada.page.get_by_role("searchbox", name="Search emoji").fill("mountain")
     ada.page.keyboard.press("Enter")
-    expect(message(lin.go(place["address"]), "an answer").get_by_role("button", name=re.compile("reaction"))).to_be_visible()
+    expect(message(lin.go(place["address"]), "an answer").get_by_role("button", name=re.compile("1 reaction"))).to_be_visible()
     ada.check_access("channel")
     ada.page.evaluate("document.documentElement.dataset.theme = 'dark'")
     ada.check_access("channel, dark")
@@ -606,7 +606,7 @@ def test_a_page_that_slept_in_plain_sight_fills_up(server, people):
     # The clock leaps, and the browser tells of nothing.
     with ada.page.expect_websocket():
         ada.page.evaluate("() => { const { now } = Date; Date.now = () => now() + 60_000; }")
-        expect(ada.page.get_by_text("The server does not answer.")).to_be_visible()
+        expect(ada.page.get_by_text("Cannot reach the server.")).to_be_visible()
         ada.line.flow()
     expect(message(ada.page, "Good morning")).to_be_in_viewport()
 
@@ -618,7 +618,7 @@ def test_controls_and_a_busy_channel_speak_to_screen_readers(server, people):
     place = club(ada, lin)
     say(lin, place, "first")
     message(ada.page, "first").focus()
-    for name, keys in {"React": "E", "Answer": "R", "Forward": "F", "Jump to a channel": "Control+K"}.items():
+    for name, keys in {"Add reaction": "E", "Reply": "R", "Forward": "F", "Quick switcher": "Control+K"}.items():
         expect(ada.page.get_by_role("button", name=name)).to_have_attribute("aria-keyshortcuts", keys)
     spoken = ada.page.locator("[aria-live=polite]", has_text=f"{lin.name}: more")
     ada.until(lambda: say(lin, place, "more") and spoken.count(), 1)
@@ -629,9 +629,9 @@ def test_a_jump_to_a_day(server, people):
     ada.register()
     say(ada, club(ada), *story(40))
     message(ada.page, "m39 ").click(button="right")
-    ada.page.get_by_role("menuitem", name="To a day").click()
-    ada.page.get_by_label("Day", exact=True).fill("2020-01-01")
-    ada.page.get_by_role("button", name="Go there").click()
+    ada.page.get_by_role("menuitem", name="Jump to date").click()
+    ada.page.get_by_label("Date", exact=True).fill("2020-01-01")
+    ada.page.get_by_role("button", name="Jump", exact=True).click()
     expect(message(ada.page, "m0")).to_be_in_viewport()
 
 
@@ -643,7 +643,7 @@ def test_enter_picks_an_emoji_whose_name_comes_late(server, people):
     ada.page.route("**/emoji-names-*", lambda route: held.append(route))
     club(ada)
     ada.page.get_by_role("button", name="Emoji").click()
-    ada.page.get_by_role("searchbox", name="Search an emoji").fill("thumbs up")
+    ada.page.get_by_role("searchbox", name="Search emoji").fill("thumbs up")
     ada.page.keyboard.press("Enter")
     ada.until(lambda: len(held), 1)
     held[0].continue_()
@@ -660,7 +660,7 @@ def test_a_message_that_cannot_be_drawn_fails_alone(server, people):
     sound, odd = ada.stored(other)
     ada.page.route(re.compile(f"/{other}/messages[?]"), lambda route: route.fulfill(json=[{**odd, "attachments": [None]}, sound]))
     ada.page.get_by_role("link", name="other").click()
-    expect(message(ada.page, "This part does not work")).to_be_visible()
+    expect(message(ada.page, "This part of the page could not be shown")).to_be_visible()
     expect(message(ada.page, "sound")).to_be_visible()
     write(ada, "still here")
     ada.problems[:] = [problem for problem in ada.problems if "TypeError" not in problem]
@@ -675,7 +675,7 @@ def test_a_message_waits_in_sight_in_a_channel_that_did_not_load(server, people)
     ada.page.wait_for_function("() => navigator.serviceWorker.controller !== null")
     ada.set_offline(True)
     ada.page.get_by_role("link", name="other").click()
-    expect(ada.page.get_by_text("The messages could not be loaded")).to_be_visible()
+    expect(ada.page.get_by_text("Could not load messages")).to_be_visible()
     field(ada.page).fill("later")
     field(ada.page).press("Enter")
     expect(message(ada.page, "later")).to_have_class(re.compile("waits"))

@@ -41,7 +41,7 @@ def test_two_people_hear_and_see_each_other(two):
     for one in two:
         hears(one)
         sees(one)
-    button(ben, "Hang up").click()
+    button(ben, "Disconnect").click()
     expect(row(ada, ben)).to_have_count(0)
     assert open_devices(ben) == 0
 
@@ -135,15 +135,15 @@ def test_ones_own_switches_by_keyboard(two):
     page.keyboard.press("Escape")
     hears(ada)
 
-    keys.press(panel(ada).get_by_role("link", name="Devices"))
+    keys.press(panel(ada).get_by_role("link", name="Voice settings"))
     page.get_by_label("Microphone", exact=True).select_option(label="Fake Audio Input 2")
     keys.press(page.get_by_role("switch", name="Noise suppression"))
     sent = "(({ track }) => [track?.label, track?.getSettings().noiseSuppression])(peers.at(-1).getSenders()[0])"
     ada.until(lambda: page.evaluate(sent), ["Fake Audio Input 2", True])
     page.keyboard.press("Space")
     keys.press(page.get_by_role("switch", name="Push to talk"))
-    page.get_by_label("Key to hold").press("t")
-    keys.press(page.get_by_role("button", name="Test the microphone"))
+    page.get_by_label("Shortcut").press("t")
+    keys.press(page.get_by_role("button", name="Test microphone"))
     expect(page.get_by_role("meter")).not_to_have_js_property("value", 0)
     stands_still(ben)
     look(ada, "voice-settings")
@@ -163,14 +163,14 @@ def test_moderators_and_limits(two):
     lounge = gather(ada, ben)
     guild, page = lounge["guild_id"], ada.page
     ada.go(f"/channels/{guild}/settings/channels")
-    page.get_by_role("button", name="New channel").click()
+    page.get_by_role("button", name="Create channel").click()
     page.get_by_role("radio", name="Voice").check()
     page.get_by_label("Name", exact=True).fill("Booth")
     page.keyboard.press("Enter")
     link(ada, "Booth").click(button="right")
-    page.get_by_role("menuitem", name="Settings").click()
-    page.get_by_label("Most people at once").fill("1")
-    page.get_by_label("Sound quality").select_option("32000")
+    page.get_by_role("menuitem", name="Edit").click()
+    page.get_by_label("User limit").fill("1")
+    page.get_by_label("Bitrate").select_option("32000")
     with page.expect_response(lambda answer: answer.request.method == "PATCH"):
         page.get_by_role("button", name="Save").click()
     page.go_back()
@@ -183,8 +183,8 @@ def test_moderators_and_limits(two):
 
     join(ada)
     for deed, undo, note, listener in (
-        ("Mute for everybody", "Let them speak again", "has muted you", ada),
-        ("Deafen them", "Let them hear again", "has deafened you", ben),
+        ("Mute for everyone", "Unmute for everyone", "has muted you", ada),
+        ("Deafen member", "Undeafen member", "has deafened you", ben),
     ):
         hears(listener)
         choose(row(ada, ben), deed, keys)
@@ -201,12 +201,12 @@ def test_moderators_and_limits(two):
     rules = f"/channels/{lounge['id']}/permissions/{guild}"
     ada.call("PUT", rules, {"type": 0, "allow": "0", "deny": str(1 << 21 | 1 << 9)})
     join(ben)
-    expect(room(ben)).to_contain_text("lack the permission to speak")
+    expect(room(ben)).to_contain_text("do not have permission to speak")
     expect(button(ben, "Camera")).to_have_count(0)
     hears(ben)
-    button(ben, "Hang up").click()
+    button(ben, "Disconnect").click()
     ada.call("PUT", rules, {"type": 0, "allow": "0", "deny": str(1 << 20)})
-    expect(room(ben)).to_contain_text("lack the permission to join")
+    expect(room(ben)).to_contain_text("do not have permission to join")
 
 
 def test_a_call_rings_is_declined_and_is_answered(two, server, people):
@@ -215,27 +215,27 @@ def test_a_call_rings_is_declined_and_is_answered(two, server, people):
     direct = ada.call("POST", "/users/@me/channels", {"recipient_id": ben.call("GET", "/users/@me")["id"]})["id"]
     keys.press(ada.go(f"/channels/@me/{direct}").get_by_role("button", name="Start a call"))
     ringing = ben.page.get_by_role("dialog", name=f"Call from {ada.name}")
-    expect(room(ada)).to_contain_text(f"Ringing {ben.name}")
+    expect(room(ada)).to_contain_text(f"Calling {ben.name}")
     expect(ringing).to_be_visible()
     look(ben, "voice-ringing")
     keys.press(ringing.get_by_role("button", name="Decline"))
-    expect(room(ada)).to_contain_text("Nobody else is in the call.")
+    expect(room(ada)).to_contain_text("No one else is in the call.")
     button(ada, "Ring again").click()
     ben.page.reload()
-    keys.press(ringing.get_by_role("button", name="Answer"))
+    keys.press(ringing.get_by_role("button", name="Accept"))
     button(ada, "Camera").click()
     hears(ada)
     hears(ben)
     sees(ben)
     for one in two:
-        button(one, "Hang up").click()
+        button(one, "Disconnect").click()
     expect(room(ada)).to_have_count(0)
 
     cem = people("cem", server.nodes[0])
     cem.make_account()
     group = ada.call("POST", "/users/@me/channels", {"recipients": [ada.befriend(ben), ada.befriend(cem)]})["id"]
     ada.go(f"/channels/@me/{group}").get_by_role("button", name="Start a call").click()
-    ringing.get_by_role("button", name="Answer").click()
+    ringing.get_by_role("button", name="Accept").click()
     hears(ada)
 
 
@@ -244,20 +244,20 @@ def test_a_stage(two):
     guild = gather(ada, ben, kind=13)["guild_id"]
     for one in two:
         join(one)
-    keys.press(button(ada, "Start the stage"))
+    keys.press(button(ada, "Start stage"))
     keys.write(ada.page.get_by_label("Topic"), "Winter routes\n")
     expect(room(ben)).to_contain_text("Winter routes")
-    keys.press(button(ada, "Go on stage"))
+    keys.press(button(ada, "Speak on stage"))
     hears(ben)
     assert open_devices(ben) == 0
 
-    keys.press(button(ben, "Ask to speak"))
+    keys.press(button(ben, "Request to speak"))
     listener = room(ada).get_by_role("list", name="Audience").get_by_role("button", name=ben.name)
-    expect(listener.get_by_role("img", name="Asks to speak")).to_be_visible()
+    expect(listener.get_by_role("img", name="Requested to speak")).to_be_visible()
     look(ada, "voice-stage")
     choose(listener, "Invite to speak", keys)
     hears(ada)
-    choose(row(ada, ben), "Move to the audience")
+    choose(row(ada, ben), "Move to audience")
     ben.until(lambda: open_devices(ben), 0)
 
     # An invitation that he did not ask for leaves his microphone off.
@@ -266,11 +266,11 @@ def test_a_stage(two):
     stands_still(ada)
     button(ben, "Mute").click()
     hears(ada)
-    choose(button(ada, "Change or end the stage"), "End the stage")
+    choose(button(ada, "Edit or end stage"), "End stage")
     expect(room(ben)).not_to_contain_text("Winter routes")
 
     # A move out of the audience leaves his microphone off too.
-    button(ben, "Hang up").click()
+    button(ben, "Disconnect").click()
     join(ben)
     ada.call("POST", f"/guilds/{guild}/channels", {"name": "Booth", "type": 2})
     choose(listener, "Move to Booth")
@@ -301,8 +301,8 @@ def test_a_screen_with_sound_and_layers_that_follow_the_view(two):
     gather(ada, ben, cameraHeight=360, isMuted=True)
     join(ben)
     join(ada, camera=True)
-    face = button(ben, f"Show large: {ada.name}")
-    shared = button(ben, f"Show large: Screen of {ada.name}")
+    face = button(ben, f"Focus on {ada.name}")
+    shared = button(ben, f"Focus on {ada.name}’s screen")
     expect(face.locator("video")).to_have_js_property("videoHeight", 360)
     keys.press(button(ada, "Share your screen"))
     expect(shared).to_have_attribute("aria-pressed", "true")
@@ -328,9 +328,9 @@ def test_a_screen_with_sound_and_layers_that_follow_the_view(two):
 
 
 @pytest.mark.parametrize(("flags", "options", "reason"), [
-    ([DEVICES[1]], {}, "No microphone was found"),
-    ([DEVICES[0], "--deny-permission-prompts"], {}, "The microphone is blocked"),
-    (DEVICES, {"base_url": "http://flux.test"}, "only over HTTPS"),
+    ([DEVICES[1]], {}, "No microphone found"),
+    ([DEVICES[0], "--deny-permission-prompts"], {}, "Microphone access is blocked"),
+    (DEVICES, {"base_url": "http://flux.test"}, "microphone access over HTTPS"),
 ], ids=["missing", "denied", "insecure"])
 def test_without_a_microphone_one_listens(server, other_browser, people, flags, options, reason):
     ada, ben = people("ada", server.nodes[0]), people("ben", server.nodes[-1], browser=other_browser, **options)

@@ -88,7 +88,7 @@ def test_speech_is_whole_and_video_recovers_under_loss_and_delay(call, line):
     # that is late, unless others build on it.
     assert concealed / samples < 0.03 and decoded > 0.5 * sent
     assert total(ben, "video", "retransmittedPacketsReceived") > 0
-    expect(ben.page.get_by_role("img", name="packets get lost").first).to_be_visible()
+    expect(ben.page.get_by_role("img", name="packet loss").first).to_be_visible()
     line.loss = 1
     ben.page.wait_for_timeout(1500)
     line.loss = 0.05

@@ -54,7 +54,7 @@ if sys.argv[1] == "html":
     print(f"--define:FILES={json.dumps(files, separators=(',', ':'))}", f'--define:VERSION="{version}"', sep="\n")
 else:
     page = (dist / "index.html").read_text()
-    paths = sorted(p for p in dist.rglob("*") if p.suffix in {".js", ".css", ".html", ".svg", ".webmanifest"})
+    paths = sorted(p for p in dist.rglob("*") if p.suffix in {".js", ".json", ".css", ".html", ".svg", ".webmanifest"})
     with ThreadPoolExecutor() as workers:
         sizes = dict(zip(paths, workers.map(pack, paths)))
     for path, (gzip, brotli) in sizes.items():

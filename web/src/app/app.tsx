@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "react";
+import { appWords } from "words/app";
 import { settle, settled } from "../core/page/settled";
 import { type Place, placeAt } from "../core/places";
 import { client } from "../core/start";
@@ -18,7 +19,6 @@ import { useKeys } from "./keys";
 import { Mounted } from "./mounts";
 import { Overlays } from "./overlays";
 import { homeAddress, lastRoom } from "./visited";
-import { appWords } from "./words";
 
 const Invitation = lazily(() => import("./later").then((later) => later.Invitation));
 const Tips = lazily(() => settled.then(() => import("../ui/tips")).then((view) => view.Tips));

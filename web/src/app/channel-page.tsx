@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { useEffect } from "react";
+import { appWords } from "words/app";
 import { type Channel, ChannelType, type Id } from "../core/model/types";
 import { show } from "../core/overlays";
 import { settle } from "../core/page/settled";
@@ -18,7 +19,6 @@ import { tip } from "../ui/tooltip";
 import { useValue } from "../ui/value";
 import { useWords } from "../ui/words";
 import { Strips } from "./strips";
-import { appWords } from "./words";
 
 const DirectTitle = lazily(() => import("./later").then((later) => later.DirectTitle));
 const FindThread = lazily(() => import("./later").then((later) => later.FindThread));

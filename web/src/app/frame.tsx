@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { appWords } from "words/app";
 import { hear } from "../core/hear";
 import type { Id } from "../core/model/types";
 import { settled } from "../core/page/settled";
@@ -21,7 +22,6 @@ import { useWords } from "../ui/words";
 import { ChannelPage } from "./channel-page";
 import { Strips } from "./strips";
 import { channelOf, remember } from "./visited";
-import { appWords } from "./words";
 
 const DirectList = lazily(() => import("./later").then((later) => later.DirectList));
 const Welcome = lazily(() => import("./later").then((later) => later.Welcome));

@@ -1,4 +1,4 @@
-import { type Language, language, languages, preferredLanguage } from "../core/language/words";
+import { type Language, language, languages, loadLanguage, preferredLanguage } from "../core/language/words";
 import type { Settings } from "../core/model/types";
 import { Derived } from "../core/reactive";
 import { remembered } from "../core/remembered";
@@ -33,9 +33,12 @@ const chosen = new Derived((): Look => {
 /** Goes over to a language when its words are there; without a line to get them it stays with the present one. */
 async function speak(wanted: Language): Promise<void> {
   spoken = wanted;
-  if (wanted === "de") await import("./german").catch(() => {});
+  const isThere = await loadLanguage(wanted).then(
+    () => true,
+    () => false,
+  );
   // Somebody may have chosen another one meanwhile.
-  if (spoken !== wanted) return;
+  if (!isThere || spoken !== wanted) return;
   language.set(wanted);
   document.documentElement.lang = wanted;
 }

@@ -1,9 +1,9 @@
+import { appWords } from "words/app";
 import { hide, overlay } from "../core/overlays";
 import { lazily, Part } from "../ui/part";
 import { toast } from "../ui/toast";
 import { useValue } from "../ui/value";
 import { useWords } from "../ui/words";
-import { appWords } from "./words";
 
 const Wanted = lazily(() => import("./later").then((later) => later.Wanted));
 

@@ -1,11 +1,11 @@
 import { useState } from "react";
+import { appWords } from "words/app";
 import { client } from "../core/start";
 import { Slot } from "../features/slots/slots";
 import { Button } from "../ui/button";
 import { Said } from "../ui/said";
 import { useValue } from "../ui/value";
 import { useWords } from "../ui/words";
-import { appWords } from "./words";
 
 /** Lines above the messages that say how things stand: no connection, a newer version, a browser that keeps nothing. */
 export function Strips() {

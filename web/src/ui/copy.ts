@@ -1,7 +1,6 @@
-import { table, words } from "../core/language/words";
+import { copyWords } from "words/copy";
+import { words } from "../core/language/words";
 import { toast } from "./toast";
-
-const copyWords = table({ failed: "Select it and copy it by hand" }, { failed: "Markiere es und kopiere es von Hand" });
 
 /** Puts a text into the clipboard and says so. Browsers give it away on HTTPS and localhost only; elsewhere the old way does it. */
 export async function copy(text: string, done: string): Promise<void> {

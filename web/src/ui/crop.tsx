@@ -1,28 +1,9 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from "react";
-import { table } from "../core/language/words";
+import { cropWords } from "words/crop";
 import { Button } from "./button";
 import { areaOf, type Crop, moved, whole, zoomed } from "./crop-area";
 import { Dialog } from "./dialog";
 import { useWords } from "./words";
-
-const cropWords = table(
-  {
-    title: "Choose the part",
-    hint: "Drag the picture, or move it with the arrow keys. + and − change its size.",
-    picture: "The part of the picture that will be taken",
-    size: "Size",
-    take: "Use it",
-    broken: "This file is no picture that the browser can read.",
-  },
-  {
-    title: "Den Ausschnitt wählen",
-    hint: "Zieh das Bild, oder bewege es mit den Pfeiltasten. + und − ändern die Größe.",
-    picture: "Der Teil des Bildes, der genommen wird",
-    size: "Größe",
-    take: "Nehmen",
-    broken: "Diese Datei ist kein Bild, das der Browser lesen kann.",
-  },
-);
 
 interface CropperProps {
   file: File;

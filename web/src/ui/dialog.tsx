@@ -1,9 +1,9 @@
 import { type FormEvent, type ReactNode, useEffect, useId, useLayoutEffect, useRef } from "react";
+import { uiWords } from "words/ui";
 import { useBack } from "./back";
 import { Button, Tool } from "./button";
 import { useFocusReturn } from "./float";
 import { ToastsHere } from "./toast";
-import { uiWords } from "./ui-words";
 import { useWords } from "./words";
 
 interface ModalProps {

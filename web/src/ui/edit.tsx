@@ -1,5 +1,5 @@
 import { useEffect } from "react";
-import { table } from "../core/language/words";
+import { editWords } from "words/edit";
 import { Cell } from "../core/reactive";
 import { Button } from "./button";
 import { useValue } from "./value";
@@ -46,20 +46,6 @@ export function differing<T extends object>(edited: Partial<T>, saved: T): Parti
 function isSame(a: unknown, b: unknown): boolean {
   return Object.is(a, b) || JSON.stringify(a) === JSON.stringify(b);
 }
-
-const editWords = table(
-  {
-    unsaved: (count: number) => (count === 1 ? "One change is not saved" : `${count} changes are not saved`),
-    undo: "Undo",
-    save: "Save",
-  },
-  {
-    unsaved: (count: number) =>
-      count === 1 ? "Eine Änderung ist nicht gespeichert" : `${count} Änderungen sind nicht gespeichert`,
-    undo: "Rückgängig",
-    save: "Speichern",
-  },
-);
 
 interface UnsavedProps {
   edit: Edit<object>;

@@ -1,6 +1,6 @@
 import { useState } from "react";
+import { uiWords } from "words/ui";
 import { characters } from "../core/language/characters";
-import { uiWords } from "./ui-words";
 import { useWords } from "./words";
 
 export type Size = "tiny" | "little" | "normal" | "big" | "huge";

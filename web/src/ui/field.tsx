@@ -1,7 +1,7 @@
 import type { InputHTMLAttributes, ReactNode, Ref, SelectHTMLAttributes, TextareaHTMLAttributes } from "react";
 import { useId, useState } from "react";
+import { uiWords } from "words/ui";
 import { Tool } from "./button";
-import { uiWords } from "./ui-words";
 import { useWords } from "./words";
 
 interface Around {

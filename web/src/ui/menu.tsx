@@ -1,4 +1,4 @@
-import { type KeyboardEvent, useRef, useState } from "react";
+import { type KeyboardEvent, type ReactNode, useRef, useState } from "react";
 import { Tool } from "./button";
 import { type Anchor, Float } from "./float";
 import { Icon, type IconName } from "./icon";
@@ -24,12 +24,14 @@ interface MenuProps {
   label: string;
   at: Anchor;
   side?: Side;
+  /** Buttons in a row above the items. */
+  head?: ReactNode;
   items: MenuItems;
   onClose(): void;
 }
 
 /** A menu beside an element or at the point of a press. On a phone it is a sheet from below. Render it to open it; arrows, Home, End and letters move in it. */
-export function Menu({ label, at, side, items, onClose }: MenuProps) {
+export function Menu({ label, at, side, head, items, onClose }: MenuProps) {
   const typed = useRef({ text: "", at: 0 });
   const key = (event: KeyboardEvent<HTMLDivElement>) => {
     const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>("button")];
@@ -37,6 +39,8 @@ export function Menu({ label, at, side, items, onClose }: MenuProps) {
     let next: number | undefined;
     if (event.key === "ArrowDown") next = (now + 1) % buttons.length;
     else if (event.key === "ArrowUp") next = (now <= 0 ? buttons.length : now) - 1;
+    else if (/^Arrow(Left|Right)$/.test(event.key) && buttons[now]?.closest(".menu-head"))
+      next = now + ((event.key === "ArrowRight") === (document.dir !== "rtl") ? 1 : -1);
     else if (event.key === "Home") next = 0;
     else if (event.key === "End") next = buttons.length - 1;
     else if (event.key === "Tab") onClose();
@@ -53,6 +57,7 @@ export function Menu({ label, at, side, items, onClose }: MenuProps) {
     <Float className="menu" role="menu" label={label} at={at} side={side ?? "start"} onClose={onClose}>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: it hears the keys of the items within */}
       <div role="presentation" onKeyDown={key}>
+        {head && <div className="menu-head">{head}</div>}
         {tidy(items).map((item, index) =>
           item === "line" ? (
             // biome-ignore lint/suspicious/noArrayIndexKey: a line has nothing else
@@ -67,6 +72,7 @@ export function Menu({ label, at, side, items, onClose }: MenuProps) {
               aria-disabled={item.disabled || undefined}
               className={item.hard ? "hard" : undefined}
               tabIndex={-1}
+              data-autofocus={index === 0 || undefined}
               onClick={(event) => {
                 if (item.disabled) return;
                 onClose();

@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
+import { uiWords } from "words/ui";
 import { words } from "../core/language/words";
 import { Cell } from "../core/reactive";
 import { Part } from "./part";
 import { toast } from "./toast";
-import { uiWords } from "./ui-words";
 import { useValue } from "./value";
 
 type Render = (close: () => void) => ReactNode;

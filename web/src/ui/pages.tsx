@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useRef } from "react";
+import { uiWords } from "words/ui";
 import { go } from "./address";
 import { Tool } from "./button";
 import { Icon, type IconName } from "./icon";
@@ -7,7 +8,6 @@ import { sideBySide, useMedia } from "./media";
 import { Part } from "./part";
 import { useTitle } from "./title";
 import { tip } from "./tooltip";
-import { uiWords } from "./ui-words";
 import { useWords } from "./words";
 
 export interface Page {

@@ -1,7 +1,7 @@
 import { Component, type ComponentType, type ReactNode, Suspense, use } from "react";
+import { uiWords } from "words/ui";
 import { words } from "../core/language/words";
 import { Button } from "./button";
-import { uiWords } from "./ui-words";
 
 interface PartProps {
   /** Shows while the part is being loaded. */

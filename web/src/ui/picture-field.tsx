@@ -1,22 +1,9 @@
 import { type ReactNode, useRef, useState } from "react";
-import { table } from "../core/language/words";
+import { pictureWords } from "words/picture";
 import { Button } from "./button";
 import { Cropper } from "./crop";
 import { toast } from "./toast";
 import { useWords } from "./words";
-
-const pictureWords = table(
-  {
-    choose: "Choose a picture",
-    remove: "Take it away",
-    large: "An animated picture can have 8 MB at most.",
-  },
-  {
-    choose: "Bild wählen",
-    remove: "Entfernen",
-    large: "Ein bewegtes Bild darf höchstens 8 MB haben.",
-  },
-);
 
 /** The largest size that the server accepts for a picture that is not cropped here. */
 const largest = 8 << 20;

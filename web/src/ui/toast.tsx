@@ -1,9 +1,9 @@
 import { useLayoutEffect, useRef } from "react";
+import { uiWords } from "words/ui";
 import { reason } from "../core/language/reasons";
 import { words } from "../core/language/words";
 import { Cell } from "../core/reactive";
 import { Icon } from "./icon";
-import { uiWords } from "./ui-words";
 import { useValue } from "./value";
 import { useWords } from "./words";
 
@@ -32,7 +32,7 @@ function dismiss(key: number): void {
 
 /**
  * Runs what a person asked for. If it fails, a toast says what did not work and why, and offers another try. Answers whether it worked.
- * `failed` is a sentence without its end: "The channel was not made".
+ * `failed` is a sentence without its end: "Could not create the channel".
  */
 export async function attempt(failed: string, run: () => Promise<unknown>): Promise<boolean> {
   try {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { ago, clock, day, daysBetween, now } from "./times";
+import { ago, clock, day, daysBetween, duration, now } from "./times";
 import { language } from "./words";
 
 test("days are counted by midnights, also where the clock is put forward", () => {
@@ -19,4 +19,14 @@ test("moments are told in the person's language", () => {
   );
   language.set("en");
   assert.equal(day(now.get() - 86_400_000), "Yesterday");
+});
+
+test("a duration has the largest unit that says it exactly", () => {
+  assert.deepEqual([1, 90, 300, 3600, 2_419_200].map(duration), [
+    "1 second",
+    "90 seconds",
+    "5 minutes",
+    "1 hour",
+    "28 days",
+  ]);
 });

@@ -12,7 +12,7 @@ const formats = new Map<string, Intl.DateTimeFormat>();
 /** The person's language with the country of their browser, which decides between "17:04" and "5:04 PM". */
 function locale(): string {
   const chosen = language.get();
-  return globalThis.navigator?.languages?.find((tag) => tag.startsWith(chosen)) ?? chosen;
+  return globalThis.navigator?.languages?.find((tag) => `${tag}-`.startsWith(`${chosen}-`)) ?? chosen;
 }
 
 function written(time: number, options: Intl.DateTimeFormatOptions): string {
@@ -93,6 +93,12 @@ const units = [
   ["hour", 3_600_000],
   ["minute", 60_000],
 ] as const;
+
+/** "90 seconds", "5 minutes", "7 days": in the largest unit that says it exactly. */
+export function duration(seconds: number): string {
+  const [unit, length] = units.slice(2).find(([, length]) => (seconds * 1000) % length === 0) ?? ["second", 1000];
+  return ((seconds * 1000) / length).toLocaleString(locale(), { style: "unit", unit, unitDisplay: "long" });
+}
 
 /** "5 minutes ago", "in 2 days" */
 export function ago(time: number): string {

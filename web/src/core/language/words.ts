@@ -1,41 +1,44 @@
+import { catalogues, type Language } from "words/languages";
 import { Cell } from "../reactive";
+import { type Catalogue, compile, matchLanguage } from "./catalogue";
 
-/** The languages of the interface. */
-export const languages = ["en", "de"] as const;
-export type Language = (typeof languages)[number];
+export type { Language };
 
-/** The language of the interface; app/look.ts changes it when the words are there. */
+/** The languages of the interface: English, and one for each other file in locales/. */
+export const languages = ["en", ...Object.keys(catalogues)] as readonly Language[];
+
+/** The language of the interface; app/look.ts changes it when its catalogue is there. */
 export const language = new Cell<Language>("en");
 
 /** The first of the browser's languages that the interface has. */
-export function preferredLanguage(): Language {
-  const wanted = globalThis.navigator?.languages ?? [];
-  return wanted.map((tag) => languages.find((one) => tag.startsWith(one))).find(Boolean) ?? "en";
-}
+export const preferredLanguage = (): Language => matchLanguage(navigator.languages, languages) ?? "en";
 
 /**
- * The words of one feature in every language: texts, and functions for texts with something in them. Read them with
+ * One section of locales/en.json, as tools/words.py writes it for `import { composerWords } from "words/composer"`. Read it with
  * `words(table)`, in views through `useWords` (ui/words.ts).
  */
 export interface Table<W> {
-  readonly en: W;
-  de?: W;
+  readonly name: string;
+  readonly en: Catalogue;
+  /** Never there: it carries the type of the texts. */
+  readonly type?: W;
 }
 
-/**
- * A table with its words in English and German. What the first page needs has the German in a file of its own, beside it
- * (`words.de.ts`), so that nobody loads a language that they do not read; test/words.test.ts finds one that is missing.
- */
-export function table<W extends object>(en: W, de?: W): Table<W> {
-  return de ? { en, de } : { en };
+export type WordsOf<T> = T extends Table<infer W> ? W : never;
+
+const loaded = new Map<Language, Readonly<Record<string, Catalogue>>>();
+const compiled = new Map<string, unknown>();
+
+/** Loads a language's catalogue. Fails without a connection. */
+export async function loadLanguage(wanted: Language): Promise<void> {
+  if (wanted === "en" || loaded.has(wanted)) return;
+  loaded.set(wanted, await (await fetch(catalogues[wanted])).json());
 }
 
-/** Adds the German words to a table. */
-export function inGerman<W>(all: Table<W>, de: W): void {
-  all.de = de;
-}
-
-/** The table's words in the person's language. */
-export function words<W>(all: Table<W>): W {
-  return all[language.get()] ?? all.en;
+/** The table's texts in the person's language. */
+export function words<W>({ name, en }: Table<W>): W {
+  const chosen = language.get();
+  const key = `${chosen} ${name}`;
+  if (!compiled.has(key)) compiled.set(key, compile(en, loaded.get(chosen)?.[name], chosen));
+  return compiled.get(key) as W;
 }

@@ -1,3 +1,4 @@
+import { noticeWords } from "words/notice";
 import { serverNow } from "../clock";
 import { words } from "../language/words";
 import type { Id, Message } from "../model/types";
@@ -6,7 +7,6 @@ import type { Memory } from "../store/memory";
 import type { LocalNotices } from "./local-notices";
 import { chime } from "./sound";
 import { isWanted, stillNews } from "./wanted";
-import { words as texts } from "./words";
 
 /** In this time somebody who reads the channel, wherever that is, has told so; and many messages make one sound. */
 const gathering = 1500;
@@ -66,8 +66,8 @@ export class Speaker {
     const options: NotificationOptions = {
       body:
         messages.length > 1
-          ? words(texts).more(messages.length)
-          : this.#notices.describe(textOf(last), guild) || words(texts).file,
+          ? words(noticeWords).more(messages.length)
+          : this.#notices.describe(textOf(last), guild) || words(noticeWords).file,
       // A later one of the same channel takes the place of this one.
       tag: last.channel_id,
       data: address,

@@ -1,4 +1,5 @@
 import { type FormEvent, type MouseEvent, useState } from "react";
+import { accountWords } from "words/account";
 import { loadMethods } from "../../core/account/methods";
 import { ApiError } from "../../core/api/api";
 import { reason } from "../../core/language/reasons";
@@ -9,11 +10,11 @@ import { Field } from "../../ui/field";
 import { Link } from "../../ui/link";
 import { lazily, Part } from "../../ui/part";
 import { useQuery } from "../../ui/query";
+import { Stroked } from "../../ui/stroked";
 import { useTitle } from "../../ui/title";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { userNameFrom } from "./name";
-import { accountWords } from "./words";
 
 export const Step = lazily(() => import("./steps").then((steps) => steps.Step));
 const CodeStep = lazily(() => import("./steps").then((steps) => steps.CodeStep));
@@ -124,9 +125,7 @@ function Register({ invite, headline }: { invite?: string; headline: boolean }) 
     <form className="door-form" noValidate onSubmit={(event) => send(event, check, register)}>
       {headline && (
         <h1>
-          {words.headline[0]}
-          <span className="stroke">{words.headline[1]}</span>
-          {words.headline[2]}
+          <Stroked text={words.headline} />
         </h1>
       )}
       <Field

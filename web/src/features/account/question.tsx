@@ -1,4 +1,6 @@
 import { type ComponentProps, type FormEvent, useEffect, useRef, useState } from "react";
+import { accountWords } from "words/account";
+import { stepWords } from "words/step";
 import { ApiError } from "../../core/api/api";
 import { reason } from "../../core/language/reasons";
 import { words } from "../../core/language/words";
@@ -7,8 +9,6 @@ import { Field } from "../../ui/field";
 import { Link } from "../../ui/link";
 import { useTitle } from "../../ui/title";
 import { useWords } from "../../ui/words";
-import { stepWords } from "./step-words";
-import { accountWords } from "./words";
 
 /** Why a step failed, as a sentence. */
 export function complaint(error: unknown): string {

@@ -1,4 +1,6 @@
 import { useEffect, useState } from "react";
+import { accountWords } from "words/account";
+import { stepWords } from "words/step";
 import type { Methods } from "../../core/account/methods";
 import { ApiError } from "../../core/api/api";
 import { addressOf, placeAt } from "../../core/places";
@@ -11,8 +13,6 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { userNameFrom } from "./name";
 import { complaint, Outcome, Question } from "./question";
-import { stepWords } from "./step-words";
-import { accountWords } from "./words";
 
 /** Keeps the wanted address while the tab is at the provider. */
 const wantedKey = "flux-wanted";

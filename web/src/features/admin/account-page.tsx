@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { adminWords } from "words/admin";
 import { client } from "../../core/start";
 import { go } from "../../ui/address";
 import { AskButton } from "../../ui/ask-button";
@@ -15,7 +16,6 @@ import { Facts, List, Loaded, Prompt, QuotaRow, Row, when } from "./parts";
 import { type Profile, ProfileDialog } from "./profile-dialog";
 import { change } from "./requests";
 import type { Notice } from "./standing";
-import { adminWords } from "./words";
 
 interface Details extends Profile {
   notices?: Notice[];

@@ -1,3 +1,4 @@
+import { adminWords } from "words/admin";
 import { words } from "../../core/language/words";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -6,7 +7,6 @@ import { Dialog } from "../../ui/dialog";
 import { Field } from "../../ui/field";
 import { open } from "../../ui/over";
 import { when } from "./parts";
-import { adminWords } from "./words";
 
 /** An account as administrators see it in lists. */
 export interface Account {
@@ -41,7 +41,7 @@ export async function drawPassword(path: string, body: object): Promise<void> {
   const say = words(adminWords);
   open((close) => (
     <Dialog title={say.passwordOf(username)} isFirm onClose={close}>
-      <Field label={say.newPassword} hint={say.passwordOnce} value={password} readOnly />
+      <Field label={say.password} hint={say.passwordOnce} value={password} readOnly />
       <div className="answers">
         <Button icon="copy" onClick={() => copy(password, say.copied)} data-autofocus>
           {say.copy}

@@ -1,11 +1,11 @@
 import { useState } from "react";
+import { adminWords } from "words/admin";
 import { Field, Select } from "../../ui/field";
 import { Link } from "../../ui/link";
 import { useWords } from "../../ui/words";
 import { type Account, drawPassword, factsOf } from "./account";
 import { Paged, Prompt, Row } from "./parts";
 import { useSettled } from "./requests";
-import { adminWords } from "./words";
 
 /** Finds and makes accounts. */
 export function AccountsPage() {

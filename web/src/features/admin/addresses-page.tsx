@@ -1,11 +1,11 @@
 import { useState } from "react";
+import { adminWords } from "words/admin";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Field } from "../../ui/field";
 import { useWords } from "../../ui/words";
 import { Duration, List, Loaded, Row, when } from "./parts";
 import { change, withQuery } from "./requests";
-import { adminWords } from "./words";
 
 const path = "/admin/address-bans";
 

@@ -1,3 +1,4 @@
+import { adminWords } from "words/admin";
 import { Link } from "../../ui/link";
 import { Pages } from "../../ui/pages";
 import { useValue } from "../../ui/value";
@@ -13,7 +14,6 @@ import { OverviewPage } from "./overview-page";
 import { ReportsPage } from "./reports-page";
 import { SettingsPage } from "./settings-page";
 import { standing } from "./standing";
-import { adminWords } from "./words";
 
 /** The pages of the server's administrators, at `/admin/PAGE/ID`. */
 export function Administration({ address, home }: { address: string; home: string }) {

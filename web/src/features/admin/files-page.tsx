@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { adminWords } from "words/admin";
 import { client } from "../../core/start";
 import { AskButton } from "../../ui/ask-button";
 import { Field } from "../../ui/field";
@@ -8,7 +9,6 @@ import { sizeText } from "../files/size";
 import { List, Loaded, QuotaRow, Row, when } from "./parts";
 import { QuarantineButton, QuarantineList, type StoredFile } from "./quarantine";
 import { amount, change, megabyte, useSettled, withQuery } from "./requests";
-import { adminWords } from "./words";
 
 interface Usage {
   quota_bytes: number | null;
@@ -46,7 +46,7 @@ export function FilesPage({ user }: { user: string }) {
                       key={one.user_id}
                       title={<Link to={`/admin/files/${one.user_id}`}>{one.username ?? one.user_id}</Link>}
                       facts={[
-                        words.total(one.count, sizeText(one.bytes)),
+                        words.total({ count: one.count, size: sizeText(one.bytes) }),
                         one.quota_bytes !== null && `${words.quota}: ${sizeText(one.quota_bytes)}`,
                       ]}
                     />
@@ -88,11 +88,11 @@ function CleanUp({ initialUser }: { initialUser: string }) {
           {(found) => (
             <>
               <div className="start-line">
-                <p>{words.total(found.count, sizeText(found.bytes))}</p>
+                <p>{words.total({ count: found.count, size: sizeText(found.bytes) })}</p>
                 {mayRemove && found.count > 0 && (
                   <Remove
                     label={words.removeAll}
-                    subject={words.total(found.count, sizeText(found.bytes))}
+                    subject={words.total({ count: found.count, size: sizeText(found.bytes) })}
                     path={path}
                   />
                 )}

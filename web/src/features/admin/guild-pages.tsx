@@ -1,4 +1,6 @@
 import { useState } from "react";
+import { adminWords } from "words/admin";
+import type { WordsOf } from "../../core/language/words";
 import { client } from "../../core/start";
 import { go } from "../../ui/address";
 import { AskButton } from "../../ui/ask-button";
@@ -8,7 +10,6 @@ import { useWords } from "../../ui/words";
 import { sizeText } from "../files/size";
 import { Facts, Loaded, Paged, Prompt, Row, when } from "./parts";
 import { change, useSettled } from "./requests";
-import { adminWords } from "./words";
 
 interface Guild {
   id: string;
@@ -18,7 +19,7 @@ interface Guild {
   file_bytes: number;
 }
 
-function factsOf(guild: Guild, words: typeof adminWords.en): string[] {
+function factsOf(guild: Guild, words: WordsOf<typeof adminWords>): string[] {
   return [
     `${words.owner}: ${guild.owner_name}`,
     `${words.members}: ${guild.member_count}`,

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { adminWords } from "words/admin";
 import { client } from "../../core/start";
 import { AskButton } from "../../ui/ask-button";
 import { Button } from "../../ui/button";
@@ -6,7 +7,6 @@ import { Field, Switch } from "../../ui/field";
 import { useWords } from "../../ui/words";
 import { Loaded } from "./parts";
 import { amount, change, useSettled, withQuery } from "./requests";
-import { adminWords } from "./words";
 
 interface Counted {
   count: number;
@@ -90,7 +90,7 @@ export function MessagesPage({ guild }: { guild: string }) {
 function Offer({ found, onAnswer }: { found: Counted; onAnswer(): void }) {
   const words = useWords(adminWords);
   const more = found.exact ? "" : "+";
-  const counted = words.counted(found.count + more, found.direct_count + more);
+  const counted = words.counted({ all: found.count + more, direct: found.direct_count + more });
   return (
     <div className="start-line">
       <p>{counted}</p>

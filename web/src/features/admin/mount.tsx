@@ -1,3 +1,5 @@
+import { adminEntryWords } from "words/adminEntry";
+import { adminReasonsWords } from "words/adminReasons";
 import { hear } from "../../core/hear";
 import { explain } from "../../core/language/reasons";
 import { words } from "../../core/language/words";
@@ -7,7 +9,6 @@ import { Button } from "../../ui/button";
 import { open } from "../../ui/over";
 import { lazily } from "../../ui/part";
 import { mount, offer } from "../slots/slots";
-import { mountWords, reasons } from "./mount-words";
 import { moderates, type Standing, standing } from "./standing";
 import { AnnouncementStrip, NoticeStrip, ReportsStrip } from "./strips";
 
@@ -17,7 +18,7 @@ const ReportsPage = lazily(() => import("./later").then((all) => all.ReportsPage
 
 const isOther = (user: string) => user !== client.store.me.get()?.id;
 
-explain(reasons);
+explain(adminReasonsWords);
 hear({
   READY: () => client.queries.invalidate("admin"),
   REPORT_UPDATE: () => client.queries.invalidate("admin"),
@@ -43,7 +44,7 @@ mount(
         open((close) => <ReportDialog about={`/users/${user}`} guild={guild} onClose={close} />);
       }}
     >
-      {words(mountWords).report}
+      {words(adminEntryWords).report}
     </Button>
   ),
   ({ user }) => isOther(user),
@@ -51,14 +52,14 @@ mount(
 
 offer("own-menu", () => [
   standing().data?.administrator && {
-    label: words(mountWords).administration,
+    label: words(adminEntryWords).administration,
     icon: "shield",
     run: () => go("/admin"),
   },
 ]);
 offer("message-menu", ({ message, guild }) => [
   isOther(message.author.id) && {
-    label: words(mountWords).report,
+    label: words(adminEntryWords).report,
     icon: "flag",
     run: () =>
       open((close) => (
@@ -69,7 +70,7 @@ offer("message-menu", ({ message, guild }) => [
 offer("guild-settings", ({ guild }) => [
   moderates(guild) && {
     id: "reports",
-    label: words(mountWords).reports,
+    label: words(adminEntryWords).reports,
     icon: "flag",
     view: () => <ReportsPage guild={guild} />,
   },

@@ -1,9 +1,9 @@
+import { adminWords } from "words/admin";
 import { Link } from "../../ui/link";
 import { useWords } from "../../ui/words";
 import type { Account } from "./account";
 import { Paged, Row } from "./parts";
 import { useAnswer } from "./requests";
-import { adminWords } from "./words";
 
 /** The accounts that are connected to any node. */
 export function OnlinePage() {

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { adminWords } from "words/admin";
 import { language } from "../../core/language/words";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -8,7 +9,6 @@ import { sizeText } from "../files/size";
 import { Duration, Loaded, Row, when } from "./parts";
 import { change } from "./requests";
 import type { Order } from "./standing";
-import { adminWords } from "./words";
 
 const figures = [
   "people",

@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from "react";
+import { adminWords } from "words/admin";
 import { reason } from "../../core/language/reasons";
 import { dateAndTime } from "../../core/language/times";
 import { Button } from "../../ui/button";
@@ -8,7 +9,6 @@ import { open } from "../../ui/over";
 import { useWords } from "../../ui/words";
 import { sizeText } from "../files/size";
 import { amount, change, megabyte, useAnswer, withQuery } from "./requests";
-import { adminWords } from "./words";
 
 export const when = (time: string) => dateAndTime(Date.parse(time));
 

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { adminWords } from "words/admin";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
@@ -6,7 +7,6 @@ import { Field, Switch, TextField } from "../../ui/field";
 import { useWords } from "../../ui/words";
 import type { Account } from "./account";
 import { change } from "./requests";
-import { adminWords } from "./words";
 
 export interface Profile extends Account {
   bio: string;

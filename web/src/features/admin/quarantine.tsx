@@ -1,9 +1,9 @@
+import { adminWords } from "words/admin";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { useWords } from "../../ui/words";
 import { Paged, Prompt, Row, when } from "./parts";
 import { change } from "./requests";
-import { adminWords } from "./words";
 
 export interface StoredFile {
   id: string;

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { adminWords } from "words/admin";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
@@ -6,7 +7,6 @@ import { Choices, Switch, TextField } from "../../ui/field";
 import { toast } from "../../ui/toast";
 import { useWords } from "../../ui/words";
 import { change } from "./requests";
-import { adminWords } from "./words";
 
 const categories = ["spam", "harassment", "illegal", "other"] as const;
 export type Category = (typeof categories)[number];

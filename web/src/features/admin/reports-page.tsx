@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { adminWords } from "words/admin";
 import { ApiError } from "../../core/api/api";
 import { show } from "../../core/overlays";
 import { client } from "../../core/start";
@@ -12,7 +13,6 @@ import { Facts, Paged, Prompt, when } from "./parts";
 import type { Category } from "./report-dialog";
 import { change } from "./requests";
 import { queuePath } from "./standing";
-import { adminWords } from "./words";
 
 const states = ["open", "resolved", "dismissed"] as const;
 

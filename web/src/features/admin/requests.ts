@@ -1,11 +1,11 @@
 import { useEffect, useState } from "react";
+import { adminWords } from "words/admin";
 import { ApiError } from "../../core/api/api";
 import { reason } from "../../core/language/reasons";
 import { words } from "../../core/language/words";
 import { client } from "../../core/start";
 import { useQuery } from "../../ui/query";
 import { toast } from "../../ui/toast";
-import { adminWords } from "./words";
 
 /** The code of refusals that carry their own explanation. */
 const explained = 910006;

@@ -1,3 +1,4 @@
+import { adminEntryWords } from "words/adminEntry";
 import { saveSettings } from "../../core/deeds";
 import { addressOf, placeAt } from "../../core/places";
 import { client } from "../../core/start";
@@ -6,7 +7,6 @@ import { Button } from "../../ui/button";
 import { Link } from "../../ui/link";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { mountWords } from "./mount-words";
 import { moderates, openReports, standing } from "./standing";
 
 declare module "../../core/model/types" {
@@ -17,7 +17,7 @@ declare module "../../core/model/types" {
 
 /** The administrators' announcement, until the person hides it on any device. */
 export function AnnouncementStrip() {
-  const words = useWords(mountWords);
+  const words = useWords(adminEntryWords);
   const announcement = useValue(() => standing().data?.announcement, []);
   const hidden = useValue(() => client.store.settings.get().hidden_announcement, []);
   if (!announcement || announcement.id === hidden) return null;
@@ -35,7 +35,7 @@ export function AnnouncementStrip() {
 
 /** The oldest notice that waits for this person. */
 export function NoticeStrip() {
-  const words = useWords(mountWords);
+  const words = useWords(adminEntryWords);
   const notice = useValue(() => standing().data?.notices?.[0], []);
   if (!notice) return null;
   const reload = () => client.queries.invalidate("admin standing");
@@ -53,7 +53,7 @@ export function NoticeStrip() {
 
 /** Tells administrators, and the moderators of the open guild, that reports wait. */
 export function ReportsStrip() {
-  const words = useWords(mountWords);
+  const words = useWords(adminEntryWords);
   const guild = useValue(() => {
     const place = placeAt(address.get());
     return place.at === "channel" && place.guild && moderates(place.guild) ? place.guild : undefined;

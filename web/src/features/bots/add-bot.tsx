@@ -1,6 +1,8 @@
 import { useState } from "react";
+import { botWords } from "words/bot";
+import { permissionWords } from "words/permission";
 import { reason } from "../../core/language/reasons";
-import { permissionGroups, permissionWords } from "../../core/model/permission-words";
+import { permissionGroups } from "../../core/model/permission-groups";
 import { Permission } from "../../core/model/permissions";
 import type { Id, User } from "../../core/model/types";
 import { addressOf } from "../../core/places";
@@ -15,7 +17,6 @@ import { attempt } from "../../ui/toast";
 import { useWords } from "../../ui/words";
 import { type Application, putInto } from "./applications";
 import { ChooseGuild, useRunGuilds } from "./choose-guild";
-import { botWords } from "./words";
 
 interface AddBotProps {
   application: Id;
@@ -66,7 +67,7 @@ export function AddBot({ application: id, permissions, guild: wanted }: AddBotPr
       <ul className="asked">
         {asked.length === 0 && <li>{words.wantsNothing}</li>}
         {asked.map((one) => (
-          <li key={one}>{said.names[one][0]}</li>
+          <li key={one}>{said.names[one].name}</li>
         ))}
       </ul>
       {bits & Permission.administrator ? <p className="wrong">{said.dangerAll}</p> : null}

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { botWords } from "words/bot";
 import { reason } from "../../core/language/reasons";
 import type { Id } from "../../core/model/types";
 import { addressOf } from "../../core/places";
@@ -21,7 +22,6 @@ import { ChooseGuild, useRunGuilds } from "./choose-guild";
 import { codeFor, type Library, libraries } from "./code";
 import { Endpoint } from "./endpoint";
 import { bitsOf, type Level, levels } from "./levels";
-import { botWords } from "./words";
 
 const place = (item?: Id) => addressOf({ at: "settings", page: "bots", ...(item ? { item } : {}) });
 
@@ -188,7 +188,7 @@ function PutInto({ application: { id, name } }: { application: Application }) {
     guild &&
     attempt(words.notAdded, async () => {
       await putInto(id, guild.id, String(bitsOf[level]));
-      toast(words.added(name, guild.name), {
+      toast(words.added({ bot: name, guild: guild.name }), {
         label: words.open,
         run: () => go(addressOf({ at: "channel", guild: guild.id })),
       });
@@ -202,7 +202,7 @@ function PutInto({ application: { id, name } }: { application: Application }) {
         value={level}
         onChange={setLevel}
         options={levels.map((value) => {
-          const [label = value, hint = ""] = words.levels[value] ?? [];
+          const { name: label, hint } = words.levels[value];
           return { value, label, hint };
         })}
       />

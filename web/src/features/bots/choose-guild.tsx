@@ -1,10 +1,10 @@
+import { botWords } from "words/bot";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Select } from "../../ui/field";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { botWords } from "./words";
 
 /** The communities into which the person may put a bot. */
 export function useRunGuilds() {

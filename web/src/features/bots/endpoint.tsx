@@ -1,4 +1,5 @@
 import { type FormEvent, useState } from "react";
+import { botWords } from "words/bot";
 import { reason } from "../../core/language/reasons";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -6,7 +7,6 @@ import { Field } from "../../ui/field";
 import { toast } from "../../ui/toast";
 import { useWords } from "../../ui/words";
 import { type Application, refreshApplications } from "./applications";
-import { botWords } from "./words";
 
 /** The address at which a bot takes its interactions by HTTP, and the key that it checks them with. */
 export function Endpoint({ application }: { application: Application }) {

@@ -1,9 +1,9 @@
+import { channelListWords } from "words/channelList";
 import { foreseen } from "../../core/deeds";
 import { words } from "../../core/language/words";
 import type { Channel, Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { attempt } from "../../ui/toast";
-import { channelListWords } from "./list-words";
 import type { Move } from "./order";
 
 export { moved, stepped } from "./order";

@@ -1,3 +1,4 @@
+import { channelListWords } from "words/channelList";
 import { announce } from "../../core/hear";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id, isVoice } from "../../core/model/types";
@@ -15,7 +16,6 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { Slot } from "../slots/slots";
 import { iconOf } from "./kind";
-import { channelListWords } from "./list-words";
 
 /** The categories that are folded in this browser. */
 const folded = remembered<readonly Id[]>("folded", [], readList);

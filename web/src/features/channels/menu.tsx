@@ -1,3 +1,4 @@
+import { channelWords } from "words/channel";
 import { markRead, saveChannelSettings } from "../../core/deeds";
 import { deleteChannel } from "../../core/deletions";
 import { Permission } from "../../core/model/permissions";
@@ -18,7 +19,6 @@ import { useWords } from "../../ui/words";
 import { useOffered } from "../slots/slots";
 import { arrangeChannels } from "./arrange";
 import { stepped } from "./order";
-import { channelWords } from "./words";
 
 interface ChannelMenuProps {
   id: Id;

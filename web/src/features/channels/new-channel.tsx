@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { channelWords } from "words/channel";
 import { reason } from "../../core/language/reasons";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id } from "../../core/model/types";
@@ -9,7 +10,6 @@ import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Choices, Field, Switch } from "../../ui/field";
 import { useWords } from "../../ui/words";
-import { channelWords } from "./words";
 
 type Kind = "text" | "voice" | "stage";
 

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { claimWords } from "words/claim";
 import { reason } from "../../core/language/reasons";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
@@ -12,7 +13,6 @@ import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { type Author, authorsOf, type Claim, claimsOf } from "./authors";
-import { claimWords } from "./words";
 
 const nameOf = (author: Author) => author.user.global_name || author.name;
 const pathOf = (guild: Id, author: Author, claimant: string) =>
@@ -73,12 +73,13 @@ function Waiting({ claim: { author, user }, guild }: { claim: Claim; guild: Id }
     <li className="claims-row">
       <Face user={user} />
       <p dir="auto">
-        <b>{words.says(user.username, `${nameOf(author)} (${author.name})`)}</b>
+        <b>{words.says({ member: user.username, author: `${nameOf(author)} (${author.name})` })}</b>
         <small>{words.waiting}</small>
       </p>
       {decides && (
         <AskButton icon="check" label={words.confirm} title={words.question} onAnswer={confirm}>
-          {words.effect(user.username, words.messages(author.message_count))} {roles && words.roles(roles)}
+          {words.effect({ member: user.username, messages: words.messages(author.message_count) })}{" "}
+          {roles && words.roles(roles)}
         </AskButton>
       )}
       <Button kind="plain" onClick={drop}>

@@ -1,9 +1,9 @@
+import { claimWords } from "words/claim";
 import { words } from "../../core/language/words";
 import { open } from "../../ui/over";
 import { lazily } from "../../ui/part";
 import { offer } from "../slots/slots";
 import { authorsOf } from "./authors";
-import { claimWords } from "./words";
 
 const Claims = lazily(() => import("./claims").then((room) => room.Claims));
 

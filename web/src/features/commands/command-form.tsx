@@ -1,4 +1,5 @@
 import type { KeyboardEvent } from "react";
+import { commandWords } from "words/command";
 import { Button, Tool } from "../../ui/button";
 import { useWords } from "../../ui/words";
 import { dataOf, type Entry } from "./entries";
@@ -7,7 +8,6 @@ import { filesOf, inputOfOption, optionsOf } from "./inputs";
 import { interact } from "./interact";
 import { perform } from "./perform";
 import { InteractionType, type Target } from "./types";
-import { commandWords } from "./words";
 
 interface CommandFormProps {
   /** Its `rest` fills the first field that takes text. */

@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useState } from "react";
+import { commandWords } from "words/command";
 import { serverNow } from "../../core/clock";
 import { timeOf } from "../../core/model/ids";
 import { client } from "../../core/start";
@@ -14,7 +15,6 @@ import { inputOfComponent, presetOf, problemOf, type Value } from "./inputs";
 import { MenuField } from "./menu-field";
 import { performOrSay } from "./perform";
 import { type Component, ComponentType, InteractionType, type Picture } from "./types";
-import { commandWords } from "./words";
 
 type PartProps = Slots["message"] & { part: Component };
 

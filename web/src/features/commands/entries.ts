@@ -12,8 +12,10 @@ export interface Entry {
   options: readonly Option[];
 }
 
+const withRegion: Readonly<Record<string, string>> = { en: "en-US", es: "es-ES" };
+
 /** The person's language as bots name it. */
-export const locale = () => (language.get() === "en" ? "en-US" : language.get());
+export const locale = (): string => withRegion[language.get()] ?? language.get();
 export const nameOf = (named: Named) => named.name_localizations?.[locale()] ?? named.name;
 export const descriptionOf = (named: Named) => named.description_localizations?.[locale()] ?? named.description ?? "";
 

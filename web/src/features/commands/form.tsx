@@ -1,4 +1,5 @@
 import { useEffect, useId, useRef, useState } from "react";
+import { commandWords } from "words/command";
 import { Field, Switch, TextField } from "../../ui/field";
 import { useWords } from "../../ui/words";
 import { Combo } from "./combo";
@@ -6,7 +7,6 @@ import { choiceOf, type Input, problemOf, type Values } from "./inputs";
 import type { Outcome } from "./interact";
 import { type InputProps, MenuField } from "./menu-field";
 import type { Choice } from "./types";
-import { commandWords } from "./words";
 
 /** The state of a command's or a modal's fields. `send` returns the reason of a failure, and the fields then keep their content. */
 export function useForm(

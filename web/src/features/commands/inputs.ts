@@ -1,7 +1,7 @@
+import { commandWords } from "words/command";
 import { words } from "../../core/language/words";
 import { descriptionOf, nameOf } from "./entries";
 import { type Choice, type Component, ComponentType, type NamedValue, type Option, OptionType } from "./types";
-import { commandWords } from "./words";
 
 export type Source = "users" | "roles" | "channels";
 

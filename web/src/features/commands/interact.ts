@@ -1,3 +1,4 @@
+import { commandWords } from "words/command";
 import { ApiError } from "../../core/api/api";
 import { hear } from "../../core/hear";
 import { reason } from "../../core/language/reasons";
@@ -6,7 +7,6 @@ import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { locale } from "./entries";
 import type { Index, Modal, NamedValue, Target } from "./types";
-import { commandWords } from "./words";
 
 /** Milliseconds. The server gives up sooner, but its event may be lost. */
 const patience = 20_000;

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { commandWords } from "words/command";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Tool } from "../../ui/button";
@@ -8,7 +9,6 @@ import { useWords } from "../../ui/words";
 import { Combo } from "./combo";
 import type { Input, Source, Value } from "./inputs";
 import type { Choice } from "./types";
-import { commandWords } from "./words";
 
 export interface InputProps {
   input: Input;

@@ -1,3 +1,4 @@
+import { commandWords } from "words/command";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
@@ -8,7 +9,6 @@ import { InputField, useForm } from "./form";
 import { answerOf, fieldOf, filesOf, inputOfComponent, presetOf } from "./inputs";
 import { interact } from "./interact";
 import { InteractionType, type Modal, type Target } from "./types";
-import { commandWords } from "./words";
 
 /** A bot's form. It stays open until the bot has taken it. */
 export function BotModal({ modal, target, onClose }: { modal: Modal; target: Target; onClose(): void }) {

@@ -1,3 +1,4 @@
+import { commandWords } from "words/command";
 import { isEphemeral } from "../../core/history/ephemeral";
 import { words } from "../../core/language/words";
 import { Permission } from "../../core/model/permissions";
@@ -14,7 +15,6 @@ import { commandsIn } from "./interact";
 import { performOrSay } from "./perform";
 import { Picker } from "./picker";
 import { CommandType, InteractionType } from "./types";
-import { commandWords } from "./words";
 
 const Components = lazily(() => import("./components").then((views) => views.Components));
 const Thinking = lazily(() => import("./components").then((views) => views.Thinking));

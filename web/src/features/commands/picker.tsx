@@ -1,4 +1,5 @@
 import { useEffect, useId, useLayoutEffect, useState } from "react";
+import { commandWords } from "words/command";
 import { Face } from "../../ui/face";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
@@ -8,7 +9,6 @@ import { dataOf, type Match, offered } from "./entries";
 import { commandsIn, refreshCommands } from "./interact";
 import { performOrSay } from "./perform";
 import { InteractionType } from "./types";
-import { commandWords } from "./words";
 
 /** Milliseconds for which Enter waits for the list of commands. */
 const patience = 5000;

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { commandWords } from "words/command";
 import { reason } from "../../core/language/reasons";
 import { ChannelType, type Id } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -12,7 +13,6 @@ import { useWords } from "../../ui/words";
 import { nameOf } from "./entries";
 import { labelOf, MenuField } from "./menu-field";
 import { CommandType, type Index } from "./types";
-import { commandWords } from "./words";
 
 const RuleType = { role: 1, user: 2, channel: 3 } as const;
 

@@ -1,10 +1,10 @@
+import { composerWords } from "words/composer";
 import { serverNow } from "../../core/clock";
 import { dateAndTime } from "../../core/language/times";
 import { words } from "../../core/language/words";
 import { isTimedOut, Permission } from "../../core/model/permissions";
 import { type Id, RelationshipType } from "../../core/model/types";
 import { client } from "../../core/start";
-import { composerWords } from "./words";
 
 /** Why one may not write in a channel; undefined when one may. To be read in a view. */
 export function whyBarred(id: Id): string | undefined {

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, memo, type Ref, useEffect, useImperativeHandle, useMemo, useRef, useState } from "react";
+import { composerWords } from "words/composer";
 import { hear } from "../../core/hear";
 import { isEphemeral } from "../../core/history/ephemeral";
 import { Permission } from "../../core/model/permissions";
@@ -24,7 +25,6 @@ import { sentOf } from "./options";
 import { TextBox, type TextBoxHandle } from "./text-box";
 import { useTelling } from "./typing";
 import { fromWire, toWire } from "./wire";
-import { composerWords } from "./words";
 
 const Chosen = lazily(() => import("../files/chosen").then((view) => view.Chosen));
 
@@ -101,7 +101,7 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
     const fitting: DraftFile[] = [];
     let refused = folder && words.folder(folder);
     for (const file of files) {
-      if (file.size > limits.fileSize) refused = words.tooLarge(file.name, sizeText(limits.fileSize));
+      if (file.size > limits.fileSize) refused = words.tooLarge({ name: file.name, size: sizeText(limits.fileSize) });
       else if (file.size === 0) refused = words.empty(file.name);
       else if (draft.files.length + fitting.length >= limits.files) refused = words.tooMany(limits.files);
       else fitting.push({ file });
@@ -136,6 +136,7 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
     return { content, silent, left: limits.text - lengthOf(content) };
   };
   const { left } = outgoing();
+  const leftLabel = left < 0 ? words.tooLong(-left) : words.leftLabel(left);
   const send = () => {
     const { content, silent, left } = outgoing();
     const { reply, files } = draft;
@@ -221,16 +222,16 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
           channel={channel}
           nameable={nameable}
           label={words.message(name)}
-          placeholder={words.write(name)}
+          placeholder={words.message(name)}
           value={text}
           onChange={write}
           onSend={sendNamed}
           onKey={key}
         />
         {left <= nearLimit && (
-          <span className={left < 0 ? "left over" : "left"} title={words.leftLabel(left)}>
+          <span className={left < 0 ? "left over" : "left"} title={leftLabel}>
             <span aria-hidden="true">{left}</span>
-            <span className="hidden">{words.leftLabel(left)}</span>
+            <span className="hidden">{leftLabel}</span>
           </span>
         )}
         <Slot name="composer-tool" props={{ channel, guild }} />

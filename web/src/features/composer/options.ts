@@ -1,3 +1,4 @@
+import { composerWords } from "words/composer";
 import { words } from "../../core/language/words";
 import { Permission } from "../../core/model/permissions";
 import type { Id, User } from "../../core/model/types";
@@ -7,7 +8,6 @@ import { book } from "../emoji/load";
 import { tone } from "../emoji/often";
 import type { Nameable } from "./known";
 import { type Asked, type Choice, fitting } from "./suggest";
-import { composerWords } from "./words";
 
 /** An option in the list above the field. `sent` is how it will be sent. */
 export interface Option extends Choice {

@@ -1,10 +1,11 @@
 import { useEffect, useState } from "react";
+import { composerWords } from "words/composer";
 import { serverNow } from "../../core/clock";
+import { duration } from "../../core/language/times";
 import type { Id } from "../../core/model/types";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { lastWritten, slowness } from "./barred";
-import { composerWords } from "./words";
 
 /** Says that a channel is slow, and counts down until one can write again. */
 export function Slow({ channel }: { channel: Id }) {
@@ -21,5 +22,11 @@ export function Slow({ channel }: { channel: Id }) {
     return () => clearInterval(timer);
   }, [isWaiting, last]);
   if (!seconds) return null;
-  return <span className="slow">{isWaiting ? words.slowWait(left) : words.slow(seconds)}</span>;
+  return (
+    <span className="slow">
+      {isWaiting
+        ? words.slowWait(duration(left > 60 ? Math.ceil(left / 60) * 60 : left))
+        : words.slow(duration(seconds))}
+    </span>
+  );
 }

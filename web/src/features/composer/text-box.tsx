@@ -9,6 +9,7 @@ import {
   useRef,
   useState,
 } from "react";
+import { composerWords } from "words/composer";
 import type { Id } from "../../core/model/types";
 import type { Derived } from "../../core/reactive";
 import { client } from "../../core/start";
@@ -23,7 +24,6 @@ import type { Nameable } from "./known";
 import { type Option, optionsFor } from "./options";
 import { askedAt, taken } from "./suggest";
 import { fromWire } from "./wire";
-import { composerWords } from "./words";
 
 export interface TextBoxHandle {
   /** Puts the caret behind the last letter when the field had no focus yet. */

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { groupWords } from "words/group";
 import { type Channel, type Id, RelationshipType } from "../../core/model/types";
 import { addressOf } from "../../core/places";
 import { client } from "../../core/start";
@@ -10,7 +11,6 @@ import { Link } from "../../ui/link";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { mostPeople, setRecipient, startGroup } from "./group-deeds";
-import { groupWords } from "./group-words";
 
 /** Chooses friends to add to a group, or for a new one. */
 export function ChooseFriends({ group, onClose }: { group?: Channel; onClose(): void }) {

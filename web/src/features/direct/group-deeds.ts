@@ -1,3 +1,4 @@
+import { groupWords } from "words/group";
 import { foreseen } from "../../core/deeds";
 import { words } from "../../core/language/words";
 import type { Channel, Id, User } from "../../core/model/types";
@@ -5,7 +6,6 @@ import { channelAddress } from "../../core/places";
 import { client } from "../../core/start";
 import { go } from "../../ui/address";
 import { attempt } from "../../ui/toast";
-import { groupWords } from "./group-words";
 
 export const mostPeople = 10;
 

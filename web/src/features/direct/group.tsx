@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { groupWords } from "words/group";
 import type { Channel, Id, User } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button, Tool } from "../../ui/button";
@@ -11,7 +12,6 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { changeGroup, setRecipient } from "./group-deeds";
 import { Group } from "./group-face";
-import { groupWords } from "./group-words";
 
 /** A group's name, picture and people. */
 export function GroupDialog({ id, onClose }: { id: Id; onClose(): void }) {

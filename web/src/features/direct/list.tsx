@@ -1,3 +1,5 @@
+import { directWords } from "words/direct";
+import { groupWords } from "words/group";
 import { type Channel, ChannelType, type Id } from "../../core/model/types";
 import { show } from "../../core/overlays";
 import { addressOf, channelAddress } from "../../core/places";
@@ -13,8 +15,6 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { ChooseFriends } from "./choose-friends";
 import { Group } from "./group-face";
-import { groupWords } from "./group-words";
-import { directWords } from "./words";
 
 const friendsAddress = addressOf({ at: "friends" });
 

@@ -1,3 +1,5 @@
+import { directWords } from "words/direct";
+import { groupWords } from "words/group";
 import { markRead } from "../../core/deeds";
 import { ChannelType, type Id } from "../../core/model/types";
 import { addressOf, channelAddress } from "../../core/places";
@@ -11,9 +13,7 @@ import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { useOffered } from "../slots/slots";
-import { groupWords } from "./group-words";
 import { groupItems } from "./tools";
-import { directWords } from "./words";
 
 /** The menu of a conversation. */
 export function ConversationMenu({ id, at, onClose }: { id: Id; at: Anchor; onClose(): void }) {

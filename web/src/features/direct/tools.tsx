@@ -1,3 +1,5 @@
+import { directWords } from "words/direct";
+import { groupWords } from "words/group";
 import { words } from "../../core/language/words";
 import type { Channel, Id } from "../../core/model/types";
 import { show } from "../../core/overlays";
@@ -9,8 +11,6 @@ import { lazily } from "../../ui/part";
 import { useWords } from "../../ui/words";
 import { ChooseFriends } from "./choose-friends";
 import { mostPeople } from "./group-deeds";
-import { groupWords } from "./group-words";
-import { directWords } from "./words";
 
 const GroupDialog = lazily(() => import("./group").then((room) => room.GroupDialog));
 

@@ -15,8 +15,11 @@ export interface Shown {
   readonly id?: Id;
 }
 
+/** Emoji have names in English and German only. */
+const nameOf = (entry: Entry) => (language.get() === "de" ? entry.de : entry.en);
+
 export function shownEntry(entry: Entry, tone: string): Shown {
-  return { emoji: toned(entry, tone), name: entry[language.get()], short: entry.short[0] ?? "" };
+  return { emoji: toned(entry, tone), name: nameOf(entry), short: entry.short[0] ?? "" };
 }
 
 /** The emoji that communities have made and one may use there, the community's own first. To be read in a view. */
@@ -48,5 +51,5 @@ export function search(question: string, book: Book, custom: readonly Shown[], t
 export function usedBefore(emoji: string, book: Book | undefined, custom: readonly Shown[]): Shown | undefined {
   if (/:\d+$/.test(emoji)) return custom.find((own) => own.emoji === emoji);
   const entry = book?.of(emoji);
-  return { emoji, name: entry?.[language.get()] ?? emoji, short: entry?.short[0] ?? "" };
+  return { emoji, name: entry ? nameOf(entry) : emoji, short: entry?.short[0] ?? "" };
 }

@@ -1,8 +1,8 @@
+import { emojiWords } from "words/emoji";
 import type { Id } from "../../core/model/types";
 import type { Anchor } from "../../ui/float";
 import { lazily, Part } from "../../ui/part";
 import { useWords } from "../../ui/words";
-import { emojiWords } from "./words";
 
 const Float = lazily(() => import("../../ui/float").then((view) => view.Float));
 const Picker = lazily(() => import("./picker").then((view) => view.EmojiPicker));

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from "react";
+import { emojiPickerWords } from "words/emojiPicker";
 import type { Id } from "../../core/model/types";
 import { Button } from "../../ui/button";
 import { useValue } from "../../ui/value";
@@ -8,7 +9,6 @@ import { tones } from "./forms";
 import { Glyph } from "./glyph";
 import { loadBook, book as loadedBook } from "./load";
 import { chooseTone, tone as chosenTone, often, used } from "./often";
-import { emojiWords } from "./words";
 
 interface EmojiPickerProps {
   /** The character, or `name:id` for one that a community has made. */
@@ -34,7 +34,7 @@ const signs = ["😀", "👋", "🐻", "🍎", "🚲", "⚽", "💡", "❤️", 
  * they are now, so that no answer can come too late.
  */
 export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPickerProps) {
-  const words = useWords(emojiWords);
+  const words = useWords(emojiPickerWords);
   const book = useValue(() => loadedBook.get(), []);
   const custom = useValue(() => (plain ? [] : customEmoji(guild, channel)), [plain, guild, channel]);
   const favourites = useValue(() => often(), []);
@@ -70,7 +70,8 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
       const own = custom.find((one) => one.guild === guild);
       if (own) sections.push({ title: own.name, emoji: own.emoji });
     }
-    if (tab === words.groups.length) sections.push(...custom.map(({ name, emoji }) => ({ title: name, emoji })));
+    if (tab === Object.keys(words.groups).length)
+      sections.push(...custom.map(({ name, emoji }) => ({ title: name, emoji })));
     const group = book?.groups[tab];
     if (group) sections.push({ title: words.groups[tab] ?? "", emoji: group.map((entry) => shownEntry(entry, tone)) });
   }
@@ -122,7 +123,7 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
         onChange={(event) => setAsked(event.target.value)}
       />
       <div className="emoji-tabs" role="tablist" aria-label={words.emoji}>
-        {[...words.groups, ...(all.length > 0 ? [words.custom] : [])].map((name, index) => (
+        {[...Object.values(words.groups), ...(all.length > 0 ? [words.custom] : [])].map((name, index) => (
           <button
             key={name}
             type="button"

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { fileWords } from "words/file";
 import type { Attachment } from "../../core/model/types";
 import { Icon } from "../../ui/icon";
 import { open } from "../../ui/over";
@@ -8,7 +9,6 @@ import { useWords } from "../../ui/words";
 import { boxFor, isCovered, kindOf } from "./kind";
 import { pathOf } from "./path";
 import { sizeText } from "./size";
-import { fileWords } from "./words";
 
 const Blur = lazily(() => import("./blur").then((view) => view.Blur));
 const Viewer = lazily(() => import("./viewer").then((view) => view.Viewer));

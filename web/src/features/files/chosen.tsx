@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { uploadWords } from "words/upload";
 import type { DraftFile } from "../../core/outbox/outbox";
 import { Button, Tool } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
@@ -8,7 +9,6 @@ import { open } from "../../ui/over";
 import { useWords } from "../../ui/words";
 import { byType, coveredName, isCovered } from "./kind";
 import { sizeText } from "./size";
-import { fileWords } from "./words";
 
 interface ChosenProps {
   files: readonly DraftFile[];
@@ -17,7 +17,7 @@ interface ChosenProps {
 
 /** The files that will go with the next message. */
 export function Chosen({ files, onChange }: ChosenProps) {
-  const words = useWords(fileWords);
+  const words = useWords(uploadWords);
   const describe = (chosen: DraftFile) =>
     open((close) => (
       <Describe
@@ -80,7 +80,7 @@ interface DescribeProps {
 }
 
 function Describe({ chosen: { file, description = "" }, onSave, onClose }: DescribeProps) {
-  const words = useWords(fileWords);
+  const words = useWords(uploadWords);
   const [text, setText] = useState(description);
   const [covered, setCovered] = useState(isCovered(file.name));
   const save = () => {

@@ -1,13 +1,13 @@
+import { uploadWords } from "words/upload";
 import type { OutgoingFile } from "../../core/outbox/outbox";
 import { Icon } from "../../ui/icon";
 import { useWords } from "../../ui/words";
 import { Preview } from "./chosen";
 import { sizeText } from "./size";
-import { fileWords } from "./words";
 
 /** The files of a message that is on its way, and how far they are. */
 export function Outgoing({ files, isSending }: { files: readonly OutgoingFile[]; isSending: boolean }) {
-  const words = useWords(fileWords);
+  const words = useWords(uploadWords);
   return (
     <>
       {files.map((file) => (

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useRef, useState } from "react";
+import { fileViewerWords } from "words/fileViewer";
 import type { Attachment } from "../../core/model/types";
 import { Tool } from "../../ui/button";
 import { useFocusReturn } from "../../ui/float";
@@ -7,7 +8,6 @@ import { tip } from "../../ui/tooltip";
 import { useWords } from "../../ui/words";
 import { Blur } from "./blur";
 import { boxFor } from "./kind";
-import { fileWords } from "./words";
 import { moved, whole, type Zoom, zoomed } from "./zoom";
 
 interface ViewerProps {
@@ -20,7 +20,7 @@ const step = 1.5;
 
 /** Pictures over the whole page: arrows go from one to the next, plus, minus, the wheel and two fingers zoom. */
 export function Viewer({ pictures, start, onClose }: ViewerProps) {
-  const words = useWords(fileWords);
+  const words = useWords(fileViewerWords);
   const dialog = useRef<HTMLDialogElement>(null);
   const [at, setAt] = useState(start);
   const [zoom, setZoom] = useState(whole);
@@ -122,7 +122,9 @@ export function Viewer({ pictures, start, onClose }: ViewerProps) {
       </div>
       <header>
         <p dir="auto">{picture.description || picture.filename}</p>
-        {pictures.length > 1 && <small aria-live="polite">{words.position(at + 1, pictures.length)}</small>}
+        {pictures.length > 1 && (
+          <small aria-live="polite">{words.position({ now: at + 1, all: pictures.length })}</small>
+        )}
         <Tool icon="add" label={words.larger} shortcut="+" onClick={() => resize(step)} />
         <a className="tool" href={picture.url} download={picture.filename} {...tip(words.downloadThis)}>
           <Icon name="download" />

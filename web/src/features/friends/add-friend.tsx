@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { friendWords } from "words/friend";
 import { ApiError } from "../../core/api/api";
 import { reason } from "../../core/language/reasons";
 import { client } from "../../core/start";
@@ -8,7 +9,6 @@ import { Field } from "../../ui/field";
 import { Said } from "../../ui/said";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { friendWords } from "./words";
 
 /** Asks somebody by name, whom one shares nothing with yet. */
 export function AddFriend() {

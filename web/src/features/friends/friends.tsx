@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { friendWords } from "words/friend";
 import { type Relationship, RelationshipType } from "../../core/model/types";
 import { befriend, directWith, unrelate } from "../../core/people";
 import { addressOf } from "../../core/places";
@@ -17,7 +18,6 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { personMenu } from "../faces/person";
 import { AddFriend } from "./add-friend";
-import { friendWords } from "./words";
 
 const tabs = ["online", "all", "pending", "blocked", "add"] as const;
 type Tab = (typeof tabs)[number];
@@ -74,7 +74,7 @@ function FriendList({ tab, all, query, onQuery }: FriendListProps) {
       .filter(({ id, user }) => `${nameOf(id)} ${user.username}`.toLowerCase().includes(wanted))
       .sort((a, b) => a.type - b.type || nameOf(a.id).localeCompare(nameOf(b.id)));
   }, [tab, all, query]);
-  const [title, hint] = words.none[tab] ?? ["", ""];
+  const { name: title, hint } = words.none[tab];
   return (
     <>
       {(tab === "all" || query) && (
@@ -94,7 +94,7 @@ function FriendList({ tab, all, query, onQuery }: FriendListProps) {
         </div>
       ) : (
         <>
-          <h2>{words.count(words[tab], shown.length)}</h2>
+          <h2>{words.count({ name: words[tab], count: shown.length })}</h2>
           <ul className="friends">
             {shown.map((relationship) => (
               <Friend key={relationship.id} relationship={relationship} />

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { guildProfileWords } from "words/guildProfile";
 import { Permission } from "../../core/model/permissions";
 import type { Id, Member } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -10,7 +11,6 @@ import { PictureField } from "../../ui/picture-field";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { guildProfileWords } from "./words";
 
 /** Edits the name and the picture that a person has in one community. */
 export function ProfileDialog({ guild, onClose }: { guild: Id; onClose(): void }) {

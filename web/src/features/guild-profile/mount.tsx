@@ -1,8 +1,8 @@
+import { guildProfileWords } from "words/guildProfile";
 import { words } from "../../core/language/words";
 import { open } from "../../ui/over";
 import { lazily } from "../../ui/part";
 import { offer } from "../slots/slots";
-import { guildProfileWords } from "./words";
 
 const ProfileDialog = lazily(async () => (await import("./dialog")).ProfileDialog);
 

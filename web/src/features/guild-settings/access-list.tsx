@@ -1,5 +1,7 @@
 import { useId, useState } from "react";
-import { channelPermissionNames, dangerous, permissionWords } from "../../core/model/permission-words";
+import { guildSettingsWords } from "words/guildSettings";
+import { permissionWords } from "words/permission";
+import { channelPermissionNames, dangerous } from "../../core/model/permission-groups";
 import { Permission } from "../../core/model/permissions";
 import type { Guild, Id, Overwrite } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -9,7 +11,6 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { type Answer, answered, answerOf, replaced } from "./access";
 import { useRoles } from "./roles-page";
-import { guildSettingsWords } from "./words";
 
 interface AccessListProps {
   guild: Guild;
@@ -77,7 +78,7 @@ function Rules({ guild, overwrite, disabled, onChange, onRemove }: RulesProps) {
       </summary>
       {channelPermissionNames.map((one) => {
         const now = answerOf(overwrite, Permission[one]);
-        const [label, meaning] = said.names[one];
+        const { name: label, hint: meaning } = said.names[one];
         return (
           <fieldset key={one} disabled={disabled || !(mine & Permission[one])}>
             <legend>

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { guildSettingsWords } from "words/guildSettings";
 import { reason } from "../../core/language/reasons";
 import type { Guild, User } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -7,7 +8,6 @@ import { Face } from "../../ui/face";
 import { useQuery } from "../../ui/query";
 import { attempt } from "../../ui/toast";
 import { useWords } from "../../ui/words";
-import { guildSettingsWords } from "./words";
 
 interface Ban {
   reason: string | null;

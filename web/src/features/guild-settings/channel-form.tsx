@@ -1,5 +1,7 @@
 import { useState } from "react";
+import { guildSettingsWords } from "words/guildSettings";
 import { deleteChannel } from "../../core/deletions";
+import { duration } from "../../core/language/times";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Guild, isVoice } from "../../core/model/types";
 import { addressOf } from "../../core/places";
@@ -15,7 +17,9 @@ import { useWords } from "../../ui/words";
 import { closed, isPrivate } from "./access";
 import { AccessList } from "./access-list";
 import { save } from "./saving";
-import { guildSettingsWords } from "./words";
+
+/** The choices for slow mode, in seconds. */
+const slowModes = [0, 5, 10, 30, 60, 300, 900, 3600, 21_600];
 
 /** A channel's name, what it is for, and who may do what in it. */
 export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel }) {
@@ -116,10 +120,10 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
             hint={words.slowHint}
             value={slow}
             onChange={(seconds) => edit.change({ rate_limit_per_user: Number(seconds) })}
-            options={[
-              ...Object.entries(words.slows).map(([seconds, label]) => ({ value: seconds, label })),
-              ...(slow in words.slows ? [] : [{ value: slow, label: `${slow} s` }]),
-            ]}
+            options={[...new Set([...slowModes, Number(slow)])].map((seconds) => ({
+              value: String(seconds),
+              label: seconds ? duration(seconds) : words.slowOff,
+            }))}
           />
         </div>
       )}

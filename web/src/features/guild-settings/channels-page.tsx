@@ -1,3 +1,4 @@
+import { guildSettingsWords } from "words/guildSettings";
 import { type Channel, ChannelType, type Guild, type Id } from "../../core/model/types";
 import { show } from "../../core/overlays";
 import { addressOf } from "../../core/places";
@@ -8,7 +9,6 @@ import { Link } from "../../ui/link";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { ChannelForm } from "./channel-form";
-import { guildSettingsWords } from "./words";
 
 export function ChannelsPage({ guild, item }: { guild: Guild; item: Id | undefined }) {
   const channel = useValue(() => client.store.channels.get(item ?? ""), [item]);

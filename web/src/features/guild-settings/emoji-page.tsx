@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { guildSettingsWords } from "words/guildSettings";
 import { foreseen } from "../../core/deeds";
 import type { Emoji, Guild, Id } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -6,7 +7,6 @@ import { Tool } from "../../ui/button";
 import { PictureField } from "../../ui/picture-field";
 import { attempt } from "../../ui/toast";
 import { useWords } from "../../ui/words";
-import { guildSettingsWords } from "./words";
 
 type OwnEmoji = Emoji & { id: Id };
 

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { guildSettingsWords } from "words/guildSettings";
 import type { Guild, Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { go } from "../../ui/address";
@@ -11,7 +12,6 @@ import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { saveGuild } from "./saving";
-import { guildSettingsWords } from "./words";
 
 /** The page of owner-only actions: give the community to somebody else, or end it. */
 export function EndPage({ guild }: { guild: Guild }) {

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { guildSettingsWords } from "words/guildSettings";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
 import { addressOf } from "../../core/places";
@@ -20,7 +21,6 @@ import { RolesPage } from "./roles-page";
 import { AuditPage } from "./safety/audit-page";
 import { FiltersPage } from "./safety/filters-page";
 import { SafetyPage } from "./safety/safety-page";
-import { guildSettingsWords } from "./words";
 
 interface GuildSettingsProps {
   guild: Id;

@@ -1,3 +1,4 @@
+import { guildSettingsWords } from "words/guildSettings";
 import { reason } from "../../core/language/reasons";
 import { ago } from "../../core/language/times";
 import type { Guild, Invite } from "../../core/model/types";
@@ -9,7 +10,6 @@ import { copy } from "../../ui/copy";
 import { useQuery } from "../../ui/query";
 import { attempt } from "../../ui/toast";
 import { useWords } from "../../ui/words";
-import { guildSettingsWords } from "./words";
 
 /** The links that lead into the community, with who made them and how often they were used. */
 export function InvitesPage({ guild }: { guild: Guild }) {
@@ -46,7 +46,7 @@ export function InvitesPage({ guild }: { guild: Guild }) {
             const notes = [
               inviter && words.by(inviter.global_name || inviter.username),
               words.to(`#${channel.name}`),
-              words.used(uses, most),
+              most ? words.usedOf({ uses, most }) : words.used(uses),
               end ? words.ends(ago(Date.parse(end))) : words.endless,
             ];
             return (

@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useState } from "react";
+import { guildSettingsWords } from "words/guildSettings";
 import { serverNow } from "../../core/clock";
 import { longDate } from "../../core/language/times";
 import { isTimedOut } from "../../core/model/permissions";
@@ -13,7 +14,6 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { MemberFace } from "../faces/member-face";
 import { useRoles } from "./roles-page";
-import { guildSettingsWords } from "./words";
 
 interface MembersPageProps {
   guild: Guild;

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { guildSettingsWords } from "words/guildSettings";
 import { ChannelType, type Guild } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Unsaved, useEdit } from "../../ui/edit";
@@ -8,7 +9,6 @@ import { PictureField } from "../../ui/picture-field";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { saveGuild } from "./saving";
-import { guildSettingsWords } from "./words";
 
 /** The community's name, pictures and greeting. */
 export function OverviewPage({ guild }: { guild: Guild }) {

@@ -1,5 +1,7 @@
+import { guildSettingsWords } from "words/guildSettings";
+import { permissionWords } from "words/permission";
 import { deleteRole } from "../../core/deletions";
-import { dangerous, permissionGroups, permissionWords } from "../../core/model/permission-words";
+import { dangerous, permissionGroups } from "../../core/model/permission-groups";
 import { Permission } from "../../core/model/permissions";
 import type { Guild, Role } from "../../core/model/types";
 import { addressOf } from "../../core/places";
@@ -15,7 +17,6 @@ import { useWords } from "../../ui/words";
 import { ColorField } from "./color-field";
 import { useRank } from "./roles-page";
 import { save } from "./saving";
-import { guildSettingsWords } from "./words";
 
 /** A role's name, colour and permissions. */
 export function RoleForm({ guild, role }: { guild: Guild; role: Role }) {
@@ -87,7 +88,7 @@ export function RoleForm({ guild, role }: { guild: Guild; role: Role }) {
           <h2>{said.groups[id]}</h2>
           <div className="options">
             {names.map((one) => {
-              const [label, meaning] = said.names[one];
+              const { name: label, hint: meaning } = said.names[one];
               const isOn = Boolean(bits & Permission[one]);
               const isLacking = !(mine & Permission[one]) && !isOn;
               return (

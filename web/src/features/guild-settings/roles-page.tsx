@@ -1,3 +1,4 @@
+import { guildSettingsWords } from "words/guildSettings";
 import { foreseen } from "../../core/deeds";
 import { words as wordsOf } from "../../core/language/words";
 import { Permission } from "../../core/model/permissions";
@@ -16,7 +17,6 @@ import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { RoleForm } from "./role-form";
-import { guildSettingsWords } from "./words";
 
 /** The place of the person's own highest role: what stands below it they may change. */
 export function useRank(guild: Guild): number {

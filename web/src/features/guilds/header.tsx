@@ -1,10 +1,10 @@
+import { railWords } from "words/rail";
 import type { Id } from "../../core/model/types";
 import { hide, overlay, show } from "../../core/overlays";
 import { client } from "../../core/start";
 import { Tool } from "../../ui/button";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { railWords } from "./rail-words";
 
 /** The community's name above its channels, and what one can do with it. `isPage`: nothing else is on the screen. */
 export function GuildHeader({ guild, isPage }: { guild: Id; isPage: boolean }) {

@@ -1,3 +1,4 @@
+import { guildWords } from "words/guild";
 import { markRead, saveGuildSettings } from "../../core/deeds";
 import { Permission } from "../../core/model/permissions";
 import type { Guild, Id } from "../../core/model/types";
@@ -16,7 +17,6 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { useOffered } from "../slots/slots";
 import { stepped } from "./order";
-import { guildWords } from "./words";
 
 /** Whoever has one of these finds something in the community's settings. */
 const settings =

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { guildWords } from "words/guild";
 import { reason } from "../../core/language/reasons";
 import type { Guild } from "../../core/model/types";
 import { addressOf } from "../../core/places";
@@ -10,7 +11,6 @@ import { Field } from "../../ui/field";
 import { Way } from "../../ui/way";
 import { useWords } from "../../ui/words";
 import { inviteIn } from "./invite-link";
-import { guildWords } from "./words";
 
 /** Make a community, or join one by its invitation. */
 export function NewGuild({ step: first = "choose", onClose }: { step?: "make" | "join" | "choose"; onClose(): void }) {

@@ -1,9 +1,9 @@
+import { railWords } from "words/rail";
 import { saveSettings } from "../../core/deeds";
 import { words } from "../../core/language/words";
 import type { Id } from "../../core/model/types";
 import { reordered } from "../../ui/order";
 import { attempt } from "../../ui/toast";
-import { railWords } from "./rail-words";
 
 /** Moves a guild by one place; undefined when there is none. */
 export function stepped(order: readonly Id[], guild: Id, by: -1 | 1): (() => void) | undefined {

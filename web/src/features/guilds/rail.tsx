@@ -1,3 +1,4 @@
+import { railWords } from "words/rail";
 import type { Id } from "../../core/model/types";
 import { show } from "../../core/overlays";
 import { addressOf } from "../../core/places";
@@ -10,7 +11,6 @@ import { contextMenu } from "../../ui/press";
 import { tip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { railWords } from "./rail-words";
 
 /** The communities one is in, and the way to direct messages. `open`: the guild on the page, null for direct messages. */
 export function Rail({ open }: { open: Id | null | undefined }) {

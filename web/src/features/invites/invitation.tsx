@@ -1,4 +1,5 @@
 import { useEffect, useRef } from "react";
+import { inviteWords } from "words/invite";
 import { ApiError } from "../../core/api/api";
 import { reason } from "../../core/language/reasons";
 import type { Invite } from "../../core/model/types";
@@ -13,7 +14,6 @@ import { useTitle } from "../../ui/title";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { inviteWords } from "./words";
 
 /**
  * A preview of an invitation's destination, before joining. Somebody without an account sees it above the registration form. `joins`: joins
@@ -75,7 +75,7 @@ export function Invitation({ code, joins }: { code: string; joins?: boolean }) {
       </div>
       <p>
         {guild.description && <span dir="auto">{guild.description} </span>}
-        {all !== undefined && words.people(all, here ?? 0)}
+        {all !== undefined && words.people({ count: all, online: here ?? 0 })}
       </p>
       {!me && <p>{words.first}</p>}
       {me && isMember && (

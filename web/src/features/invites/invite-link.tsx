@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "react";
+import { inviteLinkWords } from "words/inviteLink";
 import { reason } from "../../core/language/reasons";
 import type { Id, Invite } from "../../core/model/types";
 import { addressOf } from "../../core/places";
@@ -6,7 +7,6 @@ import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { copy } from "../../ui/copy";
 import { useWords } from "../../ui/words";
-import { inviteLinkWords } from "./link-words";
 
 export interface Validity {
   /** Seconds; 0: it does not end. */

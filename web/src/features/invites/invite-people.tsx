@@ -1,4 +1,6 @@
 import { useState } from "react";
+import { inviteWords } from "words/invite";
+import { duration } from "../../core/language/times";
 import { type Id, RelationshipType, type User } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -9,7 +11,6 @@ import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { InviteLink, usual } from "./invite-link";
-import { inviteWords } from "./words";
 
 const ages = ["1800", "3600", "86400", "604800", "0"] as const;
 const uses = ["0", "1", "5", "10", "25", "100"] as const;
@@ -35,13 +36,13 @@ export function InvitePeople({ guild, channel, onClose }: { guild: Id; channel?:
         <Select
           label={words.ends}
           value={String(validity.max_age)}
-          options={ages.map((value) => ({ value, label: words.after[value] ?? value }))}
+          options={ages.map((value) => ({ value, label: value === "0" ? words.never : duration(Number(value)) }))}
           onChange={(value) => setValidity({ ...validity, max_age: Number(value) })}
         />
         <Select
           label={words.uses}
           value={String(validity.max_uses)}
-          options={uses.map((value) => ({ value, label: words.times(Number(value)) }))}
+          options={uses.map((value) => ({ value, label: value === "0" ? words.noLimit : words.times(Number(value)) }))}
           onChange={(value) => setValidity({ ...validity, max_uses: Number(value) })}
         />
       </div>

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, useState } from "react";
+import { jumpWords } from "words/jump";
 import { Permission } from "../../core/model/permissions";
 import type { Id, Message } from "../../core/model/types";
 import { directWith } from "../../core/people";
@@ -15,7 +16,6 @@ import { brief } from "../markdown/brief";
 import { namesIn } from "../markdown/names";
 import { Sign } from "./jump";
 import { type Target, targets } from "./places";
-import { jumpWords } from "./words";
 
 /** As many as one sends a thing to without being a nuisance. */
 const most = 5;

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useId, useState } from "react";
+import { jumpWords } from "words/jump";
 import { ChannelType } from "../../core/model/types";
 import { directWith } from "../../core/people";
 import { addressOf, channelAddress } from "../../core/places";
@@ -13,7 +14,6 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import type { Match } from "./match";
 import { type Target, targets } from "./places";
-import { jumpWords } from "./words";
 
 /** A field that finds any channel, person or community, and goes there. */
 export function Jump({ onClose }: { onClose(): void }) {

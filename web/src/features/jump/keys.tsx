@@ -1,6 +1,6 @@
+import { jumpWords } from "words/jump";
 import { Dialog } from "../../ui/dialog";
 import { useWords } from "../../ui/words";
-import { jumpWords } from "./words";
 
 /** The keys that do something, to be looked up. */
 export function Keys({ onClose }: { onClose(): void }) {

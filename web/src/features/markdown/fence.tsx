@@ -1,9 +1,9 @@
 import { use, useMemo } from "react";
+import { markdownWords } from "words/markdown";
 import { Tool } from "../../ui/button";
 import { copy } from "../../ui/copy";
 import { Part } from "../../ui/part";
 import { useWords } from "../../ui/words";
-import { markdownWords } from "./words";
 
 let highlighter: Promise<typeof import("./code")> | undefined;
 

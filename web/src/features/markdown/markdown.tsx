@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useMemo, useState } from "react";
+import { markdownWords } from "words/markdown";
 import { fullDate } from "../../core/language/times";
 import type { Id } from "../../core/model/types";
 import { channelAddress, placeAt } from "../../core/places";
@@ -14,7 +15,6 @@ import { Fence } from "./fence";
 import { plainText } from "./inline";
 import { namesIn, written } from "./names";
 import type { Block, Inline } from "./tokens";
-import { markdownWords } from "./words";
 
 const Ask = lazily(() => import("../../ui/dialog").then((dialog) => dialog.Ask));
 

@@ -1,9 +1,9 @@
+import { markdownWords } from "words/markdown";
 import { ago, clock, clockWithSeconds, dateAndTime, fullDate, longDate, shortDate } from "../../core/language/times";
 import { words } from "../../core/language/words";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import type { Names } from "./brief";
-import { markdownWords } from "./words";
 
 /** Returns the display names for mentions in their context: read within a `useValue`. */
 export function namesIn(guild: Id | undefined): Names {

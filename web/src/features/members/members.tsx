@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useState } from "react";
+import { memberWords } from "words/member";
 import { hear } from "../../core/hear";
 import type { Guild, Id, Member } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -12,7 +13,6 @@ import { MemberFace } from "../faces/member-face";
 import { personButton } from "../faces/person";
 import { byName, grouped, type Line, viewersOf } from "./groups";
 import { askedOf, askOn } from "./offline";
-import { memberWords } from "./words";
 
 interface MembersProps {
   guild: Id;
@@ -133,7 +133,7 @@ function Head({ guild, head, count }: { guild: Id; head: string; count: number }
   const words = useWords(memberWords);
   const role = useValue(() => client.store.roles(guild).get(head)?.name, [guild, head]);
   const name = head === "here" ? words.here : head === "offline" ? words.offline : (role ?? "");
-  return <h2 dir="auto">{words.group(name, count)}</h2>;
+  return <h2 dir="auto">{words.group({ name, count })}</h2>;
 }
 
 function Person({ guild, member }: { guild: Id; member: Member }) {

@@ -1,5 +1,8 @@
 import { type ReactNode, useState } from "react";
+import { toolWords } from "words/tool";
+import { uiWords } from "words/ui";
 import { serverNow } from "../../core/clock";
+import { duration } from "../../core/language/times";
 import { isTimedOut } from "../../core/model/permissions";
 import { rankOf } from "../../core/model/rank";
 import type { Id, Member } from "../../core/model/types";
@@ -10,11 +13,9 @@ import { Field, Select, Switch } from "../../ui/field";
 import { MenuButton, type MenuItems } from "../../ui/menu";
 import { open } from "../../ui/over";
 import { attempt } from "../../ui/toast";
-import { uiWords } from "../../ui/ui-words";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { changeMember, powers } from "./deeds";
-import { toolWords } from "./tools-words";
 
 /** A menu of what the person may do with a member: name, roles, time-out, kick, ban. Nothing where they may do nothing. */
 export function MemberTools({ guild, user }: { guild: Id; user: Id }) {
@@ -207,7 +208,10 @@ function TimeOut({ guild, member, name, onClose }: DeedProps) {
         label={words.howLong}
         value={span}
         onChange={setSpan}
-        options={Object.entries(words.spans).map(([value, label]) => ({ value, label }))}
+        options={[60, 600, 3600, 86_400, 604_800, 2_419_200].map((one) => ({
+          value: String(one),
+          label: duration(one),
+        }))}
       />
     </Sanction>
   );

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { messageMenuWords } from "words/messageMenu";
 import { words } from "../../core/language/words";
 import type { Message } from "../../core/model/types";
 import { show } from "../../core/overlays";
@@ -16,10 +17,10 @@ import { useWords } from "../../ui/words";
 import { EmojiFloat } from "../emoji/float";
 import { useOffered } from "../slots/slots";
 import { useHasBar, useShift } from "./bar";
+import { QuickReactions } from "./quick";
 import { isText, useRights } from "./rights";
 import { type Room, useRoom } from "./room";
 import { ToDay } from "./to-day";
-import { messageWords } from "./words";
 
 interface ActionsProps {
   message: Message;
@@ -34,7 +35,7 @@ interface ActionsProps {
 /** The actions shown over a message under the pointer, and its menu. */
 export function Actions({ message, isOwn, isOver, hasFocus, at, onClose }: ActionsProps) {
   const room = useRoom();
-  const say = useWords(messageWords);
+  const say = useWords(messageMenuWords);
   const rights = useRights(room.channel);
   const [more, setMore] = useState<Element>();
   const [reacting, setReacting] = useState<Element | { x: number; y: number }>();
@@ -49,6 +50,7 @@ export function Actions({ message, isOwn, isOver, hasFocus, at, onClose }: Actio
   return (
     <>
       <div className={hasBar ? "actions" : "actions unseen"}>
+        {rights.react && <QuickReactions message={message} count={3} />}
         {rights.react && (
           <Tool
             icon="emoji"
@@ -100,7 +102,7 @@ function MessageMenu({
   onClose,
 }: Pick<ActionsProps, "message" | "isOwn" | "onClose"> & { at: Anchor; onReact(): void }) {
   const room = useRoom();
-  const say = useWords(messageWords);
+  const say = useWords(messageMenuWords);
   const rights = useRights(room.channel);
   const offered = useOffered("message-menu", { message, guild: room.guild });
   const link = () =>
@@ -131,11 +133,12 @@ function MessageMenu({
       run: ({ shiftKey }) => (shiftKey ? client.outbox.remove(message) : askToRemove(message)),
     },
   ];
-  return <Menu label={say.message} at={at} side="end" items={items} onClose={onClose} />;
+  const quick = rights.react && <QuickReactions message={message} count={5} onCloseMenu={onClose} />;
+  return <Menu label={say.message} at={at} side="end" head={quick} items={items} onClose={onClose} />;
 }
 
 function pin(message: Message): void {
-  const say = words(messageWords);
+  const say = words(messageMenuWords);
   const path = `/channels/${message.channel_id}/messages/pins/${message.id}`;
   attempt(message.pinned ? say.notUnpinned : say.notPinned, async () => {
     client.histories.amend(message, { pinned: !message.pinned });
@@ -154,7 +157,7 @@ function markUnread(message: Message, room: Room): void {
   const before = String(BigInt(message.id) - 1n);
   const path = `/channels/${message.channel_id}/messages/${before}/ack`;
   const mark = (state: object) => client.foresee("MESSAGE_ACK", { channel_id: message.channel_id, ...state });
-  attempt(words(messageWords).notMarked, async () => {
+  attempt(words(messageMenuWords).notMarked, async () => {
     const former = client.store.readStates.peek(message.channel_id);
     mark({ message_id: before });
     try {
@@ -167,7 +170,7 @@ function markUnread(message: Message, room: Room): void {
 }
 
 export function askToRemove(message: Message): void {
-  const say = words(messageWords);
+  const say = words(messageMenuWords);
   open((close) => (
     <Ask
       title={say.removeTitle}

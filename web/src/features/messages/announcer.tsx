@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "react";
+import { messageWords } from "words/message";
 import { serverNow } from "../../core/clock";
 import { words } from "../../core/language/words";
 import type { Id, Message } from "../../core/model/types";
@@ -6,7 +7,6 @@ import { textOf } from "../../core/model/types";
 import { brief } from "../markdown/brief";
 import { namesIn } from "../markdown/names";
 import { authorName, isBlocked } from "./person";
-import { messageWords } from "./words";
 
 /** In a busy channel a screen reader says the last one of what came within this time. */
 const pause = 600;
@@ -29,7 +29,7 @@ export function Announcer({ messages, guild, me }: { messages: readonly Message[
       const message = waiting.current ?? last;
       waiting.current = undefined;
       const text = brief(textOf(message), namesIn(guild)) || words(messageWords).filesOnly;
-      setSaid(words(messageWords).said(authorName(message, guild), text));
+      setSaid(words(messageWords).said({ name: authorName(message, guild), text }));
     }, pause);
   }, [last, isNews, guild]);
   return (

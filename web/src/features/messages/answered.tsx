@@ -1,3 +1,4 @@
+import { messageWords } from "words/message";
 import type { Message } from "../../core/model/types";
 import { textOf } from "../../core/model/types";
 import { useValue } from "../../ui/value";
@@ -6,7 +7,6 @@ import { brief } from "../markdown/brief";
 import { namesIn } from "../markdown/names";
 import { authorName, isBlocked } from "./person";
 import { useRoom } from "./room";
-import { messageWords } from "./words";
 
 /** The message that another one answers, on a line above it; a press leads to it. */
 export function Answered({ message }: { message: Message }) {

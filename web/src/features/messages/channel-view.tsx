@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from "react";
+import { messageWords } from "words/message";
 import { hear } from "../../core/hear";
 import { isEphemeral } from "../../core/history/ephemeral";
 import { reason } from "../../core/language/reasons";
@@ -31,7 +32,6 @@ import { joint, type Row } from "./rows";
 import { receiptsAt, Seen } from "./seen";
 import { Typing } from "./typing";
 import { Visit } from "./visit";
-import { messageWords } from "./words";
 
 interface ChannelViewProps {
   channel: Id;

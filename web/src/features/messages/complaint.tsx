@@ -1,10 +1,10 @@
+import { messageWords } from "words/message";
 import { reason } from "../../core/language/reasons";
 import type { Message } from "../../core/model/types";
 import { client } from "../../core/start";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { useRoom } from "./room";
-import { messageWords } from "./words";
 
 /** Says that an edit, a deletion or a reaction was refused, and what can be done. An edit's text is not lost. */
 export function Complaint({ message }: { message: Message }) {

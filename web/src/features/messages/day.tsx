@@ -1,11 +1,11 @@
 import { useRef } from "react";
+import { messageWords } from "words/message";
 import { day } from "../../core/language/times";
 import { idAt } from "../../core/model/ids";
 import type { Id } from "../../core/model/types";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { useRoom } from "./room";
-import { messageWords } from "./words";
 
 /** The line where a day begins. A press asks for another day, and leads there. */
 export function Day({ time }: { time: number }) {

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from "react";
+import { messageWords } from "words/message";
 import type { Id, Message } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -8,7 +9,6 @@ import { TextBox, type TextBoxHandle } from "../composer/text-box";
 import { fromWire, toWire } from "../composer/wire";
 import { withNames } from "../emoji/load";
 import { useRoom } from "./room";
-import { messageWords } from "./words";
 
 /** The text in the fields of messages that are being edited: a message that scrolls out of the page keeps its text. */
 const unsaved = new Map<Id, string>();

@@ -1,3 +1,4 @@
+import { messageWords } from "words/message";
 import { dateAndTime } from "../../core/language/times";
 import type { Embed } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -6,7 +7,6 @@ import { useWords } from "../../ui/words";
 import { pathOf } from "../files/path";
 import { Markdown } from "../markdown/markdown";
 import { useRoom } from "./room";
-import { messageWords } from "./words";
 
 /** The cards that bots add to their messages. */
 export function Embeds({ embeds }: { embeds: readonly Embed[] }) {

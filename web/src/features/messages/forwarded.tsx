@@ -1,9 +1,9 @@
+import { messageWords } from "words/message";
 import type { Message } from "../../core/model/types";
 import { useWords } from "../../ui/words";
 import { Attachments } from "../files/attachments";
 import { Markdown } from "../markdown/markdown";
 import { Embeds } from "./embeds";
-import { messageWords } from "./words";
 
 /** The content of a forwarded message. If that is itself a forward, this shows the content it carries. */
 export function Forwarded({ message }: { message: Message }) {

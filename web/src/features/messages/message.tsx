@@ -1,4 +1,5 @@
 import { memo, type ReactNode, useId, useState } from "react";
+import { messageWords } from "words/message";
 import { isEphemeral } from "../../core/history/ephemeral";
 import { clock, fullDate } from "../../core/language/times";
 import { words } from "../../core/language/words";
@@ -24,7 +25,6 @@ import { Reactions } from "./reactions";
 import { isSpoken } from "./rights";
 import { useRoom } from "./room";
 import { SystemLine } from "./system";
-import { messageWords } from "./words";
 
 const Actions = lazily(() => import("./later").then((later) => later.Actions));
 const Complaint = lazily(() => import("./later").then((later) => later.Complaint));
@@ -109,10 +109,10 @@ function Spoken({ message, id, goesOn, isEdited, editText }: MessageViewProps & 
       {message.interaction && (
         <p className="reply">
           <span>
-            {words.used(
-              authorName({ author: message.interaction.user }, room.guild),
-              (message.type === MessageType.menuCommand ? "" : "/") + message.interaction.name,
-            )}
+            {words.used({
+              name: authorName({ author: message.interaction.user }, room.guild),
+              command: (message.type === MessageType.menuCommand ? "" : "/") + message.interaction.name,
+            })}
           </span>
         </p>
       )}

@@ -1,4 +1,5 @@
 import { memo, useId } from "react";
+import { messageWords } from "words/message";
 import { reason } from "../../core/language/reasons";
 import { clock, clockWithSeconds } from "../../core/language/times";
 import type { Id, Message } from "../../core/model/types";
@@ -15,7 +16,6 @@ import { Markdown } from "../markdown/markdown";
 import { namesIn } from "../markdown/names";
 import { Forwarded } from "./forwarded";
 import { useRoom } from "./room";
-import { messageWords } from "./words";
 
 const Outgoing = lazily(() => import("./later").then((later) => later.Outgoing));
 

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { messageWords } from "words/message";
 import type { Emoji, Id, Message, Reaction, User } from "../../core/model/types";
 import { client } from "../../core/start";
 import { open } from "../../ui/over";
@@ -8,7 +9,6 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { Glyph } from "../emoji/glyph";
 import { useRoom } from "./room";
-import { messageWords } from "./words";
 
 export const keyOf = ({ id, name }: Emoji) => (id ? `${name}:${id}` : name);
 const Reactors = lazily(() => import("./later").then((later) => later.Reactors));
@@ -52,15 +52,17 @@ function ReactionButton({ message, reaction }: { message: Message; reaction: Rea
     const users = isAsked ? reactors(message, reaction) : undefined;
     if (!users || users.length === 0) return undefined;
     const names = users.slice(0, mostNames).map(({ id, username }) => nameOf(id, username, room.guild));
-    return words.reactedBy(names, reaction.count - names.length, name);
+    const { count } = reaction;
+    if (count > names.length) names.push(words.others(count - names.length));
+    return words.reactedBy({ names, count, emoji: name });
   }, [isAsked, message, reaction, room.guild, words, name]);
   return (
     <button
       {...press}
       type="button"
       aria-pressed={reaction.me}
-      aria-label={words.reaction(name, reaction.count)}
-      data-tip={who ?? words.reaction(name, reaction.count)}
+      aria-label={words.reaction({ emoji: name, count: reaction.count })}
+      data-tip={who ?? words.reaction({ emoji: name, count: reaction.count })}
       onPointerEnter={() => setAsked(true)}
       onFocus={() => setAsked(true)}
       onClick={() => client.outbox.react(message, keyOf(reaction.emoji), !reaction.me)}

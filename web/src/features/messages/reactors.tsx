@@ -1,3 +1,4 @@
+import { messageWords } from "words/message";
 import type { Id, Message } from "../../core/model/types";
 import { Dialog } from "../../ui/dialog";
 import { useValue } from "../../ui/value";
@@ -5,7 +6,6 @@ import { useWords } from "../../ui/words";
 import { Glyph } from "../emoji/glyph";
 import { MemberFace } from "../faces/member-face";
 import { keyOf, nameOf, reactors } from "./reactions";
-import { messageWords } from "./words";
 
 /** All reactions of a message, with the people they are from. */
 export function Reactors({ message, guild, onClose }: { message: Message; guild: Id | undefined; onClose(): void }) {

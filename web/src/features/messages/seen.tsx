@@ -1,3 +1,4 @@
+import { messageWords } from "words/message";
 import { clock, dateAndTime, daysBetween, now } from "../../core/language/times";
 import { isAfter } from "../../core/model/ids";
 import { ChannelType, type Id, type Message, type Receipt } from "../../core/model/types";
@@ -5,7 +6,6 @@ import { client } from "../../core/start";
 import { Face } from "../../ui/face";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { messageWords } from "./words";
 
 /** Up to which message each of the others has read a conversation: only at one's own messages does it tell something. To be read in a view. */
 export function receiptsAt(channel: Id, messages: readonly Message[]): ReadonlyMap<Id, readonly Receipt[]> {

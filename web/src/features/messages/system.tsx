@@ -1,3 +1,4 @@
+import { messageWords } from "words/message";
 import { clock, fullDate } from "../../core/language/times";
 import { words } from "../../core/language/words";
 import { type Id, type Message, MessageType } from "../../core/model/types";
@@ -7,7 +8,6 @@ import { useWords } from "../../ui/words";
 import { Slot } from "../slots/slots";
 import { authorName } from "./person";
 import { useRoom } from "./room";
-import { messageWords } from "./words";
 
 /** A line for a channel event that nobody wrote, such as a join or a pin. */
 export function SystemLine({ message, id }: { message: Message; id: string }) {
@@ -48,9 +48,9 @@ function sentence(message: Message, guild: Id | undefined): string {
   const [author = message.author] = message.mentions;
   const other = authorName({ author }, guild);
   const sentences: Record<number, string> = {
-    [MessageType.added]: say.added(name, other),
-    [MessageType.removed]: author.id === message.author.id ? say.left(name) : say.removed(name, other),
-    [MessageType.renamed]: message.content && say.renamed(name, message.content),
+    [MessageType.added]: say.added({ name, other }),
+    [MessageType.removed]: author.id === message.author.id ? say.left(name) : say.removed({ name, other }),
+    [MessageType.renamed]: message.content && say.renamed({ name, title: message.content }),
     [MessageType.icon]: say.newIcon(name),
     [MessageType.pin]: say.pinned(name),
     [MessageType.join]: say.joined(name),

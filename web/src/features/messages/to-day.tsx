@@ -1,11 +1,11 @@
 import { useState } from "react";
+import { messageWords } from "words/message";
 import type { Id } from "../../core/model/types";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field } from "../../ui/field";
 import { useWords } from "../../ui/words";
 import { dateText, startOf } from "./day";
-import { messageWords } from "./words";
 
 /** Asks for a day to jump to. In a busy channel the nearest line between two days, which does the same, is far away. */
 export function ToDay({ onChoose, onClose }: { onChoose(start: Id): void; onClose(): void }) {

@@ -1,8 +1,8 @@
+import { messageWords } from "words/message";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { messageWords } from "./words";
 
 /** Who writes at this moment. */
 export function Typing({ channel, guild }: { channel: Id; guild: Id | undefined }) {
@@ -11,5 +11,9 @@ export function Typing({ channel, guild }: { channel: Id; guild: Id | undefined 
     () => client.store.typing(channel).map((id) => client.store.nameOf(id, guild)),
     [channel, guild],
   );
-  return <span className="typing">{names.length > 0 ? words.typing(names) : ""}</span>;
+  return (
+    <span className="typing">
+      {names.length > 3 ? words.manyTyping : names.length > 0 ? words.typing({ names, count: names.length }) : ""}
+    </span>
+  );
 }

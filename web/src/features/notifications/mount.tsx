@@ -1,8 +1,8 @@
+import { notificationWords } from "words/notification";
 import { words } from "../../core/language/words";
 import { open } from "../../ui/over";
 import { lazily } from "../../ui/part";
 import { offer } from "../slots/slots";
-import { notificationWords } from "./words";
 
 const Notifications = lazily(() => import("./notifications").then((room) => room.Notifications));
 

@@ -1,7 +1,8 @@
 import { useState } from "react";
+import { notificationWords } from "words/notification";
 import { serverNow } from "../../core/clock";
 import { saveChannelSettings, saveGuildSettings } from "../../core/deeds";
-import { dateAndTime } from "../../core/language/times";
+import { dateAndTime, duration } from "../../core/language/times";
 import type { GuildSettings, Id, NoticeChoice } from "../../core/model/types";
 import { client } from "../../core/start";
 import { isMuting } from "../../core/store/muting";
@@ -10,7 +11,6 @@ import { Choices, Select, Switch } from "../../ui/field";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { notificationWords } from "./words";
 
 interface NotificationsProps {
   guild: Id | undefined;
@@ -69,12 +69,12 @@ function Mute({ choice, onChange }: { choice: NoticeChoice | undefined; onChange
   const words = useWords(notificationWords);
   const isMuted = useValue(() => isMuting(choice), [choice]);
   // The chosen duration stays selected, so that arrow keys can go on to the next one.
-  const [duration, setDuration] = useState<string>();
+  const [chosen, setChosen] = useState<string>();
   const end = isMuted && choice?.mute_config?.end_time;
   const until = end && words.until(dateAndTime(Date.parse(end)));
   const choose = (value: string) => {
     const minutes = Number(value);
-    if (minutes) setDuration(value);
+    if (minutes) setChosen(value);
     onChange({
       muted: value !== "no",
       mute_config: minutes ? { end_time: new Date(serverNow() + minutes * 60_000).toISOString() } : null,
@@ -83,13 +83,16 @@ function Mute({ choice, onChange }: { choice: NoticeChoice | undefined; onChange
   return (
     <Select
       label={words.mute}
-      hint={duration && until}
-      value={until ? (duration ?? "until") : isMuted ? "always" : "no"}
+      hint={chosen && until}
+      value={until ? (chosen ?? "until") : isMuted ? "always" : "no"}
       onChange={choose}
       options={[
         { value: "no", label: words.notMuted },
-        ...(until && !duration ? [{ value: "until", label: until }] : []),
-        ...[15, 60, 480, 1440].map((minutes) => ({ value: String(minutes), label: words.during(minutes) })),
+        ...(until && !chosen ? [{ value: "until", label: until }] : []),
+        ...[15, 60, 480, 1440].map((minutes) => ({
+          value: String(minutes),
+          label: words.during(duration(minutes * 60)),
+        })),
         { value: "always", label: words.always },
       ]}
     />

@@ -1,9 +1,9 @@
 import { useState } from "react";
+import { pinWords } from "words/pin";
 import type { Id } from "../../core/model/types";
 import { Tool } from "../../ui/button";
 import { lazily, Part } from "../../ui/part";
 import { useWords } from "../../ui/words";
-import { pinWords } from "./words";
 
 const Pins = lazily(() => import("./pins").then((room) => room.Pins));
 

@@ -1,3 +1,4 @@
+import { pinWords } from "words/pin";
 import { reason } from "../../core/language/reasons";
 import { shortDate } from "../../core/language/times";
 import type { Id, Message } from "../../core/model/types";
@@ -13,7 +14,6 @@ import { useWords } from "../../ui/words";
 import { Attachments } from "../files/attachments";
 import { Markdown } from "../markdown/markdown";
 import { authorFace, authorName } from "../messages/person";
-import { pinWords } from "./words";
 
 interface Page {
   items: { pinned_at: string; message: Message }[];

@@ -1,5 +1,6 @@
+import { pollWords } from "words/poll";
+import { pollReasonsWords } from "words/pollReasons";
 import { explain } from "../../core/language/reasons";
-import { table } from "../../core/language/words";
 import { Permission } from "../../core/model/permissions";
 import type { Id, Message } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -9,7 +10,6 @@ import { lazily } from "../../ui/part";
 import { useWords } from "../../ui/words";
 import { mount } from "../slots/slots";
 import { followVotes } from "./heard";
-import { pollWords } from "./words";
 
 const NewPoll = lazily(async () => (await import("./new-poll")).NewPoll);
 const PollView = lazily(async () => (await import("./poll")).PollView);
@@ -35,7 +35,7 @@ function Result({ message }: { message: Message }) {
 }
 
 followVotes();
-explain(table({ 520001: "The poll has ended." }, { 520001: "Die Umfrage ist beendet." }));
+explain(pollReasonsWords);
 mount("composer-tool", StartPoll, ({ channel }) => client.store.permissions({ channel }) & Permission.sendPolls);
 mount("message", PollView, ({ message }) => message.poll);
 mount("notice", Result, ({ message }) => message.type === resultType);

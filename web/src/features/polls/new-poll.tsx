@@ -1,6 +1,7 @@
 import { useState } from "react";
+import { pollWords } from "words/poll";
 import { reason } from "../../core/language/reasons";
-import { language } from "../../core/language/words";
+import { duration as lasting } from "../../core/language/times";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -8,15 +9,9 @@ import { Dialog } from "../../ui/dialog";
 import { Field, Select, Switch } from "../../ui/field";
 import { toast } from "../../ui/toast";
 import { useWords } from "../../ui/words";
-import { pollWords } from "./words";
 
 const answerNumbers = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 const durations = [1, 4, 8, 24, 72, 168, 336];
-
-function lasting(hours: number): string {
-  const [count, unit] = hours < 24 ? [hours, "hour"] : [hours / 24, "day"];
-  return count.toLocaleString(language.get(), { style: "unit", unit, unitDisplay: "long" });
-}
 
 /** The form for a poll. A further field appears when the last one is filled in; empty ones are left out. */
 export function NewPoll({ channel, onClose }: { channel: Id; onClose(): void }) {
@@ -77,7 +72,7 @@ export function NewPoll({ channel, onClose }: { channel: Id; onClose(): void }) 
         label={words.duration}
         value={hours}
         onChange={setHours}
-        options={durations.map((one) => ({ value: String(one), label: lasting(one) }))}
+        options={durations.map((one) => ({ value: String(one), label: lasting(one * 3600) }))}
       />
       <div className="options">
         <Switch label={words.several} checked={allowsSeveral} onChange={setAllowsSeveral} />

@@ -1,4 +1,5 @@
 import { useRef, useState } from "react";
+import { pollWords } from "words/poll";
 import { ago, now } from "../../core/language/times";
 import type { Id, Message } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -13,7 +14,6 @@ import { Glyph } from "../emoji/glyph";
 import { heard } from "./heard";
 import { pressed, tally } from "./tally";
 import { Voters } from "./voters";
-import { pollWords } from "./words";
 
 /** A message's poll. A press on an answer gives the vote or takes it back. */
 export function PollView({ message, guild }: { message: Message; guild: Id | undefined }) {

@@ -1,4 +1,5 @@
 import { useId, useState } from "react";
+import { pollWords } from "words/poll";
 import { reason } from "../../core/language/reasons";
 import type { Id, User } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -7,7 +8,6 @@ import { Dialog } from "../../ui/dialog";
 import { Face } from "../../ui/face";
 import { useQuery } from "../../ui/query";
 import { useWords } from "../../ui/words";
-import { pollWords } from "./words";
 
 const limit = 25;
 

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { profileWords } from "words/profile";
 import { longDate } from "../../core/language/times";
 import { timeOf } from "../../core/model/ids";
 import type { Id } from "../../core/model/types";
@@ -15,7 +16,6 @@ import { Banner } from "./banner";
 import { useProfile } from "./profile";
 import { Relation } from "./relation";
 import { RolesOf } from "./roles";
-import { profileWords } from "./words";
 
 interface PersonCardProps {
   user: Id;
@@ -50,7 +50,7 @@ export function PersonCard({ user: id, guild, at, tools, onClose }: PersonCardPr
             </Link>
             {user.bot && <span className="tag">{words.bot}</span>}
           </h2>
-          <small>{words.since(user.username, longDate(timeOf(id)))}</small>
+          <small>{words.since({ name: user.username, date: longDate(timeOf(id)) })}</small>
         </div>
         {presence?.text && <p dir="auto">{presence.text}</p>}
         {bio && (

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { meWords } from "words/me";
 import { addressOf } from "../../core/places";
 import { client } from "../../core/start";
 import { Face } from "../../ui/face";
@@ -8,7 +9,6 @@ import { lazily, Part } from "../../ui/part";
 import { tip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { meWords } from "./me-words";
 
 const OwnMenu = lazily(() => import("./own-menu").then((menu) => menu.OwnMenu));
 
@@ -27,7 +27,7 @@ export function Me() {
     <div className="me">
       <button
         type="button"
-        aria-label={words.statusIs(name, words[status])}
+        aria-label={words.statusIs({ name, status: words[status] })}
         aria-haspopup="menu"
         aria-expanded={at !== undefined}
         onClick={(event) => setAt(at ? undefined : event.currentTarget)}

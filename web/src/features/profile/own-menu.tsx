@@ -1,3 +1,4 @@
+import { meWords } from "words/me";
 import { saveSettings } from "../../core/deeds";
 import { show } from "../../core/overlays";
 import { addressOf } from "../../core/places";
@@ -6,7 +7,6 @@ import { Menu } from "../../ui/menu";
 import { attempt } from "../../ui/toast";
 import { useWords } from "../../ui/words";
 import { useOffered } from "../slots/slots";
-import { meWords } from "./me-words";
 
 const choices = ["online", "idle", "dnd", "invisible"] as const;
 

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { profileWords } from "words/profile";
 import { longDate } from "../../core/language/times";
 import { timeOf } from "../../core/model/ids";
 import type { Id } from "../../core/model/types";
@@ -18,7 +19,6 @@ import { Markdown } from "../markdown/markdown";
 import { Banner } from "./banner";
 import { useProfile } from "./profile";
 import { Relation } from "./relation";
-import { profileWords } from "./words";
 
 /** Everything that one may know of somebody, on a page with an address. */
 export function PersonPage({ user: id, back }: { user: Id; back: string }) {
@@ -54,7 +54,7 @@ export function PersonPage({ user: id, back }: { user: Id; back: string }) {
             {name}
             {user.bot && <span className="tag">{words.bot}</span>}
           </h1>
-          <small>{words.since(user.username, longDate(timeOf(id)))}</small>
+          <small>{words.since({ name: user.username, date: longDate(timeOf(id)) })}</small>
         </div>
         {presence?.text && <p dir="auto">{presence.text}</p>}
         {data?.user_profile.bio && (

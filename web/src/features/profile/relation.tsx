@@ -1,3 +1,4 @@
+import { profileWords } from "words/profile";
 import { announce } from "../../core/hear";
 import { words as wordsOf } from "../../core/language/words";
 import { Permission } from "../../core/model/permissions";
@@ -16,7 +17,6 @@ import { open } from "../../ui/over";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { profileWords } from "./words";
 
 /** The person's relationship with somebody else, and the actions that change it. `onGone`: the page changes. */
 export function Relation({ user, name, onGone }: { user: User; name: string; onGone?: () => void }) {

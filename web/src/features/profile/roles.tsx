@@ -1,9 +1,9 @@
 import type { CSSProperties } from "react";
+import { profileWords } from "words/profile";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { profileWords } from "./words";
 
 /** The roles that somebody has in a community, the highest first. */
 export function RolesOf({ user, guild }: { user: Id; guild: Id }) {

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { profileWords } from "words/profile";
 import { serverNow } from "../../core/clock";
 import { saveSettings } from "../../core/deeds";
 import { client } from "../../core/start";
@@ -11,7 +12,6 @@ import { useWords } from "../../ui/words";
 import { EmojiFloat } from "../emoji/float";
 import { Glyph } from "../emoji/glyph";
 import { type End, endOf, ends } from "./ends";
-import { profileWords } from "./words";
 
 /** Says in a few words what one is up to, until it ends. */
 export function StatusDialog({ onClose }: { onClose(): void }) {

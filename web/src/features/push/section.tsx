@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { pushWords } from "words/push";
 import { ApiError } from "../../core/api/api";
 import { reason } from "../../core/language/reasons";
 import { client } from "../../core/start";
@@ -8,7 +9,6 @@ import { useQuery } from "../../ui/query";
 import { attempt, toast } from "../../ui/toast";
 import { useWords } from "../../ui/words";
 import { askServer, hasPush, subscribe, unsubscribe } from "./subscription";
-import { pushWords } from "./words";
 
 /** Switches push on or off for this browser. */
 export function PushSection() {

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from "react";
+import { searchWords } from "words/search";
 import { dateAndTime } from "../../core/language/times";
 import type { Id, Message } from "../../core/model/types";
 import { channelAddress } from "../../core/places";
@@ -10,7 +11,6 @@ import { useWords } from "../../ui/words";
 import { Attachments } from "../files/attachments";
 import { Markdown } from "../markdown/markdown";
 import { termsOf } from "./query";
-import { searchWords } from "./words";
 
 interface HitProps {
   message: Message & { poll?: { question: { text?: string } } };

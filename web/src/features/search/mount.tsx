@@ -1,11 +1,11 @@
 import { useEffect, useRef } from "react";
+import { searchWords } from "words/search";
 import { Icon } from "../../ui/icon";
 import { lazily } from "../../ui/part";
 import { tip } from "../../ui/tooltip";
 import { useWords } from "../../ui/words";
 import { mount, panel } from "../slots/slots";
 import type { Scope } from "./choices";
-import { searchWords } from "./words";
 
 const Search = lazily(() => import("./search").then((room) => room.Search));
 

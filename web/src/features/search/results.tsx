@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "react";
+import { searchWords } from "words/search";
 import { reason } from "../../core/language/reasons";
 import type { Message } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -7,7 +8,6 @@ import { useWords } from "../../ui/words";
 import { idsOf, type Scope } from "./choices";
 import { Hit } from "./hit";
 import { parametersOf, UnknownValue } from "./query";
-import { searchWords } from "./words";
 
 interface Found {
   total_results: number;
@@ -75,7 +75,10 @@ export function Results({ text, scope, onClose }: { text: string; scope: Scope; 
   const isCutShort = found?.exact_total === false;
   const counted = useTotal(text, scope, isCutShort);
   const total = counted ?? found?.total_results ?? 0;
-  const describe = isCutShort && counted === undefined ? words.foundAtLeast : words.found;
+  const describe =
+    isCutShort && counted === undefined
+      ? words.foundAtLeast
+      : (count: number) => (count ? words.found(count) : words.none);
   const status = useRef<HTMLOutputElement>(null);
   if (error) {
     return (

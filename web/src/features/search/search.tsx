@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "react";
+import { searchWords } from "words/search";
 import { client } from "../../core/start";
 import { Tool } from "../../ui/button";
 import { useQuery } from "../../ui/query";
@@ -6,7 +7,6 @@ import { useWords } from "../../ui/words";
 import { choicesOf, type Scope } from "./choices";
 import { filters, termsOf } from "./query";
 import { Results } from "./results";
-import { searchWords } from "./words";
 
 /** The last search, for when the panel opens again. On a phone it closes for every hit. */
 let last = { place: "", text: "" };

@@ -1,4 +1,6 @@
 import { useState } from "react";
+import { securityWords } from "words/security";
+import { settingsWords } from "words/settings";
 import { ApiError } from "../../core/api/api";
 import type { OwnUser } from "../../core/model/types";
 import { addressOf } from "../../core/places";
@@ -12,9 +14,7 @@ import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { sendVerification, useMethods, useSecurity } from "./security";
-import { securityWords } from "./security-words";
 import { complaints, WithPassword } from "./with-password";
-import { settingsWords } from "./words";
 
 /** The page for the login credentials: user name, e-mail address, password. */
 export function AccountPage() {

@@ -1,3 +1,4 @@
+import { settingsWords } from "words/settings";
 import { saveGuildSettings, saveSettings } from "../../core/deeds";
 import { type Language, languages } from "../../core/language/words";
 import type { Guild, Settings } from "../../core/model/types";
@@ -10,7 +11,6 @@ import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { Slot } from "../slots/slots";
-import { settingsWords } from "./words";
 
 /** The settings, and how to change them: at once, without a button. */
 function useSettings(): [Settings, (change: Settings) => void] {
@@ -159,7 +159,14 @@ export function PrivacyPage() {
   );
 }
 
-const names: Record<Language, string> = { en: "English", de: "Deutsch" };
+/** A language leaves this list when a person who speaks it has reviewed its catalogue. */
+const machineTranslated: readonly Language[] = ["de", "es", "fr", "ja", "pt-BR"];
+
+/** A language's name in that language. */
+function nameOf(language: Language): string {
+  const name = new Intl.DisplayNames(language, { type: "language" }).of(language) ?? language;
+  return name.charAt(0).toLocaleUpperCase(language) + name.slice(1);
+}
 
 export function LanguagePage() {
   const words = useWords(settingsWords);
@@ -175,7 +182,10 @@ export function LanguagePage() {
           onChange={(value) => save({ client_language: value || null })}
           options={[
             { value: "", label: words.asBrowser },
-            ...languages.map((value) => ({ value, label: names[value] })),
+            ...languages.map((value) => ({
+              value,
+              label: machineTranslated.includes(value) ? words.machineTranslated(nameOf(value)) : nameOf(value),
+            })),
           ]}
         />
       </div>

@@ -1,3 +1,4 @@
+import { settingsWords } from "words/settings";
 import { reason } from "../../core/language/reasons";
 import { ago } from "../../core/language/times";
 import { client } from "../../core/start";
@@ -6,7 +7,6 @@ import { useQuery } from "../../ui/query";
 import { attempt } from "../../ui/toast";
 import { useWords } from "../../ui/words";
 import { deviceOf } from "./device";
-import { settingsWords } from "./words";
 
 interface Login {
   id: string;
@@ -37,7 +37,7 @@ export function LoginsPage() {
     });
   const nameOf = (login: Login) => {
     const { browser, system } = deviceOf(login.client_info ?? "");
-    return browser && system ? words.on(browser, system) : (browser ?? system ?? words.unknownDevice);
+    return browser && system ? words.on({ browser, system }) : (browser ?? system ?? words.unknownDevice);
   };
   const others = logins.filter((login) => login !== own);
   return (

@@ -1,3 +1,4 @@
+import { settingsWords } from "words/settings";
 import { foreseen } from "../../core/deeds";
 import { reason } from "../../core/language/reasons";
 import type { OwnUser } from "../../core/model/types";
@@ -13,7 +14,6 @@ import { PictureField } from "../../ui/picture-field";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { settingsWords } from "./words";
 
 const longest = 190;
 

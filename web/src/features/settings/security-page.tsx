@@ -1,14 +1,14 @@
 import { useState } from "react";
+import { securityWords } from "words/security";
+import { settingsWords } from "words/settings";
 import { reason } from "../../core/language/reasons";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { type Security, sendVerification, useMethods, useSecurity } from "./security";
-import { securityWords } from "./security-words";
 import { TwoStep } from "./two-step";
 import { WithPassword } from "./with-password";
-import { settingsWords } from "./words";
 
 /** The second factor, and the other ways in that this server offers. */
 export function SecurityPage() {

@@ -1,9 +1,9 @@
+import { securityWords } from "words/security";
 import { loadMethods } from "../../core/account/methods";
 import { words } from "../../core/language/words";
 import { client } from "../../core/start";
 import { useQuery } from "../../ui/query";
 import { attempt, toast } from "../../ui/toast";
-import { securityWords } from "./security-words";
 
 /** The ways into the person's account. */
 export interface Security {

@@ -1,4 +1,6 @@
 import type { ReactNode } from "react";
+import { securityWords } from "words/security";
+import { settingsWords } from "words/settings";
 import { addressOf } from "../../core/places";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -11,8 +13,6 @@ import { AppearancePage, LanguagePage, NotificationsPage, PrivacyPage } from "./
 import { LoginsPage } from "./logins-page";
 import { ProfilePage } from "./profile-page";
 import { SecurityPage } from "./security-page";
-import { securityWords } from "./security-words";
-import { settingsWords } from "./words";
 
 interface SettingsProps {
   page: string | undefined;

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { securityWords } from "words/security";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { copy } from "../../ui/copy";
@@ -6,7 +7,6 @@ import { Field } from "../../ui/field";
 import { lazily, Part } from "../../ui/part";
 import { useWords } from "../../ui/words";
 import type { Security } from "./security";
-import { securityWords } from "./security-words";
 import { WithPassword } from "./with-password";
 
 const QrCode = lazily(() => import("./qr-code").then((module) => module.QrCode));

@@ -1,4 +1,6 @@
 import { type ReactNode, useState } from "react";
+import { securityWords } from "words/security";
+import { settingsWords } from "words/settings";
 import { ApiError } from "../../core/api/api";
 import { reason } from "../../core/language/reasons";
 import { words as wordsOf } from "../../core/language/words";
@@ -8,8 +10,6 @@ import { Dialog } from "../../ui/dialog";
 import { Field } from "../../ui/field";
 import { useWords } from "../../ui/words";
 import { useSecurity } from "./security";
-import { securityWords } from "./security-words";
-import { settingsWords } from "./words";
 
 interface Complaints {
   password?: string;

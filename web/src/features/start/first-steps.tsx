@@ -1,20 +1,19 @@
 import type { ReactNode } from "react";
+import { startWords } from "words/start";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
+import { Stroked } from "../../ui/stroked";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
-import { startWords } from "./words";
 
 /** The first steps that bring a newly created community to life. `link`: the invitation, to be copied. */
 export function FirstSteps({ guild, link }: { guild: Id; link: ReactNode }) {
   const words = useWords(startWords);
   const name = useValue(() => client.store.guilds.get(guild)?.name ?? "", [guild]);
-  const [is, ready] = words.ready(name);
   return (
     <section className="start">
       <h2 dir="auto">
-        {is}
-        <span className="stroke">{ready}</span>
+        <Stroked text={words.ready(name)} />
       </h2>
       <p>{words.quiet}</p>
       <ol className="steps">

@@ -1,3 +1,4 @@
+import { welcomeWords } from "words/welcome";
 import { show } from "../../core/overlays";
 import { addressOf } from "../../core/places";
 import { client } from "../../core/start";
@@ -8,7 +9,6 @@ import { useTitle } from "../../ui/title";
 import { useValue } from "../../ui/value";
 import { Way } from "../../ui/way";
 import { useWords } from "../../ui/words";
-import { welcomeWords } from "./welcome-words";
 
 /** The screen for somebody who is in no community yet: three ways to begin. */
 export function Welcome() {

@@ -1,10 +1,10 @@
+import { threadWords } from "words/thread";
 import { foreseen } from "../../core/deeds";
 import { words } from "../../core/language/words";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id, isThread, type Message, MessageType } from "../../core/model/types";
 import { client } from "../../core/start";
 import { attempt } from "../../ui/toast";
-import { threadWords } from "./words";
 
 /** The flag of a message at which a thread was started. The thread has the message's id. */
 const hasThread = 32;

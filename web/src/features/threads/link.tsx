@@ -1,3 +1,4 @@
+import { threadWords } from "words/thread";
 import { ago } from "../../core/language/times";
 import { timeOf } from "../../core/model/ids";
 import { type Channel, ChannelType, type Message } from "../../core/model/types";
@@ -8,7 +9,6 @@ import { Link } from "../../ui/link";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { threadAt } from "./deeds";
-import { threadWords } from "./words";
 
 /** A link to a thread, with its size and the time of its last message. */
 export function ThreadLink({ thread, onClick }: { thread: Channel; onClick?: () => void }) {

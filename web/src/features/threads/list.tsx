@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { threadWords } from "words/thread";
 import { reason } from "../../core/language/reasons";
 import { compareIds } from "../../core/model/ids";
 import { type Channel, ChannelType, type Id, type Message } from "../../core/model/types";
@@ -17,7 +18,6 @@ import { brief } from "../markdown/brief";
 import { namesIn } from "../markdown/names";
 import { learnThread, rightsIn } from "./deeds";
 import { ThreadLink } from "./link";
-import { threadWords } from "./words";
 
 interface InChannel {
   channel: Id;

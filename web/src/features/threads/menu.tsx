@@ -1,4 +1,6 @@
 import { useState } from "react";
+import { threadWords } from "words/thread";
+import { duration } from "../../core/language/times";
 import type { Channel, Id } from "../../core/model/types";
 import { channelAddress } from "../../core/places";
 import { client } from "../../core/start";
@@ -16,7 +18,6 @@ import { useWords } from "../../ui/words";
 import { useOffered } from "../slots/slots";
 import { changeThread, rightsIn, setMember } from "./deeds";
 import { ThreadPeople } from "./people";
-import { threadWords } from "./words";
 
 /** The menu of a thread. */
 export function ThreadMenu({ id, at, onClose }: { id: Id; at: Anchor; onClose(): void }) {
@@ -112,7 +113,7 @@ function EditThread({ thread, onClose }: { thread: Channel; onClose(): void }) {
         label={words.archiveAfter}
         value={minutes}
         onChange={setMinutes}
-        options={[1, 24, 72, 168].map((hours) => ({ value: String(hours * 60), label: words.hours(hours) }))}
+        options={[1, 24, 72, 168].map((hours) => ({ value: String(hours * 60), label: duration(hours * 3600) }))}
       />
       <div className="answers">
         <Button submit disabled={!name.trim()}>

@@ -1,6 +1,8 @@
+import { threadWords } from "words/thread";
+import { threadReasonsWords } from "words/threadReasons";
 import { hear } from "../../core/hear";
 import { explain } from "../../core/language/reasons";
-import { table, words } from "../../core/language/words";
+import { words } from "../../core/language/words";
 import { type Channel, type Id, isThread } from "../../core/model/types";
 import { show } from "../../core/overlays";
 import { client } from "../../core/start";
@@ -11,7 +13,6 @@ import { useWords } from "../../ui/words";
 import { mount, offer } from "../slots/slots";
 import { holdsThreads, rightsIn, threadAt } from "./deeds";
 import { ThreadBelow } from "./link";
-import { threadWords } from "./words";
 
 const NewThread = lazily(() => import("./list").then((list) => list.NewThread));
 const ThreadList = lazily(() => import("./list").then((list) => list.ThreadList));
@@ -66,19 +67,4 @@ hear({
   THREAD_MEMBERS_UPDATE: ({ id }: { id: Id }) => client.queries.invalidate(`thread-members/${id}`),
 });
 
-explain(
-  table(
-    {
-      50083: "this thread is archived.",
-      160004: "this message already has a thread.",
-      160005: "this thread is locked.",
-      160006: "there are as many active threads as there can be.",
-    },
-    {
-      50083: "dieser Thread ist archiviert.",
-      160004: "zu dieser Nachricht gibt es schon einen Thread.",
-      160005: "dieser Thread ist gesperrt.",
-      160006: "es gibt so viele aktive Threads, wie es geben kann.",
-    },
-  ),
-);
+explain(threadReasonsWords);

@@ -1,5 +1,6 @@
 import type { ReactElement } from "react";
 import { useEffect, useState } from "react";
+import { threadWords } from "words/thread";
 import { type Channel, type Id, type Message, MessageType } from "../../core/model/types";
 import { channelAddress } from "../../core/places";
 import { client } from "../../core/start";
@@ -11,7 +12,6 @@ import { useWords } from "../../ui/words";
 import { Attachments } from "../files/attachments";
 import { Markdown } from "../markdown/markdown";
 import { learnThread } from "./deeds";
-import { threadWords } from "./words";
 
 /** Asks for a channel that the store lacks, because it may be an archived thread. Shows its child if it is none. */
 export function FindThread({ id, children }: { id: Id; children: ReactElement }) {

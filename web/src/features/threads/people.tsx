@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { threadWords } from "words/thread";
 import { reason } from "../../core/language/reasons";
 import { type Channel, ChannelType, type Id } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -10,7 +11,6 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { MemberFace } from "../faces/member-face";
 import { rightsIn, setMember } from "./deeds";
-import { threadWords } from "./words";
 
 /** The gateway answers for so many members at a time. */
 const mostAsked = 100;

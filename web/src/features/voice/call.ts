@@ -1,3 +1,4 @@
+import { voiceWords } from "words/voice";
 import { Op } from "../../core/gateway/payloads";
 import { hear } from "../../core/hear";
 import { words } from "../../core/language/words";
@@ -17,7 +18,6 @@ import { choices, choose, volumes } from "./preferences";
 import { camera, flags, microphone, screen, stopVideo } from "./sending";
 import { myId, peopleIn, seat } from "./state";
 import { type TrackKey, wantedTracks } from "./tracks";
-import { voiceWords } from "./words";
 
 // The shell around `Membership`: it performs the deeds, and joins the link to devices and views.
 

@@ -1,3 +1,4 @@
+import { voiceWords } from "words/voice";
 import { Button, Tool } from "../../ui/button";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
@@ -6,7 +7,6 @@ import { icons } from "./icons";
 import { choices, toggleDeaf, toggleMute } from "./preferences";
 import { flags, isPushed, microphone, rights, screen, shareScreen, stopScreen, wantsCamera } from "./sending";
 import { ownState } from "./state";
-import { voiceWords } from "./words";
 
 /** The switches of a call. `isBrief` leaves out camera and screen while they are off. */
 export function Controls({ isBrief }: { isBrief?: boolean }) {

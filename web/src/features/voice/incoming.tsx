@@ -1,4 +1,5 @@
 import { useEffect } from "react";
+import { voiceWords } from "words/voice";
 import { foreseen } from "../../core/deeds";
 import type { Channel } from "../../core/model/types";
 import { chime } from "../../core/notices/sound";
@@ -14,7 +15,6 @@ import { join } from "./call";
 import { icons } from "./icons";
 import { VoiceFace } from "./marks";
 import { incomingCall, myId, peopleIn } from "./state";
-import { voiceWords } from "./words";
 
 export function IncomingCall() {
   const channel = useValue(() => client.store.channels.get(incomingCall() ?? ""), []);

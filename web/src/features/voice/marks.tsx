@@ -1,3 +1,4 @@
+import { voiceWords } from "words/voice";
 import type { VoiceState } from "../../core/model/types";
 import { client } from "../../core/start";
 import type { Size } from "../../ui/face";
@@ -9,7 +10,6 @@ import { MemberFace } from "../faces/member-face";
 import { playback, qualities } from "./call";
 import { icons } from "./icons";
 import { seat } from "./state";
-import { voiceWords } from "./words";
 
 export function useName({ user_id, guild_id }: VoiceState): string {
   return useValue(() => client.store.nameOf(user_id, guild_id ?? undefined), [user_id, guild_id]);

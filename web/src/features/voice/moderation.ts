@@ -1,10 +1,10 @@
+import { voiceWords } from "words/voice";
 import { words } from "../../core/language/words";
 import type { Id, VoiceState } from "../../core/model/types";
 import { client } from "../../core/start";
 import { attempt } from "../../ui/toast";
 import { wantsFloor } from "./sending";
 import { myId } from "./state";
-import { voiceWords } from "./words";
 
 /** Mutes, deafens, moves or disconnects a member. */
 export function changeMember(

@@ -1,5 +1,6 @@
+import { voiceEntryWords } from "words/voiceEntry";
 import { hear } from "../../core/hear";
-import { table, words } from "../../core/language/words";
+import { words } from "../../core/language/words";
 import { type Channel, type Id, isVoice } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Tool } from "../../ui/button";
@@ -10,11 +11,6 @@ import { mount, offer } from "../slots/slots";
 import { icons } from "./icons";
 import { incomingCall, peopleIn, seat } from "./state";
 
-const mountWords = table(
-  { call: "Start a call", settings: "Voice and video", notJoined: "You did not join" },
-  { call: "Anrufen", settings: "Sprache und Video", notJoined: "Du bist nicht beigetreten" },
-);
-
 const later = () => import("./later");
 const IncomingCall = lazily(async () => (await later()).IncomingCall);
 const Panel = lazily(async () => (await later()).Panel);
@@ -24,14 +20,14 @@ const Talking = lazily(async () => (await later()).Talking);
 const VoicePage = lazily(async () => (await later()).VoicePage);
 
 const join = (channel: Channel | undefined) =>
-  channel && attempt(words(mountWords).notJoined, async () => (await later()).join(channel));
+  channel && attempt(words(voiceEntryWords).notJoined, async () => (await later()).join(channel));
 const isLive = (channel: Id) => peopleIn(channel).length > 0 || seat.get()?.channel === channel;
 
 function StartCall({ channel }: { channel: Id }) {
   return (
     <Tool
       icon={icons.call}
-      label={useWords(mountWords).call}
+      label={useWords(voiceEntryWords).call}
       onClick={() => join(client.store.channels.peek(channel))}
     />
   );
@@ -47,7 +43,7 @@ mount("over", IncomingCall, incomingCall);
 offer("settings", () => [
   {
     id: "voice",
-    label: words(mountWords).settings,
+    label: words(voiceEntryWords).settings,
     icon: icons.microphone,
     view: () => (
       <Part>

@@ -1,3 +1,4 @@
+import { voiceWords } from "words/voice";
 import { addressOf as pageAddress } from "../../core/places";
 import { client } from "../../core/start";
 import { address } from "../../ui/address";
@@ -11,7 +12,6 @@ import { addressOf } from "./call";
 import { Controls, Hindrance, TalkButton } from "./controls";
 import { QualityMark } from "./marks";
 import { myId, seat } from "./state";
-import { voiceWords } from "./words";
 
 function useIsElsewhere(): boolean {
   return useValue(() => !address.get().includes(`/${seat.get()?.channel}`), []);

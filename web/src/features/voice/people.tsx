@@ -1,11 +1,11 @@
 import { type MouseEvent, useState } from "react";
+import { voiceWords } from "words/voice";
 import { type Channel, ChannelType, type VoiceState } from "../../core/model/types";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { Marks, useName, useSpeaking, VoiceFace } from "./marks";
 import { PersonOptions } from "./person-options";
 import { peopleIn } from "./state";
-import { voiceWords } from "./words";
 
 /** The people who have a tile and a row: everybody but a stage's audience. */
 export function useSpeakers({ id, type }: Channel): readonly VoiceState[] {

@@ -1,3 +1,4 @@
+import { voiceWords } from "words/voice";
 import { Permission } from "../../core/model/permissions";
 import { ChannelType, isVoice, type VoiceState } from "../../core/model/types";
 import { show } from "../../core/overlays";
@@ -12,7 +13,6 @@ import { changeFloor, changeMember } from "./moderation";
 import { volumes } from "./preferences";
 import { myId } from "./state";
 import type { TrackKey } from "./tracks";
-import { voiceWords } from "./words";
 
 /** A person's connection and volume, and a moderator's tools for them. */
 export function PersonOptions({ state, at, onClose }: { state: VoiceState; at: Element; onClose(): void }) {

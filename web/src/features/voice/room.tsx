@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "react";
+import { voiceWords } from "words/voice";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -14,7 +15,6 @@ import { Audience, FloorButton, StageTopic } from "./stage";
 import { myId, peopleIn, seat } from "./state";
 import { Tiles } from "./tiles";
 import type { TrackKey } from "./tracks";
-import { voiceWords } from "./words";
 
 /** A voice channel, a stage or a call, above the channel's messages. */
 export function Room({ channel }: { channel: Channel }) {
@@ -118,7 +118,10 @@ function Summary({ channel: { id, recipients, user_limit }, isIn }: { channel: C
     [id],
   );
   const isCaller = isIn && recipients !== undefined;
-  const present = isCaller && count === 1 ? words.alone : count > 0 && words.present(count, user_limit);
+  const present =
+    isCaller && count === 1
+      ? words.alone
+      : count > 0 && (user_limit ? words.presentOf({ count, most: user_limit }) : words.present(count));
   return (
     <>
       <p aria-live="polite">{rung ? words.ringing(rung) : present}</p>

@@ -1,3 +1,4 @@
+import { voiceWords } from "words/voice";
 import { words } from "../../core/language/words";
 import { Permission } from "../../core/model/permissions";
 import { ChannelType } from "../../core/model/types";
@@ -9,7 +10,6 @@ import { cameraOf, microphoneOf } from "./choices";
 import { follow } from "./follow";
 import { choices, choose, toggleDeaf, toggleMute } from "./preferences";
 import { ownState, seat } from "./state";
-import { voiceWords } from "./words";
 
 // The person's own microphone, camera and screen.
 

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "react";
+import { voiceWords } from "words/voice";
 import { Button } from "../../ui/button";
 import { Field, Select, Switch } from "../../ui/field";
 import { useValue } from "../../ui/value";
@@ -9,7 +10,6 @@ import { icons } from "./icons";
 import { Meter, meterInterval } from "./meter";
 import { choices, choose } from "./preferences";
 import { Video } from "./video";
-import { voiceWords } from "./words";
 
 /** Devices, their tests, and how the microphone opens. Changes also reach a call that is under way. */
 export function VoicePage() {

@@ -1,4 +1,5 @@
 import { memo, useState } from "react";
+import { voiceWords } from "words/voice";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -14,7 +15,6 @@ import { audienceOf } from "./layout";
 import { changeFloor } from "./moderation";
 import { Person } from "./people";
 import { ownState, peopleIn } from "./state";
-import { voiceWords } from "./words";
 
 const moderator = Permission.manageChannels | Permission.muteMembers | Permission.moveMembers;
 /** So many listeners are drawn. The others are found by name. */

@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef } from "react";
+import { voiceWords } from "words/voice";
 import type { VoiceState } from "../../core/model/types";
 import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
@@ -10,7 +11,6 @@ import { camera, screen } from "./sending";
 import { myId, seat } from "./state";
 import type { TrackKey } from "./tracks";
 import { Video } from "./video";
-import { voiceWords } from "./words";
 
 interface TilesProps {
   states: readonly VoiceState[];

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { webhookWords } from "words/webhook";
 import { reason } from "../../core/language/reasons";
 import { Permission } from "../../core/model/permissions";
 import { ChannelType, type Id } from "../../core/model/types";
@@ -10,7 +11,6 @@ import { Field, Select } from "../../ui/field";
 import { PictureField } from "../../ui/picture-field";
 import { useWords } from "../../ui/words";
 import { faceOf, type Webhook } from "./webhook";
-import { webhookWords } from "./words";
 
 const homes: readonly number[] = [ChannelType.text, ChannelType.news, ChannelType.voice];
 

@@ -1,6 +1,6 @@
+import { webhookReasonsWords } from "words/webhookReasons";
 import { hear } from "../../core/hear";
 import { explain } from "../../core/language/reasons";
-import { table } from "../../core/language/words";
 import { Permission } from "../../core/model/permissions";
 import { client } from "../../core/start";
 import { lazily } from "../../ui/part";
@@ -10,7 +10,7 @@ const WebhooksPage = lazily(async () => (await import("./page")).WebhooksPage);
 const refresh = () => client.queries.invalidate("webhooks/");
 
 hear({ WEBHOOKS_UPDATE: refresh, CHANNEL_DELETE: refresh, READY: refresh });
-explain(table({ 30007: "A channel can have 15 webhooks." }, { 30007: "Ein Kanal kann 15 Webhooks haben." }));
+explain(webhookReasonsWords);
 offer("guild-settings", ({ guild }) => [
   Boolean(client.store.permissions({ guild }) & Permission.manageWebhooks) && {
     id: "webhooks",

@@ -1,3 +1,4 @@
+import { webhookWords } from "words/webhook";
 import { reason } from "../../core/language/reasons";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -12,7 +13,6 @@ import { useValue } from "../../ui/value";
 import { useWords } from "../../ui/words";
 import { WebhookForm } from "./form";
 import { faceOf, type Webhook } from "./webhook";
-import { webhookWords } from "./words";
 
 /** A community's webhooks. The list follows WEBHOOKS_UPDATE. */
 export function WebhooksPage({ guild }: { guild: Id }) {

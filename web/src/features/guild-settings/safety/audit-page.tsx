@@ -1,8 +1,11 @@
 import { useState } from "react";
+import { actionWords } from "words/action";
+import { fieldWords } from "words/field";
+import { permissionWords } from "words/permission";
+import { safetyWords } from "words/safety";
 import { reason } from "../../../core/language/reasons";
 import { dateAndTime } from "../../../core/language/times";
 import { timeOf } from "../../../core/model/ids";
-import { permissionWords } from "../../../core/model/permission-words";
 import { Permission } from "../../../core/model/permissions";
 import type { Id, User } from "../../../core/model/types";
 import { client } from "../../../core/start";
@@ -12,7 +15,6 @@ import { Select } from "../../../ui/field";
 import { Icon } from "../../../ui/icon";
 import { useQuery } from "../../../ui/query";
 import { useWords } from "../../../ui/words";
-import { actionWords, fieldWords, safetyWords } from "./words";
 
 interface Entry {
   id: Id;
@@ -103,7 +105,7 @@ function Row({ guild, entry, users }: { guild: Id; entry: Entry; users: User[] }
     if (/_(until|from)$/.test(key)) return dateAndTime(Date.parse(value));
     if (!["permissions", "allow", "deny"].includes(key)) return nameOf(value) ?? value;
     const held = Object.entries(names).filter(([name]) => BigInt(value) & Permission[name as keyof typeof names]);
-    return held.map(([, [label]]) => label).join(", ") || words.none;
+    return held.map(([, { name }]) => name).join(", ") || words.none;
   };
   const { changes = [], options = {} } = entry;
   const named = changes.find(({ key }) => key === "name" || key === "code");

@@ -1,3 +1,4 @@
+import { safetyWords } from "words/safety";
 import { reason } from "../../../core/language/reasons";
 import type { Id } from "../../../core/model/types";
 import { client } from "../../../core/start";
@@ -9,7 +10,6 @@ import { attempt } from "../../../ui/toast";
 import { useWords } from "../../../ui/words";
 import type { Rule } from "./rule";
 import { RuleDialog } from "./rule-dialog";
-import { safetyWords } from "./words";
 
 /** The community's filters for words, links and mentions. */
 export function FiltersPage({ guild }: { guild: Id }) {

@@ -1,4 +1,6 @@
 import { useState } from "react";
+import { fieldWords } from "words/field";
+import { safetyWords } from "words/safety";
 import { ApiError } from "../../../core/api/api";
 import { reason } from "../../../core/language/reasons";
 import { Permission } from "../../../core/model/permissions";
@@ -11,7 +13,6 @@ import { useValue } from "../../../ui/value";
 import { useWords } from "../../../ui/words";
 import { DurationSelect } from "./duration-select";
 import { bodyOf, formOf, type List, lines, type Rule } from "./rule";
-import { fieldWords, safetyWords } from "./words";
 
 interface RuleProps {
   guild: Id;

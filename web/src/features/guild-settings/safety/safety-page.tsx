@@ -1,3 +1,5 @@
+import { fieldWords } from "words/field";
+import { safetyWords } from "words/safety";
 import { reason } from "../../../core/language/reasons";
 import { dateAndTime } from "../../../core/language/times";
 import type { Id } from "../../../core/model/types";
@@ -8,7 +10,6 @@ import { useQuery } from "../../../ui/query";
 import { attempt } from "../../../ui/toast";
 import { useWords } from "../../../ui/words";
 import { DurationSelect } from "./duration-select";
-import { fieldWords, safetyWords } from "./words";
 
 interface Safety {
   new_member_minutes: number;
