@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import { appWords } from "words/app";
+import { isVoice } from "../core/model/types";
 import { settle, settled } from "../core/page/settled";
 import { type Place, placeAt } from "../core/places";
 import { client } from "../core/start";
@@ -143,10 +144,13 @@ function Inside({ place, cameIn }: { place: Place; cameIn: boolean }) {
 
 /**
  * After a step to another screen the keyboard and the screen reader go on there, unless the screen has put the focus somewhere itself: in
- * the message field, or else at the heading. On a touch screen the field would bring up the keyboard.
+ * the message field, or else at the heading. On a touch screen the field would bring up the keyboard, and in a voice channel
+ * it would take the key for push to talk.
  */
 function useArrival(place: Place): void {
   const screen = place.at === "channel" ? `${place.guild} ${place.channel}` : address.get();
+  const channel = place.at === "channel" ? client.store.channels.peek(place.channel ?? "") : undefined;
+  const isCall = channel !== undefined && isVoice(channel);
   const former = useRef(screen);
   useEffect(() => {
     if (former.current === screen) return;
@@ -154,7 +158,7 @@ function useArrival(place: Place): void {
     const main = document.querySelector("main");
     const active = document.activeElement;
     if (!main || (active !== main && main.contains(active)) || document.querySelector("dialog:modal")) return;
-    const field = isTouch() ? null : main.querySelector<HTMLTextAreaElement>(".composer textarea");
+    const field = isTouch() || isCall ? null : main.querySelector<HTMLTextAreaElement>(".composer textarea");
     if (field) {
       field.focus({ preventScroll: true });
       field.setSelectionRange(field.value.length, field.value.length);
@@ -163,5 +167,5 @@ function useArrival(place: Place): void {
     const heading = main.querySelector<HTMLElement>("h1") ?? main;
     heading.tabIndex = -1;
     heading.focus({ preventScroll: true });
-  }, [screen]);
+  }, [screen, isCall]);
 }

@@ -5,7 +5,8 @@ import { corrected, expand, reactionIn } from "./built-in";
 test("built-in commands make their message, and other text stays as it is", () => {
   for (const [typed, sent] of [
     ["/spoiler he dies", "||he dies||"],
-    ["/spoiler\nhe dies\nin the end ", "||he dies\nin the end||"],
+    ["/spoiler\nwho dies:\n\n- he ", "||who dies:||\n\n||- he||"],
+    ["/spoiler o\\", "||o\\ ||"],
     ["/spoiler a || b", "||a \\|\\| b||"],
     ["/spoiler", ""],
     ["/me waves", "_waves_"],

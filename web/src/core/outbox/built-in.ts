@@ -4,8 +4,8 @@ const append = (face: string) => (text: string) => `${text} ${face}`.trim();
 export const builtIns = {
   me: (text: string) => text && `_${text}_`,
   shrug: append("¯\\_(ツ)_/¯"),
-  // Bars within would end the spoiler early.
-  spoiler: (text: string) => text && `||${text.replaceAll("|", "\\|")}||`,
+  // Line by line, because a list or heading would end it. So would bars within, and a backslash would undo its end.
+  spoiler: (text: string) => text.replace(/.+/g, (line) => `||${line.replaceAll("|", "\\|").replace(/\\$/, "\\ ")}||`),
   tableflip: append("(╯°□°)╯︵ ┻━┻"),
   unflip: append("┬─┬ノ( º _ ºノ)"),
 };

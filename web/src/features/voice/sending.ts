@@ -130,7 +130,12 @@ follow(
 
 function hearKey(event: KeyboardEvent): void {
   const isDown = event.type === "keydown";
-  if (event.code === choices.get().talkKey) isPushed.set(isDown);
+  if (event.code === choices.get().talkKey) {
+    isPushed.set(isDown);
+    // A letter that is held to talk must not go to the message field.
+    const isWriting = event.target instanceof Element && event.target.matches("input, textarea");
+    if (seat.get() && choices.get().pushToTalk && !isWriting && /^\S$/.test(event.key)) event.preventDefault();
+  }
   if (!seat.get() || !isDown || event.repeat || !(event.ctrlKey || event.metaKey) || !event.shiftKey) return;
   const toggle = { m: toggleMute, d: toggleDeaf }[event.key.toLowerCase()];
   if (toggle) event.preventDefault();
