@@ -211,7 +211,7 @@ def test_push_is_switched_on_and_shown(server, people):
     ada.register()
     page = ada.go("/settings/notifications")
     page.evaluate("navigator.serviceWorker.ready")
-    page.get_by_role("switch").click()
+    page.get_by_role("switch", name="Notify this device").click()
     expect(page.get_by_role("button", name="Send a test")).to_be_visible()
     look(ada, "push")
 
@@ -231,7 +231,7 @@ def test_push_is_switched_on_and_shown(server, people):
         return found
 
     ada.until(deliver, [["Ben · #talk", "hi", "/channels/1/2/3"]])
-    page.get_by_role("switch").click()
+    page.get_by_role("switch", name="Notify this device").click()
     ada.until(lambda: ada.call("GET", "/users/@me/push")["endpoint"], None)
 
 

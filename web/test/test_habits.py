@@ -278,7 +278,7 @@ def test_on_a_phone(scene):
 
     page.get_by_role("link", name="Back").tap()
     hold(page, link(page, "huts"))
-    expect(page.get_by_role("menuitemcheckbox", name="Mute")).to_be_visible()
+    expect(item(page, "Mute")).to_be_visible()
     sheet = page.get_by_role("menu").bounding_box()
     assert (sheet["width"], round(sheet["y"] + sheet["height"])) == (390, 844)
     ada.check_access("sheet")

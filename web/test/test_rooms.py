@@ -249,7 +249,7 @@ def test_running_a_community(server, people):
     page.get_by_role("switch", name="Show separately").check()
     # Another page is looked at: what was not saved waits.
     go(page, f"/channels/{guild}/settings/members")
-    expect(page.get_by_role("heading", name="Online")).to_be_visible()
+    expect(page.get_by_role("heading", name="Members")).to_be_visible()
     page.go_back()
     expect(page.get_by_text("3 unsaved changes")).to_be_visible()
     page.get_by_role("button", name="Save").click()

@@ -561,9 +561,9 @@ def test_a_phone(server, people):
     lowest = field(ada.page).bounding_box()
     assert lowest["y"] + lowest["height"] <= 400, "the keyboard covers the field"
     ada.page.evaluate(cover, 740)
-    box = message(ada.page, "hold me").bounding_box()
+    box = message(ada.page, "hold me").get_by_text("hold me").bounding_box()
     finger = ada.context.new_cdp_session(ada.page)
-    point = {"x": box["x"] + 120, "y": box["y"] + 20}
+    point = {"x": box["x"] + 20, "y": box["y"] + 10}
     finger.send("Input.dispatchTouchEvent", {"type": "touchStart", "touchPoints": [point]})
     expect(ada.page.get_by_role("menuitem", name="Delete")).to_be_visible()
     finger.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})

@@ -51,7 +51,7 @@ export function ChannelMenu({ id, at, onClose }: ChannelMenuProps) {
       onClose={onClose}
       items={[
         !isCategory && { label: words.read, icon: "check", run: () => attempt(words.notRead, () => markRead([id])) },
-        { label: words.mute, icon: "bellOff", checked: isMuted, run: () => attempt(words.notKept, mute) },
+        { label: isMuted ? words.unmute : words.mute, icon: "bellOff", run: () => attempt(words.notKept, mute) },
         ...offered,
         "line",
         !isCategory &&

@@ -86,9 +86,8 @@ export function GuildMenu({ id, at, side = "beside", onClose }: GuildMenuProps) 
         "line",
         { label: words.read, icon: "check", run: () => attempt(words.notRead, read) },
         {
-          label: words.mute,
+          label: isMuted ? words.unmute : words.mute,
           icon: "bellOff",
-          checked: isMuted,
           run: () => attempt(words.notMuted, () => saveGuildSettings(id, { muted: !isMuted, mute_config: null })),
         },
         ...offered,
