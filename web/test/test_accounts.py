@@ -82,7 +82,7 @@ def test_a_forgotten_password_and_a_lost_app(house, people):
     answer(page, "Code", "1")
     look(ada, "This code is invalid")
     answer(page, "Code", code_of(page.locator(".two-step-key code").inner_text()))
-    look(ada, "Recovery codes left: 10")
+    look(ada, "Backup codes left: 10")
     recovery = page.locator(".two-step-codes code").all_inner_texts()
 
     page = phone.go("/login")

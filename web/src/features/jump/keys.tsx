@@ -53,7 +53,8 @@ export function KeyList() {
 
 function Group({ title, keys }: { title: string; keys: readonly (readonly [string, string])[] }) {
   return (
-    <section>
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the list scrolls, and has nothing else for the keyboard to reach
+    <section tabIndex={0}>
       <p>{title}</p>
       <dl className="keys">
         {keys.map(([key, deed]) => (
