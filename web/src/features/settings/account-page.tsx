@@ -112,7 +112,13 @@ function Confirm({ changes, onDone, onClose }: ConfirmProps) {
     if (email.email && methods?.email) sendVerification();
   };
   return (
-    <WithPassword title={words.save} answer={words.save} secondFactor={"email" in changes} run={save} onClose={onClose} />
+    <WithPassword
+      title={words.save}
+      answer={words.save}
+      secondFactor={"email" in changes}
+      run={save}
+      onClose={onClose}
+    />
   );
 }
 
