@@ -24,6 +24,7 @@ import Testing
     }
 
     private static let empty: JSON = [:]
+    private static let ids = CommandReply.acceptsIDs
     private static let thumb = Emoji(id: nil, name: "👍")
     private static let custom = Emoji(id: 12, name: "wave")
 
@@ -83,17 +84,20 @@ import Testing
         ("PUT", "/channels/5/permissions/8", guild(.setOverwrite(5, target: 8), body: ["a": 1])),
         ("DELETE", "/channels/5/permissions/8", guild(.deleteOverwrite(5, target: 8))),
         ("POST", "/channels/5/typing", channel(.typing)),
-        ("GET", "/channels/5/messages", channel(.history(.newest, limit: 50))),
-        ("GET", "/channels/5/messages?limit=100&before=0", channel(.history(.before(Snowflake(0)), limit: 100))),
-        ("GET", "/channels/5/messages?after=9", channel(.history(.after(9), limit: 50))),
-        ("GET", "/channels/5/messages?around=9&limit=1", channel(.history(.around(9), limit: 1))),
+        ("GET", "/channels/5/messages", channel(.history(.newest, limit: 50), body: ids)),
+        (
+            "GET", "/channels/5/messages?limit=100&before=0",
+            channel(.history(.before(Snowflake(0)), limit: 100), body: ids)
+        ),
+        ("GET", "/channels/5/messages?after=9", channel(.history(.after(9), limit: 50), body: ids)),
+        ("GET", "/channels/5/messages?around=9&limit=1", channel(.history(.around(9), limit: 1), body: ids)),
         ("GET", "/channels/5/messages/6", channel(.message(6))),
         ("POST", "/channels/5/messages", channel(.send(attachments: []), body: ["a": 1])),
         ("PATCH", "/channels/5/messages/6", channel(.edit(6, attachments: []), body: ["a": 1])),
         ("DELETE", "/channels/5/messages/6", channel(.delete(6))),
         ("POST", "/channels/5/messages/bulk-delete", channel(.bulkDelete, body: ["a": 1])),
-        ("GET", "/channels/5/messages/pins?limit=3", channel(.pins(before: nil, limit: 3, legacy: false))),
-        ("GET", "/channels/5/pins", channel(.pins(before: nil, limit: 50, legacy: true))),
+        ("GET", "/channels/5/messages/pins?limit=3", channel(.pins(before: nil, limit: 3, legacy: false), body: ids)),
+        ("GET", "/channels/5/pins", channel(.pins(before: nil, limit: 50, legacy: true), body: ids)),
         ("PUT", "/channels/5/messages/pins/6", channel(.pin(6))),
         ("PUT", "/channels/5/pins/6", channel(.pin(6))),
         ("DELETE", "/channels/5/messages/pins/6", channel(.unpin(6))),

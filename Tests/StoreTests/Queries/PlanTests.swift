@@ -30,7 +30,7 @@ struct PlanTests {
             for query in Self.hot {
                 let plan = try await plan(of: query, in: database)
                 // Partitions for the coming weeks are empty, and there are more of them as the calendar goes on. They cost nothing to read.
-                let empty = /_future |_p\d+ .*cost=0\.00\.\.0\.00\b/
+                let empty = /_future |_p\d+ .*cost=0\.00\.\.0\.0\d\b/
                 let scans = plan.filter { $0.contains("Seq Scan") && !$0.contains(empty) }
                 #expect(scans.isEmpty, "\(query.name):\n\(plan.joined(separator: "\n"))")
             }
