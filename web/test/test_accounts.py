@@ -99,7 +99,16 @@ def test_a_forgotten_password_and_a_lost_app(house, people):
     answer(page, "Password", "a new password")
     look(phone, "Two-factor authentication")
     answer(page, "Code", recovery[0])
-    press(page, "Disable")
+    expect(page.get_by_role("button", name="Disable", exact=True)).to_be_visible()
+    press(phone.go("/settings/account"), "Change password")
+    page.get_by_label("Current password").fill("a new password")
+    page.get_by_label("New password").fill("the third password")
+    answer(page, "Code", "1")
+    look(phone, "This code is invalid")
+    answer(page, "Code", recovery[2])
+    expect(page.get_by_text("Password changed")).to_be_visible()
+
+    press(phone.go("/settings/security"), "Disable")
     answer(page, "Code", recovery[1])
     expect(page.get_by_role("button", name="Set up")).to_be_visible()
 

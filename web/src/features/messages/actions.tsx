@@ -18,7 +18,7 @@ import { EmojiFloat } from "../emoji/float";
 import { useOffered } from "../slots/slots";
 import { useHasBar, useShift } from "./bar";
 import { QuickReactions } from "./quick";
-import { isText, useRights } from "./rights";
+import { isSpoken, isText, useRights } from "./rights";
 import { type Room, useRoom } from "./room";
 import { ToDay } from "./to-day";
 
@@ -117,7 +117,12 @@ function MessageMenu({
       run: () => show({ what: "forward", message }),
     },
     isOwn && isText(message) && { label: say.edit, icon: "edit", shortcut: "↑", run: () => room.edit(message) },
-    rights.pin && { label: message.pinned ? say.unpin : say.pin, icon: "pin", run: () => pin(message) },
+    rights.pin &&
+      (message.pinned || isSpoken(message)) && {
+        label: message.pinned ? say.unpin : say.pin,
+        icon: "pin",
+        run: () => pin(message),
+      },
     "line",
     message.content !== "" && { label: say.copyText, icon: "copy", run: () => copy(message.content, say.copied) },
     { label: say.copyLink, icon: "link", run: () => copy(link(), say.copied) },
