@@ -251,11 +251,9 @@ public struct JSONError: Error, Sendable, Equatable {
         case invalidEscape
         case invalidUTF8
         case controlCharacter
+        /// Beyond the depth, or another of the `JSONLimits`.
         case tooDeep
         case trailingBytes
-        case tooManyValues
-        case tooManyKeys
-        case tooLarge
     }
 
     public var reason: Reason

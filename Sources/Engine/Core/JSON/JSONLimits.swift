@@ -49,19 +49,19 @@ extension JSON {
 extension JSONLimits {
     fileprivate func refusal(of failure: JSONParser.Failure) -> APIError {
         let path = FormErrors.shortened(failure.path)
-        switch failure.error.reason {
-        case .tooLarge: return .tooLarge(path, limit: bytes)
-        case .tooManyValues:
+        switch failure.exceeded {
+        case .bytes: return .tooLarge(path, limit: bytes)
+        case .values:
             return .form(path, code: "MAX_VALUES_EXCEEDED", message: "A body must have \(values) or fewer values.")
-        case .tooManyKeys:
+        case .keys:
             return .form(path, code: "MAX_KEYS_EXCEEDED", message: "Must have \(keys) or fewer keys.")
-        case .tooDeep:
+        case .depth:
             var error = APIError.notJSON
             error.form = FormErrors([
                 .init(path: path, code: "MAX_DEPTH_EXCEEDED", message: "A body must be \(depth) or fewer levels deep.")
             ])
             return error
-        default: return .notJSON
+        case nil: return .notJSON
         }
     }
 }

@@ -8,7 +8,11 @@ struct JSONParser {
     struct Failure: Error {
         let error: JSONError
         let path: [String]
+        /// Nil for a document that is not JSON.
+        let exceeded: Limit?
     }
+
+    enum Limit { case depth, values, keys, bytes }
 
     private let bytes: UnsafeBufferPointer<UInt8>
     private let end: Int
@@ -19,6 +23,7 @@ struct JSONParser {
     private var pictureBytes = 0
     /// Filled while an error unwinds, so the innermost key comes first.
     private var failedPath: [String] = []
+    private var exceeded: Limit?
 
     static func parse(_ bytes: some Collection<UInt8>, limits: JSONLimits) -> Result<JSON, Failure> {
         bytes.withContiguousStorageIfAvailable { parse(buffer: $0, limits: limits) }
@@ -30,7 +35,7 @@ struct JSONParser {
         do throws(JSONError) {
             return .success(try parser.document())
         } catch {
-            return .failure(Failure(error: error, path: parser.failedPath.reversed()))
+            return .failure(Failure(error: error, path: parser.failedPath.reversed(), exceeded: parser.exceeded))
         }
     }
 
@@ -50,8 +55,13 @@ struct JSONParser {
     }
 
     @inline(__always)
-    private func checkSize() throws(JSONError) {
-        guard position - pictureBytes <= limits.bytes else { throw error(.tooLarge) }
+    private mutating func checkSize() throws(JSONError) {
+        guard position - pictureBytes <= limits.bytes else { throw error(beyond: .bytes) }
+    }
+
+    private mutating func error(beyond limit: Limit) -> JSONError {
+        exceeded = limit
+        return error(.tooDeep)
     }
 
     private func error(_ reason: JSONError.Reason) -> JSONError {
@@ -70,7 +80,7 @@ struct JSONParser {
 
     private mutating func value() throws(JSONError) -> JSON {
         guard position < end else { throw error(.endOfInput) }
-        guard values < limits.values else { throw error(.tooManyValues) }
+        guard values < limits.values else { throw error(beyond: .values) }
         values += 1
         switch bytes[position] {
         case UInt8(ascii: "\""):
@@ -105,7 +115,7 @@ struct JSONParser {
     }
 
     private mutating func descend() throws(JSONError) {
-        guard depth < limits.depth else { throw error(.tooDeep) }
+        guard depth < limits.depth else { throw error(beyond: .depth) }
         depth += 1
         position += 1
         skipWhiteSpace()
@@ -122,7 +132,7 @@ struct JSONParser {
         while true {
             guard position < end else { throw error(.endOfInput) }
             guard bytes[position] == UInt8(ascii: "\"") else { throw error(.unexpectedByte) }
-            guard members.count < limits.keys else { throw error(.tooManyKeys) }
+            guard members.count < limits.keys else { throw error(beyond: .keys) }
             let key = try string()
             skipWhiteSpace()
             guard position < end else { throw error(.endOfInput) }
