@@ -38,7 +38,7 @@ import Testing
         #expect(pacer.begin(at: 1_000_000_000) == nil, "a tenth of a second apart")
         #expect(pacer.begin(at: 1_100_000_000) == 1)
         #expect(pacer.begin(at: 1_200_000_000) == 2)
-        #expect(pacer.begin(at: 9_000_000_000) == nil, "three are under way")
+        #expect(pacer.begin(at: 9_000_000_000) == nil, "three are in flight")
         pacer.done()
         #expect(pacer.begin(at: 9_000_000_000) == 3)
         pacer.done()
@@ -74,8 +74,8 @@ import Testing
         return silence
     }
 
-    /// An acknowledgement that was under way at the mark does not hide the silence behind it.
-    @Test func whatWasUnderWayHidesNothing() {
+    /// An acknowledgement that was in flight at the mark does not hide the silence behind it.
+    @Test func whatWasInFlightHidesNothing() {
         let recovery = Recovery(
             mark: "kill", begin: 0, acknowledgements: [[10, 21, 500, 510]], window: 20..<1_000, deliveries: [])
         #expect(recovery.gaps == [11])

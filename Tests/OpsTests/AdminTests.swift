@@ -143,7 +143,7 @@ struct AdminTests {
     }
 
     @Test("An answer that takes its time is waited for as long as something comes")
-    func patience() async throws {
+    func timeout() async throws {
         let readiness = Readiness()
         readiness.set(.starting, false)
         let provision: @Sendable (ProvisionRequest, ProvisionWriter) async throws -> Void = { _, writer in

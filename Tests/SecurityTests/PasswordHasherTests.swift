@@ -114,7 +114,7 @@ import Testing
         }
         #expect(outcomes == (3, 2))
         guard case .finished(0) = await held else {
-            Issue.record("the work under way was lost")
+            Issue.record("the work in flight was lost")
             return
         }
         pool.stop()
@@ -141,7 +141,7 @@ import Testing
         pool.stop()
     }
 
-    @Test func stoppingFailsWhatWaitsAndLetsWorkUnderWayEnd() async {
+    @Test func stoppingFailsWhatWaitsAndLetsWorkInFlightEnd() async {
         let pool = WorkerPool(name: "test", threads: 1, queueLimit: 8)
         let gate = Gate()
         async let held = pool.run {
@@ -153,7 +153,7 @@ import Testing
         pool.stop()
         gate.open()
         guard case .finished(true) = await held else {
-            Issue.record("work under way was lost")
+            Issue.record("work in flight was lost")
             return
         }
         guard case .stopped = await waiting.value else {

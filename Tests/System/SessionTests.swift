@@ -21,7 +21,7 @@ import Testing
     /// Messages without a pause, by several senders, as long as a closure runs: each by REST and waiting for the answer, or
     /// over a socket, many at a time.
     private final class Load: Sendable {
-        /// Sends over a socket that are under way at a time.
+        /// Sends over a socket that are in flight at a time.
         private static let window = 40
 
         private let isOver = Atomic<Bool>(false)

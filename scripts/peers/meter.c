@@ -13,7 +13,7 @@
 #include <sys/socket.h>
 #include <time.h>
 
-enum { MARK = '^', DIGITS = 12, STAMP = 2 + DIGITS, GRAIN_US = 100, BUCKETS = 100000, PATIENCE_US = 2000000 };
+enum { MARK = '^', DIGITS = 12, STAMP = 2 + DIGITS, GRAIN_US = 100, BUCKETS = 100000, TIMEOUT_US = 2000000 };
 
 // A read may end inside a stamp, so its last bytes go in front of the next read.
 struct line {
@@ -66,7 +66,7 @@ int main(int count, char **arguments) {
         epoll_ctl(poll, EPOLL_CTL_ADD, lines[index].descriptor, &(struct epoll_event){EPOLLIN, {.ptr = &lines[index]}});
     }
     start = now();
-    while (delivered < rate * seconds * receivers && now() < seconds * 1000000 + PATIENCE_US) {
+    while (delivered < rate * seconds * receivers && now() < seconds * 1000000 + TIMEOUT_US) {
         while (written < length || (sent < rate * seconds && sent * 1000000 / rate <= now())) {
             if (written == length) {
                 int64_t due = sent++ * 1000000 / rate;

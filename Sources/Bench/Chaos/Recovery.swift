@@ -8,7 +8,7 @@ struct Recovery: Sendable, Equatable {
     let at: Double
     /// Of each channel the time from its last acknowledgement before the mark to the first after it, in nanoseconds, growing.
     let gaps: [UInt64]
-    /// Of each channel the longest time between two acknowledgements, from the last before the mark on: what was under way at
+    /// Of each channel the longest time between two acknowledgements, from the last before the mark on: what was in flight at
     /// the mark may still be acknowledged and does not hide what follows.
     let silences: [UInt64]
     /// Channels that had no acknowledgement any more before the next mark or the end.

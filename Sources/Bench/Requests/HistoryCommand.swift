@@ -11,7 +11,7 @@ struct HistoryCommand: AsyncParsableCommand {
 
     @OptionGroup var load: LoadOptions
 
-    @Option(help: "Requests that are under way at a time.")
+    @Option(help: "Requests that are in flight at a time.")
     var width = 64
 
     func validate() throws {
@@ -26,7 +26,7 @@ struct HistoryCommand: AsyncParsableCommand {
             guard !spans.isEmpty else {
                 throw RunFailure("no channel has more than 50 messages: run `flux-bench rest` first")
             }
-            try await RequestLoad(width: width) { loop, number in
+            try await RequestLoad(concurrency: width) { loop, number in
                 let (reader, ids) = spans[number % spans.count]
                 return reader.request("messages?limit=50&before=\(UInt64.random(in: ids, using: &loop.random))")
             }.measure("history", load)

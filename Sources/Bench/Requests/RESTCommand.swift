@@ -11,7 +11,7 @@ struct RESTCommand: AsyncParsableCommand {
 
     @OptionGroup var load: LoadOptions
 
-    @Option(help: "Requests that are under way at a time.")
+    @Option(help: "Requests that are in flight at a time.")
     var width = 64
 
     func validate() throws {
@@ -22,7 +22,7 @@ struct RESTCommand: AsyncParsableCommand {
         try await LoadCommand.guarding {
             let people = try LoadPlan.everybody(try load.roster(), sessions: load.sessions).people
             let body: JSON = ["content": .string(String(repeating: "x", count: load.size))]
-            try await RequestLoad(width: width) { people[$1 % people.count].request("messages", body) }.measure(
+            try await RequestLoad(concurrency: width) { people[$1 % people.count].request("messages", body) }.measure(
                 "rest", load)
         }
     }

@@ -3,8 +3,8 @@ import NIOCore
 
 /// REST requests in a closed loop: each of several clients makes its next request when the last is answered.
 struct RequestLoad: Sendable {
-    /// How many requests are under way at a time.
-    var width: Int
+    /// How many requests are in flight at a time.
+    var concurrency: Int
     /// Seconds that a client waits between two requests.
     var pause = 0.0
     /// Makes a request from a random number.
@@ -15,7 +15,7 @@ struct RequestLoad: Sendable {
         let end = Clock.now + UInt64(seconds * 1e9)
         let parts = try await run.onEach { loop, number in
             let clients = Clients(self, on: loop, until: end)
-            return clients.start(stride(from: number, to: width, by: run.settings.loops).underestimatedCount)
+            return clients.start(stride(from: number, to: concurrency, by: run.settings.loops).underestimatedCount)
         }
         var sum = Latency()
         for part in parts { sum.add(try await part.get()) }
@@ -69,8 +69,9 @@ struct RequestLoad: Sendable {
     /// Runs as the whole of a command, without sessions.
     func measure(_ name: String, _ options: LoadOptions) async throws {
         var settings = try options.settings()
-        (settings.restWidth, settings.route) = (width, .rest)
-        let plan = LoadPlan(title: "\(width) requests at a time", people: [], channels: ChannelTable([]), senders: [])
+        (settings.restWidth, settings.route) = (concurrency, .rest)
+        let plan = LoadPlan(
+            title: "\(concurrency) requests at a time", people: [], channels: ChannelTable([]), senders: [])
         try await LoadCommand.run(name, options, plan, settings, seconds: options.duration) { run, report in
             _ = try await self.run(on: run, seconds: options.warmUp)
             let first = ProcessorSample.take(report.servers)

@@ -30,7 +30,7 @@ struct MixedCommand: AsyncParsableCommand {
                 .withDirectMessages(keepingChannels: true, settings)
             settings.loops = min(settings.loops, people.count)
             let plan = try LoadPlan.everybody(Roster(people: people), sessions: nil)
-            let browsing = RequestLoad(width: settings.loops, pause: 20 * Double(settings.loops) / rate) {
+            let browsing = RequestLoad(concurrency: settings.loops, pause: 20 * Double(settings.loops) / rate) {
                 loop, number in
                 let person = loop.sessions[number / 2 % loop.sessions.count].person
                 return number % 2 == 0 ? person.request("messages?limit=50") : person.request("typing", [:])

@@ -18,7 +18,7 @@ public actor GatewayClient {
     private static let eventLimit = 4_096
     private static let sendLimit = 256
     private static let frameLimit = 64 << 10
-    private static let patience = Duration.seconds(60)
+    private static let timeout = Duration.seconds(60)
 
     private let socket: GatewaySocket
     private let token: @Sendable () async throws -> String
@@ -75,7 +75,7 @@ public actor GatewayClient {
         guard payload.count <= Self.frameLimit else { throw GatewayError.tooLarge }
         guard sends.count < Self.sendLimit else { throw GatewayError.overloaded }
         let timeout = Task {
-            try? await Task.sleep(for: Self.patience)
+            try? await Task.sleep(for: Self.timeout)
             answer(nonce, .failure(.unanswered))
         }
         defer { timeout.cancel() }

@@ -11,7 +11,7 @@ struct GatewaySocket: Sendable {
 
     /// The largest payload that is read. A READY of a large community is below it.
     private static let payloadLimit = 64 << 20
-    private static let patience = TimeAmount.seconds(15)
+    private static let timeout = TimeAmount.seconds(15)
 
     private let host: String
     private let port: Int
@@ -54,7 +54,7 @@ struct GatewaySocket: Sendable {
             })
         // HELLO may arrive in one piece with the answer to the upgrade.
         configuration.leftOverBytesStrategy = .forwardBytes
-        let timeout = channel.eventLoop.scheduleTask(in: Self.patience) { channel.close(promise: nil) }
+        let timeout = channel.eventLoop.scheduleTask(in: Self.timeout) { channel.close(promise: nil) }
         return try channel.pipeline.syncOperations.configureUpgradableHTTPClientPipeline(configuration: configuration)
             .always {
                 timeout.cancel()

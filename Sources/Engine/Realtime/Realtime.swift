@@ -13,7 +13,7 @@ public final class Realtime: SessionService, Sendable {
     /// The loops' upkeep, once a second while the engine runs.
     private let upkeep = NIOLockedValueBox<[RepeatedTask]>([])
     /// Tells the clients to come back elsewhere, while the node drains or is cut off.
-    private let farewell = SingleTask()
+    private let drainTask = SingleTask()
 
     /// The engine's dependencies.
     public struct Foundations: Sendable {
@@ -103,7 +103,7 @@ public final class Realtime: SessionService, Sendable {
     /// Carries out a command on a channel or DM.
     /// - Throws: `APIError`.
     public func perform(_ command: ChannelCommand, on channel: ChannelID) async throws(APIError) -> CommandReply {
-        let tries = CommandTries()
+        let tries = CommandRetries()
         do {
             return try await carryOut(tries) { try await self.services.channel(channel).perform(command) }
         } catch {
@@ -181,7 +181,7 @@ public final class Realtime: SessionService, Sendable {
     private static let commandDeadline: TimeAmount = .seconds(60)
 
     private func carryOut<Value: Sendable>(
-        _ tries: CommandTries = CommandTries(), isIdempotent: Bool = false,
+        _ tries: CommandRetries = CommandRetries(), isIdempotent: Bool = false,
         _ command: @Sendable () async throws -> Value
     ) async throws(APIError) -> Value {
         do {
@@ -257,7 +257,7 @@ public final class Realtime: SessionService, Sendable {
     func beginDraining(perSecond: Int? = nil) -> Task<Void, Never> {
         let perSecond = perSecond ?? min(max(200, services.sessions.count / 3), 1000)
         services.setDraining(true)
-        return farewell.begin { await self.reconnectAll(perSecond: perSecond) }
+        return drainTask.begin { await self.reconnectAll(perSecond: perSecond) }
     }
 
     /// How many sessions each loop offers at a time.
@@ -265,16 +265,16 @@ public final class Realtime: SessionService, Sendable {
 
     /// Returns when other nodes have taken all sessions that are left here, or those have ended; or after a time.
     /// - Parameters:
-    ///   - patience: how long the clients are given to come by themselves; then the nodes are offered what is left.
+    ///   - grace: how long the clients are given to come by themselves; then the nodes are offered what is left.
     ///   - takers: who may have them now.
     /// - Returns: how many are left.
     @discardableResult
     func awaitDepartures(
-        atMost limit: Duration, offeringAfter patience: Duration, to takers: () async -> [NodeID]
+        atMost limit: Duration, offeringAfter grace: Duration, to takers: () async -> [NodeID]
     ) async -> Int {
         let begin = ContinuousClock.now
         while services.sessions.count > 0, ContinuousClock.now < begin + limit, !Task.isCancelled {
-            if ContinuousClock.now >= begin + patience {
+            if ContinuousClock.now >= begin + grace {
                 let nodes = await takers()
                 for loop in loops {
                     services.run(on: loop.index) { $0.sessions.offer(to: nodes, atMost: Self.offersAtOnce) }
@@ -295,7 +295,7 @@ public final class Realtime: SessionService, Sendable {
     /// `takeClientsAgain`.
     func sendClientsAway() {
         services.setApart(true)
-        farewell.begin { await self.reconnectAll(perSecond: 1000) }
+        drainTask.begin { await self.reconnectAll(perSecond: 1000) }
     }
 
     /// The node is no longer cut off.
@@ -306,7 +306,7 @@ public final class Realtime: SessionService, Sendable {
 
     /// One of the two reasons is over; the other may still hold.
     private func endFarewell() {
-        if !services.isDraining { farewell.cancel() }
+        if !services.isDraining { drainTask.cancel() }
     }
 
     private func reconnectAll(perSecond: Int) async {
@@ -332,7 +332,7 @@ public final class Realtime: SessionService, Sendable {
     /// Commits all that is decided, gives the slots back, and stops. Nothing is accepted any more.
     public func stop() async {
         await outboxSweep.stop()
-        await farewell.stop()
+        await drainTask.stop()
         for task in upkeep.withLockedValue({ $0 }) { task.cancel() }
         await services.lanes.drain()
         await services.system.stop()

@@ -15,9 +15,9 @@ public final class RealtimeServices: Sendable {
     let settings: RealtimeSettings
     let identifiers: IdentifierSource
     let clock: RealtimeClock
-    let channels: ChannelDirectory
-    let users: UserDirectory
-    let budgets: BudgetDesk
+    let channels: ChannelLocationCache
+    let users: UserCache
+    let budgets: BudgetClient
     let messages: Messages
     let reactions: MessageReactions
     let pins: Pins
@@ -31,29 +31,29 @@ public final class RealtimeServices: Sendable {
     let readStates: ReadStates
     let userSettings: Settings
     /// Batches the lookups that each session makes once or twice. Thousands of sessions that return at once cost only a few batches.
-    let userLoading: Lookups<UserID, LoadedUser>
-    let readyParts: Lookups<UserID, ReadyParts>
+    let userLoading: BatchLoader<UserID, LoadedUser>
+    let readyParts: BatchLoader<UserID, ReadyParts>
     /// Mentions of people in channels that they have never opened.
-    let unopenedMentions: Lookups<UnopenedChannels, [ChannelID: Int]>
+    let unopenedMentions: BatchLoader<UnopenedChannels, [ChannelID: Int]>
     /// People's conversations, open and closed.
-    let conversationLists: Lookups<UserID, [DirectMessage]>
+    let conversationLists: BatchLoader<UserID, [DirectMessage]>
     /// Tells an owner whether it still is one, before it answers from memory.
-    let leaseEpochs: Lookups<Slot, Epoch>
+    let leaseEpochs: BatchLoader<Slot, Epoch>
     let outbox: Outbox
     let performedCommands: PerformedCommands
     /// A node's death activates hundreds of guilds at once.
-    let smallGuilds: Lookups<GuildID, LoadedGuild>
+    let smallGuilds: BatchLoader<GuildID, LoadedGuild>
     let invites: Invites
     let bans: Bans
     let sessions: SessionDirectory
     let logger: Logger
     let measurements = RealtimeMeasurements()
-    let callingMessages = CallingMessages()
+    let pushQueue = PushQueue()
     let links: StreamLinks
     let moves: SessionMoves
     let rollCalls: RollCalls
     /// The state that former owners of this node's slots have left.
-    let slotMemories = SlotMemories()
+    let slotMemories = HandoverStates()
     private let draining = Atomic<Bool>(false)
     private let apart = Atomic<Bool>(false)
     private let members = NIOLockedValueBox<[NodeID: Health]?>(nil)
@@ -71,8 +71,8 @@ public final class RealtimeServices: Sendable {
         self.identifiers = identifiers
         self.logger = logger
         clock = RealtimeClock()
-        channels = ChannelDirectory(database: database)
-        users = UserDirectory(database: database)
+        channels = ChannelLocationCache(database: database)
+        users = UserCache(database: database)
         messages = Messages(database)
         reactions = MessageReactions(database)
         pins = Pins(database)
@@ -86,29 +86,33 @@ public final class RealtimeServices: Sendable {
         userSettings = Settings(database)
         let loading = UserLoading(database)
         let kind = StreamKey.Kind.user.rawValue
-        userLoading = Lookups(gathers: true) { ids throws(StoreError) in try await loading.load(ids, outboxKind: kind) }
-        readyParts = Lookups(gathers: true) { ids throws(StoreError) in
+        userLoading = BatchLoader(gathers: true) { ids throws(StoreError) in
+            try await loading.load(ids, outboxKind: kind)
+        }
+        readyParts = BatchLoader(gathers: true) { ids throws(StoreError) in
             try await loading.readyParts(ids, outboxKind: kind)
         }
         let readStates = readStates
-        unopenedMentions = Lookups(gathers: true) { questions throws(StoreError) in
+        unopenedMentions = BatchLoader(gathers: true) { questions throws(StoreError) in
             let counts = try await readStates.unopened(questions)
             return Dictionary(uniqueKeysWithValues: questions.map { ($0, counts[$0.userID] ?? [:]) })
         }
-        conversationLists = Lookups(gathers: true) { ids throws(StoreError) in try await loading.directMessages(ids) }
-        leaseEpochs = Lookups(gathers: true) { slots throws(StoreError) in
+        conversationLists = BatchLoader(gathers: true) { ids throws(StoreError) in try await loading.directMessages(ids)
+        }
+        leaseEpochs = BatchLoader(gathers: true) { slots throws(StoreError) in
             try await LeaseStore(database).epochs(of: slots)
         }
         outbox = Outbox(database)
         performedCommands = PerformedCommands(database)
-        smallGuilds = Lookups(gathers: true) { ids throws(StoreError) in try await GuildLoading(database).loadSmall(ids)
+        smallGuilds = BatchLoader(gathers: true) { ids throws(StoreError) in
+            try await GuildLoading(database).loadSmall(ids)
         }
         invites = Invites(database)
         bans = Bans(database)
         renderer = MessageRenderer(
             users: users, messages: messages, reactions: reactions, mediaBase: settings.mediaBase)
         sessions = SessionDirectory()
-        budgets = BudgetDesk(system: system, clock: clock, patience: .milliseconds(settings.lenderPatience))
+        budgets = BudgetClient(system: system, clock: clock, timeout: .milliseconds(settings.lenderTimeout))
         links = StreamLinks(system: system, mesh: mesh, clock: clock, logger: logger)
         moves = SessionMoves(system: system, mesh: mesh, sessions: sessions, logger: logger)
         rollCalls = RollCalls(system: system, mesh: mesh, sessions: sessions, logger: logger)

@@ -10,7 +10,7 @@ public struct RealtimeSettings: Sendable {
     public var rules: @Sendable () -> ChatRules
 
     /// Milliseconds that a request waits for the node that lends its caller's limits, before its own node lends itself a share.
-    public var lenderPatience: Int64 = 500
+    public var lenderTimeout: Int64 = 500
     /// The node's media engine; nil where voice is off.
     public var media: (any MediaHost)?
 

@@ -61,9 +61,9 @@ public final class Gateway: Sendable {
     }
 
     /// After the port has closed: returns when no client is connected. Each is told to come back and then given time to hear
-    /// the close of its connection; who takes longer than `patience` is cut off.
-    public func connectionsEnded(within patience: TimeAmount) async {
-        await connections.end(within: patience)
+    /// the close of its connection; who takes longer than `timeout` is cut off.
+    public func connectionsEnded(within timeout: TimeAmount) async {
+        await connections.end(within: timeout)
     }
 
     /// The handler of a new connection.

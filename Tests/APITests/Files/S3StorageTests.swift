@@ -15,7 +15,7 @@ import Testing
             endpoint: "http://127.0.0.1:\(port)", bucket: "bucket", region: "r",
             credentials: .init(accessKeyID: "id", secretAccessKey: "secret"))
         return try S3Storage(
-            try #require(configuration), group: MultiThreadedEventLoopGroup.singleton, firstPause: .milliseconds(1))
+            try #require(configuration), group: MultiThreadedEventLoopGroup.singleton, firstBackoff: .milliseconds(1))
     }
 
     /// Answers requests by their number, from 1.

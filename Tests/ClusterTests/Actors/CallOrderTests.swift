@@ -38,7 +38,7 @@ import Testing
                 return true
             }
             guard let isStored else { return }
-            if isStored { respond(value) } else { respond.fail(SlotLoss.underWay) }
+            if isStored { respond(value) } else { respond.fail(SlotLoss.inFlight) }
         }
     }
 
@@ -90,7 +90,7 @@ import Testing
             let (paused, edge, next) = (cluster.nodes[0], cluster.nodes[1], cluster.nodes[2])
             paused.journal.hold()
             call(0..<50, from: edge)
-            try await eventually("they are under way") { paused.journal.activations == 1 }
+            try await eventually("they are in flight") { paused.journal.activations == 1 }
             let epoch = try #require(await next.acquire([address.slot])[address.slot])
             stored.pass(to: epoch)
             edge.system.learn(address.slot, node: next.id, epoch: epoch)

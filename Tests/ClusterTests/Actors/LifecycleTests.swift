@@ -58,7 +58,7 @@ import Testing
         }
     }
 
-    @Test func aCallUnderWayKeepsItsActor() async throws {
+    @Test func aCallInFlightKeepsItsActor() async throws {
         try await TestCluster.run { cluster in
             let node = cluster.nodes[0]
             try await node.counter(1).touch()

@@ -111,7 +111,7 @@ import Testing
         #expect(stalled.waitsForAnswer(one))
     }
 
-    @Test func whatIsUnderWayToAFormerOwnerIsCalledBackInOrder() {
+    @Test func whatIsInFlightToAFormerOwnerIsCalledBackInOrder() {
         let (stalled, addresses) = (Line(), (1...3).map { ActorAddress.counter($0) })
         for address in addresses {
             stalled.left(address.key, to: address)

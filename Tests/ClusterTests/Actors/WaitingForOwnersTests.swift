@@ -43,7 +43,7 @@ import Testing
         }
     }
 
-    @Test(arguments: TestWiring.allCases) func whatWasUnderWayAndWhatCameLaterReachTheNextOwnerInOrder(
+    @Test(arguments: TestWiring.allCases) func whatWasInFlightAndWhatCameLaterReachTheNextOwnerInOrder(
         _ wiring: TestWiring
     ) async throws {
         try await TestCluster.run(nodes: 3, over: wiring) { cluster in
@@ -52,7 +52,7 @@ import Testing
             dead.journal.hold()
             let answers = Answers()
             add(0..<200, Counter.addTwice, on: edge, answers)
-            try await eventually("they are under way") { dead.journal.activations == 1 }
+            try await eventually("they are in flight") { dead.journal.activations == 1 }
             try await cluster.cut(dead.id, edge.id)
             add(200..<400, Counter.add, on: edge, answers)
             try await eventually("all wait") { await edge.system.outstandingCallCount() == 400 }
@@ -100,7 +100,7 @@ import Testing
             near.journal.hold()
             let answers = Answers()
             add(0..<1, Counter.addTwice, on: far, answers)
-            try await eventually("it is under way") { near.journal.activations == 1 }
+            try await eventually("it is in flight") { near.journal.activations == 1 }
             try await cluster.cut(near.id, far.id)
             try await eventually("it is given up") { answers.count == 1 }
             guard case .unreachable? = answers.failures.first else {

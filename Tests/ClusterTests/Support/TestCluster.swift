@@ -108,7 +108,7 @@ struct TestNode {
         system.register(Counter.peek) { counter, value, respond in respond(counter.add(value)) }
         for call in [Counter.lose, Counter.loseTwice] {
             system.register(call) { counter, value, respond in
-                if counter.epoch == 1 { respond.fail(SlotLoss.underWay) } else { respond(counter.add(value)) }
+                if counter.epoch == 1 { respond.fail(SlotLoss.inFlight) } else { respond(counter.add(value)) }
             }
         }
         system.register(Counter.leave) { counter, value, respond in

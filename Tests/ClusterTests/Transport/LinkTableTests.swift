@@ -76,7 +76,7 @@ import Testing
         var higher = table(of: 2)
         let lowDial = try dialled(lower.want([high.id: address]))
         let highDial = try dialled(higher.want([low.id: address]))
-        // Each hears the other's hello while its own is under way.
+        // Each hears the other's hello while its own is in flight.
         #expect(lower.greeted(accepted(1), by: high, lane: .control, link: nil).isEmpty)
         let actions = higher.greeted(accepted(1), by: low, lane: .control, link: nil)
         #expect(actions == [.close(highDial, .duplicate), .welcome(accepted(1), control: accepted(1))])

@@ -215,7 +215,7 @@ import Testing
         one.transport.link(to: [two.id: PeerAddress(host: "127.0.0.1", port: UInt16(proxy.port))])
         try await untilLinked(one, two)
         proxy.stall()
-        // Whoever gives it up first closes it, which may reach the other before its own patience ends.
+        // Whoever gives it up first closes it, which may reach the other before its own timeout ends.
         try await eventually("both give it up") {
             one.recorder.losses > 0 && two.recorder.losses > 0 && (one.refused(.silent) || two.refused(.silent))
         }

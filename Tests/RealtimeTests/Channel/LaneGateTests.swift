@@ -45,9 +45,9 @@ import Testing
             #expect(gate.wait(forLane: 0, at: 5, proceed: {}, giveUp: { givenUp += 1 }))
         }
         #expect(!gate.wait(forLane: 0, at: 5, proceed: {}, giveUp: {}))
-        gate.expire(at: 5 + LaneGate.patienceMilliseconds - 1)
+        gate.expire(at: 5 + LaneGate.timeoutMilliseconds - 1)
         #expect(givenUp == 0)
-        gate.expire(at: 5 + LaneGate.patienceMilliseconds)
+        gate.expire(at: 5 + LaneGate.timeoutMilliseconds)
         #expect(givenUp == LaneGate.maximumWaiting && gate.waitingCount == 0)
     }
 

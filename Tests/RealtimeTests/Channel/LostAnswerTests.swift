@@ -99,7 +99,7 @@ import Testing
             // So is a repeat for a message that never was.
             scene.cluster.network.drop(from: scene.home.id, to: scene.edge.id)
             let unknown = Task { try await scene.perform(.delete(MessageID(message.rawValue - 1))) }
-            try await eventually("it is under way") { await scene.edge.system.outstandingCallCount() > 0 }
+            try await eventually("it is in flight") { await scene.edge.system.outstandingCallCount() > 0 }
             scene.cluster.network.cut(scene.home.id, scene.edge.id)
             scene.cluster.network.heal(scene.home.id, scene.edge.id)
             await #expect(throws: APIError.unknownMessage) { _ = try await unknown.value }

@@ -14,6 +14,6 @@ import Testing
         }
         #expect(throws: APIError.notCommitted) { try LaneOutcome.Result.withdrawn.get() }
         // The next owner has to be asked, and may repeat it.
-        #expect(throws: SlotLoss.underWay) { try LaneOutcome.Result.lost.get() }
+        #expect(throws: SlotLoss.inFlight) { try LaneOutcome.Result.lost.get() }
     }
 }

@@ -225,7 +225,7 @@ import Testing
             .offer(ticket: 1, key: key, userID: UserID(7), sequence: 9),
             .confirm(ticket: 1), .heard(ticket: 1),
             .settle(ticket: 1, key: key), .settled(ticket: 1, isYours: true),
-            .answer(ticket: 1, key: key, ForwardedAnswer(send: 4, channelID: ChannelID(5), body: [1, 2])),
+            .answer(ticket: 1, key: key, ForwardedResponse(send: 4, channelID: ChannelID(5), body: [1, 2])),
         ]
     }
 
@@ -266,7 +266,7 @@ import Testing
             .removeReaction(MessageID(5), Emoji(id: EmojiID(4), name: "x", animated: true), UserID(3)),
             .pins(before: Timestamp(milliseconds: 5), limit: 5, legacy: false), .events(after: 5, limit: 9, epoch: 3),
             .onBehalf(
-                WebhookSender(face: WebhookFace(name: "w"), interaction: ["a": 1]),
+                WebhookSender(face: WebhookProfile(name: "w"), interaction: ["a": 1]),
                 .edit(MessageID(5), attachments: [file])),
             .setRinging(true), .changeGroup(.edit), .changeGroup(.add(UserID(3))), .changeGroup(.remove(UserID(3))),
             .voters(MessageID(5), answer: 2, after: UserID(3), limit: 25), .expunge(MessageID(5), file: file.id),
@@ -283,7 +283,7 @@ import Testing
                 head: DirectHead(lastMessageID: MessageID(8), lastSequence: 4, epoch: 1), isLogged: true,
                 messageID: MessageID(8)))
         add(
-            DirectQuestion(
+            DirectLogRequest(
                 recipientID: UserID(7), head: ChannelHead(channelID: ChannelID(4), sequence: 3, epoch: 1)))
         add(
             DirectCorrection(
@@ -296,24 +296,24 @@ import Testing
         let members = MemberRequest(
             guildID: GuildID(9), query: "q", limit: 5, userIDs: [], wantsPresences: true, nonce: "n")
         add(
-            MemberChunkQuestion(
+            MemberChunkRequest(
                 asker: UserID(7), request: members, part: .init(index: 1, count: 3, userIDs: [UserID(8)])))
         add(MemberChunk(body: [1, 2], rest: [UserID(8), UserID(9)]))
         if let presence {
             add(SessionAttachment(session: key, isBot: false, loginID: nil, presence: presence))
-            add(SessionNews(session: key, home: nil, news: .presence(presence)))
+            add(SessionUpdate(session: key, home: nil, news: .presence(presence)))
             add(RollCallEntry(userID: UserID(7), session: key, node: NodeID(rawValue: 3)!))
-            add(GuildPresenceQuestion(guildID: GuildID(9)))
+            add(GuildPresenceRequest(guildID: GuildID(9)))
         }
         let node = NodeID(rawValue: 1)!
-        add(SessionNews(session: key, home: SessionHome(node: node, moves: 3), news: .ended))
-        add(SessionQuestion(session: key))
+        add(SessionUpdate(session: key, home: SessionHome(node: node, moves: 3), news: .ended))
+        add(SessionRequest(session: key))
         let voice = VoiceState(
             userID: UserID(7), session: key, channelID: ChannelID(4), requestedToSpeakAt: Timestamp(milliseconds: 5))
-        add(VoiceRequest.wish(VoiceWish(state: voice, guildID: GuildID(9))))
+        add(VoiceRequest.wish(VoiceStateRequest(state: voice, guildID: GuildID(9))))
         add(VoiceRequest.yield(UserID(7), before: voice.wishedAt))
         add(VoiceClaim(host: .guild(GuildID(9)), session: key, wishedAt: voice.wishedAt))
-        add(CallNews(channelID: ChannelID(4), states: [voice], ringing: [UserID(8)], opening: [1]))
+        add(CallUpdate(channelID: ChannelID(4), states: [voice], ringing: [UserID(8)], opening: [1]))
         add(GuildOperation.voice(.openStage, ChannelID(4)))
         add(MediaSignal.message(op: 2, ["ssrc": 1]))
         add(MediaSignal.close(code: 4014, reason: "r"))
@@ -323,7 +323,7 @@ import Testing
                     socket: VoiceSocketID(node: node, loop: 1, number: 2), hostID: GuildID(9), userID: UserID(7),
                     content: content))
         }
-        add(SessionWhereabouts(node: node))
+        add(SessionLocation(node: node))
         add(GuildWatch(userID: UserID(1), node: node))
         let head = ChannelHead(channelID: ChannelID(3), sequence: 4, epoch: 5)
         let view = RelayView(heads: [head], version: 6)

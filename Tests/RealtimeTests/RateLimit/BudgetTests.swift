@@ -195,7 +195,7 @@ private struct BudgetWorld {
         case .ask:
             nodes[index].pending += 1
             if Int.random(in: 0..<100, using: &generator) < losses {
-                // Lost, or refused, or too late: the desk gives up after its patience.
+                // Lost, or refused, or too late: the desk gives up after its timeout.
                 events.append(Event(at: now + 500, node: index, askedAt: local, answer: (nil, 0)))
             } else {
                 events.append(Event(at: now + delay(), node: index, askedAt: local))

@@ -173,7 +173,7 @@ import Testing
         #expect(arrival.timedOut(at: 1_000 + SessionArrival.searching) == .fail(isResumable: true))
         _ = arrival.described([Self.guild], of: Self.user, by: Self.second)
         #expect(arrival.timedOut(at: 1_000 + SessionArrival.searching) == nil)
-        #expect(arrival.timedOut(at: 1_000 + SessionArrival.patience) == .fail(isResumable: true))
+        #expect(arrival.timedOut(at: 1_000 + SessionArrival.timeout) == .fail(isResumable: true))
     }
 
     // MARK: Until it is settled
@@ -185,7 +185,7 @@ import Testing
         #expect(claim.step(at: 2_000, isOver: true) == .abandon)
         claim.reached()
         #expect(claim.step(at: 2_000, isOver: false) == .askAgain(isPatient: true))
-        #expect(claim.step(at: 1_000 + SessionArrival.patience, isOver: false) == .askAgain(isPatient: false))
+        #expect(claim.step(at: 1_000 + SessionArrival.timeout, isOver: false) == .askAgain(isPatient: false))
         #expect(claim.step(at: 2_000, isOver: true) == .abandon)
     }
 

@@ -57,9 +57,9 @@ import Testing
 }
 
 /// Questions that are gathered, without Postgres.
-@Suite struct LookupQueueTests {
+@Suite struct BatchLoaderQueueTests {
     @Test func onlyAShortBatchGathers() {
-        var queue = LookupQueue<Int, Int>(concurrent: 1, batchSize: 8, capacity: 100)
+        var queue = BatchLoaderQueue<Int, Int>(concurrent: 1, batchSize: 8, capacity: 100)
         #expect(queue.gatheringTime(after: .milliseconds(1)) == nil)
         _ = queue.add(1, 1)
         #expect(queue.gatheringTime(after: .milliseconds(1)) == .milliseconds(4))
@@ -76,13 +76,13 @@ import Testing
     }
 
     @Test func whatComesMeanwhileIsAskedTogether() throws {
-        var queue = LookupQueue<Int, String>(concurrent: 1, batchSize: 3, capacity: 10)
+        var queue = BatchLoaderQueue<Int, String>(concurrent: 1, batchSize: 3, capacity: 10)
         #expect(queue.next() == nil)
         var isQueued = queue.add(1, "a")
         #expect(isQueued)
         let first = queue.next() ?? []
         #expect(first.map(\.key) == [1] && first.flatMap(\.waiters) == ["a"])
-        // One that is under way is asked again: its answer may be older than the question.
+        // One that is in flight is asked again: its answer may be older than the question.
         for (key, waiter) in [(1, "b"), (2, "c"), (1, "d"), (3, "e"), (4, "f")] {
             isQueued = queue.add(key, waiter)
             #expect(isQueued)
@@ -99,7 +99,7 @@ import Testing
     }
 
     @Test func theQueueIsBounded() {
-        var queue = LookupQueue<Int, Int>(concurrent: 2, batchSize: 2, capacity: 4)
+        var queue = BatchLoaderQueue<Int, Int>(concurrent: 2, batchSize: 2, capacity: 4)
         let areQueued = (0..<5).map { queue.add($0, $0) }
         #expect(areQueued == [true, true, true, true, false])
         let sizes = (0..<3).map { _ in queue.next()?.count }

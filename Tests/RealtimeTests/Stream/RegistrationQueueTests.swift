@@ -17,7 +17,7 @@ import Testing
     }
 
     @Test func guildsGoFirstAndEveryStreamIsAskedForOnce() {
-        var queue = RegistrationQueue(places: 4, patience: 100)
+        var queue = RegistrationQueue(places: 4, timeout: 100)
         for key in users + guilds + users + guilds { queue.enqueue(key) }
         #expect(begin(&queue) == Array(guilds[..<2]))
         for key in guilds[..<2] { queue.finished(key) }
@@ -30,7 +30,7 @@ import Testing
     }
 
     @Test func anUnreachableOwnerTakesNoPlaceAndIsTriedAgain() {
-        var queue = RegistrationQueue(places: 2, patience: 100)
+        var queue = RegistrationQueue(places: 2, timeout: 100)
         for key in users[..<4] { queue.enqueue(key) }
         let prospects: [StreamKey: RegistrationQueue.Prospect] = [users[0]: .unreachable, users[1]: .settled]
         #expect(begin(&queue) { prospects[$0] ?? .reachable } == [users[2], users[3]])
@@ -41,7 +41,7 @@ import Testing
     }
 
     @Test func anOwnerThatHangsLosesItsPlace() {
-        var queue = RegistrationQueue(places: 1, patience: 100)
+        var queue = RegistrationQueue(places: 1, timeout: 100)
         for key in users[..<2] { queue.enqueue(key) }
         #expect(begin(&queue) == [users[0]])
         queue.retry(at: 99)

@@ -156,7 +156,7 @@ final class TestClient: Sendable {
     // MARK: What the client saw
 
     /// Longer than anything that a test waits for; what has not come by then will not come.
-    private static let patience: TimeAmount = .seconds(60)
+    private static let timeout: TimeAmount = .seconds(60)
 
     /// Waits until the condition holds for what has come so far. A connection that is closed before that, or that stays
     /// silent, fails the test with what the client saw last.
@@ -164,7 +164,7 @@ final class TestClient: Sendable {
         _ condition: @escaping @Sendable ([Dispatch], [JSON], GatewayCloseCode?) -> Bool,
         at location: SourceLocation = #_sourceLocation
     ) async {
-        let impatience = node.mesh.executors[loop].eventLoop.scheduleTask(in: Self.patience) { self.giveUp() }
+        let impatience = node.mesh.executors[loop].eventLoop.scheduleTask(in: Self.timeout) { self.giveUp() }
         await withCheckedContinuation { continuation in
             let holds = state.withLockedValue { state in
                 if state.isOver || condition(state.dispatches, state.acknowledgements, state.closed) { return true }

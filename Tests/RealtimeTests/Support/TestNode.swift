@@ -72,7 +72,7 @@ final class TestNode: Sendable {
             limits: calls)
         var settings = RealtimeSettings(mediaBase: "http://flux.test", gatewayURL: "ws://flux.test/")
         // A loaded machine must not look like a lender that is not there.
-        settings.lenderPatience = 30_000
+        settings.lenderTimeout = 30_000
         let realtime = try Realtime(
             on: Realtime.Foundations(
                 system: system, mesh: mesh, database: database,

@@ -217,13 +217,13 @@ import Testing
         var model = Model()
         var logs = ConversationLogs(of: Self.user)
         var onTheirWay: [DirectEvent] = []
-        var questions: [DirectQuestion] = []
+        var questions: [DirectLogRequest] = []
         var messages: [MessageID] = []
         var breaks = 0
         /// The epoch of the conversation's owner, as far as the user's node has heard.
         var reign: Epoch { Bool.random(using: &random) ? model.epoch : 0 }
 
-        func correction(for question: DirectQuestion) -> DirectCorrection {
+        func correction(for question: DirectLogRequest) -> DirectCorrection {
             model.settle()
             let head = question.head
             let stood = model.committed.last { $0.sequence <= head.sequence && $0.epoch <= head.epoch }

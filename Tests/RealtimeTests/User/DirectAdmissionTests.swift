@@ -5,7 +5,7 @@ import Testing
 @testable import FluxRealtime
 
 /// Who may write a DM (protocol 9.5), over a real engine. Each change is in force when it is answered, also in a conversation that is
-/// under way.
+/// in flight.
 @Suite(.serialized) struct DirectAdmissionTests {
     private struct Scene {
         let owner: Caller
@@ -24,7 +24,7 @@ import Testing
         return scene
     }
 
-    @Test func aClosedGuildIsClosedToAConversationUnderWay() async throws {
+    @Test func aClosedGuildIsClosedToAConversationInFlight() async throws {
         try await TestNode.run { node in
             let scene = try await scene(node)
             let (ada, bob) = (scene.ada, scene.bob)

@@ -26,7 +26,7 @@ struct UserSuccessionTests {
 
     private func begins(_ next: UserSuccession.Next) -> Bool {
         guard case .begins(last, RelayView(version: 9)) = next.continuation else { return false }
-        return next.replayed.isEmpty && !next.isToBeMadeUpFor
+        return next.replayed.isEmpty && !next.needsResend
     }
 
     @Test func aRelayOfThisOwnerIsSentWhatItMissed() {
@@ -35,7 +35,7 @@ struct UserSuccessionTests {
             Issue.record("it does not go on")
             return
         }
-        #expect(next.replayed.map(\.position.number) == [103] && !next.isToBeMadeUpFor)
+        #expect(next.replayed.map(\.position.number) == [103] && !next.needsResend)
         #expect(begins(self.next(after: StreamPosition(epoch: 5, number: 102), shown: 8, isHeld: false)))
     }
 
@@ -46,7 +46,7 @@ struct UserSuccessionTests {
             Issue.record("it does not succeed")
             return
         }
-        #expect(next.replayed.map(\.position.number) == [101, 102, 103] && next.isToBeMadeUpFor)
+        #expect(next.replayed.map(\.position.number) == [101, 102, 103] && next.needsResend)
         #expect(begins(self.next(after: position, shown: 6)))
         #expect(begins(self.next(after: position, shown: 7, isHeld: false)))
     }
@@ -58,7 +58,7 @@ struct UserSuccessionTests {
             Issue.record("it does not succeed")
             return
         }
-        #expect(!next.isToBeMadeUpFor)
+        #expect(!next.needsResend)
     }
 
     @Test func whoComesFromBeforeAGapBegins() {

@@ -91,7 +91,8 @@ import Testing
             if let token = VoiceToken(generator.mutate("3.77.ab12", alphabet: ".09f-")) {
                 #expect(VoiceToken(token.text) == token)
             }
-            guard let wish = VoiceWish(generator.mutate(body), of: UserID(1), session: SessionKey(rawValue: 2)) else {
+            guard let wish = VoiceStateRequest(generator.mutate(body), of: UserID(1), session: SessionKey(rawValue: 2))
+            else {
                 continue
             }
             #expect(VoiceState(stored: wish.state.stored) == wish.state && !wish.state.mute)

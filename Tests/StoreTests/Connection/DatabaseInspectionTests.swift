@@ -6,11 +6,11 @@ import Testing
 @Suite("A database that cannot be used is refused before anything is made in it")
 struct DatabaseInspectionTests {
     private func inspect(_ url: String) async -> StoreError? {
-        var patience = DatabaseInspection.Patience()
-        patience.readOnly = .zero
-        patience.absence = .zero
-        return await storeError { [patience] in
-            try await DatabaseInspection(url: url, patience: patience, logger: TestDatabase.silence).run()
+        var timeouts = DatabaseInspection.Timeouts()
+        timeouts.readOnly = .zero
+        timeouts.absence = .zero
+        return await storeError { [timeouts] in
+            try await DatabaseInspection(url: url, timeouts: timeouts, logger: TestDatabase.silence).run()
         }
     }
 

@@ -327,7 +327,7 @@ import Testing
             proxy.onCommit { .none }
             let later = try await fixture.write(2)
             await fixture.outcomes.wait(for: 2)
-            // Told before the one under way, which is held until its fate is known.
+            // Told before the one in flight, which is held until its fate is known.
             #expect(fixture.outcomes.results[later] == .withdrawn && fixture.outcomes.results[held] == nil)
             try await fixture.checkAll([2])
             #expect(fixture.outcomes.results[held] == .committed)

@@ -111,7 +111,7 @@ struct LaneRefusalTests {
         #expect(lane.next() == .wait(until: .milliseconds(10)))
     }
 
-    @Test(arguments: [true, false]) func aBatchUnderWayIsHeldUntilItsFateIsRead(isIn: Bool) throws {
+    @Test(arguments: [true, false]) func aBatchInFlightIsHeldUntilItsFateIsRead(isIn: Bool) throws {
         let lane = LaneDriver(owning: [1: 1], generation: 2, batch: 5)
         try lane.create(1)
         _ = lane.next()

@@ -7,7 +7,7 @@ import Testing
 struct LaneTests {
     // MARK: Batches
 
-    @Test func whatGathersWhileABatchIsUnderWayIsTheNextBatch() throws {
+    @Test func whatGathersWhileABatchIsInFlightIsTheNextBatch() throws {
         let lane = LaneDriver(owning: [1: 1])
         #expect(lane.next() == .wait(until: nil))
         #expect(try lane.create(1))

@@ -5,14 +5,14 @@ import FluxStore
 /// and heartbeats are as old as a test says.
 struct LeaseCluster: Sendable {
     let database: Database
-    /// With patience so long that no heartbeat stops by itself during a test.
+    /// With timeouts so long that no heartbeat stops by itself during a test.
     let leases: LeaseStore
     let nodes: [NodeRun]
 
     /// Registers nodes 1 to `count`, each with two lanes.
     init(_ database: Database, nodes count: UInt16) async throws {
         self.database = database
-        leases = LeaseStore(database, patience: LeasePatience(expiry: .seconds(3600), longestGap: .seconds(600)))
+        leases = LeaseStore(database, timeouts: LeaseTimeouts(expiry: .seconds(3600), longestGap: .seconds(600)))
         var nodes: [NodeRun] = []
         for number in 1...count {
             nodes.append(
@@ -23,7 +23,7 @@ struct LeaseCluster: Sendable {
 
     /// The same tables, looked at by somebody who waits 20 ms for a heartbeat.
     var impatient: LeaseStore {
-        LeaseStore(database, patience: LeasePatience(expiry: .milliseconds(20), longestGap: .seconds(600)))
+        LeaseStore(database, timeouts: LeaseTimeouts(expiry: .milliseconds(20), longestGap: .seconds(600)))
     }
 
     /// The node's last heartbeat was two hours ago.

@@ -137,7 +137,7 @@ import Testing
             _ = try await cluster.leases.takeOver(slots(0...3), for: owner)
             // So that it is not Postgres's start that protects the owner.
             while try await cluster.uptime() < 8 { try await Task.sleep(for: .milliseconds(100)) }
-            let store = LeaseStore(database, patience: LeasePatience(expiry: .seconds(5), longestGap: .seconds(600)))
+            let store = LeaseStore(database, timeouts: LeaseTimeouts(expiry: .seconds(5), longestGap: .seconds(600)))
             try await cluster.silence(owner)
             try await cluster.makeSteady(taker)
             try await cluster.silence(taker)

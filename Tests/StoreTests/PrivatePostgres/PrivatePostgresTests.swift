@@ -17,11 +17,11 @@ import Testing
 
     @Test(arguments: ["/var/lib/flux", "/srv/chat/data"])
     func theServerLiesInTheDataDirectoryUnlessItsUserCannotGetThere(_ directory: String) {
-        let inside = ServerPlace(below: directory) { $0 == directory }
+        let inside = ServerPaths(below: directory) { $0 == directory }
         #expect(inside.root == directory + "/postgres" && !inside.isElsewhere)
-        let outside = ServerPlace(below: directory) { _ in false }
+        let outside = ServerPaths(below: directory) { _ in false }
         #expect(outside.root.hasPrefix("/var/lib/flux/postgres-") && outside.isElsewhere)
-        #expect(outside == ServerPlace(below: directory) { _ in false })
+        #expect(outside == ServerPaths(below: directory) { _ in false })
     }
 
     /// A service may be forbidden to make memory executable, and then what Postgres compiles fails.

@@ -192,7 +192,7 @@ final class GatewayClient: Sendable {
         channel?.close(promise: nil)
     }
 
-    /// Ends the connection with a reset, whatever is under way: what has not been read yet is lost.
+    /// Ends the connection with a reset, whatever is in flight: what has not been read yet is lost.
     func resetTCP() async throws {
         let channel = state.withLockedValue { state in
             defer { state.channel = nil }

@@ -48,7 +48,7 @@ struct ChannelView {
             return nil
         }
         guard let place = event.place else {
-            if let place = event.retracted { takeBack(place) }
+            if let place = event.retracted { retract(place) }
             return nil
         }
         return take(place)
@@ -90,7 +90,7 @@ struct ChannelView {
     }
 
     /// A deletion takes back what was shown at a place and did not survive.
-    private mutating func takeBack(_ place: Place) {
+    private mutating func retract(_ place: Place) {
         guard held.epoch(of: place.seq) == place.epoch else { return }
         retractions += 1
         taken.insert(place.seq)
@@ -153,7 +153,7 @@ struct ChannelView {
         var findings: [(LoggedEvent, Finding)] = []
         for event in waiting {
             guard let place = event.place else {
-                if let place = event.retracted { takeBack(place) }
+                if let place = event.retracted { retract(place) }
                 continue
             }
             // The log told it already, or told what stands there now, or goes on under a later owner, who took it back.

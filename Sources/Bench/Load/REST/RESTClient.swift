@@ -15,19 +15,19 @@ final class RESTClient {
     }
 
     private let eventLoop: any EventLoop
-    private let width: Int
+    private let concurrency: Int
     private let limit: TimeAmount
     private let dialler: Dialler
     private var pools: [Target: Pool] = [:]
     private var isClosed = false
 
     /// - Parameters:
-    ///   - width: connections to each node.
+    ///   - concurrency: connections to each node.
     ///   - limit: how long an answer may take.
-    init(on eventLoop: any EventLoop, width: Int, limit: TimeAmount, _ dialler: Dialler = Dialler()) {
+    init(on eventLoop: any EventLoop, concurrency: Int, limit: TimeAmount, _ dialler: Dialler = Dialler()) {
         self.dialler = dialler
         self.eventLoop = eventLoop
-        self.width = width
+        self.concurrency = concurrency
         self.limit = limit
     }
 
@@ -60,7 +60,7 @@ final class RESTClient {
     }
 
     private func connectIfNeeded(_ target: Target) {
-        guard !isClosed, let pool = pools[target], pool.count < width, pool.connecting < pool.waiting.count else {
+        guard !isClosed, let pool = pools[target], pool.count < concurrency, pool.connecting < pool.waiting.count else {
             return
         }
         pools[target]?.count += 1

@@ -143,7 +143,7 @@ extension LoadLoop {
                 return settle(index, fate == .unknown ? .unknown : .refused)
             }
             let now = Clock.now
-            guard Clock.elapsed(records[index].due, now) < UInt64(LoadSettings.patienceSeconds * 1e9) else {
+            guard Clock.elapsed(records[index].due, now) < UInt64(LoadSettings.timeoutSeconds * 1e9) else {
                 violations.note(.neverAcknowledged, "\(nonce.text(index)), \(record(index)): \(words())")
                 return settle(index, .unknown)
             }

@@ -61,9 +61,11 @@ final class LoadLoop {
         acknowledgedSeqs = Array(repeating: 0, count: channels.count)
         acknowledgedAt = Array(repeating: [], count: channels.count)
         rest = RESTClient(
-            on: eventLoop, width: settings.restWidth, limit: .seconds(Int64(settings.restSeconds)), settings.dialler)
+            on: eventLoop, concurrency: settings.restWidth, limit: .seconds(Int64(settings.restSeconds)),
+            settings.dialler)
         pacer = ConnectPacer(
-            rate: settings.connectRate / Double(settings.loops), width: max(1, settings.connectWidth / settings.loops))
+            rate: settings.connectRate / Double(settings.loops),
+            concurrency: max(1, settings.connectWidth / settings.loops))
         for person in people {
             // Person i begins at node i, modulo their number. With a loop for each node, one node's trouble stays on one loop.
             let firstTarget = sessions.count * settings.loops + number

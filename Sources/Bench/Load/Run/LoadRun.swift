@@ -60,16 +60,16 @@ struct LoadRun: Sendable {
     func connect(_ report: (LoopProgress) -> Void) async throws {
         _ = try await onEach { loop, _ in loop.start() }
         var best = -1
-        var patience = Date().addingTimeInterval(30)
+        var deadline = Date().addingTimeInterval(30)
         while true {
             let progress = try await progress()
             report(progress)
             if progress.whole == people.count { return }
             if progress.whole > best {
                 best = progress.whole
-                patience = Date().addingTimeInterval(30)
+                deadline = Date().addingTimeInterval(30)
             }
-            guard Date() < patience else {
+            guard Date() < deadline else {
                 let violations = try await onEach { loop, _ in loop.violations }
                 throw RunFailure(
                     "only \(progress.whole) of \(people.count) sessions could be made"

@@ -32,7 +32,7 @@ struct LoadSettings: Sendable {
     var expectsFaultsWhereMarked = false
     /// New access tokens come before the old ones end.
     var renewsTokens = false
-    /// Connections a second, of all loops, and how many may be under way.
+    /// Connections a second, of all loops, and how many may be in flight.
     var connectRate = 500.0
     var connectWidth = 64
     /// Seconds between heartbeats where shorter than what the server asks for; a beat that stays unanswered until the next one
@@ -50,5 +50,5 @@ struct LoadSettings: Sendable {
     /// node may have withdrawn, and the word of it been lost with a connection: then the repeat comes behind later ones.
     static let orderSeconds = 20.0
     /// A nonce is remembered for ten minutes; a send is not repeated when it is older than this.
-    static let patienceSeconds = 540.0
+    static let timeoutSeconds = 540.0
 }

@@ -55,9 +55,9 @@ extension LoadRun {
         }
         return try await withThrowingTaskGroup(of: ChannelRecord.self) { group in
             var records: [ChannelRecord] = []
-            for (underWay, (channel, base)) in bases.enumerated() {
+            for (inFlight, (channel, base)) in bases.enumerated() {
                 guard let token = readers[channel] else { continue }
-                if underWay >= 16, let record = try await group.next() { records.append(record) }
+                if inFlight >= 16, let record = try await group.next() { records.append(record) }
                 group.addTask { try await ChannelReader(run: self, channel: channel, token: token).read(after: base) }
             }
             for try await record in group { records.append(record) }

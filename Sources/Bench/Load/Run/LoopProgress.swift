@@ -45,10 +45,10 @@ extension LoadLoop {
     func repeatAcknowledged(_ count: Int) {
         let now = Clock.now
         // Only while the contract remembers the nonce.
-        let patience = UInt64(LoadSettings.patienceSeconds * 1e9)
+        let timeout = UInt64(LoadSettings.timeoutSeconds * 1e9)
         let candidates = records.indices.filter {
             guard case .acknowledged = records[$0].state else { return false }
-            return Clock.elapsed(records[$0].due, now) < patience
+            return Clock.elapsed(records[$0].due, now) < timeout
         }
         let step = max(1, candidates.count / max(1, count))
         for index in stride(from: 0, to: candidates.count, by: step).prefix(count).map({ candidates[$0] }) {

@@ -10,12 +10,12 @@ struct ActorTicket: Hashable, Sendable {
 /// Which actors live on one loop, and which calls wait for one that is being made.
 ///
 /// A pure state machine; one exists per loop and only that loop uses it. Guarantees:
-/// - **One activation per address**, however many calls come while it is under way; they wait in order, up to a bound, and
+/// - **One activation per address**, however many calls come while it is in flight; they wait in order, up to a bound, and
 ///   run in that order before any later one.
 /// - A failed activation fails everybody who waited and is not remembered: the next call tries again.
 /// - **Passivation loses no call**: an actor is dropped only between calls and within one step of the loop, so a call finds
 ///   either the old activation or starts a new one.
-/// - An actor whose slot is lost is gone at once; an activation that was under way for it is thrown away when it ends.
+/// - An actor whose slot is lost is gone at once; an activation that was in flight for it is thrown away when it ends.
 struct ActorDirectory<Resident, Work> {
     /// The decision on how to handle a call.
     enum Admission {
@@ -23,7 +23,7 @@ struct ActorDirectory<Resident, Work> {
         case run(Resident, ActorTicket)
         /// Make the actor; the call waits.
         case activate(ActorTicket)
-        /// The call waits for an activation under way.
+        /// The call waits for an activation in flight.
         case wait
         /// Too much waits for or runs in this actor.
         case refuse

@@ -106,7 +106,7 @@ extension ActorLoop {
 
     private func send(_ call: OutstandingCall, to node: NodeID) {
         guard let token = call.token else { return notSent(call) }
-        // A link that was lost may have been made again before this loop has heard of it: what was under way goes first.
+        // A link that was lost may have been made again before this loop has heard of it: what was in flight goes first.
         guard !call.keepsOrder || system.linkLosses == linkLosses else { return stall(call, .soon) }
         guard let version = system.transport.version(of: node) else { return notSent(call) }
         let left = max(0, (call.deadline - .now()).nanoseconds / 1_000_000)
@@ -160,7 +160,7 @@ extension ActorLoop {
         if call.keepsOrder { stalled.left(call, order: call.order, to: call.address) }
     }
 
-    /// A call came back and waits: so do those that are under way to the same actor, which must not be taken before it.
+    /// A call came back and waits: so do those that are in flight to the same actor, which must not be taken before it.
     private func callBack(with call: OutstandingCall) {
         if call.keepsOrder { makeAgain(stalled.callBack(from: call.address)) }
     }

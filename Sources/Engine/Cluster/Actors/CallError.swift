@@ -8,7 +8,7 @@ public enum CallError: Error, Sendable {
     /// has lost its slot may answer so what it has not begun: then the call is sent on. A caller sees it of a call for which no
     /// owner was found in time.
     case notOwner(node: NodeID?, epoch: Epoch)
-    /// The actor lost its slot while the call was under way: what it did may have been stored, or not. Made again for the new
+    /// The actor lost its slot while the call was in flight: what it did may have been stored, or not. Made again for the new
     /// owner if that does no harm.
     case slotLost
     /// The owner cannot be reached, or the link broke before the reply came: the call may have run.

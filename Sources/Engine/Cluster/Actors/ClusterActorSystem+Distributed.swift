@@ -19,7 +19,7 @@ extension ClusterActorSystem {
         nil
     }
 
-    /// The address that the activation or `host` under way gives to the actor. Actors are made in no other way.
+    /// The address that the activation or `host` in flight gives to the actor. Actors are made in no other way.
     public func assignID<Act>(_ actorType: Act.Type) -> ActorID where Act: DistributedActor, Act.ID == ActorID {
         guard let address = Self.assignedAddress else {
             preconditionFailure("\(actorType) must be made by its activator or by ClusterActorSystem.host")

@@ -34,7 +34,7 @@ extension ClusterActorSystem {
         }
     }
 
-    /// The link to a node broke. Calls under way over it fail with `CallError.unreachable`, or are made again if that does
+    /// The link to a node broke. Calls in flight over it fail with `CallError.unreachable`, or are made again if that does
     /// no harm, as soon as there is somebody to make them to.
     public func linkLost(to node: NodeID) {
         countLinkLoss()

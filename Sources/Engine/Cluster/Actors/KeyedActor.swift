@@ -13,7 +13,7 @@ import Distributed
 /// ```
 public protocol KeyedActor: DistributedActor where ActorSystem == ClusterActorSystem {
     /// Whether the actor can be dropped now and made again from what is stored. False while anything it decided is not
-    /// written yet, or while somebody is subscribed to it. Asked only when no call is under way.
+    /// written yet, or while somebody is subscribed to it. Asked only when no call is in flight.
     var canPassivate: Bool { get }
 
     /// Called once, on the actor's loop, when the system has let go of the actor. Calls that are not answered yet may

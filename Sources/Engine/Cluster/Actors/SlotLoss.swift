@@ -3,7 +3,7 @@ public enum SlotLoss: Error {
     /// The actor has done nothing of what it was asked for: the call goes to the new owner.
     case notBegun
     /// The call's changes may or may not have been stored: the call is made again if that does no harm.
-    case underWay
+    case inFlight
 }
 
 extension CallError {
@@ -12,7 +12,7 @@ extension CallError {
     static func report(of error: any Error) -> any Error {
         switch error {
         case SlotLoss.notBegun: CallError.notOwner(node: nil, epoch: 0)
-        case SlotLoss.underWay: CallError.slotLost
+        case SlotLoss.inFlight: CallError.slotLost
         case CallError.notOwner, CallError.slotLost: CallError.unreachable
         default: error
         }

@@ -10,7 +10,7 @@ import FluxCore
 /// - Those whose order counts are also taken in that order, through every change of owner. An owner that has answered one takes
 ///   what follows as it comes, so nobody waits. Of one that has not, nobody knows whether it has heard yet that the slot is its own: it
 ///   may refuse a call and take the next. So one call goes ahead to it, and the others wait for that one's answer. What was
-///   under way when the owner changed is called back first.
+///   in flight when the owner changed is called back first.
 /// - Bounded in calls and in bytes of their arguments: at a bound it takes no more.
 /// - Each that waits has an end, at which it is given up.
 ///
@@ -37,7 +37,7 @@ package struct StalledCalls<Element> {
 
     private var lines: [ActorAddress: Line] = [:]
     /// Calls whose order counts that have left and have no answer yet, in the order in which they were made.
-    private var underWay: [ActorAddress: Deque<Departure>] = [:]
+    private var inFlight: [ActorAddress: Deque<Departure>] = [:]
     /// Slots whose owner has answered such a call.
     private var answering = SlotSet()
     private let maximumCount: Int
@@ -131,39 +131,39 @@ package struct StalledCalls<Element> {
 
     /// Whether one has gone ahead to the actor, and a later one has to wait for its answer.
     package func waitsForAnswer(_ address: ActorAddress) -> Bool {
-        underWay[address] != nil && !answering.contains(address.slot)
+        inFlight[address] != nil && !answering.contains(address.slot)
     }
 
     /// One has left, behind those that left before.
     package mutating func left(_ element: Element, order: UInt64, to address: ActorAddress) {
-        underWay[address, default: []].append(Departure(order: order, element: element))
+        inFlight[address, default: []].append(Departure(order: order, element: element))
     }
 
     /// One has ended, wherever it was. - Parameter isAnswered: by the actor that it left for.
     /// - Returns: whether others in its slot may leave now that had to wait for the answer.
     package mutating func ended(order: UInt64, at address: ActorAddress, isAnswered: Bool) -> Bool {
-        guard var departures = underWay.removeValue(forKey: address) else { return false }
+        guard var departures = inFlight.removeValue(forKey: address) else { return false }
         let place = departures.firstIndex { $0.order == order }
         if let place { departures.remove(at: place) }
-        if !departures.isEmpty { underWay[address] = departures }
+        if !departures.isEmpty { inFlight[address] = departures }
         guard place != nil, !answering.contains(address.slot) else { return false }
         if isAnswered { answering.insert(address.slot) }
         return !lines.isEmpty
     }
 
-    /// One came back, as its owner does not have the slot or cannot be reached: those that are under way to the actor leave again,
+    /// One came back, as its owner does not have the slot or cannot be reached: those that are in flight to the actor leave again,
     /// with it. - Returns: all of them, in the order in which they were made.
     package mutating func callBack(from address: ActorAddress) -> [Element] {
         answering.remove(address.slot)
-        return underWay.removeValue(forKey: address)?.map(\.element) ?? []
+        return inFlight.removeValue(forKey: address)?.map(\.element) ?? []
     }
 
-    /// These slots have other owners, or have them anew: what is under way to the former ones leaves again.
+    /// These slots have other owners, or have them anew: what is in flight to the former ones leaves again.
     /// - Returns: all of it, in the order in which it was made.
     package mutating func callBack(from slots: Set<Slot>) -> [Element] {
         for slot in slots { answering.remove(slot) }
-        let addresses = underWay.keys.filter { slots.contains($0.slot) }
-        let departures = addresses.flatMap { underWay.removeValue(forKey: $0) ?? [] }
+        let addresses = inFlight.keys.filter { slots.contains($0.slot) }
+        let departures = addresses.flatMap { inFlight.removeValue(forKey: $0) ?? [] }
         return departures.sorted { $0.order < $1.order }.map(\.element)
     }
 }

@@ -44,7 +44,7 @@ public struct MembershipConfiguration: Sendable {
     public var worstHealth = 8
     /// How much longer each point of it makes a suspicion.
     public var suspicionPerPoint = 0.25
-    /// How many probes for others may be under way; beyond it they are told that there is no answer.
+    /// How many probes for others may be in flight; beyond it they are told that there is no answer.
     public var relayedProbes = 256
 
     /// Creates the default timings and limits of failure detection.

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// The hand-overs under way. They are few, so a slot's is found sooner by looking at each than by hashing.
+/// The hand-overs in flight. They are few, so a slot's is found sooner by looking at each than by hashing.
 struct HandoverList: Sendable {
     private var handovers: [Handover] = []
 

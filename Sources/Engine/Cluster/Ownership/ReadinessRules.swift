@@ -43,7 +43,7 @@ struct ReadinessRules: Sendable {
 
     mutating func clock(isOff: Bool) { isClockOff = isOff }
 
-    func hasDatabase(at now: Duration) -> Bool { now - lastAnswer < configuration.databasePatience }
+    func hasDatabase(at now: Duration) -> Bool { now - lastAnswer < configuration.databaseTimeout }
 
     /// Looks at the cluster: who of the living is within reach, and which links are missing. `holders`: who owns slots.
     mutating func look(at view: MembershipView, holders: Set<NodeID>, at now: Duration) {
@@ -66,8 +66,8 @@ struct ReadinessRules: Sendable {
         var reasons: Set<UnreadyReason> = []
         if !hasDatabase(at: now) { reasons.insert(.noDatabase) }
         if isClockOff { reasons.insert(.clockOff) }
-        if let apartSince, now - apartSince >= configuration.minorityPatience { reasons.insert(.minority) }
-        for (node, since) in unlinkedSince where now - since >= configuration.linkPatience {
+        if let apartSince, now - apartSince >= configuration.minorityTimeout { reasons.insert(.minority) }
+        for (node, since) in unlinkedSince where now - since >= configuration.linkTimeout {
             if givesWay(to: node, in: view) { reasons.insert(.noLink(node)) }
         }
         return reasons
@@ -75,9 +75,9 @@ struct ReadinessRules: Sendable {
 
     /// When something of it may change by itself.
     var deadlines: [Duration] {
-        var deadlines = [lastAnswer + configuration.databasePatience]
-        if let apartSince { deadlines.append(apartSince + configuration.minorityPatience) }
-        deadlines += unlinkedSince.values.map { $0 + configuration.linkPatience }
+        var deadlines = [lastAnswer + configuration.databaseTimeout]
+        if let apartSince { deadlines.append(apartSince + configuration.minorityTimeout) }
+        deadlines += unlinkedSince.values.map { $0 + configuration.linkTimeout }
         return deadlines
     }
 

@@ -4,7 +4,7 @@ import FluxCore
 extension SlotKeeper {
     // MARK: The owner's end
 
-    /// Begins to give away slots that should be elsewhere, as many as may be under way.
+    /// Begins to give away slots that should be elsewhere, as many as may be in flight.
     mutating func handOver() {
         if !resting.takeDue(at: now).isEmpty { mayMove = true }
         if mayMove {
@@ -21,7 +21,7 @@ extension SlotKeeper {
         actions.append(.drained(isDone))
     }
 
-    /// Offers of the slots to give away as many as may be under way. One that cannot go now is looked at again when
+    /// Offers of the slots to give away as many as may be in flight. One that cannot go now is looked at again when
     /// something has changed.
     private mutating func offerSlots() {
         guard !pendingMoves.isEmpty, rules.hasDatabase(at: now) else { return }
@@ -195,7 +195,7 @@ extension SlotKeeper {
         }
         for (slot, offer) in offers.takeDue(at: now) {
             if peers[offer.owner]?.health.isLiving == true {
-                offers.append(slot, offer, until: now + configuration.offerPatience)
+                offers.append(slot, offer, until: now + configuration.offerTimeout)
             } else {
                 actions.append(.dropCopy(slot, offer.epoch))
             }
@@ -222,7 +222,7 @@ extension SlotKeeper {
             actions.append(.send(.decline(slot, epoch), to: owner))
             return
         }
-        offers.append(slot, Offer(owner: owner, epoch: epoch), until: now + configuration.offerPatience)
+        offers.append(slot, Offer(owner: owner, epoch: epoch), until: now + configuration.offerTimeout)
         leases.learn(slot, holder: owner, incarnation: peers[owner]?.incarnation, epoch: epoch)
         actions.append(.send(.accept(slot, epoch), to: owner))
     }

@@ -203,7 +203,7 @@ extension SlotKeeper {
     /// for all, those who notice first have it for a moment before the others; that is no reason to move anything.
     mutating func consent() {
         guard isWithoutDatabase, consentAt <= now, !held.isEmpty, let othersReachSince,
-            now - othersReachSince >= configuration.databasePatience
+            now - othersReachSince >= configuration.databaseTimeout
         else { return }
         consentAt = now + configuration.consentInterval
         var routes: [NodeID: [Route]] = [:]

@@ -148,7 +148,7 @@ public struct SlotKeeper: Sendable {
     /// Something has changed that may let this node take slots, or give some away: all of them have to be looked at.
     var mayTake = true
     var mayMove = true
-    /// Something has changed that may take its aim from a hand-over under way.
+    /// Something has changed that may take its aim from a hand-over in flight.
     var isAimDoubtful = true
     /// Slots to give away, the next one last; made when all are looked at.
     var pendingMoves: [Slot] = []
@@ -341,7 +341,7 @@ public struct SlotKeeper: Sendable {
         if let deadline = resting.deadline { consider(deadline) }
         if isWithoutDatabase {
             consider(consentAt)
-            if let othersReachSince { consider(othersReachSince + configuration.databasePatience) }
+            if let othersReachSince { consider(othersReachSince + configuration.databaseTimeout) }
         }
         if needsLeases { consider(mayReadLeasesAt) }
         nextWakeUp = next ?? now + configuration.refreshInterval
@@ -409,7 +409,7 @@ public struct SlotKeeper: Sendable {
         isAimDoubtful = true
     }
 
-    /// One reading at a time. What is needed while one is under way needs another: that one may have begun too early.
+    /// One reading at a time. What is needed while one is in flight needs another: that one may have begun too early.
     private mutating func readLeases() {
         guard needsLeases, !isReadingLeases, mayReadLeasesAt <= now, rules.hasDatabase(at: now) else { return }
         needsLeases = false

@@ -11,9 +11,9 @@ public struct SlotKeeperConfiguration: Sendable {
     /// A slot whose hand-over failed stays this long.
     public var handoverBackoff: Duration = .seconds(2)
     /// A successor that hears nothing of an accepted offer for this long looks into Postgres.
-    public var offerPatience: Duration = .seconds(2)
+    public var offerTimeout: Duration = .seconds(2)
     /// A node without Postgres is unready, and consents to lose its slots, after this.
-    public var databasePatience: Duration = .seconds(2)
+    public var databaseTimeout: Duration = .seconds(2)
     /// How often the consent is repeated until somebody has the slots.
     public var consentInterval: Duration = .milliseconds(500)
     /// How long a heartbeat lives in Postgres, which lets the slots of an owner be taken after that.
@@ -23,10 +23,10 @@ public struct SlotKeeperConfiguration: Sendable {
     /// How soon leases that could not be read are read again.
     public var readRetry: Duration = .milliseconds(200)
     /// A pair of nodes without a link is looked into after this.
-    public var linkPatience: Duration = .seconds(5)
+    public var linkTimeout: Duration = .seconds(5)
     /// A node is in the minority after this. Longer than a heartbeat lives in Postgres, so that the death of the others is
     /// not taken for their absence.
-    public var minorityPatience: Duration = .seconds(4)
+    public var minorityTimeout: Duration = .seconds(4)
     /// How often the leases are read anew, and the own ones announced to somebody, in case news was lost.
     public var refreshInterval: Duration = .seconds(10)
 

@@ -37,10 +37,10 @@ package final class OpenChannels: Sendable {
         }
     }
 
-    /// Takes no more, and returns when all have closed. Who has not after `patience` is cut off.
-    package func end(within patience: TimeAmount) async {
+    /// Takes no more, and returns when all have closed. Who has not after `timeout` is cut off.
+    package func end(within timeout: TimeAmount) async {
         let channels = stop()
-        let cut = channels.first?.eventLoop.scheduleTask(in: patience) {
+        let cut = channels.first?.eventLoop.scheduleTask(in: timeout) {
             for channel in channels { channel.close(promise: nil) }
         }
         for channel in channels { try? await channel.closeFuture.get() }

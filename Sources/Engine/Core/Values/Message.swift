@@ -30,7 +30,7 @@ public struct Message: Sendable, Equatable {
     public var webhookID: WebhookID?
     public var applicationID: ApplicationID?
     /// The author of a webhook's message.
-    public var face: WebhookFace?
+    public var face: WebhookProfile?
     /// Of an answer to an interaction: an object with the members `interaction` and `interaction_metadata`.
     public var interaction: JSON?
     /// The channel's number of its creation.

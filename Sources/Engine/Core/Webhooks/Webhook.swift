@@ -8,11 +8,12 @@ public struct Webhook: Sendable, Equatable {
     public var guildID: GuildID
     public var channelID: ChannelID
     public var creator: User
-    public var face: WebhookFace
+    public var face: WebhookProfile
     public var token: String
 
-    public init(id: WebhookID, guildID: GuildID, channelID: ChannelID, creator: User, face: WebhookFace, token: String)
-    {
+    public init(
+        id: WebhookID, guildID: GuildID, channelID: ChannelID, creator: User, face: WebhookProfile, token: String
+    ) {
         self.id = id
         self.guildID = guildID
         self.channelID = channelID

@@ -35,7 +35,7 @@ struct BandwidthEstimator {
     /// The rate that is being tried.
     private var trial: Int?
     private var nextTrial: Microseconds = 0
-    private var patience: Microseconds = 1_000_000
+    private var backoff: Microseconds = 1_000_000
     private var owed = (bytes: 0, at: 0)
 
     /// The transport-wide number of the next packet.
@@ -84,7 +84,7 @@ struct BandwidthEstimator {
             (previous, period) = (period, Period())
         }
         trial = wantsMore && now >= nextTrial ? trial ?? estimate : nil
-        if now > nextTrial + 30_000_000 { patience = 1_000_000 }
+        if now > nextTrial + 30_000_000 { backoff = 1_000_000 }
     }
 
     /// The bytes of padding that fill the line up to the rate on trial.
@@ -114,7 +114,7 @@ struct BandwidthEstimator {
     /// One step halves at most, because a still picture delivers little on any line.
     private mutating func lower(to rate: Int, at now: Microseconds) {
         estimate = max(min(estimate, rate), estimate / 2, Self.range.lowerBound)
-        if now >= nextTrial { patience = min(2 * patience, 16_000_000) }
-        (trial, nextTrial, loss) = (nil, now + patience, loss / 2)
+        if now >= nextTrial { backoff = min(2 * backoff, 16_000_000) }
+        (trial, nextTrial, loss) = (nil, now + backoff, loss / 2)
     }
 }

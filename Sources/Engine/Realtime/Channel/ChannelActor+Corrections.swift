@@ -8,7 +8,7 @@ import NIOCore
 /// the next number.
 extension ChannelActor {
     /// Something is owed since just now.
-    func takeBack(_ correction: PendingChanges.Correction) {
+    func retract(_ correction: PendingChanges.Correction) {
         switch correction {
         case .deletion(let id): active[id]?.restore(nil)
         case .state(let message): active[message.id]?.restore(message)

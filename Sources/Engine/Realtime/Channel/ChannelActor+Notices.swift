@@ -20,7 +20,7 @@ extension ChannelActor {
         do {
             if isDirect { try await requireAdmission(of: authorID) }
         } catch let error as APIError where error == .cannotMessageUser { return }
-        guard !isOver else { throw SlotLoss.underWay }
+        guard !isOver else { throw SlotLoss.inFlight }
         let key = idempotencyKey == 0 ? nil : NonceTable.Key(authorID: authorID, idempotencyKey: idempotencyKey)
         // Where no further key could be kept, a missing notice is better than two.
         guard !hasPostedNotice(by: authorID, idempotencyKey: idempotencyKey),

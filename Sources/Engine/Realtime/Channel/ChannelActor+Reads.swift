@@ -66,7 +66,7 @@ extension ChannelActor {
         return CommandReply(status: 200, body: try await render(found, for: command.caller.userID))
     }
 
-    /// A message as it stands once the changes that are under way are final.
+    /// A message as it stands once the changes that are in flight are final.
     func settledMessage(_ id: MessageID) async throws -> Message {
         await settle()
         let found: Message?

@@ -276,19 +276,19 @@ extension ChannelActor {
             if state.createSettled(message, nonce: nonce, key: key, isDurable: true),
                 let correction = state.owedCorrections.last
             {
-                takeBack(correction)
+                retract(correction)
             }
             services.measurements.becameFinal(message.id, at: services.clock.wallMilliseconds)
             if message.belongs(to: message.authorID), conversation.participant(message.authorID)?.user.isBot == false {
                 loop.sentMarks.note(SentMark(channelID: channelID, messageID: message.id), by: message.authorID)
             }
-            services.callingMessages.note(message)
+            services.pushQueue.note(message)
             for answer in answers { answer(.success(message)) }
         case .refused, .withdrawn:
             if state.createSettled(message, nonce: nonce, key: key, isDurable: false),
                 let correction = state.owedCorrections.last
             {
-                takeBack(correction)
+                retract(correction)
             }
             // It was never sent, so its author need not wait for the next one.
             if !answers.isEmpty { slowmode.forget(message.authorID) }
@@ -296,7 +296,7 @@ extension ChannelActor {
             for answer in answers { answer(.failure(error)) }
         case .lost:
             // The batch may have been committed by the time that the lease was taken: the new owner knows.
-            for answer in answers { answer(.failure(SlotLoss.underWay)) }
+            for answer in answers { answer(.failure(SlotLoss.inFlight)) }
         }
     }
 

@@ -32,8 +32,8 @@ distributed actor ChannelActor: KeyedActor {
     /// changes may then never have been stored: it takes no more commands, nor answers repeats, from that (I3).
     private(set) var isOver = false { didSet { if isOver { correctionsArePaid() } } }
     /// A message is pinned or unpinned when the one before it is stored so, or is not.
-    let pinTurns = TurnQueue()
-    let pollTurns = TurnQueue()
+    let pinTurns = AsyncLock()
+    let pollTurns = AsyncLock()
     var limits: ChannelRateLimits
     var slowmode: SlowmodeClock
     /// How many times a DM began to read whether its people block one another.
@@ -71,7 +71,7 @@ distributed actor ChannelActor: KeyedActor {
         if let direct = loop.directs[channelID], direct === conversation { loop.directs[channelID] = nil }
         if let direct = conversation as? DirectConversation { loop.voice.closeDesk(of: direct) }
         for resume in state.abandonWaiters() { resume() }
-        for answers in unsettledCreates.values.joined() { answers(.failure(SlotLoss.underWay)) }
+        for answers in unsettledCreates.values.joined() { answers(.failure(SlotLoss.inFlight)) }
         unsettledCreates = [:]
     }
 
@@ -282,13 +282,13 @@ distributed actor ChannelActor: KeyedActor {
                 state.changeSettled(id, by: sequence, as: transition.message, isDurable: result == .committed),
                 let correction = state.owedCorrections.last
             else { continue }
-            takeBack(correction)
+            retract(correction)
         }
         for change in reactions {
             guard state.reactionSettled(change, by: sequence, isDurable: result == .committed),
                 let correction = state.owedCorrections.last
             else { continue }
-            takeBack(correction)
+            retract(correction)
         }
     }
 

@@ -13,7 +13,7 @@ enum ChannelCalls {
     static let admissionsChanged = ActorCall<ChannelActor, Nothing, Nothing>(
         number: 5, isIdempotent: true, wakes: false, since: WireVersion(rawValue: 2))
     /// Asks for the entries of a conversation's log after the last one that a recipient was shown.
-    static let missed = ActorCall<ChannelActor, DirectQuestion, DirectCorrection>(number: 4, isIdempotent: true)
+    static let missed = ActorCall<ChannelActor, DirectLogRequest, DirectCorrection>(number: 4, isIdempotent: true)
 
     /// Tells the actor system what each call does.
     static func register(in system: ClusterActorSystem) {

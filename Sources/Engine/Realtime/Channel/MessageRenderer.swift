@@ -4,7 +4,7 @@ import FluxStore
 /// Writes messages as REST shows them: with their authors, mentions, reactions as the viewer sees them, and what they
 /// answer (protocol 6.5). Asks Postgres once per page for each kind of thing that is not at hand.
 struct MessageRenderer: Sendable {
-    let users: UserDirectory
+    let users: UserCache
     let messages: Messages
     let reactions: MessageReactions
     let mediaBase: String

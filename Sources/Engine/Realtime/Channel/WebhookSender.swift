@@ -6,7 +6,7 @@ import FluxCore
 /// The command's caller is the author: the webhook's id, or the application's bot.
 public struct WebhookSender: Sendable, Equatable {
     /// Nil for an interaction, whose author is the bot's account.
-    public var face: WebhookFace?
+    public var face: WebhookProfile?
     public var applicationID: ApplicationID?
     /// The type of a new message. A `message_reference` in the body makes it a reply instead.
     public var kind: MessageKind
@@ -16,7 +16,7 @@ public struct WebhookSender: Sendable, Equatable {
     public var isLoading: Bool
 
     public init(
-        face: WebhookFace? = nil, applicationID: ApplicationID? = nil, kind: MessageKind = .plain,
+        face: WebhookProfile? = nil, applicationID: ApplicationID? = nil, kind: MessageKind = .plain,
         interaction: JSON? = nil, isLoading: Bool = false
     ) {
         self.face = face
@@ -60,7 +60,7 @@ extension WebhookSender: WireCodable {
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
-        if let name: String = try reader.optional() { face = WebhookFace(name: name, avatar: try reader.optional()) }
+        if let name: String = try reader.optional() { face = WebhookProfile(name: name, avatar: try reader.optional()) }
         applicationID = try reader.optional()
         guard let kind = MessageKind(rawValue: try reader.signed()) else { throw .malformed("no kind of message") }
         self.kind = kind

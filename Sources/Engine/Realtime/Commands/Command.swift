@@ -37,7 +37,7 @@ public struct Command<Operation: CommandOperation>: Sendable, Equatable {
 }
 
 extension Command: Repeatable {
-    /// Whether it may be sent again when its owner died or lost the slot while it was under way.
+    /// Whether it may be sent again when its owner died or lost the slot while it was in flight.
     public var isRepeatable: Bool { idempotencyKey != 0 || !operation.needsKeyToRepeat }
 
     public func encode(to writer: inout WireWriter) {

@@ -4,13 +4,13 @@ import FluxStore
 
 extension LaneOutcome.Result {
     /// Returns if the change is durable.
-    /// - Throws: `APIError` in the contract's words; `SlotLoss` for what was under way when the slot was lost.
+    /// - Throws: `APIError` in the contract's words; `SlotLoss` for what was in flight when the slot was lost.
     func get() throws {
         switch self {
         case .committed: return
         case .refused: throw APIError.refusedByDatabase
         case .withdrawn: throw APIError.notCommitted
-        case .lost: throw SlotLoss.underWay
+        case .lost: throw SlotLoss.inFlight
         }
     }
 }

@@ -4,7 +4,7 @@ import FluxStore
 /// An actor that takes in the effects of other actors' changes (I11). It only says what an entry means to it.
 protocol OutboxReader: DistributedActor {
     var services: RealtimeServices { get }
-    var turns: TurnQueue { get }
+    var turns: AsyncLock { get }
     var outboxKey: StreamKey { get }
     /// A look that waits for its turn. Whoever wants one meanwhile waits for the same.
     var nextLook: Task<Void, Never>? { get set }

@@ -7,7 +7,7 @@ import NIOConcurrencyHelpers
 /// then.
 final class OutboxSweep: Sendable {
     /// Between two looks for slots that are new.
-    private static let pause: Duration = .seconds(1)
+    private static let backoff: Duration = .seconds(1)
     /// The most pages of one sweep; the next goes on with what is left, since what was applied is gone.
     private static let pagesPerSweep = 100
 
@@ -38,7 +38,7 @@ final class OutboxSweep: Sendable {
         while !Task.isCancelled {
             let look = schedule.look(into: ownedSlots, at: .now - beginning)
             if await sweep(look.slots) { schedule.succeeded(look, at: .now - beginning) }
-            try? await Task.sleep(for: Self.pause)
+            try? await Task.sleep(for: Self.backoff)
         }
     }
 

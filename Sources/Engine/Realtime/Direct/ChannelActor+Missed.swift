@@ -5,13 +5,13 @@ import FluxStore
 /// Corrections for events that a conversation's recipients missed, or were shown but that were never committed (I5, I6).
 extension ChannelActor {
     /// A recipient's actor asks. Answered when everything that is live now is final.
-    func missed(_ question: DirectQuestion, _ respond: Responder<DirectCorrection>) {
+    func missed(_ question: DirectLogRequest, _ respond: Responder<DirectCorrection>) {
         Task {
             do { respond(try await self.correction(for: question)) } catch { respond.fail(error) }
         }
     }
 
-    private func correction(for question: DirectQuestion) async throws -> DirectCorrection {
+    private func correction(for question: DirectLogRequest) async throws -> DirectCorrection {
         guard let direct = conversation as? DirectConversation, direct.participant(question.recipientID) != nil else {
             throw APIError.unknownChannel
         }

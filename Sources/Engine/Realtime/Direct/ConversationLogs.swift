@@ -20,7 +20,7 @@ package struct ConversationLogs {
         /// before that point starts afresh.
         case passOver
         /// Ask the conversation, and report `answered` or `unanswered`.
-        case ask(DirectQuestion)
+        case ask(DirectLogRequest)
         /// The gap or error cannot be repaired: listeners that were shown it start afresh.
         case breakOff
     }
@@ -257,9 +257,9 @@ package struct ConversationLogs {
         return .ask(question(channelID))
     }
 
-    private func question(_ channelID: ChannelID) -> DirectQuestion {
+    private func question(_ channelID: ChannelID) -> DirectLogRequest {
         let head = logs[channelID]?.head ?? DirectHead()
-        return DirectQuestion(
+        return DirectLogRequest(
             recipientID: userID,
             head: ChannelHead(channelID: channelID, sequence: head.lastSequence, epoch: head.epoch))
     }

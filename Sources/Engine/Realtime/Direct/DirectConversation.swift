@@ -10,7 +10,7 @@ final class DirectConversation: Conversation {
     private(set) var value: Channel
     private var people: [UserID: User]
     /// Changes of a group are decided one after the other.
-    let turns = TurnQueue()
+    let turns = AsyncLock()
     unowned let loop: RealtimeLoop
     var voiceCall = DirectCall()
     /// Whether one of two recipients has blocked the other.
@@ -22,7 +22,7 @@ final class DirectConversation: Conversation {
     /// Who may have missed an event and is about to be told where the log stands.
     private var behind: Set<UserID> = []
     /// How long somebody whose actor could not be reached is left alone.
-    private static let patience: TimeAmount = .seconds(1)
+    private static let timeout: TimeAmount = .seconds(1)
     /// When the last entry of the log was told, in milliseconds of the engine's clock.
     private var toldAt: UInt64?
 
@@ -134,7 +134,7 @@ final class DirectConversation: Conversation {
                 if !isDone { conversation.remind(recipient) }
             }
         }
-        loop.executor.eventLoop.scheduleTask(in: Self.patience) { confined.value() }
+        loop.executor.eventLoop.scheduleTask(in: Self.timeout) { confined.value() }
     }
 
     private func call<Arguments: WireCodable & Sendable>(

@@ -7,8 +7,8 @@ import struct NIOCore.TimeAmount
 /// How the user's conversations are followed, and what is done when something of them is missing.
 extension UserActor {
     /// How long a conversation that could not be asked is left alone.
-    private static var pause: TimeAmount { .seconds(1) }
-    /// How soon after a change of owners conversations are compared with what is stored. What a former owner of one had under way
+    private static var backoff: TimeAmount { .seconds(1) }
+    /// How soon after a change of owners conversations are compared with what is stored. What a former owner of one had in flight
     /// has come to its end by then, or never will; of what a living one has, it tells the user's new owner.
     private static var comparisonDelay: TimeAmount { .seconds(2) }
 
@@ -46,7 +46,7 @@ extension UserActor {
         emit(.channelCreate, body: body, shown: shown)
     }
 
-    private func ask(_ question: DirectQuestion) {
+    private func ask(_ question: DirectLogRequest) {
         let channelID = question.head.channelID
         services.system.invoke(
             ChannelCalls.missed, on: ChannelLocation(guildID: nil).address(of: channelID), question,
@@ -64,7 +64,7 @@ extension UserActor {
         case .failure(.refused(let failure as APIError)) where failure.status == 404:
             perform(conversations.unanswered(channelID, isGone: true, at: now))
         case .failure:
-            loop.executor.eventLoop.scheduleTask(in: Self.pause) { [weak self] in
+            loop.executor.eventLoop.scheduleTask(in: Self.backoff) { [weak self] in
                 self?.assumeIsolated { user in
                     user.perform(user.conversations.unanswered(channelID, isGone: false, at: now))
                 }

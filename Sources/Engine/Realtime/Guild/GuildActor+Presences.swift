@@ -18,7 +18,7 @@ extension GuildActor {
     }
 
     private func ask(_ users: [UserID]) async {
-        let (system, question) = (services.system, GuildPresenceQuestion(guildID: home.guildID))
+        let (system, question) = (services.system, GuildPresenceRequest(guildID: home.guildID))
         for start in stride(from: 0, to: users.count, by: Self.concurrentQuestions) {
             await withTaskGroup(of: Presence?.self) { group in
                 for userID in users[start..<min(start + Self.concurrentQuestions, users.count)] {

@@ -13,7 +13,7 @@ distributed actor GuildActor: KeyedActor {
     let loop: RealtimeLoop
     private let slot: Slot
     /// Changes are planned, committed and applied one after the other.
-    let turns = TurnQueue()
+    let turns = AsyncLock()
     /// The edge's keys of changes that may come again.
     private var performed: PerformedKeys
     /// A look into the outbox that waits for its turn; who wants one meanwhile waits for the same.
@@ -119,8 +119,9 @@ distributed actor GuildActor: KeyedActor {
     }
 
     /// The unstored state that the guild's next owner needs.
-    var memory: GuildMemory {
-        GuildMemory(guildID: home.guildID, presences: home.state?.presences.values.map(MemberPresence.init) ?? [])
+    var memory: GuildHandoverState {
+        GuildHandoverState(
+            guildID: home.guildID, presences: home.state?.presences.values.map(MemberPresence.init) ?? [])
     }
 
     /// Does nothing but bring the guild into memory.
@@ -300,7 +301,7 @@ distributed actor GuildActor: KeyedActor {
     }
 
     /// Op 8: members of the guild, for one session.
-    func chunk(_ question: MemberChunkQuestion) throws(APIError) -> MemberChunk {
+    func chunk(_ question: MemberChunkRequest) throws(APIError) -> MemberChunk {
         guard home.state?.isMember(question.asker) == true, let chunk = home.state?.chunk(question) else {
             throw .missingAccess
         }

@@ -10,7 +10,7 @@ enum GuildCalls {
     /// A node's relay wants the guild's stream.
     static let register = ActorCall<GuildActor, RelayRegistration, RelayWelcome>(number: 13, isIdempotent: true)
     /// A session wants a chunk of the guild's members.
-    static let members = ActorCall<GuildActor, MemberChunkQuestion, MemberChunk>(
+    static let members = ActorCall<GuildActor, MemberChunkRequest, MemberChunk>(
         number: 15, isIdempotent: true, since: WireVersion(rawValue: 2))
     /// A member's presence changed.
     static let presence = ActorCall<GuildActor, MemberPresence, Nothing>(number: 11, isIdempotent: true)
@@ -18,7 +18,7 @@ enum GuildCalls {
     static let outbox = ActorCall<GuildActor, Nothing, Nothing>(number: 12, isIdempotent: true)
 
     /// A guild has work for one of its channels.
-    static let errand = ActorCall<ChannelActor, ChannelErrand, Nothing>(number: 80, since: WireVersion(rawValue: 3))
+    static let errand = ActorCall<ChannelActor, ChannelTask, Nothing>(number: 80, since: WireVersion(rawValue: 3))
 
     /// Tells the actor system what each call does.
     static func register(in system: ClusterActorSystem) {

@@ -15,7 +15,7 @@ package struct GuildPlan: Sendable, Equatable {
     /// Events that tell of nothing stored. They follow those of the changes.
     var events: [GuildEvent] = []
     /// Work for channels, once the changes are in force.
-    var errands: [ChannelID: ChannelErrand] = [:]
+    var errands: [ChannelID: ChannelTask] = [:]
     /// Changes of voice states, once the changes are durable.
     var voiceOrders: [UserID: VoiceOrder] = [:]
 

@@ -10,7 +10,7 @@ extension GuildState {
     }
 
     func listBans(
-        before: UserID?, after: UserID?, limit: Int, _ request: GuildRequest, _ actor: GuildActing
+        before: UserID?, after: UserID?, limit: Int, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         try actor.require(.banMembers)
         let page = banPage(before: before, after: after, limit: limit)
@@ -24,13 +24,13 @@ extension GuildState {
             })
     }
 
-    func showBan(_ userID: UserID, _ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func showBan(_ userID: UserID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.banMembers)
         guard let ban = bans[userID], let user = request.planning.users[userID] else { throw .unknownBan }
         return GuildPlan(reply: .ok { ban.write(to: &$0, user: user) })
     }
 
-    func ban(_ userID: UserID, _ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func ban(_ userID: UserID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.banMembers)
         let target = members[userID]
         guard let user = target?.user ?? request.planning.users[userID] else { throw .unknownUser }
@@ -59,7 +59,7 @@ extension GuildState {
                     authorID: userID, since: request.now.adding(seconds: -Int64(purge)), until: end) : nil)
     }
 
-    func unban(_ userID: UserID, _ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func unban(_ userID: UserID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.banMembers)
         guard bans[userID] != nil, let user = request.planning.users[userID] else { throw .unknownBan }
         return GuildPlan(changes: [.banRemoved(userID, user: user)], reply: .nothing)

@@ -2,7 +2,7 @@ import FluxCore
 
 /// Showing, making, changing and deleting channels (protocol 5.4 and 5.5).
 extension GuildState {
-    mutating func listChannels(for actor: GuildActing) -> GuildPlan {
+    mutating func listChannels(for actor: ActingMember) -> GuildPlan {
         let visible = visibility(of: actor.userID)?.channels ?? []
         let shown = orderedChannels.filter { visible.contains($0.id) }
         return GuildPlan(
@@ -14,13 +14,13 @@ extension GuildState {
     }
 
     mutating func showChannel(
-        _ id: ChannelID, _ request: GuildRequest, _ actor: GuildActing
+        _ id: ChannelID, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         _ = try checkedPermissions(of: actor.userID, in: id, at: request.now)
         return GuildPlan(reply: .ok { channel(id)?.write(to: &$0) })
     }
 
-    func createChannel(_ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func createChannel(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.manageChannels)
         if case .array(let list)? = request.body["permission_overwrites"], !list.isEmpty {
             try actor.require(.manageRoles)
@@ -46,7 +46,7 @@ extension GuildState {
     }
 
     mutating func updateChannel(
-        _ id: ChannelID, _ request: GuildRequest, _ actor: GuildActing
+        _ id: ChannelID, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         let (old, held) = try channelToManage(id, setsOverwrites: request.reader.has("permission_overwrites"), request)
         var reader = request.reader
@@ -74,7 +74,7 @@ extension GuildState {
     }
 
     mutating func deleteChannel(
-        _ id: ChannelID, _ request: GuildRequest, _ actor: GuildActing
+        _ id: ChannelID, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         let (channel, _) = try channelToManage(id, setsOverwrites: false, request)
         var changes: [GuildChange] = []
@@ -96,7 +96,7 @@ extension GuildState {
         return GuildPlan(changes: changes, reply: .ok { channel.write(to: &$0) })
     }
 
-    mutating func reorderChannels(_ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    mutating func reorderChannels(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.manageChannels)
         guard case .array(let elements) = request.body, elements.count <= GuildLimits.channels else {
             throw .form([], code: "LIST_TYPE_CONVERT", message: "Only iterables may be used in a ListType")

@@ -17,7 +17,7 @@ extension GuildState {
     }
 
     func createEmoji(
-        _ id: EmojiID, isAnimated: Bool, _ request: GuildRequest, _ actor: GuildActing
+        _ id: EmojiID, isAnimated: Bool, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         try actor.require(.manageGuildExpressions)
         let name = try name(in: request, otherwise: nil)
@@ -26,7 +26,7 @@ extension GuildState {
         return GuildPlan(changes: [.emojiChanged(emoji)], reply: .created { write(emoji, to: &$0) })
     }
 
-    func updateEmoji(_ id: EmojiID, _ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func updateEmoji(_ id: EmojiID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.manageGuildExpressions)
         guard let old = emojis[id] else { throw .unknownEmoji }
         var emoji = old
@@ -34,7 +34,7 @@ extension GuildState {
         return GuildPlan(changes: emoji == old ? [] : [.emojiChanged(emoji)], reply: .ok { write(emoji, to: &$0) })
     }
 
-    func deleteEmoji(_ id: EmojiID, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func deleteEmoji(_ id: EmojiID, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.manageGuildExpressions)
         guard emojis[id] != nil else { throw .unknownEmoji }
         return GuildPlan(changes: [.emojiDeleted(id)], reply: .nothing)

@@ -6,7 +6,7 @@ extension GuildState {
         GuildPlan(reply: .ok { writeGuild(to: &$0, withCounts: withCounts) })
     }
 
-    func summary(for actor: GuildActing, withCounts: Bool) -> GuildPlan {
+    func summary(for actor: ActingMember, withCounts: Bool) -> GuildPlan {
         GuildPlan(
             reply: .ok { writer in
                 writer.beginObject()
@@ -22,7 +22,7 @@ extension GuildState {
             })
     }
 
-    func updateGuild(_ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func updateGuild(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.manageGuild)
         // Who may give the guild away is a question of rights, and so comes before the form of the body.
         if !actor.isOwner, request.reader.has("owner_id") { throw .missingPermissions }
@@ -62,12 +62,12 @@ extension GuildState {
         reader.string("preferred_locale", length: 2...16).apply(to: &guild.preferredLocale, default: "en-US")
     }
 
-    func deleteGuild(_ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func deleteGuild(_ actor: ActingMember) throws(APIError) -> GuildPlan {
         guard actor.isOwner else { throw .missingPermissions }
         return GuildPlan(changes: [.guildDeleted], reply: .nothing)
     }
 
-    func leave(_ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func leave(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         // A guild is never without its owner: it is given away or deleted first.
         guard !actor.isOwner else { throw .missingPermissions }
         return GuildPlan(changes: departure(of: actor.userID, keepingRestrictionsFrom: request.now), reply: .nothing)

@@ -3,7 +3,7 @@ import FluxCore
 /// The ways in: making, showing, taking and withdrawing invites, and adding bots.
 extension GuildState {
     mutating func createInvite(
-        _ code: String, to channelID: ChannelID, _ request: GuildRequest, _ actor: GuildActing
+        _ code: String, to channelID: ChannelID, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         let held = try checkedPermissions(of: actor.userID, in: channelID, at: request.now)
         guard threads[channelID] == nil else { throw .wrongChannelKind }
@@ -54,7 +54,7 @@ extension GuildState {
     }
 
     mutating func deleteInvite(
-        _ code: String, _ request: GuildRequest, _ actor: GuildActing
+        _ code: String, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         let invite = try standingInvite(code, at: request.now)
         let held = permissions(of: actor.userID, in: invite.channelID, at: request.now)
@@ -66,7 +66,7 @@ extension GuildState {
     }
 
     mutating func listInvites(
-        of channelID: ChannelID?, _ request: GuildRequest, _ actor: GuildActing
+        of channelID: ChannelID?, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         var mayList = actor.permissions.contains(.manageGuild)
         if let channelID {
@@ -86,7 +86,7 @@ extension GuildState {
     }
 
     func addBot(
-        _ botID: UserID, permissions: Permissions, _ request: GuildRequest, _ actor: GuildActing
+        _ botID: UserID, permissions: Permissions, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         guard !request.command.caller.isBot else { throw .onlyPeople }
         try actor.require(.manageGuild)

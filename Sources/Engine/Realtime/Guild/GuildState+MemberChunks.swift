@@ -3,7 +3,7 @@ import FluxCore
 /// Opcode 8: members on demand (protocol 7.9, GUILD_MEMBERS_CHUNK).
 extension GuildState {
     /// One chunk of the answer to a request. Who has left since the first one is not in it.
-    mutating func chunk(_ question: MemberChunkQuestion) -> MemberChunk {
+    mutating func chunk(_ question: MemberChunkRequest) -> MemberChunk {
         let request = question.request
         if let part = question.part {
             return MemberChunk(

@@ -27,7 +27,7 @@ extension GuildState {
     }
 
     mutating func updateMember(
-        _ userID: UserID, _ request: GuildRequest, _ actor: GuildActing
+        _ userID: UserID, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         guard let target = members[userID] else { throw .unknownMember }
         try checkMayUpdate(target.member, request, actor)
@@ -78,7 +78,7 @@ extension GuildState {
 
     /// Which rights a body asks for (protocol 4), before its values are looked at.
     private mutating func checkMayUpdate(
-        _ target: Member, _ request: GuildRequest, _ actor: GuildActing
+        _ target: Member, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) {
         let fields = request.reader
         let isSelf = target.userID == actor.userID
@@ -110,7 +110,7 @@ extension GuildState {
         }
     }
 
-    func updateOwnMember(_ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func updateOwnMember(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         guard let target = members[actor.userID] else { throw .missingAccess }
         // A profile reaches the other members as a message would.
         if actor.isTimedOut, ["avatar", "banner", "bio"].contains(where: { request.reader.has($0) }) {
@@ -132,7 +132,7 @@ extension GuildState {
     }
 
     func changeRole(
-        _ roleID: RoleID, of userID: UserID, to isHeld: Bool, _ actor: GuildActing
+        _ roleID: RoleID, of userID: UserID, to isHeld: Bool, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         try actor.require(.manageRoles)
         guard let target = members[userID] else { throw .unknownMember }
@@ -149,13 +149,13 @@ extension GuildState {
     }
 
     /// Roles above oneself are nobody's to give or take, and those of bots go with their bots alone.
-    private func checkMayHandOut(_ roleID: RoleID, _ actor: GuildActing) throws(APIError) {
+    private func checkMayHandOut(_ roleID: RoleID, _ actor: ActingMember) throws(APIError) {
         guard let role = roles[roleID], !role.managed, hierarchy.mayManage(role, from: actor.place) else {
             throw .missingPermissions
         }
     }
 
-    func kick(_ userID: UserID, _ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func kick(_ userID: UserID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.kickMembers)
         guard let target = members[userID] else { throw .unknownMember }
         guard hierarchy.mayAct(on: place(of: target.member), from: actor.place) else { throw .missingPermissions }

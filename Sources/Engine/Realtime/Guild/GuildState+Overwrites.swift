@@ -3,7 +3,7 @@ import FluxCore
 /// Permission overwrites: the rights that channels grant or deny to roles and members.
 extension GuildState {
     mutating func setOverwrite(
-        of target: Snowflake, in id: ChannelID, _ request: GuildRequest, _ actor: GuildActing
+        of target: Snowflake, in id: ChannelID, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         let held = try checkedPermissions(of: actor.userID, in: id, at: request.now)
         guard held.contains(.manageRoles), var channel = channels[id] else { throw .missingPermissions }
@@ -34,7 +34,7 @@ extension GuildState {
     }
 
     mutating func deleteOverwrite(
-        of target: Snowflake, in id: ChannelID, _ request: GuildRequest, _ actor: GuildActing
+        of target: Snowflake, in id: ChannelID, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         let held = try checkedPermissions(of: actor.userID, in: id, at: request.now)
         guard held.contains(.manageRoles), var channel = channels[id] else { throw .missingPermissions }
@@ -72,7 +72,7 @@ extension GuildState {
 
     /// Nobody but the owner changes what overwrites say about a permission that they lack, in either direction.
     func checkGrants(
-        from old: [Overwrite], to new: [Overwrite], held: Permissions, _ actor: GuildActing
+        from old: [Overwrite], to new: [Overwrite], held: Permissions, _ actor: ActingMember
     ) throws(APIError) {
         guard old != new else { return }
         var (granted, taken): (Permissions, Permissions) = ([], [])

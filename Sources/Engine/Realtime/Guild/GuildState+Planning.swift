@@ -102,9 +102,9 @@ extension GuildState {
     }
 
     /// The caller as a member.
-    mutating func actor(of request: GuildRequest) throws(APIError) -> GuildActing {
+    mutating func actor(of request: GuildRequest) throws(APIError) -> ActingMember {
         guard let entry = members[request.callerID] else { throw .missingAccess }
-        return GuildActing(
+        return ActingMember(
             member: entry.member, place: place(of: entry.member), base: permissions(of: request.callerID),
             isTimedOut: entry.member.isTimedOut(at: request.now))
     }

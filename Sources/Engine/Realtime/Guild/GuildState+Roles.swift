@@ -6,7 +6,7 @@ extension GuildState {
         GuildPlan(reply: .ok { Self.write(orderedRoles, to: &$0) })
     }
 
-    func createRole(_ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func createRole(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.manageRoles)
         var reader = request.reader
         var role = Role(
@@ -24,7 +24,7 @@ extension GuildState {
         return GuildPlan(changes: insertion(of: role), reply: .ok { role.write(to: &$0) })
     }
 
-    func updateRole(_ id: RoleID, _ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func updateRole(_ id: RoleID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.manageRoles)
         guard let old = roles[id] else { throw .unknownRole }
         guard hierarchy.mayManage(old, from: actor.place) else { throw .missingPermissions }
@@ -39,7 +39,7 @@ extension GuildState {
         return GuildPlan(changes: role == old ? [] : [.roleUpdated(role)], reply: .ok { role.write(to: &$0) })
     }
 
-    func deleteRole(_ id: RoleID, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func deleteRole(_ id: RoleID, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.manageRoles)
         guard let role = roles[id] else { throw .unknownRole }
         guard !role.isEveryone, !role.managed, hierarchy.mayManage(role, from: actor.place) else {
@@ -48,7 +48,7 @@ extension GuildState {
         return GuildPlan(changes: deletions(of: [id]), reply: .nothing)
     }
 
-    func reorderRoles(_ request: GuildRequest, _ actor: GuildActing) throws(APIError) -> GuildPlan {
+    func reorderRoles(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.manageRoles)
         guard case .array(let elements) = request.body, elements.count <= GuildLimits.roles else {
             throw .form([], code: "LIST_TYPE_CONVERT", message: "Only iterables may be used in a ListType")

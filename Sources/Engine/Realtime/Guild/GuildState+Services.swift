@@ -3,7 +3,7 @@ import FluxCore
 /// The guild's services to features that keep their own data: permissions, events and audit entries.
 extension GuildState {
     /// The reply that `MemberAccess` reads.
-    mutating func showAccess(_ scope: ChannelScope, _ request: GuildRequest, _ actor: GuildActing) throws(APIError)
+    mutating func showAccess(_ scope: ChannelScope, _ request: GuildRequest, _ actor: ActingMember) throws(APIError)
         -> GuildPlan
     {
         var shown: Channel?

@@ -34,7 +34,7 @@ package struct GuildState {
     var filters: [RuleFilter] = []
     var safety = GuildSafety()
     var stages: [ChannelID: StageInstance] = [:]
-    /// The voice states that were announced. The guild's `VoiceDesk` decides them.
+    /// The voice states that were announced. The guild's `VoiceCoordinator` decides them.
     var voiceStates: [UserID: VoiceState] = [:]
     /// When new members last wrote. Not stored.
     var lastSends: [UserID: Timestamp] = [:]

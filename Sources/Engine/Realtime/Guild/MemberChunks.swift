@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 
 /// Asks a guild for one chunk of the answer to op 8.
-struct MemberChunkQuestion: WireCodable, Equatable {
+struct MemberChunkRequest: WireCodable, Equatable {
     /// A chunk after the first one: the first answer says who is in it.
     struct Part: Equatable {
         var index: Int

@@ -5,7 +5,7 @@ import FluxCore
 /// refused when that takes too long or too many wait (I8). Confined to its loop; without I/O.
 final class LaneGate {
     /// How long one waits; with the time that a lane holds a change, less than a command's deadline.
-    static let patienceMilliseconds: UInt64 = 20_000
+    static let timeoutMilliseconds: UInt64 = 20_000
     /// How many may wait for one lane.
     static let maximumWaiting = 10_000
 
@@ -66,7 +66,7 @@ final class LaneGate {
     /// Gives up for those who have waited too long.
     func expire(at now: UInt64) {
         for lane in queues.indices {
-            while let first = queues[lane].waiters.first, now >= first.since + Self.patienceMilliseconds {
+            while let first = queues[lane].waiters.first, now >= first.since + Self.timeoutMilliseconds {
                 queues[lane].waiters.removeFirst()
                 first.giveUp()
             }

@@ -10,8 +10,8 @@ final class SingleTask: Sendable {
 
     private let state = NIOLockedValueBox(State())
 
-    /// Begins the work, unless it is under way. Where it was cancelled and has not ended, it begins after that.
-    /// - Returns: what is under way now.
+    /// Begins the work, unless it is in flight. Where it was cancelled and has not ended, it begins after that.
+    /// - Returns: what is in flight now.
     @discardableResult
     func begin(_ work: @escaping @Sendable () async -> Void) -> Task<Void, Never> {
         state.withLockedValue { state in
@@ -29,13 +29,13 @@ final class SingleTask: Sendable {
         }
     }
 
-    /// Cancels what is under way.
+    /// Cancels what is in flight.
     func cancel() {
         let running = state.withLockedValue(\.task)
         running?.cancel()
     }
 
-    /// Cancels what is under way, and returns when it has ended.
+    /// Cancels what is in flight, and returns when it has ended.
     func stop() async {
         let running = state.withLockedValue(\.task)
         running?.cancel()

@@ -5,7 +5,7 @@
 /// for new keys; forgetting an entry that is not over would lift a limit.
 struct BoundedTable<Key: Hashable, Value> {
     /// The least time between two sweeps of a table that is nearly full, in milliseconds.
-    static var pause: UInt64 { 1_000 }
+    static var interval: UInt64 { 1_000 }
 
     /// A new key is put in only after `hasRoom`.
     var entries: [Key: Value] = [:]
@@ -33,7 +33,7 @@ struct BoundedTable<Key: Hashable, Value> {
         if now >= sweepsAgainAt {
             entries = entries.filter { !isOver($0.value) }
             sweepAbove = min(capacity, max(sweepAt, entries.count * 2))
-            sweepsAgainAt = entries.count * 2 > capacity ? now + Self.pause : 0
+            sweepsAgainAt = entries.count * 2 > capacity ? now + Self.interval : 0
         }
         return entries.count < capacity
     }

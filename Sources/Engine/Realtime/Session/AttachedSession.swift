@@ -27,7 +27,7 @@ final class AttachedSession: SessionHandle {
 
     func updateVoiceState(_ body: JSON) -> Bool {
         guard let session = held else { return true }
-        guard let wish = VoiceWish(body, of: session.userID, session: key) else { return false }
+        guard let wish = VoiceStateRequest(body, of: session.userID, session: key) else { return false }
         session.send(wish)
         return true
     }

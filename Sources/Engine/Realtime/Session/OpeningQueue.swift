@@ -11,7 +11,7 @@ package struct OpeningQueue<Element> {
     let capacity: Int
 
     /// - Parameters:
-    ///   - concurrent: how many may be under way; at least 1.
+    ///   - concurrent: how many may be in flight; at least 1.
     ///   - waiting: how many may wait for their turn.
     package init(concurrent: Int, waiting capacity: Int) {
         precondition(concurrent >= 1, "nothing would ever open")

@@ -5,7 +5,7 @@ import NIOCore
 /// Members of guilds on demand (op 8).
 extension RealtimeLoop {
     /// How long after a failure the guild is asked again.
-    private static let pause = TimeAmount.seconds(1)
+    private static let backoff = TimeAmount.seconds(1)
 
     /// The client asks for members. - Returns: false if too many of its requests wait.
     func requestMembers(_ request: MemberRequest, for session: Session) -> Bool {
@@ -27,14 +27,14 @@ extension RealtimeLoop {
     private func askForMembers(_ session: Session) {
         guard let question = session.members.ask(UInt64.random(in: 0...UInt64.max)) else { return }
         let (key, services, home) = (session.key, services, index)
-        let call = MemberChunkQuestion(asker: session.userID, request: question.request, part: question.part)
+        let call = MemberChunkRequest(asker: session.userID, request: question.request, part: question.part)
         services.system.invoke(GuildCalls.members, on: .guild(question.request.guildID), call) { result in
             services.reach(key, from: home) { $0.loop.heard(result, to: question, for: $0) }
         }
     }
 
     private func heard(
-        _ result: Result<MemberChunk, CallError>, to question: MemberAnswers.Question, for session: Session
+        _ result: Result<MemberChunk, CallError>, to question: MemberRequestQueue.Question, for session: Session
     ) {
         switch result {
         case .success(let chunk):
@@ -47,7 +47,7 @@ extension RealtimeLoop {
         case .failure:
             session.members.failed(question.number)
             let (key, services, home) = (session.key, services, index)
-            executor.eventLoop.scheduleTask(in: Self.pause) {
+            executor.eventLoop.scheduleTask(in: Self.backoff) {
                 services.reach(key, from: home) { $0.loop.answerMembers(of: $0) }
             }
             return
@@ -56,7 +56,7 @@ extension RealtimeLoop {
     }
 
     /// The guild's owner speaks version 1, in which the whole answer is one reply.
-    private func askForAllMembers(_ question: MemberAnswers.Question, for session: Session) {
+    private func askForAllMembers(_ question: MemberRequestQueue.Question, for session: Session) {
         let (key, userID, services, home) = (session.key, session.userID, services, index)
         Task {
             let request = question.request

@@ -4,7 +4,7 @@ import DequeModule
 /// shared bytes; bounded, oldest dropped first.
 ///
 /// It is also where dispatches wait for a client that has enough to read: its connection lets them pass, and asks for them
-/// later. They are held beyond the bounds, `patience` times as much, so that such a client does not lose its session.
+/// later. They are held beyond the bounds, `overflowFactor` times as much, so that such a client does not lose its session.
 package struct ReplayRing {
     /// Each run with the sequence number of its first event. The front of the oldest one may be dropped already.
     private var runs: Deque<(first: UInt64, run: EventRun)> = []
@@ -19,7 +19,7 @@ package struct ReplayRing {
     /// Whether the connection has let dispatches pass that it has not asked for yet.
     package var isOwing = false
 
-    private static let patience = 4
+    private static let overflowFactor = 4
 
     /// A dispatch is dropped only when more than `maximumCount` are held or, beyond `maximumCost` bytes, the oldest.
     package init(maximumCount: Int, maximumCost: Int) {
@@ -53,7 +53,7 @@ package struct ReplayRing {
 
     private var isOverfull: Bool {
         // Dispatches in the socket's buffers are older than those that wait here, and a client that is cut off needs them too.
-        let factor = isOwing ? Self.patience : 1
+        let factor = isOwing ? Self.overflowFactor : 1
         return count > 1 && (count > maximumCount * factor || cost > maximumCost * factor)
     }
 

@@ -73,7 +73,7 @@ final class SendRouter {
     func answered(_ answer: [UInt8], ticket: UInt64, channel: ChannelID, session key: SessionKey) {
         guard let session = loop.sessions[key] else {
             if loop.services.sessions.loop(of: key) == nil, let gone = loop.services.sessions.departure(of: key) {
-                let answer = ForwardedAnswer(send: ticket, channelID: channel, body: answer)
+                let answer = ForwardedResponse(send: ticket, channelID: channel, body: answer)
                 return loop.services.moves.forward(answer, of: key, ticket: gone.ticket, to: gone.node)
             }
             loop.services.reach(key, from: loop.index) { session in
@@ -86,7 +86,7 @@ final class SendRouter {
         }
         if let departure = session.departure, departure.isFrozen {
             // The node that takes the session was sent it without this answer.
-            let answer = ForwardedAnswer(send: ticket, channelID: channel, body: answer)
+            let answer = ForwardedResponse(send: ticket, channelID: channel, body: answer)
             loop.services.moves.forward(answer, of: key, ticket: departure.ticket, to: departure.node)
         }
     }

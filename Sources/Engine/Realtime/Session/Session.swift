@@ -39,7 +39,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     var presenceBudget = RateWindow()
     var acknowledgements = PendingAcknowledgements()
     /// The client's unanswered member requests.
-    var members = MemberAnswers()
+    var members = MemberRequestQueue()
     var lazyMembers = LazyMembers()
     /// Where the session lives, once it has left the node that its id names.
     var home: SessionHome?

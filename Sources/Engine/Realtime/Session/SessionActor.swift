@@ -20,9 +20,9 @@ distributed actor SessionActor: KeyedActor {
     private static let concurrentGuilds = 16
 
     /// How long an owner is waited for, in milliseconds.
-    private static let patience: UInt64 = 30_000
+    private static let timeout: UInt64 = 30_000
     /// How long a guild is left alone that could not be had, in milliseconds: at first, and after many times at most.
-    private static let pauses = (first: 250, longest: 4_000)
+    private static let backoffs = (first: 250, longest: 4_000)
 
     /// How often a guild may refuse a session whose user is a member, as they say themselves: an owner that has lost the guild and
     /// does not know it yet knows nothing of those who have joined since.
@@ -116,14 +116,14 @@ distributed actor SessionActor: KeyedActor {
     /// - Parameter hasBeenAsked: it could not be had just now.
     private func openGuild(_ id: GuildID, hasBeenAsked: Bool = false) async {
         let (userID, subscription) = (session.userID, session.subscriptions[.guild(id)])
-        var pause = Self.pauses.first
+        var backoff = Self.backoffs.first
         var mayAsk = !hasBeenAsked
         var refusals = 0
         while true {
             if !mayAsk {
                 // Sessions that wait for the same guild do not ask all at once.
-                try? await Task.sleep(for: .milliseconds(Int.random(in: pause / 2...pause)))
-                pause = min(pause * 2, Self.pauses.longest)
+                try? await Task.sleep(for: .milliseconds(Int.random(in: backoff / 2...backoff)))
+                backoff = min(backoff * 2, Self.backoffs.longest)
             }
             mayAsk = false
             guard wants(id, subscription) else { return }
@@ -152,11 +152,11 @@ distributed actor SessionActor: KeyedActor {
     /// Fetches the user's part of READY. Waits while they have no owner, as long as that may take.
     /// - Returns: nil if the client has gone meanwhile.
     private func openUser() async throws -> UserOpening? {
-        let end = loop.now + Self.patience
+        let end = loop.now + Self.timeout
         while !(await loop.isFollowed(.user(session.userID))) {
             guard session.phase == .opening else { return nil }
             guard loop.now < end else { throw APIError.notCommitted }
-            try? await Task.sleep(for: .milliseconds(Self.pauses.first))
+            try? await Task.sleep(for: .milliseconds(Self.backoffs.first))
         }
         return try await Self.patiently {
             try await self.loop.services.user(self.session.userID).open(
@@ -170,7 +170,7 @@ distributed actor SessionActor: KeyedActor {
     private static func patiently<Value: Sendable>(
         isolation: isolated (any Actor)? = #isolation, _ body: () async throws -> Value
     ) async rethrows -> Value {
-        let options = CallOptions(deadline: .milliseconds(Int64(patience)), isIdempotent: true)
+        let options = CallOptions(deadline: .milliseconds(Int64(timeout)), isIdempotent: true)
         return try await CallOptions.$current.withValue(options, operation: body)
     }
 

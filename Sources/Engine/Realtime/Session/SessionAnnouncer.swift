@@ -57,10 +57,10 @@ final class SessionAnnouncer {
     /// The client of an absent session is back.
     func sessionReturned(_ session: Session) { tell(.returned, of: session) }
 
-    private func tell(_ news: SessionNews.News, of session: Session) {
+    private func tell(_ news: SessionUpdate.News, of session: Session) {
         loop.services.system.invoke(
             UserCalls.session, on: .user(session.userID),
-            SessionNews(session: session.key, home: session.home, news: news),
+            SessionUpdate(session: session.key, home: session.home, news: news),
             replyOn: loop.index
         ) { _ in }
     }

@@ -5,13 +5,13 @@ import NIOCore
 /// Asks the owners of streams on behalf of one loop's relays: the shell around `RegistrationQueue`. Confined to its loop.
 final class LoopRegistrations {
     /// How long a relay waits before it asks an owner again that could not answer.
-    private static let pause: TimeAmount = .milliseconds(500)
+    private static let backoff: TimeAmount = .milliseconds(500)
     /// How often the queue is looked at while streams wait.
     private static let retryInterval: TimeAmount = .milliseconds(100)
 
     private unowned let loop: RealtimeLoop
     private let services: RealtimeServices
-    private var queue = RegistrationQueue(places: 32, patience: 250)
+    private var queue = RegistrationQueue(places: 32, timeout: 250)
     private var isRetryDue = false
 
     init(loop: RealtimeLoop) {
@@ -80,7 +80,7 @@ final class LoopRegistrations {
                 loop.relays.refused(key, registration: registration)
             case .failure:
                 guard loop.relays.unanswered(key, registration: registration) else { return }
-                loop.executor.eventLoop.scheduleTask(in: Self.pause) {
+                loop.executor.eventLoop.scheduleTask(in: Self.backoff) {
                     loop.relays.tryAgain(key, registration: registration)
                 }
             }

@@ -18,7 +18,7 @@ struct RegistrationQueue {
     /// How many users' streams are asked for at a time.
     let places: Int
     /// How long an unanswered question keeps its place, in milliseconds. An owner that hangs must not hold up the others.
-    let patience: UInt64
+    let timeout: UInt64
 
     private var guilds: Deque<StreamKey> = []
     private var users: Deque<StreamKey> = []
@@ -26,9 +26,9 @@ struct RegistrationQueue {
     private var parked: Set<StreamKey> = []
     private var askedAt: [StreamKey: UInt64] = [:]
 
-    init(places: Int, patience: UInt64) {
+    init(places: Int, timeout: UInt64) {
         self.places = places
-        self.patience = patience
+        self.timeout = timeout
     }
 
     /// Whether a stream still waits, so that `retry` has to be called.
@@ -64,7 +64,7 @@ struct RegistrationQueue {
 
     /// Frees the places of old questions, and queues the streams whose owners could not be reached.
     mutating func retry(at now: UInt64) {
-        askedAt = askedAt.filter { now < $0.value + patience }
+        askedAt = askedAt.filter { now < $0.value + timeout }
         for key in exchange(&parked, with: []) { enqueue(key) }
     }
 }

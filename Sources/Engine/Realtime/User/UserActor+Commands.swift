@@ -224,7 +224,7 @@ extension UserActor {
         for outgoing in state.takeReceipts(at: .now()) {
             for recipient in outgoing.recipients {
                 services.system.invoke(
-                    UserCalls.receipt, on: .user(recipient), ReceiptNews(outgoing.receipt), replyOn: loop.index
+                    UserCalls.receipt, on: .user(recipient), ReceiptUpdate(outgoing.receipt), replyOn: loop.index
                 ) { _ in }
             }
         }

@@ -74,7 +74,7 @@ extension UserActor {
 
     /// The user's sessions end, and nothing is left here of who they were.
     private func vanish(into left: User) async {
-        presence = PresenceBoard()
+        presence = PresenceTable()
         announcePresence()
         await credentialsRevoked()
         user = left

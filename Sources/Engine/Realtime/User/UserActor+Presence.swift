@@ -49,7 +49,7 @@ extension UserActor {
     func exchangePresence(with friendID: UserID) {
         if shownPresence.status != .offline { tell(shownPresence, toFriend: friendID) }
         services.system.invoke(
-            UserCalls.presence, on: .user(friendID), PresenceQuestion(asker: userID), replyOn: loop.index
+            UserCalls.presence, on: .user(friendID), PresenceRequest(asker: userID), replyOn: loop.index
         ) { [weak self] result in
             guard let self, case .success(let answer) = result else { return }
             self.assumeIsolated { $0.receive(answer.presence) }
@@ -104,7 +104,7 @@ extension UserActor {
     }
 
     private func askFriends() async {
-        let (services, question) = (services, PresenceQuestion(asker: userID))
+        let (services, question) = (services, PresenceRequest(asker: userID))
         let answers = await withTaskGroup(of: Presence?.self) { group in
             for friendID in state.friendIDs {
                 group.addTask {

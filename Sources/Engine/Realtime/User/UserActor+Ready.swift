@@ -125,7 +125,7 @@ extension UserState {
     }
 }
 
-extension PresenceBoard {
+extension PresenceTable {
     /// The `sessions` of READY.
     func writeSessions(to writer: inout JSONWriter) {
         writer.beginArray()

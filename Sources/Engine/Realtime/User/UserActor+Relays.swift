@@ -10,7 +10,7 @@ extension UserActor {
         ) { loop.relays.emitted(key, after: $0) }
         loop.relays.attach(request.node, registration: request.number, to: key, replaying: next.replayed)
         perform(conversations.followed())
-        if next.isToBeMadeUpFor { makeUp() }
+        if next.needsResend { resendAfterFailover() }
         return RelayWelcome(owner: services.system.identity.id, continuation: next.continuation)
     }
 }

@@ -39,8 +39,8 @@ distributed actor UserActor: KeyedActor {
     private var openingWaiters: [CheckedContinuation<Void, Never>] = []
     var voicePlaces = VoicePlaces()
     /// The calls that the sessions were shown.
-    var calls: [ChannelID: CallNews] = [:]
-    var presence: PresenceBoard
+    var calls: [ChannelID: CallUpdate] = [:]
+    var presence: PresenceTable
     /// The presence last sent to others.
     var shownPresence: Presence
     /// The friends' presences, for READY; those who are offline are missing.
@@ -49,7 +49,7 @@ distributed actor UserActor: KeyedActor {
     var friendsAsked: Task<Void, Never>?
     var knowsFriendPresences = false
     /// Changes are planned, committed and applied one after the other.
-    let turns = TurnQueue()
+    let turns = AsyncLock()
     /// The edge's keys of changes that may come again.
     var performed: PerformedKeys
     /// A look into the outbox that waits for its turn; who wants one meanwhile waits for the same.
@@ -90,7 +90,7 @@ distributed actor UserActor: KeyedActor {
         fresh = FreshUser(loaded, at: loop.services.clock.milliseconds)
         directs = loaded.directMessages.reduce(into: [:]) { $0[$1.channel.id] = $1.channel }
         openDirects = Set(loaded.directMessages.filter(\.isOpen).map(\.channel.id))
-        presence = PresenceBoard()
+        presence = PresenceTable()
         shownPresence = .offline(loaded.user.id)
         conversations = ConversationLogs(of: loaded.user.id)
         for direct in loaded.directMessages { conversations.begin(direct.channel) }
@@ -100,7 +100,7 @@ distributed actor UserActor: KeyedActor {
     }
 
     /// Takes over what the former owner has left; before the first call. - Returns: what is to be done about the conversations.
-    private func recall(_ memory: UserMemory) -> [ConversationLogs.Step] {
+    private func recall(_ memory: UserHandoverState) -> [ConversationLogs.Step] {
         let steps = conversations.recall(memory.conversations)
         // Changes stored since then, by any owner, were shown to nobody.
         if version == memory.version { succession.inherited = memory.position }
@@ -117,8 +117,8 @@ distributed actor UserActor: KeyedActor {
     func passOver() { succession.passedOver(after: publisher.position) }
 
     /// The unstored state that the user's next owner needs.
-    var memory: UserMemory {
-        UserMemory(
+    var memory: UserHandoverState {
+        UserHandoverState(
             userID: userID, position: publisher.position, version: version, sessions: presence.memory,
             conversations: conversations.memory)
     }
@@ -163,7 +163,7 @@ distributed actor UserActor: KeyedActor {
     }
 
     /// On the actor's loop, which activations run on.
-    private static func begin(_ actor: UserActor, with memory: UserMemory?) {
+    private static func begin(_ actor: UserActor, with memory: UserHandoverState?) {
         actor.assumeIsolated { actor in
             actor.loop.userActors[actor.userID] = actor
             let steps = memory.map { actor.recall($0) } ?? []
@@ -207,7 +207,7 @@ distributed actor UserActor: KeyedActor {
     }
 
     /// Handles a change in a session's state.
-    func heard(_ news: SessionNews) {
+    func heard(_ news: SessionUpdate) {
         presence.apply(news.news, to: news.session, at: news.home)
         if news.news == .ended, presence.standing(of: news.session) == .unknown { leaveVoice(news.session) }
         announcePresence()

@@ -4,9 +4,9 @@ import FluxCore
 /// The calls to users by number; see `ChannelCalls`.
 enum UserCalls {
     /// Where does one of the user's sessions live?
-    static let whereabouts = ActorCall<UserActor, SessionQuestion, SessionWhereabouts>(number: 28, isIdempotent: true)
+    static let whereabouts = ActorCall<UserActor, SessionRequest, SessionLocation>(number: 28, isIdempotent: true)
     /// Reports a change in the state of one of the user's sessions.
-    static let session = ActorCall<UserActor, SessionNews, Nothing>(number: 20, isIdempotent: true)
+    static let session = ActorCall<UserActor, SessionUpdate, Nothing>(number: 20, isIdempotent: true)
     /// A node's relay wants the user's stream.
     static let register = ActorCall<UserActor, RelayRegistration, RelayWelcome>(number: 27, isIdempotent: true)
     /// An event of a DM for one of its recipients. One that comes twice is known by its place in the log.
@@ -19,13 +19,13 @@ enum UserCalls {
     /// Something waits in the outbox; answered when it has been looked at.
     static let outbox = ActorCall<UserActor, Nothing, Nothing>(number: 23, isIdempotent: true)
     /// How does the user look to a friend?
-    static let presence = ActorCall<UserActor, PresenceQuestion, MemberPresence>(
+    static let presence = ActorCall<UserActor, PresenceRequest, MemberPresence>(
         number: 24, isIdempotent: true, wakes: false)
     /// How does the user look to the members of one of their guilds?
-    static let presenceInGuild = ActorCall<UserActor, GuildPresenceQuestion, MemberPresence>(
+    static let presenceInGuild = ActorCall<UserActor, GuildPresenceRequest, MemberPresence>(
         number: 29, isIdempotent: true, wakes: false)
     /// Somebody else of a DM has read.
-    static let receipt = ActorCall<UserActor, ReceiptNews, Nothing>(number: 25, isIdempotent: true, wakes: false)
+    static let receipt = ActorCall<UserActor, ReceiptUpdate, Nothing>(number: 25, isIdempotent: true, wakes: false)
     /// The user has sent a message.
     static let sent = ActorCall<UserActor, SentMark, Nothing>(number: 26, isIdempotent: true)
 
@@ -37,7 +37,7 @@ enum UserCalls {
             respond(Nothing())
         }
         system.register(whereabouts) { user, question, respond in
-            respond(SessionWhereabouts(node: user.presence.node(of: question.session)))
+            respond(SessionLocation(node: user.presence.node(of: question.session)))
         }
         system.register(directEvent) { user, event, respond in
             user.receive(event)

@@ -13,7 +13,7 @@ package struct UserSuccession {
         /// The events that the relay is sent first, in order.
         package let replayed: [StreamEvent]
         /// Whether the owner before this one may have told it something in vain, or not told it, that no version shows.
-        package let isToBeMadeUpFor: Bool
+        package let needsResend: Bool
     }
 
     /// The owner's epoch.
@@ -49,15 +49,15 @@ package struct UserSuccession {
         after position: StreamPosition?, _ shown: RelayView, last: StreamPosition, view: @autoclosure () -> RelayView,
         emitted: (StreamPosition) -> [StreamEvent]?
     ) -> Next {
-        let begins = Next(continuation: .begins(last, view()), replayed: [], isToBeMadeUpFor: false)
+        let begins = Next(continuation: .begins(last, view()), replayed: [], needsResend: false)
         if let gap, let position, position <= gap { return begins }
         if let position, position.epoch == epoch, let missed = emitted(position) {
-            return Next(continuation: .goesOn, replayed: missed, isToBeMadeUpFor: false)
+            return Next(continuation: .goesOn, replayed: missed, needsResend: false)
         }
         if let position, succeeds(position, shown), let since = emitted(start) {
             return Next(
                 continuation: .succeeds(start, RelayView(version: inheritedVersion), []), replayed: since,
-                isToBeMadeUpFor: position != inherited)
+                needsResend: position != inherited)
         }
         return begins
     }

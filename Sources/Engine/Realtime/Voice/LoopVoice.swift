@@ -10,7 +10,7 @@ final class LoopVoice {
     private static let gathering = TimeAmount.milliseconds(50)
 
     private unowned let loop: RealtimeLoop
-    private var desks: [Snowflake: VoiceDesk] = [:]
+    private var desks: [Snowflake: VoiceCoordinator] = [:]
     /// The receivers of this loop's sockets, by number.
     var sockets: [UInt64: (MediaSignal) -> Void] = [:]
     /// Slots that were gained, and whose hosts have not been woken.
@@ -20,13 +20,13 @@ final class LoopVoice {
 
     init(loop: RealtimeLoop) { self.loop = loop }
 
-    subscript(hostID: Snowflake) -> VoiceDesk? { desks[hostID] }
+    subscript(hostID: Snowflake) -> VoiceCoordinator? { desks[hostID] }
 
     /// The venue's desk, which is made if there is none. A venue that a later one has replaced gets a closed desk.
-    func desk(of venue: any VoiceVenue, epoch: Epoch) -> VoiceDesk {
+    func desk(of venue: any VoiceHostContext, epoch: Epoch) -> VoiceCoordinator {
         let known = desks[venue.voiceHost.id]
         if let known, known.venue === venue { return known }
-        let desk = VoiceDesk(venue, epoch: epoch, loop: loop)
+        let desk = VoiceCoordinator(venue, epoch: epoch, loop: loop)
         if let known, known.epoch > epoch {
             desk.close()
         } else {
@@ -35,7 +35,7 @@ final class LoopVoice {
         return desk
     }
 
-    func closeDesk(of venue: any VoiceVenue) {
+    func closeDesk(of venue: any VoiceHostContext) {
         if desks[venue.voiceHost.id]?.venue === venue { desks.removeValue(forKey: venue.voiceHost.id)?.close() }
     }
 

@@ -3,7 +3,7 @@ import FluxCore
 
 extension Session {
     /// Sends an op 4 to the user's owner.
-    func send(_ wish: VoiceWish) {
+    func send(_ wish: VoiceStateRequest) {
         let (services, key, home) = (loop.services, key, loop.index)
         if wish.state.channelID != nil, services.system.hasOwner(olderThan: .voice) {
             return refuse(wish, .voiceNeedsUpgrade)
@@ -16,7 +16,7 @@ extension Session {
         }
     }
 
-    private func refuse(_ wish: VoiceWish, _ error: APIError) {
+    private func refuse(_ wish: VoiceStateRequest, _ error: APIError) {
         if !identity.isBot, phase == .ready { dispatch(StreamEvent(kind: .voiceRefusal, body: wish.refusal(error))) }
     }
 

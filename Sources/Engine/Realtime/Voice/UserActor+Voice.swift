@@ -4,7 +4,7 @@ import FluxCore
 /// The user's part of voice: one state for a person, none without a session, and the calls that the sessions are shown.
 extension UserActor {
     /// Passes an op 4 on to its hosts.
-    func pass(_ asked: VoiceWish) {
+    func pass(_ asked: VoiceStateRequest) {
         var wish = asked
         (wish.state.wishedAt, wish.isBot) = (.now(), user.isBot)
         if let host = wish.host, !belongs(to: host) { return emit(.voiceRefusal, body: wish.refusal(.missingAccess)) }
@@ -35,12 +35,12 @@ extension UserActor {
     /// Ends the voice states of a session that is over.
     func leaveVoice(_ session: SessionKey) {
         for host in voicePlaces.forget(session) {
-            loop.ask(host, .wish(VoiceWish(state: VoiceState(userID: userID, session: session))))
+            loop.ask(host, .wish(VoiceStateRequest(state: VoiceState(userID: userID, session: session))))
         }
     }
 
     /// Shows the sessions how a call has changed. A new call opens its DM, as a message does.
-    func receive(_ news: CallNews) {
+    func receive(_ news: CallUpdate) {
         guard !user.isBot else { return }
         let (id, known) = (news.channelID, calls[news.channelID])
         calls[id] = news.states.isEmpty ? nil : news

@@ -9,7 +9,7 @@ struct VoicePlaces {
     private var newest: VoiceClaim?
 
     /// Returns the hosts that get the wish.
-    mutating func route(_ wish: VoiceWish) -> Set<VoiceHost> {
+    mutating func route(_ wish: VoiceStateRequest) -> Set<VoiceHost> {
         let session = wish.state.session
         guard let host = wish.host else {
             leftAt[session] = wish.state.wishedAt

@@ -14,7 +14,7 @@ struct VoiceHost: Hashable {
 
 /// A request to a host. It is answered when its outcome is stored.
 enum VoiceRequest: WireCodable, Equatable {
-    case wish(VoiceWish)
+    case wish(VoiceStateRequest)
     /// Ends the user's state if it was wished for before this time.
     case yield(UserID, before: Timestamp)
     /// Only loads the host, which then invites its participants.

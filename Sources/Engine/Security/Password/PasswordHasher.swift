@@ -2,7 +2,7 @@
 /// cooperative pool ever wait for it.
 ///
 /// The queue is bounded: at the bound a call fails at once with ``Failure/overloaded(retryAfterSeconds:)`` and no work
-/// is done. A waiting call whose task is cancelled leaves the queue; one under way runs to its end. Passwords are taken
+/// is done. A waiting call whose task is cancelled leaves the queue; one in flight runs to its end. Passwords are taken
 /// as their UTF-8 bytes, unchanged. Verification takes equally long for a wrong password and, through
 /// ``verifyDummy(_:)``, for a user who does not exist.
 public final class PasswordHasher: Sendable {
@@ -87,7 +87,7 @@ public final class PasswordHasher: Sendable {
         PasswordHash(parsing: stored)?.parameters != parameters
     }
 
-    /// Fails everything that waits, lets what is under way end, and ends the threads. Later calls fail.
+    /// Fails everything that waits, lets what is in flight end, and ends the threads. Later calls fail.
     public func shutdown() {
         pool.stop()
     }

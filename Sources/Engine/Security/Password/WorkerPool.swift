@@ -79,7 +79,7 @@ final class WorkerPool: @unchecked Sendable {
         }
     }
 
-    /// Refuses everything that waits and ends each thread after its work under way.
+    /// Refuses everything that waits and ends each thread after its work in flight.
     func stop() {
         let refused = withLock { state in
             state.isStopped = true

@@ -4,7 +4,7 @@ import NIOCore
 /// A socket whose output the kernel encrypts. The channel writes plain bytes to it, and OpenSSL goes on reading.
 final class KernelEncryption {
     /// How long a close waits for a slow reader.
-    private static let patience = TimeAmount.seconds(10)
+    private static let timeout = TimeAmount.seconds(10)
 
     private let channel: any Channel
     private let socket: NIOBSDSocket.Handle
@@ -29,7 +29,7 @@ final class KernelEncryption {
     /// It waits for room first. A full socket may hold a record that was accepted but not yet given to TCP, and a close drops that.
     func close(
         _ context: ChannelHandlerContext, mode: CloseMode, promise: EventLoopPromise<Void>?,
-        by deadline: NIODeadline = .now() + patience
+        by deadline: NIODeadline = .now() + timeout
     ) {
         // While the channel is active, the descriptor cannot belong to another connection.
         guard channel.isActive else {

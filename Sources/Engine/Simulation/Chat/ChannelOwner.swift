@@ -120,7 +120,7 @@ final class ChannelOwner {
             if result != .lost,
                 state.changeSettled(message, by: sequence, as: changed, isDurable: result == .committed)
             {
-                takeBack()
+                retract()
             }
             respond(result == .committed ? .done(message, sequence) : .notCommitted)
         }
@@ -152,10 +152,10 @@ final class ChannelOwner {
         let responds = unsettledCreates.removeValue(forKey: message.id) ?? []
         switch result {
         case .committed:
-            if state.createSettled(message, nonce: nonce, isDurable: true) { takeBack() }
+            if state.createSettled(message, nonce: nonce, isDurable: true) { retract() }
             for respond in responds { respond(.done(message.id, message.seq)) }
         case .refused, .withdrawn:
-            if state.createSettled(message, nonce: nonce, isDurable: false) { takeBack() }
+            if state.createSettled(message, nonce: nonce, isDurable: false) { retract() }
             let answer: Answer = if case .refused = result { .refused } else { .notCommitted }
             for respond in responds { respond(answer) }
         case .lost:
@@ -164,7 +164,7 @@ final class ChannelOwner {
     }
 
     /// Something is owed since just now.
-    func takeBack() {
+    func retract() {
         switch state.owedCorrections.last {
         case .deletion(let id)?: active[id]?.restore(nil)
         case .state(let message)?: active[message.id]?.restore(message)
@@ -185,7 +185,7 @@ final class ChannelOwner {
                         .messageDelete,
                         world.ledger.add(
                             Ledger.Decision(
-                                kind: .takeBack, channel: id, sequence: sequence, epoch: state.epoch, message: message),
+                                kind: .retract, channel: id, sequence: sequence, epoch: state.epoch, message: message),
                             at: world.now)
                     )
                 case .state(let standing): (.messageUpdate, Int(standing.content) ?? 0)

@@ -270,7 +270,7 @@ final class ChatClient {
 
     func apply(_ event: StreamEvent, _ channel: ChannelID, _ view: View) {
         guard case .log(let head, let kind, _)? = event.mark else {
-            if event.kind == .messageDelete { takeBack(event, channel) }
+            if event.kind == .messageDelete { retract(event, channel) }
             return
         }
         if view.hasBeenTold(head) { return }
@@ -335,14 +335,14 @@ final class ChatClient {
     }
 
     /// Something that was shown never came to be.
-    private func takeBack(_ event: StreamEvent, _ channel: ChannelID) {
+    private func retract(_ event: StreamEvent, _ channel: ChannelID) {
         guard let body = try? JSON.parse(event.body), let message = body["id"]?.snowflakeValue else {
             return violate("a retraction that names nothing")
         }
         guard let last = views[channel]?.applied.last else { return }
         let decision = world.ledger.decisions[last.decision]
         // Who has asked the channel meanwhile was told there, and may have shown the later deletion of the message.
-        guard decision.message == message, decision.kind != .delete, decision.kind != .takeBack else { return }
+        guard decision.message == message, decision.kind != .delete, decision.kind != .retract else { return }
         undo(channel)
     }
 

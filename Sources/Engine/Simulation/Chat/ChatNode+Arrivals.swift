@@ -272,7 +272,7 @@ extension ChatNode {
                 claims[ticket]?.client = nil
             }
         }
-        let kept = ChatSession.patience + SessionArrival.patience
+        let kept = ChatSession.timeout + SessionArrival.timeout
         departed.forget(before: now > kept ? now - kept : 0)
     }
 }

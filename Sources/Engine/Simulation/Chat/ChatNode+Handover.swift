@@ -23,7 +23,7 @@ extension ChatNode {
 
     private func sendMemory(of slot: Slot, _ epoch: Epoch, to successor: NodeID) {
         guard isRunning, owned[slot] == epoch else { return }
-        var memory = SlotMemory()
+        var memory = HandoverState()
         memory.users = users(of: slot).map(\.memory)
         let carried = world.cluster.wire.carry(memory, from: id)
         world.send(from: self, to: successor) { [id] target in

@@ -28,7 +28,7 @@ final class ChatNode {
     var activations: [GuildID: [(GuildOwner?) -> Void]] = [:]
     @exclusivity(unchecked) var people = OwnedPeople()
     /// The state that former owners have left.
-    let memories = SlotMemories()
+    let memories = HandoverStates()
     @exclusivity(unchecked) var minter: SnowflakeMinter
 
     // Committing.

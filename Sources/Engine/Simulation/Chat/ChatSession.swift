@@ -31,7 +31,7 @@ final class ChatSession: StreamSubscriber {
     enum Phase { case opening, ready, ended }
 
     /// How long a session waits for its client, in milliseconds.
-    static let patience: UInt64 = 60_000
+    static let timeout: UInt64 = 60_000
 
     init(_ key: SessionKey, client: ChatClient, connection: Int, node: ChatNode) {
         self.key = key
@@ -232,7 +232,7 @@ final class ChatSession: StreamSubscriber {
 
     /// Ends a session whose client has not come back.
     func sweep() {
-        if client == nil, claim == nil, node.now >= detachedSince + Self.patience { end(tellingClient: false) }
+        if client == nil, claim == nil, node.now >= detachedSince + Self.timeout { end(tellingClient: false) }
     }
 
     /// Ends the session. - Parameter tellingClient: the client has to begin anew.

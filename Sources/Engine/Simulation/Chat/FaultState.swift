@@ -119,10 +119,10 @@ extension ChatWorld {
         default:
             guard isRunning else { return false }
             // Mostly it has given away by then what it has; not always.
-            let patience = milliseconds(200...6_000)
-            note("node \(one) drains, leaves after \(patience) for \(time)")
+            let delay = milliseconds(200...6_000)
+            note("node \(one) drains, leaves after \(delay) for \(time)")
             change { $0.drain(one) }
-            after(patience) { [self] in
+            after(delay) { [self] in
                 change { $0.leave(one) }
                 after(time) { [self] in start(again: one) }
             }

@@ -5,7 +5,7 @@ import FluxStore
 struct Ledger {
     /// One entry of a channel's log, as an owner decided it.
     struct Decision {
-        enum Kind: UInt8 { case create, update, delete, takeBack, react, unreact }
+        enum Kind: UInt8 { case create, update, delete, retract, react, unreact }
 
         let kind: Kind
         let channel: ChannelID

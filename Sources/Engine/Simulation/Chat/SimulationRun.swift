@@ -48,7 +48,7 @@ public struct SimulationRun: Sendable {
 }
 
 extension ChatWorld {
-    /// Whether everybody has what they asked for and nothing is under way.
+    /// Whether everybody has what they asked for and nothing is in flight.
     var isAtRest: Bool {
         clients.allSatisfy(\.isSettled) && moderation.isSettled
             && nodes.all.allSatisfy {

@@ -1,4 +1,4 @@
-/// One after the other, in order of arrival: what `TurnQueue` does for tasks.
+/// One after the other, in order of arrival: what `AsyncLock` does for tasks.
 final class Turns {
     private var isTaken = false
     private var waiting: [() -> Void] = []

@@ -11,7 +11,7 @@ import Logging
 /// Looks at a database before anything is made in it, and says in a sentence why it cannot be used.
 public struct DatabaseInspection: Sendable {
     /// How long is waited for what may pass by itself.
-    public struct Patience: Sendable {
+    public struct Timeouts: Sendable {
         /// For a server that does not answer.
         public var absence: Duration = .seconds(2)
         /// For one that takes no writes: it may be a standby that is about to take over.
@@ -24,13 +24,13 @@ public struct DatabaseInspection: Sendable {
     static let oldestVersion = 140_000
 
     private let configuration: DatabaseConfiguration
-    private let patience: Patience
+    private let timeouts: Timeouts
     private let logger: Logger
 
     /// An inspection of the database at `url`.
-    public init(url: String, patience: Patience = Patience(), logger: Logger) {
+    public init(url: String, timeouts: Timeouts = Timeouts(), logger: Logger) {
         configuration = DatabaseConfiguration(url: url, applicationName: "flux/inspection", connections: 1)
-        self.patience = patience
+        self.timeouts = timeouts
         self.logger = logger
     }
 
@@ -51,10 +51,10 @@ public struct DatabaseInspection: Sendable {
                 }
                 guard let refusal = facts.refusal else { return }
                 failure = .unusable(refusal)
-                guard facts.isReadOnly, .now - begun < patience.readOnly else { throw failure }
+                guard facts.isReadOnly, .now - begun < timeouts.readOnly else { throw failure }
             } catch {
                 if case .unavailable(let reason) = error, mayNeverPass() { throw .unusable(reason) }
-                guard error.isUnavailable, .now - begun < patience.absence else { throw error }
+                guard error.isUnavailable, .now - begun < timeouts.absence else { throw error }
             }
             usleep(100_000)
         }

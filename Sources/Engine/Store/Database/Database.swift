@@ -66,7 +66,7 @@ public final class Database: Sendable {
     /// Calls that wait for a connection.
     public var waitingCount: Int { pool.waitingCount }
 
-    /// Refuses new calls, lets those under way finish, closes the connections, and returns when the threads have ended.
+    /// Refuses new calls, lets those in flight finish, closes the connections, and returns when the threads have ended.
     public func close() async {
         pool.close()
         await withCheckedContinuation { continuation in pool.whenEnded { continuation.resume() } }

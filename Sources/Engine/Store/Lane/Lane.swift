@@ -7,8 +7,8 @@ import FluxCore
 /// A shell asks `next` what to do, does it, and reports what came of it through the other functions; each may leave
 /// outcomes for the senders, which `takeOutcomes` hands over. Times are durations since an arbitrary fixed moment.
 ///
-/// - A batch is taken of all that has gathered while the one before was under way: group commit without a timer.
-/// - At most one batch is under way. When its answer is lost, or its fence refuses, the lane resolves: it begins a new
+/// - A batch is taken of all that has gathered while the one before was in flight: group commit without a timer.
+/// - At most one batch is in flight. When its answer is lost, or its fence refuses, the lane resolves: it begins a new
 ///   generation, which no copy of an earlier batch can survive, and reads from the same transaction whether the batch is
 ///   in and which slots are still owned. Whatever is no longer owned ends as `.lost`.
 /// - A mutation is sent only when the last resolution has seen a lease of its slot and epoch. One of an unknown, newer
@@ -16,7 +16,7 @@ import FluxCore
 ///   later a lease may have been acquired that it did not see.
 /// - A batch that Postgres refuses is divided until the mutation at fault is alone. Its number becomes a void entry,
 ///   which stands where the mutation stood.
-/// - What has waited too long and is in no batch under way is withdrawn, and its number becomes void too, in its place:
+/// - What has waited too long and is in no batch in flight is withdrawn, and its number becomes void too, in its place:
 ///   numbers of a slot are committed in the order in which they were admitted, whatever becomes of them, so that a
 ///   channel's log never has a hole behind which it goes on.
 public struct Lane: ~Copyable {
@@ -86,7 +86,7 @@ public struct Lane: ~Copyable {
     private var failures = 0
     private let limits: LaneLimits
 
-    /// Mutations that wait or are under way.
+    /// Mutations that wait or are in flight.
     public private(set) var rowCount = 0
     /// Memory that they hold.
     public private(set) var byteCount = 0
@@ -101,7 +101,7 @@ public struct Lane: ~Copyable {
 
     /// When the oldest mutation that has no outcome yet was admitted.
     public var oldest: Duration? {
-        var oldest = underWay?.oldest
+        var oldest = inFlight?.oldest
         Self.lower(&oldest, to: retries.first?.first?.admittedAt)
         Self.lower(&oldest, to: voids.first?.admittedAt)
         Self.lower(&oldest, to: pending.first?.admittedAt)
@@ -222,7 +222,7 @@ public struct Lane: ~Copyable {
     /// There is no connection, or it has died. `jitter` (0 to 1) spreads the attempts of many lanes.
     public mutating func disconnected(at now: Duration, jitter: Double) {
         guard !isSuperseded else { return }
-        state = .away(until: now + backoff(jitter), unresolved: underWay)
+        state = .away(until: now + backoff(jitter), unresolved: inFlight)
     }
 
     /// Postgres's word on the lane.
@@ -245,14 +245,14 @@ public struct Lane: ~Copyable {
 
     /// The lane has no row any more: a newer incarnation of this node runs.
     public mutating func superseded() {
-        if let batch = underWay { finish(batch.entries, .lost) }
+        if let batch = inFlight { finish(batch.entries, .lost) }
         state = .superseded
         resolvedUpTo = admitted
         ownership.replace(with: [:])
         dropWhatIsNotOwned()
     }
 
-    /// The batch under way is durable.
+    /// The batch in flight is durable.
     public mutating func committed() {
         guard case .committing(let batch) = state else { return }
         batchNumber = batch.number
@@ -262,14 +262,14 @@ public struct Lane: ~Copyable {
         finish(batch.entries, .committed)
     }
 
-    /// The fence refused the batch under way: another generation has begun, or the batch is in already.
+    /// The fence refused the batch in flight: another generation has begun, or the batch is in already.
     public mutating func fenced() {
         guard case .committing(let batch) = state else { return }
         statistics.fenceRefusals += 1
         state = .unresolved(batch, notBefore: .zero)
     }
 
-    /// Postgres refused the batch under way, for good, and nothing of it is in. `suspects` are the positions in the batch
+    /// Postgres refused the batch in flight, for good, and nothing of it is in. `suspects` are the positions in the batch
     /// that the failed statement was made of; empty when that is not known.
     public mutating func refused(_ error: StoreError, suspects: [Int], at now: Duration) {
         guard case .committing(let batch) = state else { return }
@@ -311,7 +311,7 @@ public struct Lane: ~Copyable {
     private var isEmpty: Bool { voids.isEmpty && retries.isEmpty && pending.isEmpty && counters.isEmpty }
 
     /// The batch whose fate is not known.
-    private var underWay: LaneBatch? {
+    private var inFlight: LaneBatch? {
         switch state {
         case .away(_, let batch), .connecting(let batch), .unresolved(let batch, _), .resolving(let batch): batch
         case .committing(let batch): batch

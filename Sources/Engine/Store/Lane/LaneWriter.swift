@@ -15,7 +15,7 @@ final class LaneWriter: Sendable {
 
     /// A commit that has had no answer for this long is given up, and its fate read over a new connection. Longer than
     /// any stall that is worth waiting for; a dead network is noticed long before (`unacknowledgedTimeout`).
-    private static let patience: Duration = .seconds(20)
+    private static let timeout: Duration = .seconds(20)
 
     init(
         configuration: DatabaseConfiguration, identity: NodeRun, number: Int, limits: LaneLimits,
@@ -64,7 +64,7 @@ final class LaneWriter: Sendable {
         wakeup.wake()
     }
 
-    /// Mutations that wait or are under way, and how long the oldest has.
+    /// Mutations that wait or are in flight, and how long the oldest has.
     var load: (rows: Int, bytes: Int, age: Duration) {
         let now = now
         return lane.withLock { ($0.rowCount, $0.byteCount, $0.oldest.map { now - $0 } ?? .zero) }
@@ -114,7 +114,7 @@ final class LaneWriter: Sendable {
         do throws(StoreError) {
             // It must not wait for its row for ever.
             let connection = try Connection(configuration, settings: [("lock_timeout", "5s")])
-            // The thread waits for answers, for up to its patience; what waits in the lane must not age unseen meanwhile.
+            // The thread waits for answers, for up to its timeout; what waits in the lane must not age unseen meanwhile.
             connection.whileWaiting = { [self] in step { $0.withdrawOverdue(at: $1) } }
             step { lane, _ in lane.connected() }
             return connection
@@ -133,7 +133,7 @@ final class LaneWriter: Sendable {
 
     private func resolve(_ connection: inout Connection?) {
         guard let live = connection else { return lose(&connection, "no connection") }
-        let deadline = ContinuousClock.now + LaneWriter.patience
+        let deadline = ContinuousClock.now + LaneWriter.timeout
         do throws(StoreError) {
             _ = try live.run([fence.endGhosts(applicationName: configuration.applicationName)], until: deadline)
             let view = try live.transaction(until: deadline) { transaction throws(StoreError) in
@@ -157,12 +157,12 @@ final class LaneWriter: Sendable {
         let pipeline = [.begin, fence.statement(for: batch)] + plan.steps.map(\.statement) + [.commit]
         let begun = ContinuousClock.now
         do throws(StoreError) {
-            let result = try live.run(pipeline, until: begun + LaneWriter.patience, cancelling: false)
+            let result = try live.run(pipeline, until: begun + LaneWriter.timeout, cancelling: false)
             guard let failure = result.failure else {
                 metrics.recordCommit(rows: batch.count, took: .now - begun)
                 return step { lane, _ in lane.committed() }
             }
-            try live.rollBack(until: begun + LaneWriter.patience)
+            try live.rollBack(until: begun + LaneWriter.timeout)
             report(failure, of: plan)
         } catch {
             fail(error, &connection)

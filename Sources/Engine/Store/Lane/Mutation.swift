@@ -1,6 +1,6 @@
 import FluxCore
 
-/// Names a mutation to the one who made it. Unique among the mutations that its maker has under way.
+/// Names a mutation to the one who made it. Unique among the mutations that its maker has in flight.
 public struct MutationID: Hashable, Sendable {
     public let rawValue: UInt64
     public init(_ rawValue: UInt64) { self.rawValue = rawValue }

@@ -3,7 +3,7 @@ extension LeaseStore {
     /// Every node that was not removed, by number.
     public func nodes() async throws(StoreError) -> [NodeRow] {
         try LeaseStore.nodeRows(
-            try await database.run(Statement(LeaseStore.allNodes, [.int(patience.expiryMilliseconds)])))
+            try await database.run(Statement(LeaseStore.allNodes, [.int(timeouts.expiryMilliseconds)])))
     }
 
     static func nodeRows(_ rows: Rows) throws(StoreError) -> [NodeRow] {

@@ -56,7 +56,7 @@ extension LeaseStore {
         let consents = consented.sorted { $0.key < $1.key }
         let question =
             [numbers] + node + [
-                .int(patience.expiryMilliseconds), .int(patience.breakMilliseconds),
+                .int(timeouts.expiryMilliseconds), .int(timeouts.breakMilliseconds),
                 .intArray(consents.map { Int64($0.key.rawValue) }), .intArray(consents.map(\.value)),
             ]
         return try await database.transaction(timeout: .seconds(30)) { transaction throws(StoreError) in
@@ -107,9 +107,9 @@ extension LeaseStore {
         let numbers = SQLValue.intArray(held.map { Int64($0.key.rawValue) })
         let own: [SQLValue] = [.int(identity.node), .int(identity.incarnation)]
         let next: [SQLValue] = [.int(successor.node), .int(successor.incarnation)]
-        return try await database.transaction { [patience] transaction throws(StoreError) in
+        return try await database.transaction { [timeouts] transaction throws(StoreError) in
             let nodes = try transaction.run(
-                Statement(LeaseStore.lockPair, own + next + [.int(patience.expiryMilliseconds)]))
+                Statement(LeaseStore.lockPair, own + next + [.int(timeouts.expiryMilliseconds)]))
             var (ownerRuns, successorMayFollow) = (false, false)
             for row in nodes {
                 if try row.bool("is_owner") { ownerRuns = true }

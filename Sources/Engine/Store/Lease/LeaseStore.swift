@@ -11,12 +11,12 @@ public struct LeaseStore: Sendable {
     public static let reservation: Int64 = 5 * 60 * 1000
 
     package let database: Database
-    let patience: LeasePatience
+    let timeouts: LeaseTimeouts
 
     /// The tables of `database`; the times are design's unless a test needs others.
-    public init(_ database: Database, patience: LeasePatience = LeasePatience()) {
+    public init(_ database: Database, timeouts: LeaseTimeouts = LeaseTimeouts()) {
         self.database = database
-        self.patience = patience
+        self.timeouts = timeouts
     }
 
     /// A started node.
@@ -66,7 +66,7 @@ public struct LeaseStore: Sendable {
                 LeaseStore.beat,
                 [
                     .int(identity.node), .int(identity.incarnation), .int(highWaterMilliseconds),
-                    .int(patience.breakMilliseconds),
+                    .int(timeouts.breakMilliseconds),
                 ]))
         guard let row = rows.first else { throw .fenced }
         return try row.int("high_water_ms")

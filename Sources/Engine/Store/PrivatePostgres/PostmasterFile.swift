@@ -24,7 +24,7 @@ struct PostmasterFile: Sendable, Equatable {
 
     /// Removes the lock files of a server that has died. Postgres would refuse to start if they were empty, or if another process of its
     /// user had the number in them, as happens after a power cut. It still refuses while children of the dead server use its shared memory.
-    static func removeStale(from place: ServerPlace, port: Int) {
+    static func removeStale(from place: ServerPaths, port: Int) {
         func holder() -> pid_t? {
             // A server in single-user mode writes its number with a minus.
             text(in: place.data).flatMap { pid_t($0.prefix { $0 != "\n" }.trimmingPrefix("-")) }

@@ -39,7 +39,7 @@ public final class PrivatePostgres: Sendable {
 
     private let configuration: Configuration
     private let user: ServerUser
-    let place: ServerPlace
+    let place: ServerPaths
     let programs: ServerPrograms
     let logger: Logger
     private let supervision = Locked(Supervision())
@@ -59,7 +59,7 @@ public final class PrivatePostgres: Sendable {
         let user = try ServerUser.current(for: configuration.dataDirectory + "/postgres")
         self.user = user
         try PrivatePostgres.makeDirectory(configuration.dataDirectory, mode: 0o755, of: nil)
-        place = ServerPlace(below: configuration.dataDirectory) { user.canEnter($0) }
+        place = ServerPaths(below: configuration.dataDirectory) { user.canEnter($0) }
         let version = try? String(contentsOfFile: place.data + "/PG_VERSION", encoding: .utf8)
         if let given { programs = given } else { programs = try ServerPrograms.find(version: version?.trimmed) }
     }
@@ -264,12 +264,12 @@ public final class PrivatePostgres: Sendable {
 
     /// Starts the server again whenever it has died, until `stop`.
     private func supervise() {
-        var pause = Duration.milliseconds(250)
+        var backoff = Duration.milliseconds(250)
         while !supervision.withLock({ $0.isStopping }) {
-            wakeup.wait(orReadable: nil, for: pause)
+            wakeup.wait(orReadable: nil, for: backoff)
             if configuration.adoptsOrphans { Orphans.reap() }
             if process != nil {
-                pause = .milliseconds(250)
+                backoff = .milliseconds(250)
                 continue
             }
             guard !supervision.withLock({ $0.isStopping }) else { return }
@@ -279,7 +279,7 @@ public final class PrivatePostgres: Sendable {
                 supervision.withLock { $0.restarts += 1 }
             } catch {
                 logger.error("\(error)")
-                pause = min(.seconds(10), pause * 2)
+                backoff = min(.seconds(10), backoff * 2)
             }
         }
     }

@@ -28,7 +28,7 @@ extension ClusterStore {
     public func admit(
         _ node: NewNode, tokenHash: [UInt8], certify: @escaping @Sendable (UInt16) -> CertificateRow?
     ) async throws(StoreError) -> Admission {
-        try await database.transaction { [patience] transaction throws(StoreError) in
+        try await database.transaction { [timeouts] transaction throws(StoreError) in
             let answers = try transaction.run([
                 Statement(ClusterStore.lockCluster),
                 Statement(
@@ -52,7 +52,7 @@ extension ClusterStore {
             try ClusterStore.enrol(node, numbered: number, certificate, in: transaction)
             let rows = try transaction.run([
                 Statement(ClusterStore.useToken, [.bytes(tokenHash), .int(number)]),
-                Statement(LeaseStore.allNodes, [.int(patience.expiryMilliseconds)]),
+                Statement(LeaseStore.allNodes, [.int(timeouts.expiryMilliseconds)]),
             ])[1]
             let others = try LeaseStore.nodeRows(rows).filter { $0.identity.node != number }
             return .admitted(number, others: others)
@@ -72,10 +72,10 @@ extension ClusterStore {
     /// Removes a dead node: it cannot come back, its certificates are accepted no longer, its slots are free. Its row stays,
     /// because ids of its number must go on growing.
     public func remove(nodeNamed name: String) async throws(StoreError) -> Removal {
-        try await database.transaction { [patience] transaction throws(StoreError) in
+        try await database.transaction { [timeouts] transaction throws(StoreError) in
             let found = try transaction.run([
                 Statement(ClusterStore.lockCluster),
-                Statement(ClusterStore.lockNamed, [.text(name), .int(patience.expiryMilliseconds)]),
+                Statement(ClusterStore.lockNamed, [.text(name), .int(timeouts.expiryMilliseconds)]),
             ])[1]
             guard let row = found.first else { return .unknown }
             guard try !row.bool("is_removed") else { return .removed(wasMember: false) }

@@ -18,7 +18,7 @@ public struct ClusterMemberRow: Sendable, Equatable {
 extension ClusterStore {
     /// Every member, by number.
     public func members() async throws(StoreError) -> [ClusterMemberRow] {
-        let rows = try await database.run(Statement(ClusterStore.allMembers, [.int(patience.expiryMilliseconds)]))
+        let rows = try await database.run(Statement(ClusterStore.allMembers, [.int(timeouts.expiryMilliseconds)]))
         let nodes = try LeaseStore.nodeRows(rows)
         var members: [ClusterMemberRow] = []
         for (row, node) in zip(rows, nodes) {

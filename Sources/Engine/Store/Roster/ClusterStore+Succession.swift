@@ -32,11 +32,11 @@ extension ClusterStore {
     /// - Parameter make: makes the first node under its number. Runs on the connection's thread when nothing stands against it any
     ///   more, and before anything is committed; nil: it cannot be made.
     public func succeed(_ make: @escaping @Sendable (UInt16) -> Successor?) async throws(StoreError) -> Succession {
-        try await database.transaction { [patience] transaction throws(StoreError) in
+        try await database.transaction { [timeouts] transaction throws(StoreError) in
             guard try !transaction.run(Statement(ClusterStore.lockCluster)).isEmpty else { return .nothingThere }
             var alive: [String] = []
             for row in try transaction.run(
-                Statement(ClusterStore.lockLiving, [.int(patience.expiryMilliseconds)]))
+                Statement(ClusterStore.lockLiving, [.int(timeouts.expiryMilliseconds)]))
             {
                 alive.append(try row.text("name"))
             }

@@ -6,12 +6,12 @@ import FluxCore
 /// given twice, and no token is used twice. Times are Postgres's own.
 public struct ClusterStore: Sendable {
     let database: Database
-    let patience: LeasePatience
+    let timeouts: LeaseTimeouts
 
     /// The tables of `database`; the times are design's unless a test needs others.
-    public init(_ database: Database, patience: LeasePatience = LeasePatience()) {
+    public init(_ database: Database, timeouts: LeaseTimeouts = LeaseTimeouts()) {
         self.database = database
-        self.patience = patience
+        self.timeouts = timeouts
     }
 }
 

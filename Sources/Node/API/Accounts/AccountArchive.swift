@@ -20,7 +20,7 @@ struct AccountArchive {
             guard try user.id == call.caller.userID else { throw APIError.badTicket }
             let head = try await head(of: user.id)
             if call.request.method == .get { try await system.tickets.user(of: ticket, .archive, spending: true) }
-            return Answer(
+            return APIResponse(
                 status: 200,
                 headers: [
                     .contentType: "application/json", .cacheControl: "no-store",

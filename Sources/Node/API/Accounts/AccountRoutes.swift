@@ -47,7 +47,7 @@ public struct AccountRoutes: Sendable {
         MailRoutes(system: system, configured: mail).register(in: routes)
     }
 
-    private func methods() -> Answer {
+    private func methods() -> APIResponse {
         .writing { writer in
             writer.beginObject()
             writer.field("registration", gate.mode.rawValue)
@@ -57,7 +57,7 @@ public struct AccountRoutes: Sendable {
         }
     }
 
-    private func security(_ call: Call) async throws -> Answer {
+    private func security(_ call: APIRequest) async throws -> APIResponse {
         let summary = try await system.methods.summary(of: call.caller.userID)
         return .writing { writer in
             writer.beginObject()
@@ -70,7 +70,7 @@ public struct AccountRoutes: Sendable {
         }
     }
 
-    private func register(_ call: Call) async throws -> Answer {
+    private func register(_ call: APIRequest) async throws -> APIResponse {
         try system.refuseForeignOrigin(call)
         let form = try RegistrationForm(await call.json())
         let user = try await create(form)
@@ -93,13 +93,13 @@ public struct AccountRoutes: Sendable {
         return user
     }
 
-    private func logIn(_ call: Call) async throws -> Answer {
+    private func logIn(_ call: APIRequest) async throws -> APIResponse {
         try system.refuseForeignOrigin(call)
         let form = try LoginForm(await call.json())
         return try await system.passFirstFactor(system.logins.identify(form), call, withTokens: form.returnsToken)
     }
 
-    private func refresh(_ call: Call) async throws -> Answer {
+    private func refresh(_ call: APIRequest) async throws -> APIResponse {
         if let field = try await call.json()["refresh_token"], !field.isNull {
             guard let text = field.stringValue else {
                 throw APIError.form(
@@ -119,15 +119,15 @@ public struct AccountRoutes: Sendable {
         }
     }
 
-    private func logOut(_ call: Call) async throws -> Answer {
+    private func logOut(_ call: APIRequest) async throws -> APIResponse {
         let caller = try call.caller
         if let loginID = caller.loginID { try await system.logins.end([loginID], of: caller.userID) }
         return forgetting(.noContent)
     }
 
-    private func sessions(_ call: Call) async throws -> Answer {
+    private func sessions(_ call: APIRequest) async throws -> APIResponse {
         let logins = try await system.logins.current(of: call.caller.userID)
-        return Answer.writing { writer in
+        return APIResponse.writing { writer in
             writer.beginObject()
             writer.key("user_sessions")
             writer.beginArray()
@@ -146,7 +146,7 @@ public struct AccountRoutes: Sendable {
         }
     }
 
-    private func endSessions(_ call: Call) async throws -> Answer {
+    private func endSessions(_ call: APIRequest) async throws -> APIResponse {
         let list = try await call.json()["session_ids"]?.arrayValue ?? []
         guard (1...100).contains(list.count) else {
             throw APIError.form(
@@ -157,7 +157,7 @@ public struct AccountRoutes: Sendable {
     }
 
     /// Joins the guild that a new account was invited to. The account stands in any case, and the invite can be used again.
-    private func accept(_ code: String, by user: User, _ call: Call) async {
+    private func accept(_ code: String, by user: User, _ call: APIRequest) async {
         do {
             guard let guild = try await directory.guild(ofInvite: code) else { throw APIError.unknownInvite }
             let command = GuildCommand(
@@ -169,7 +169,7 @@ public struct AccountRoutes: Sendable {
         }
     }
 
-    private func forgetting(_ answer: Answer) -> Answer {
+    private func forgetting(_ answer: APIResponse) -> APIResponse {
         var answer = answer
         for field in system.cookies.clearing() { answer.headers.append(field) }
         return answer

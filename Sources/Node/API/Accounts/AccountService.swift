@@ -107,7 +107,7 @@ public struct AccountService: Sendable {
 
 extension AccountService {
     /// Makes the check of a body's `password`. Each check counts as a sign-in of its address.
-    func confirmation(in routes: RouteTable) -> @Sendable (Call, JSON) async throws -> Void {
+    func confirmation(in routes: RouteTable) -> @Sendable (APIRequest, JSON) async throws -> Void {
         let admitGuess = routes.admission(to: .login)
         return { call, body in
             let password = try FormReader.only("password", of: body)

@@ -1,6 +1,6 @@
 import FluxCore
 
-extension Call {
+extension APIRequest {
     /// The query of a removal. A mistyped, empty or repeated condition is refused, because it could widen the removal.
     func conditions(_ known: String...) throws(APIError) -> QueryParameters {
         if let wrong = query.pairs.first(where: { !known.contains($0.name) || $0.value.isEmpty }) {

@@ -65,7 +65,7 @@ extension Administration {
         }
     }
 
-    private func filter(_ call: Call) async throws -> Uploads.Filter {
+    private func filter(_ call: APIRequest) async throws -> Uploads.Filter {
         let query = try call.conditions(
             "file_id", "user", "guild_id", "older_than_seconds", "larger_than_bytes", "limit")
         var filter = Uploads.Filter()
@@ -80,7 +80,7 @@ extension Administration {
     /// Takes files off their messages and returns how many. The files of one message go one after the other.
     private func remove(_ files: [JSON]) async throws -> Int {
         let byMessage = Dictionary(grouping: files) { $0["message_id"]?.snowflakeValue }
-        return try await boundedMap(Array(byMessage.values), width: 8) { files in
+        return try await boundedMap(Array(byMessage.values), concurrency: 8) { files in
             var removed = 0
             for file in files {
                 guard let id = file["id"]?.snowflakeValue, let message = file["message_id"]?.snowflakeValue,

@@ -4,7 +4,7 @@ import FluxStore
 
 extension Administration {
     func addGuilds(_ add: Add) {
-        let survey = ServerSurvey(system.database)
+        let survey = ServerOverview(system.database)
         add(.get, "/guilds") { call in
             let page = try ListPage(call.query)
             return [
@@ -34,15 +34,15 @@ extension Administration {
         }
     }
 
-    private func guild(_ call: Call) async throws -> JSON {
-        guard let guild = try await ServerSurvey(system.database).guild(call.id("guild")) else {
+    private func guild(_ call: APIRequest) async throws -> JSON {
+        guard let guild = try await ServerOverview(system.database).guild(call.id("guild")) else {
             throw APIError.unknownGuild
         }
         return guild
     }
 
     /// The guild applies its usual rules. The reason tells its audit log that the owner did not act.
-    private func performAsOwner(_ operation: GuildOperation, body: JSON = .null, _ call: Call) async throws {
+    private func performAsOwner(_ operation: GuildOperation, body: JSON = .null, _ call: APIRequest) async throws {
         guard let owner = try await guild(call)["owner_id"]?.snowflakeValue else { throw APIError.unknownGuild }
         let command = GuildCommand(
             caller: Caller(userID: owner, isBot: false), reason: "Done by an administrator of the server",

@@ -18,7 +18,7 @@ extension Administration {
         add(.delete, "/messages") { call in
             let page = try await oldMessages(call).page(
                 after: call.query["cursor"].map(Self.place), limit: Self.batch.request)
-            let counts = try await boundedMap(Array(Dictionary(grouping: page, by: \.channel)), width: 4) {
+            let counts = try await boundedMap(Array(Dictionary(grouping: page, by: \.channel)), concurrency: 4) {
                 try await delete($0.value.map(\.message), in: $0.key)
             }
             let last = page.count == Self.batch.request ? page.last : nil
@@ -29,7 +29,7 @@ extension Administration {
         }
     }
 
-    private func oldMessages(_ call: Call) async throws -> OldMessages {
+    private func oldMessages(_ call: APIRequest) async throws -> OldMessages {
         let query = try call.conditions(
             "older_than_seconds", "before", "guild_id", "channel_id", "user", "include_pinned", "cursor")
         guard let before = try [query.snowflake("before"), ageLimit(in: query)].compactMap(\.self).min() else {

@@ -8,7 +8,7 @@ extension Administration {
     static let durations = 1...(3_650 * 86_400)
 
     func addServer(_ add: Add) {
-        add(.get, "/statistics") { _ in try await ServerSurvey(system.database).statistics() }
+        add(.get, "/statistics") { _ in try await ServerOverview(system.database).statistics() }
         add(.get, "/settings") { _ in try await settings.list() }
         add(.post, "/settings") { call in
             var reader = BodyReader(try await call.json())
@@ -34,7 +34,7 @@ extension Administration {
     }
 
     private func addOrder(
-        _ name: ServerOrders.Name, at path: String, usualSeconds: Int?, _ add: Add,
+        _ name: AdminState.Name, at path: String, usualSeconds: Int?, _ add: Add,
         readText: @escaping @Sendable (inout BodyReader) -> BodyField<String>
     ) {
         @Sendable func current() async throws -> JSON {
@@ -56,7 +56,7 @@ extension Administration {
         }
     }
 
-    private func ban(_ call: Call) async throws -> JSON {
+    private func ban(_ call: APIRequest) async throws -> JSON {
         var reader = BodyReader(try await call.json())
         let text = reader.require("address", reader.name("address", 1...100)) ?? ""
         let reason = reader.string("reason", length: 0...512).value ?? ""
@@ -69,7 +69,7 @@ extension Administration {
             throw APIError.notAdministrable("This would ban your own address or the server's.")
         }
         guard let ban = try await orders.store.ban(network, reason: reason, seconds: seconds) else {
-            throw APIError.notAdministrable("There are \(ServerOrders.banLimit) bans already. Lift some first.")
+            throw APIError.notAdministrable("There are \(AdminState.banLimit) bans already. Lift some first.")
         }
         try await orders.refresh()
         return ban

@@ -64,7 +64,7 @@ extension Administration {
 
     /// Each node gives its own first page. The cluster's first page is among those.
     private func online(_ page: ListPage) async throws -> JSON {
-        let answers = try await boundedMap(ServerSurvey(system.database).runningNodes(), width: 16) { node in
+        let answers = try await boundedMap(ServerOverview(system.database).runningNodes(), concurrency: 16) { node in
             (node: JSON.string(node.name), users: try? await connectedUsers(node.id, page.before, page.limit))
         }
         var nodes: [UserID: [JSON]] = [:]
@@ -78,7 +78,7 @@ extension Administration {
     }
 
     /// The user's actor checks and announces the change, as if they had made it.
-    private func editProfile(of user: User, _ call: Call) async throws -> JSON {
+    private func editProfile(of user: User, _ call: APIRequest) async throws -> JSON {
         let body = try await call.json(pictures: ["avatar", "banner"])
         try BodyReader(body).finish()
         let fields =
@@ -113,7 +113,7 @@ extension Administration {
         return try await details(user.id, drawnPassword: drawn)
     }
 
-    private func change(_ user: User, _ call: Call) async throws -> JSON {
+    private func change(_ user: User, _ call: APIRequest) async throws -> JSON {
         var reader = BodyReader(try await call.json())
         let (isAdministrator, isLocked) = (reader.bool("administrator").value, reader.bool("locked").value)
         let reason = reader.string("lock_reason", length: 0...512).value ?? ""
@@ -132,7 +132,7 @@ extension Administration {
         return try await details(user.id)
     }
 
-    private func setPassword(of user: User, _ call: Call) async throws -> JSON {
+    private func setPassword(of user: User, _ call: APIRequest) async throws -> JSON {
         try refuseSelf(user, call)
         try refuseBot(user)
         let body = try await call.json()
@@ -159,7 +159,7 @@ extension Administration {
     }
 
     /// Keeps the last administrator from shutting themselves out.
-    private func refuseSelf(_ user: User, _ call: Call) throws(APIError) {
+    private func refuseSelf(_ user: User, _ call: APIRequest) throws(APIError) {
         guard call.credential?.userID != user.id else {
             throw .notAdministrable("You cannot do this to your own account.")
         }

@@ -18,13 +18,13 @@ public protocol AdministeredSettings: Sendable {
 /// The client port serves it to administrators. The admin port serves the same routes without a login.
 public struct Administration: Sendable {
     /// Adds one route below `/admin`.
-    typealias Add = (HTTPRequest.Method, String, @escaping @Sendable (Call) async throws -> JSON) -> Void
+    typealias Add = (HTTPRequest.Method, String, @escaping @Sendable (APIRequest) async throws -> JSON) -> Void
 
     /// Asks one node for a page of the users that are connected to it, by falling id.
     public typealias ConnectedUsers = @Sendable (_ node: Int, _ before: UserID, _ limit: Int) async throws -> [UserID]
 
     /// The orders in force on this node.
-    public let orders: StandingOrders
+    public let orders: AdminStateCache
     let system: AccountSystem
     let services: Services
     let settings: any AdministeredSettings
@@ -32,7 +32,7 @@ public struct Administration: Sendable {
     let connectedUsers: ConnectedUsers
 
     public init(
-        system: AccountSystem, services: Services, settings: any AdministeredSettings, orders: StandingOrders,
+        system: AccountSystem, services: Services, settings: any AdministeredSettings, orders: AdminStateCache,
         connectedUsers: @escaping ConnectedUsers
     ) {
         self.system = system
@@ -85,7 +85,7 @@ public struct Administration: Sendable {
         addMessages(add)
         addNotices(add)
         addServer(add)
-        let desk = ReportDesk(system.database, services: services)
+        let desk = ReportService(system.database, services: services)
         add(.get, "/reports") { call in
             let scope = Reports.Scope(
                 queue: try call.query.word("queue") ?? .server, guild: try call.query.snowflake("guild_id"))
@@ -101,17 +101,17 @@ public struct Administration: Sendable {
     }
 
     /// Asked at each request, so that a demotion holds at once on every node.
-    private func isAdministrator(_ call: Call) async throws -> Bool {
+    private func isAdministrator(_ call: APIRequest) async throws -> Bool {
         try await users.administrators().contains(call.caller.userID)
     }
 
-    private func requireAdministrator(_ call: Call) async throws {
+    private func requireAdministrator(_ call: APIRequest) async throws {
         guard try await isAdministrator(call) else { throw APIError.missingPermissions }
     }
 
     /// Logs who made a change. Bodies are left out, because they may hold passwords.
-    private func answer(_ call: Call, _ handler: (Call) async throws -> JSON) async throws -> Answer {
-        var answer = Answer.json(try await handler(call))
+    private func answer(_ call: APIRequest, _ handler: (APIRequest) async throws -> JSON) async throws -> APIResponse {
+        var answer = APIResponse.json(try await handler(call))
         answer.headers[.cacheControl] = "no-store"
         if ![.get, .head].contains(call.request.method) {
             let author = call.credential?.userID.description ?? "the admin port"

@@ -39,19 +39,19 @@ struct ApplicationCommandRoutes: Sendable {
         }
     }
 
-    private func list(_ call: Call) async throws -> [ApplicationCommand] {
+    private func list(_ call: APIRequest) async throws -> [ApplicationCommand] {
         try await commands.list(of: applications.own(call), in: guild(call))
     }
 
-    private func apply(_ change: CommandSet.Change, _ call: Call) async throws -> [ApplicationCommand] {
+    private func apply(_ change: CommandSet.Change, _ call: APIRequest) async throws -> [ApplicationCommand] {
         try await commands.apply(change, of: applications.own(call), in: guild(call))
     }
 
-    private func guild(_ call: Call) throws -> GuildID? {
+    private func guild(_ call: APIRequest) throws -> GuildID? {
         call.context.parameters.has("guild") ? try call.id("guild") : nil
     }
 
-    private func answer(_ command: ApplicationCommand?, status: Int = 200) throws -> Answer {
+    private func answer(_ command: ApplicationCommand?, status: Int = 200) throws -> APIResponse {
         guard let command else { throw APIError.unknownCommand }
         return .json(command.json, status: status)
     }

@@ -23,13 +23,13 @@ public struct ApplicationRoutes: Sendable {
     public func register(in routes: RouteTable) {
         routes.add(.post, "/applications", access: .person, limit: .applicationCreate) { call in
             let entry = try await applications.create(form(call), ownedBy: call.caller.userID)
-            var answer = Answer.writing { entry.write(to: &$0) }
+            var answer = APIResponse.writing { entry.write(to: &$0) }
             answer.status = 201
             return answer
         }
         routes.add(.get, "/applications", access: .person) { call in
             let entries = try await applications.list(ownedBy: call.caller.userID)
-            return Answer.writing { writer in
+            return APIResponse.writing { writer in
                 writer.beginArray()
                 for entry in entries { entry.write(to: &writer) }
                 writer.endArray()
@@ -38,7 +38,7 @@ public struct ApplicationRoutes: Sendable {
         for path in ["/applications/@me", "/oauth2/applications/@me"] {
             routes.add(.get, path, access: .bot) { call in
                 let entry = try await applications.find(ofBot: call.caller.userID)
-                return Answer.writing { entry.write(to: &$0) }
+                return APIResponse.writing { entry.write(to: &$0) }
             }
         }
         routes.add(.patch, "/applications/@me", access: .bot, limit: .applicationCreate) { call in
@@ -47,7 +47,7 @@ public struct ApplicationRoutes: Sendable {
             // Only the owner decides who may install the bot.
             form.isPublic = nil
             let entry = try await applications.update(own.id, for: own.ownerID, form, endpoints: endpoints)
-            return Answer.writing { entry.write(to: &$0) }
+            return APIResponse.writing { entry.write(to: &$0) }
         }
         registerOne(in: routes)
         registerBot(in: routes)
@@ -63,12 +63,12 @@ public struct ApplicationRoutes: Sendable {
         let path = "/applications/{application}"
         routes.add(.get, path, access: .person) { call in
             let entry = try await applications.find(call.id("application"), for: call.caller.userID)
-            return Answer.writing { entry.write(to: &$0) }
+            return APIResponse.writing { entry.write(to: &$0) }
         }
         routes.add(.patch, path, access: .person) { call in
             let entry = try await applications.update(
                 call.id("application"), for: call.caller.userID, form(call), endpoints: endpoints)
-            return Answer.writing { entry.write(to: &$0) }
+            return APIResponse.writing { entry.write(to: &$0) }
         }
         routes.add(.delete, path, access: .person) { call in
             try await applications.delete(call.id("application"), for: call.caller.userID)
@@ -94,7 +94,7 @@ public struct ApplicationRoutes: Sendable {
         for tokenPath in [path, path + "/reset"] {
             routes.add(.post, tokenPath, access: .person, limit: .applicationCreate) { call in
                 let token = try await applications.newToken(call.id("application"), for: call.caller.userID)
-                var answer = Answer.writing { writer in
+                var answer = APIResponse.writing { writer in
                     writer.beginObject()
                     writer.field("token", token.text)
                     writer.endObject()
@@ -108,11 +108,11 @@ public struct ApplicationRoutes: Sendable {
                 in: call.json(pictures: ["avatar"]), keys: ["avatar"])
             let bot = try await applications.updateBot(
                 call.id("application"), for: call.caller.userID, BotForm.kept(of: body))
-            return Answer.writing { bot.write(to: &$0) }
+            return APIResponse.writing { bot.write(to: &$0) }
         }
     }
 
-    private func form(_ call: Call) async throws -> ApplicationForm {
+    private func form(_ call: APIRequest) async throws -> ApplicationForm {
         let body = try await services.images.replaceImages(
             in: call.json(pictures: ["icon"]), keys: ["icon"])
         return try ApplicationForm(body)
@@ -121,18 +121,18 @@ public struct ApplicationRoutes: Sendable {
     // MARK: Letting a bot in
 
     /// Returns the details that a person is shown before they let a bot in.
-    private func describeAuthorization(_ call: Call) async throws -> Answer {
+    private func describeAuthorization(_ call: APIRequest) async throws -> APIResponse {
         let caller = try call.caller.userID
         let entry = try await applications.find(toAuthorize: client(call), by: caller)
         guard let user = try await services.directory.user(caller) else { throw APIError.unauthorized }
-        let guilds = try await boundedMap(try await services.directory.guilds(of: caller), width: 16) { guild in
+        let guilds = try await boundedMap(try await services.directory.guilds(of: caller), concurrency: 16) { guild in
             do {
                 return try await services.guildReply(.summary(withCounts: false), on: guild, call).body
             } catch let error as APIError where error.status == 404 || error.status == 403 {
                 return []
             }
         }
-        return Answer.writing { writer in
+        return APIResponse.writing { writer in
             writer.beginObject()
             writer.key("application")
             entry.write(to: &writer)
@@ -151,7 +151,7 @@ public struct ApplicationRoutes: Sendable {
         }
     }
 
-    private func authorize(_ call: Call) async throws -> Answer {
+    private func authorize(_ call: APIRequest) async throws -> APIResponse {
         let caller = try call.caller.userID
         let body = try await call.json()
         let entry = try await applications.find(toAuthorize: client(call), by: caller)
@@ -171,15 +171,15 @@ public struct ApplicationRoutes: Sendable {
         return location("?guild_id=\(guild)&permissions=\(wanted.rawValue)")
     }
 
-    private func client(_ call: Call) throws(APIError) -> ApplicationID {
+    private func client(_ call: APIRequest) throws(APIError) -> ApplicationID {
         guard let id = try call.query.snowflake("client_id") else {
             throw .form(["client_id"], code: "BASE_TYPE_REQUIRED", message: "This field is required")
         }
         return id
     }
 
-    private func location(_ query: String) -> Answer {
-        Answer.writing { writer in
+    private func location(_ query: String) -> APIResponse {
+        APIResponse.writing { writer in
             writer.beginObject()
             writer.field("location", "/oauth2/authorized\(query)")
             writer.endObject()

@@ -119,7 +119,7 @@ public struct ApplicationService: Sendable {
         _ = try await owned(id, by: ownerID)
         let owners = owners
         let bot = Caller(userID: id, isBot: true)
-        _ = try await boundedMap(try await directory.guilds(of: id), width: 8) { guild in
+        _ = try await boundedMap(try await directory.guilds(of: id), concurrency: 8) { guild in
             do {
                 let command = GuildCommand(
                     caller: bot, idempotencyKey: .random(in: 1 ... .max), operation: .leave)
@@ -163,7 +163,7 @@ public struct ApplicationService: Sendable {
     }
 
     /// The id of the application in a call's path, if the caller is its bot or its owner.
-    func own(_ call: Call) async throws -> ApplicationID {
+    func own(_ call: APIRequest) async throws -> ApplicationID {
         let (id, caller) = (try call.id("application"), try call.caller)
         guard caller.isBot else { return try await owned(id, by: caller.userID).id }
         guard id == caller.userID else { throw APIError.missingAccess }

@@ -15,7 +15,7 @@ struct CommandAccessRoutes: Sendable {
             return try await index(commands.offered(in: guild).filter { $0.isOffered(inGuilds: true) })
         }
         routes.add(.get, "/channels/{channel}/application-command-index", access: .person) { call in
-            try await index(usable(at: InteractionPlace(call.id("channel"), for: call.caller.userID, services)))
+            try await index(usable(at: InteractionContext(call.id("channel"), for: call.caller.userID, services)))
         }
         let path = "/applications/{application}/guilds/{guild}/commands"
         routes.add(.get, path + "/permissions", access: .user) { call in
@@ -34,7 +34,7 @@ struct CommandAccessRoutes: Sendable {
         }
     }
 
-    private func usable(at place: InteractionPlace) async throws -> [ApplicationCommand] {
+    private func usable(at place: InteractionContext) async throws -> [ApplicationCommand] {
         if let guild = place.guildID {
             let offered = try await commands.offered(in: guild)
             let rules = offered.isEmpty ? [:] : try await commands.permissions(in: guild)
@@ -44,8 +44,8 @@ struct CommandAccessRoutes: Sendable {
         return try await commands.list(of: partner, in: nil).filter { place.allows($0, rules: [:]) }
     }
 
-    private func index(_ commands: [ApplicationCommand]) async throws -> Answer {
-        let bots = try await boundedMap(Set(commands.map(\.applicationID)).sorted(), width: 4) {
+    private func index(_ commands: [ApplicationCommand]) async throws -> APIResponse {
+        let bots = try await boundedMap(Set(commands.map(\.applicationID)).sorted(), concurrency: 4) {
             try await services.directory.user($0)
         }
         let applications = bots.compactMap(\.self).map { bot -> JSON in
@@ -55,7 +55,7 @@ struct CommandAccessRoutes: Sendable {
     }
 
     /// The bot, its owner and the guild's managers may read the rules.
-    private func permissions(_ call: Call) async throws -> [Snowflake: CommandPermissions] {
+    private func permissions(_ call: APIRequest) async throws -> [Snowflake: CommandPermissions] {
         let guild = try call.id("guild")
         do {
             _ = try await applications.own(call)

@@ -11,10 +11,10 @@ import NIOCore
 /// without scripts, and what is no picture, sound or film is a download.
 public struct FileRoutes: Sendable {
     private let storage: any ObjectStorage
-    private let orders: StandingOrders?
+    private let orders: AdminStateCache?
 
     /// Makes the routes over a storage. The orders name the files in quarantine.
-    public init(storage: any ObjectStorage, orders: StandingOrders? = nil) {
+    public init(storage: any ObjectStorage, orders: AdminStateCache? = nil) {
         self.storage = storage
         self.orders = orders
     }
@@ -34,7 +34,7 @@ public struct FileRoutes: Sendable {
         }
     }
 
-    private func attachment(_ call: Call) async throws -> Answer {
+    private func attachment(_ call: APIRequest) async throws -> APIResponse {
         guard let channelID = Snowflake(try call.text("channel")),
             let attachmentID = Snowflake(try call.text("attachment")),
             let key = AttachmentStore.key(
@@ -48,7 +48,7 @@ public struct FileRoutes: Sendable {
         if !MediaType.isShownInline(type) {
             headers[.contentDisposition] = "attachment; filename*=UTF-8''\(PercentEncoding.encode(filename))"
         }
-        if call.request.headers.hasCopy(tagged: Self.tag(of: key)) { return Answer(status: 304, headers: headers) }
+        if call.request.headers.hasCopy(tagged: Self.tag(of: key)) { return APIResponse(status: 304, headers: headers) }
         do {
             guard let object = try await storage.open(key, range: Self.range(of: call, tag: Self.tag(of: key))) else {
                 throw APIError.notFound
@@ -58,44 +58,44 @@ public struct FileRoutes: Sendable {
                 headers[.contentRange] =
                     "bytes \(object.range.lowerBound)-\(object.range.upperBound - 1)/\(object.size)"
             }
-            return Answer(
+            return APIResponse(
                 status: isPart ? 206 : 200, headers: headers,
                 body: Self.body(object, first: nil, isWanted: call.request.method == .get))
         } catch StorageError.unsatisfiable(let size) {
             headers[.contentType] = nil
             headers[.contentRange] = "bytes */\(size)"
-            return Answer(status: 416, headers: headers)
+            return APIResponse(status: 416, headers: headers)
         }
     }
 
     /// An avatar, icon, banner or emoji; `key` says where the image of a name is kept. It answers every extension and size.
     private func image(
-        _ call: Call, key: (Substring) -> ObjectKey? = { ImageHash($0)?.key }
-    ) async throws -> Answer {
+        _ call: APIRequest, key: (Substring) -> ObjectKey? = { ImageHash($0)?.key }
+    ) async throws -> APIResponse {
         let file = try call.text("file")
         guard let dot = file.lastIndex(of: "."), let key = key(file[..<dot]) else { throw APIError.notFound }
         let tag = Self.tag(of: key)
         let cache = "public, max-age=31536000, immutable"
         if call.request.headers.hasCopy(tagged: tag) {
-            return Answer(status: 304, headers: Self.headers(type: nil, tag: tag, cache: cache))
+            return APIResponse(status: 304, headers: Self.headers(type: nil, tag: tag, cache: cache))
         }
         guard let object = try await storage.open(key, range: nil), let first = try await object.reader.next(),
             let format = ImageHeader.format(of: first.readableBytesView)
         else { throw APIError.notFound }
-        return Answer(
+        return APIResponse(
             status: 200, headers: Self.headers(type: format.contentType, tag: tag, cache: cache),
             body: Self.body(object, first: first, isWanted: call.request.method == .get))
     }
 
-    private func defaultAvatar(_ call: Call) throws -> Answer {
+    private func defaultAvatar(_ call: APIRequest) throws -> APIResponse {
         let file = try call.text("file")
         guard file.hasSuffix(".png"), let number = Int(file.dropLast(4)),
             DefaultAvatar.pictures.indices.contains(number)
         else { throw APIError.notFound }
         let tag = "\"default-\(number)\""
         let headers = Self.headers(type: "image/png", tag: tag, cache: "public, max-age=86400")
-        if call.request.headers.hasCopy(tagged: tag) { return Answer(status: 304, headers: headers) }
-        return Answer(
+        if call.request.headers.hasCopy(tagged: tag) { return APIResponse(status: 304, headers: headers) }
+        return APIResponse(
             status: 200, headers: headers,
             body: ResponseBody(byteBuffer: ByteBuffer(bytes: DefaultAvatar.pictures[number])))
     }
@@ -115,7 +115,7 @@ public struct FileRoutes: Sendable {
     }
 
     /// The range that is asked for, unless it belongs to other bytes (RFC 9110 13.1.5). Only GET has ranges (14.2).
-    private static func range(of call: Call, tag: String) -> RequestedRange? {
+    private static func range(of call: APIRequest, tag: String) -> RequestedRange? {
         guard call.request.method == .get else { return nil }
         if let condition = call.request.headers[.ifRange], condition != tag { return nil }
         return call.request.headers[.range].flatMap(RequestedRange.init)

@@ -20,7 +20,7 @@ public struct ClaimRoutes: Sendable {
                 throw APIError.form(["query"], code: "BASE_TYPE_MAX_LENGTH", message: "Must be 100 or fewer in length.")
             }
             let found = try await authors(for: call).unclaimed(matching: text, limit: limit)
-            return Answer.writing { writer in
+            return APIResponse.writing { writer in
                 writer.beginArray()
                 for author in found { author.write(to: &writer) }
                 writer.endArray()
@@ -43,18 +43,18 @@ public struct ClaimRoutes: Sendable {
         routes.add(.post, claim + "/confirm", access: .person, limit: .guildChange) { try await confirm($0) }
     }
 
-    private func authors(for call: Call, needing permissions: Permissions = []) async throws -> ImportedAuthors {
+    private func authors(for call: APIRequest, needing permissions: Permissions = []) async throws -> ImportedAuthors {
         let guild = try call.id("guild")
         try await services.access(of: call.caller.userID, in: guild).require(permissions)
         return ImportedAuthors(of: guild, in: database)
     }
 
-    private func list(_ call: Call) async throws -> Answer {
+    private func list(_ call: APIRequest) async throws -> APIResponse {
         let (guild, caller) = (try call.id("guild"), try call.caller.userID)
         let seesAll = try await services.access(of: caller, in: guild).permissions.contains(.administrator)
         let claims = try await ImportedAuthors(of: guild, in: database).claims(of: seesAll ? nil : caller)
         let claimants = try await Users(database).batch(claims.map(\.claimant))
-        return Answer.writing { writer in
+        return APIResponse.writing { writer in
             writer.beginArray()
             for claim in claims {
                 guard let claimant = claimants[claim.claimant] else { continue }
@@ -69,7 +69,7 @@ public struct ClaimRoutes: Sendable {
         }
     }
 
-    private func confirm(_ call: Call) async throws -> Answer {
+    private func confirm(_ call: APIRequest) async throws -> APIResponse {
         let claimant = try call.userID()
         guard
             let rights = try await authors(for: call, needing: .administrator).confirm(call.id("author"), by: claimant)
@@ -88,7 +88,7 @@ public struct ClaimRoutes: Sendable {
     }
 
     /// Acts as the administrator, so the hierarchy of roles holds and the audit log names them.
-    private func grant(_ operation: GuildOperation, _ call: Call, body: JSON = .null) async throws {
+    private func grant(_ operation: GuildOperation, _ call: APIRequest, body: JSON = .null) async throws {
         do {
             _ = try await services.guildReply(operation, on: call.id("guild"), call, body: body)
         } catch let error as APIError where error.status == 403 || error.status == 404 {

@@ -4,7 +4,7 @@ import NIOConcurrencyHelpers
 
 /// Posts signed interactions to the `interactions_endpoint_url` of applications.
 struct InteractionEndpoints: Sendable {
-    /// The most requests under way: in all, and for one person's applications. One more fails at once.
+    /// The most requests in flight: in all, and for one person's applications. One more fails at once.
     private static let limits = (all: 256, owner: 32)
     /// The most bytes of an answer, files included. Larger files go by a follow-up.
     private static let answerBytes = 2 << 20

@@ -11,7 +11,7 @@ public struct InteractionRoutes: Sendable {
     private let accounts: AdministeredUsers
     private let commands: ApplicationCommands
     private let interactions: Interactions
-    private let answers: InteractionAnswers
+    private let answers: InteractionResponses
     private let endpoints: InteractionEndpoints
     private let services: Services
     private let limits: RateLimitGate
@@ -24,7 +24,7 @@ public struct InteractionRoutes: Sendable {
         accounts = AdministeredUsers(database)
         commands = ApplicationCommands(database)
         interactions = Interactions(database)
-        answers = InteractionAnswers(database: database, services: services)
+        answers = InteractionResponses(database: database, services: services)
         endpoints = InteractionEndpoints(outgoing: outgoing)
         self.services = services
         self.limits = limits
@@ -36,7 +36,7 @@ public struct InteractionRoutes: Sendable {
         routes.add(.post, "/interactions", access: .person) { try await begin($0) }
     }
 
-    private func begin(_ call: Call) async throws -> Answer {
+    private func begin(_ call: APIRequest) async throws -> APIResponse {
         var form: MultipartForm?
         if call.contentType == "multipart/form-data" {
             form = try await MultipartForm.read(call.request, limits: services.multipart(), spool: services.spool)
@@ -77,9 +77,9 @@ public struct InteractionRoutes: Sendable {
     }
 
     /// The channel as the caller has it now, if they may begin an interaction there.
-    private func admit(_ call: Call, to channel: ChannelID, withFiles: Bool) async throws -> InteractionPlace {
+    private func admit(_ call: APIRequest, to channel: ChannelID, withFiles: Bool) async throws -> InteractionContext {
         try await call.recheckAccess()
-        let place = try await InteractionPlace(channel, for: call.caller.userID, services)
+        let place = try await InteractionContext(channel, for: call.caller.userID, services)
         guard place.access?.isSilenced != true, !withFiles || place.permissions.contains(.attachFiles) else {
             throw APIError.missingPermissions
         }
@@ -88,7 +88,7 @@ public struct InteractionRoutes: Sendable {
 
     /// Checks the request, and makes the interaction and the bot's INTERACTION_CREATE.
     private func compose(
-        _ request: InteractionRequest, at place: InteractionPlace, files: [AttachmentStore.KeptFile],
+        _ request: InteractionRequest, at place: InteractionContext, files: [AttachmentStore.KeptFile],
         token: InteractionToken
     ) async throws -> (Interaction, JSON) {
         guard let account = try await services.directory.user(place.userID) else { throw APIError.unauthorized }
@@ -127,7 +127,7 @@ public struct InteractionRoutes: Sendable {
 
     /// Checks the input against its command, message or modal. Returns the message and the interaction that it came from, if any.
     private func read(
-        _ request: InteractionRequest, at place: InteractionPlace, into input: inout InteractionInput,
+        _ request: InteractionRequest, at place: InteractionContext, into input: inout InteractionInput,
         _ interaction: inout Interaction
     ) async throws -> (message: JSON?, opener: Interaction?) {
         let messages = answers.messages(of: interaction)
@@ -160,7 +160,8 @@ public struct InteractionRoutes: Sendable {
         }
     }
 
-    private func usableCommand(_ id: Snowflake, of application: ApplicationID, at place: InteractionPlace) async throws
+    private func usableCommand(_ id: Snowflake, of application: ApplicationID, at place: InteractionContext)
+        async throws
         -> ApplicationCommand
     {
         guard let command = try await commands.find(id), command.applicationID == application else {
@@ -189,7 +190,7 @@ public struct InteractionRoutes: Sendable {
             head.headerFields[.contentType] = response.headers.first(name: "content-type")
             let callback = Request(head: head, body: RequestBody(buffer: ByteBuffer(bytes: response.body)))
             _ = try await answers.takeCallback(
-                Call(request: callback, context: context, credential: nil), of: interaction)
+                APIRequest(request: callback, context: context, credential: nil), of: interaction)
             return true
         } catch {
             context.logger.info(

@@ -3,7 +3,7 @@ import FluxRealtime
 
 /// Looks up the ids in a person's input for the interaction's `resolved`. It finds only things that the person may see.
 struct ReferenceResolver {
-    private let place: InteractionPlace
+    private let place: InteractionContext
     private let botID: ApplicationID
     private let files: [JSON]
     private var roles: [JSON]?
@@ -11,7 +11,8 @@ struct ReferenceResolver {
 
     /// - Parameter files: the attachment objects of the uploads.
     static func resolve(
-        _ references: [InteractionInput.Reference], at place: InteractionPlace, for botID: ApplicationID, files: [JSON]
+        _ references: [InteractionInput.Reference], at place: InteractionContext, for botID: ApplicationID,
+        files: [JSON]
     ) async throws -> JSON {
         var resolver = ReferenceResolver(place: place, botID: botID, files: files)
         for reference in references {
@@ -33,7 +34,7 @@ struct ReferenceResolver {
                     try await services.access(of: id, in: guild, channels: .one(place.channelID))
                 })
             {
-                let member = InteractionPlace.granting(access.channels[place.channelID] ?? [], access.member)
+                let member = InteractionContext.granting(access.channels[place.channelID] ?? [], access.member)
                 return put(member, id, in: "members") && put(member["user"], id, in: "users")
             }
             guard let user = try await services.directory.user(id) else { return false }
@@ -54,7 +55,7 @@ struct ReferenceResolver {
             guard let held = access.channels[id], let channel = access.channel,
                 types.isEmpty || types.contains(channel["type"] ?? .null)
             else { return false }
-            return put(InteractionPlace.granting(held, channel), id, in: "channels")
+            return put(InteractionContext.granting(held, channel), id, in: "channels")
         case .message:
             var message = try await services.read(.message(id), in: place.channelID, as: caller)
             // The person hands the bot this message, but not the one that it quotes.

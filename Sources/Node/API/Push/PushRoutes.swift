@@ -4,9 +4,9 @@ import FluxStore
 
 /// The push subscription of the calling login, for browsers and UnifiedPush apps alike (docs/push.md).
 public struct PushRoutes: Sendable {
-    private let courier: PushCourier
+    private let courier: WebPushClient
 
-    public init(courier: PushCourier) { self.courier = courier }
+    public init(courier: WebPushClient) { self.courier = courier }
 
     /// Adds the routes.
     public func register(in routes: RouteTable) {
@@ -36,7 +36,7 @@ public struct PushRoutes: Sendable {
         }
     }
 
-    private func login(_ call: Call) throws(APIError) -> LoginID {
+    private func login(_ call: APIRequest) throws(APIError) -> LoginID {
         guard let login = try call.caller.loginID else { throw .onlyPeople }
         return login
     }

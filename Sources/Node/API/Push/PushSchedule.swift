@@ -24,7 +24,7 @@ struct PushSchedule {
     static let pauseSeconds: [Int64] = [2, 5, 15, 30, 60, 120, 120, 120, 180, 240]
 
     private var waiting: [Key: (push: Push, due: Timestamp)] = [:]
-    /// People with a push under way. Each has one at a time, so that nobody's slow endpoints take all places.
+    /// People with a push in flight. Each has one at a time, so that nobody's slow endpoints take all places.
     private var busy: Set<UserID> = []
     /// The due pushes, the longest waiting last.
     private var ready: [Key] = []

@@ -8,16 +8,16 @@ import Metrics
 public actor PushSender {
     private static let interval = Duration.milliseconds(500)
     /// The most tries at a time.
-    private static let width = 32
+    private static let concurrency = 32
 
-    private let source: CallingMessages
-    private let courier: PushCourier
+    private let source: PushQueue
+    private let courier: WebPushClient
     private let services: Services
     private let logger: Logger
     private var schedule = PushSchedule()
     private var workers = 0
 
-    public init(_ source: CallingMessages, courier: PushCourier, services: Services, logger: Logger) {
+    public init(_ source: PushQueue, courier: WebPushClient, services: Services, logger: Logger) {
         self.source = source
         self.courier = courier
         self.services = services
@@ -32,7 +32,7 @@ public actor PushSender {
             while (try? await Task.sleep(for: Self.interval)) != nil {
                 await plan()
                 schedule.advance(to: .now())
-                while workers < Self.width, let push = schedule.next() {
+                while workers < Self.concurrency, let push = schedule.next() {
                     workers += 1
                     group.addTask { await self.work(from: push) }
                 }
@@ -47,7 +47,8 @@ public actor PushSender {
         do {
             let found = try await courier.subscriptions.candidates(for: places, limit: PushSchedule.limit)
             let now = Timestamp.now()
-            for one in found where PushWish(settings: one.settings).allows(one.calling, in: one.channels, at: now) {
+            for one in found
+            where PushPreferences(settings: one.settings).allows(one.calling, in: one.channels, at: now) {
                 for login in one.logins {
                     let push = PushSchedule.Push(
                         user: one.user, login: login, channel: one.channels[0], message: one.message)
@@ -76,7 +77,7 @@ public actor PushSender {
     }
 
     /// Reads the message as its receiver, so that access, edits and deletion count as they stand at this moment.
-    private func deliver(_ push: PushSchedule.Push) async throws -> PushCourier.Outcome {
+    private func deliver(_ push: PushSchedule.Push) async throws -> WebPushClient.Outcome {
         guard
             let device = try await courier.subscriptions.find(
                 of: push.login, unlessRead: push.message, in: push.channel)
@@ -93,7 +94,7 @@ public actor PushSender {
         return try JSON.parse(await services.owners.perform(command, on: push.channel).body)
     }
 
-    private func settle(_ push: PushSchedule.Push, _ outcome: PushCourier.Outcome) {
+    private func settle(_ push: PushSchedule.Push, _ outcome: WebPushClient.Outcome) {
         schedule.finish(push)
         logger.debug("push", metadata: ["user": "\(push.user)", "outcome": "\(outcome)"])
         switch outcome {
@@ -102,7 +103,7 @@ public actor PushSender {
         case .gone: count("gone")
         case .refused: count("refused")
         case .held: count(schedule.retry(push, at: .now()) ? "held" : "unwanted")
-        case .failed(_, let pause): count(schedule.retry(push, atLeast: pause, at: .now()) ? "failed" : "dropped")
+        case .failed(_, let backoff): count(schedule.retry(push, atLeast: backoff, at: .now()) ? "failed" : "dropped")
         }
     }
 

@@ -37,7 +37,7 @@ public struct RateLimitGate: Sendable {
     /// The outcome of asking.
     enum Verdict: Sendable {
         case admitted(Admission)
-        case refused(Answer)
+        case refused(APIResponse)
     }
 
     /// Counts a call at the caller's limit over all routes and at its bucket. The seconds are Unix time.
@@ -74,8 +74,10 @@ public struct RateLimitGate: Sendable {
     }
 
     /// A 429 with everything that the libraries look at: hikari repeats at once without Bucket and Reset-After.
-    private static func refusal(_ decision: RateLimitDecision, bucket: RateLimitBucket?, at seconds: Double) -> Answer {
-        var answer = Answer.refusal(.rateLimited(retryAfter: decision.resetAfter, isGlobal: bucket == nil))
+    private static func refusal(_ decision: RateLimitDecision, bucket: RateLimitBucket?, at seconds: Double)
+        -> APIResponse
+    {
+        var answer = APIResponse.refusal(.rateLimited(retryAfter: decision.resetAfter, isGlobal: bucket == nil))
         Admission(bucket: bucket, decision: decision).mark(&answer.headers, at: seconds)
         answer.headers[.rateLimitScope] = bucket == nil ? "global" : "user"
         if bucket == nil { answer.headers[.rateLimitGlobal] = "true" }

@@ -12,11 +12,11 @@ public struct ReportRoutes: Sendable {
         "content", "timestamp", "attachments", "embeds", "components", "message_snapshots", "poll",
     ]
 
-    private let desk: ReportDesk
+    private let desk: ReportService
     private let services: Services
 
     public init(_ database: Database, services: Services) {
-        desk = ReportDesk(database, services: services)
+        desk = ReportService(database, services: services)
         self.services = services
     }
 
@@ -41,7 +41,7 @@ public struct ReportRoutes: Sendable {
     }
 
     /// Reads the message as the reporter, so that nobody can report, or invent, a text that they cannot see.
-    private func message(_ call: Call) async throws -> Reports.Subject {
+    private func message(_ call: APIRequest) async throws -> Reports.Subject {
         let (channel, id) = (try call.id("channel"), try call.id("message"))
         let message = try JSON.parse(await services.channelReply(.message(id), on: channel, call).body)
         guard let author = message["author"], let user = author["id"]?.snowflakeValue else {
@@ -56,7 +56,9 @@ public struct ReportRoutes: Sendable {
         return subject
     }
 
-    private func report(_ subject: Reports.Subject, _ reader: BodyReader, _ call: Call) async throws -> Answer {
+    private func report(_ subject: Reports.Subject, _ reader: BodyReader, _ call: APIRequest) async throws
+        -> APIResponse
+    {
         var reader = reader
         let reporter = try call.caller.userID
         let category: Category = reader.require("category", reader.word("category")) ?? .other
@@ -88,7 +90,7 @@ public struct ReportRoutes: Sendable {
     }
 
     /// Moderators see no report about themselves, and none from a channel that they cannot read.
-    private func scope(_ call: Call) async throws -> Reports.Scope {
+    private func scope(_ call: APIRequest) async throws -> Reports.Scope {
         let (user, guild) = (try call.caller.userID, try call.id("guild"))
         let access = try await services.access(of: user, in: guild, channels: .all)
         try access.require(.manageMessages)

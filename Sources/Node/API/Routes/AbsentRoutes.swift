@@ -34,7 +34,7 @@ struct AbsentRoutes {
     }
 
     /// Refuses strangers, and members who lack a permission in the guild as a whole.
-    private func require(_ needed: Permissions, in guild: GuildID, _ call: Call) async throws {
+    private func require(_ needed: Permissions, in guild: GuildID, _ call: APIRequest) async throws {
         let summary = try await services.guildReply(.summary(withCounts: false), on: guild, call).body
         guard !needed.isEmpty else { return }
         let held = try JSON.parse(summary)["permissions"].flatMap { Permissions(json: $0) }

@@ -26,7 +26,7 @@ struct BanRoutes {
     }
 
     /// The body, completed from the query: discord.py and nextcord say there how far back messages are deleted.
-    private func body(ofBan call: Call) async throws -> JSON {
+    private func body(ofBan call: APIRequest) async throws -> JSON {
         let body = try await call.json()
         guard var fields = body.objectValue else { return body }
         for key in ["delete_message_seconds", "delete_message_days"] {

@@ -1,7 +1,7 @@
-/// Maps elements concurrently, at most `width` at a time, and returns the results in the elements' order. The first error
+/// Maps elements concurrently, at most `concurrency` at a time, and returns the results in the elements' order. The first error
 /// cancels the rest and is thrown.
 func boundedMap<Element: Sendable, Result: Sendable>(
-    _ elements: [Element], width: Int, _ transform: @escaping @Sendable (Element) async throws -> Result
+    _ elements: [Element], concurrency: Int, _ transform: @escaping @Sendable (Element) async throws -> Result
 ) async throws -> [Result] {
     try await withThrowingTaskGroup(of: (Int, Result).self) { group in
         var results = [Result?](repeating: nil, count: elements.count)
@@ -12,7 +12,7 @@ func boundedMap<Element: Sendable, Result: Sendable>(
             group.addTask { (index, try await transform(element)) }
             started += 1
         }
-        while started < min(width, elements.count) { start() }
+        while started < min(concurrency, elements.count) { start() }
         while let (index, result) = try await group.next() {
             results[index] = result
             if started < elements.count { start() }

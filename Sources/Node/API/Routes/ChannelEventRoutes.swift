@@ -13,7 +13,7 @@ struct ChannelEventRoutes {
         routes.add(.post, "/channels/events", access: .user) { try await many($0) }
     }
 
-    private func one(_ call: Call) async throws -> Answer {
+    private func one(_ call: APIRequest) async throws -> APIResponse {
         guard let after = try call.query.integer("after_seq", in: 0...Int.max) else {
             throw APIError.form(["after_seq"], code: "BASE_TYPE_REQUIRED", message: "This field is required")
         }
@@ -33,10 +33,10 @@ struct ChannelEventRoutes {
 
     /// The logs of up to 100 channels, those that answer. One that the caller may no longer read has `error` in place of
     /// events, so that the client can tell it from one without news.
-    private func many(_ call: Call) async throws -> Answer {
+    private func many(_ call: APIRequest) async throws -> APIResponse {
         let wishes = try Self.wishes(in: await call.json())
         let budget = ByteBudget(Self.responseBytes)
-        let answers = try await boundedMap(wishes, width: 16) { wish -> (ChannelID, Result<[UInt8], APIError>) in
+        let answers = try await boundedMap(wishes, concurrency: 16) { wish -> (ChannelID, Result<[UInt8], APIError>) in
             do {
                 let operation = ChannelOperation.events(
                     after: wish.after, limit: budget.isSpent ? 1 : 500, epoch: wish.epoch)
@@ -46,7 +46,7 @@ struct ChannelEventRoutes {
                 return (wish.channel, .failure(error))
             }
         }
-        return Answer.writing { writer in
+        return APIResponse.writing { writer in
             writer.beginObject()
             writer.key("channels")
             writer.beginArray()

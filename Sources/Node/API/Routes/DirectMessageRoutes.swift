@@ -27,7 +27,7 @@ struct DirectMessageRoutes {
 
 extension Services {
     /// `PATCH /channels/{channel}` outside of guilds.
-    func editGroup(_ channel: ChannelID, _ call: Call) async throws -> Answer {
+    func editGroup(_ channel: ChannelID, _ call: APIRequest) async throws -> APIResponse {
         let body = try await images.replaceImages(in: call.json(pictures: ["icon"]), keys: ["icon"])
         return try await perform(.changeGroup(.edit), on: channel, call, body: body)
     }

@@ -27,7 +27,7 @@ struct EmojiRoutes {
     }
 
     /// Keeps the picture before the guild has the emoji, because members ask for it as soon as they hear of it.
-    private func create(_ call: Call) async throws -> Answer {
+    private func create(_ call: APIRequest) async throws -> APIResponse {
         let guild = try call.id("guild")
         // Who is no member leaves no file here.
         _ = try await services.guildReply(.listEmojis, on: guild, call)

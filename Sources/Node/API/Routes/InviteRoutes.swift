@@ -33,8 +33,8 @@ struct InviteRoutes {
     }
 
     private func perform(
-        _ call: Call, body: JSON = .null, _ operation: (String) -> GuildOperation
-    ) async throws -> Answer {
+        _ call: APIRequest, body: JSON = .null, _ operation: (String) -> GuildOperation
+    ) async throws -> APIResponse {
         let code = try call.text("code")
         guard (1...32).contains(code.utf8.count), let guild = try await services.directory.guild(ofInvite: code) else {
             throw APIError.unknownInvite

@@ -16,7 +16,7 @@ struct MentionRoutes {
     }
 
     /// The messages themselves come from their channels, which know who may read them and how they stand now.
-    private func list(_ call: Call) async throws -> Answer {
+    private func list(_ call: APIRequest) async throws -> APIResponse {
         let limit = try call.query.integer("limit", in: 1...100) ?? 25
         let guild = try call.query.snowflake("guild_id")
         var before = try call.query.snowflake("before")
@@ -25,7 +25,7 @@ struct MentionRoutes {
         var messages: [Services.ListedMessage] = []
         for _ in 0..<Self.pages {
             let places = try await services.directory.mentions(of: caller, before: before, in: guild, limit: limit)
-            let found = try await boundedMap(places, width: 16) { place -> Services.ListedMessage? in
+            let found = try await boundedMap(places, concurrency: 16) { place -> Services.ListedMessage? in
                 try await services.visibleMessage(place.messageID, in: place.channelID, call).map { body in
                     .init(channel: place.channelID, id: place.messageID, body: budget.take(body.count) ? body : nil)
                 }
@@ -35,7 +35,7 @@ struct MentionRoutes {
             before = places.last?.messageID
         }
         guard !budget.isSpent else { return services.stream(Array(messages.prefix(limit)), call) }
-        return Answer.writing { writer in
+        return APIResponse.writing { writer in
             writer.beginArray()
             for body in messages.prefix(limit).compactMap(\.body) { writer.raw(body) }
             writer.endArray()

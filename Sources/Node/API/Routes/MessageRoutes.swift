@@ -30,7 +30,7 @@ struct MessageRoutes {
         }
     }
 
-    private func page(of call: Call) throws(APIError) -> ChannelOperation.Page {
+    private func page(of call: APIRequest) throws(APIError) -> ChannelOperation.Page {
         let before = try call.query.snowflake("before")
         let after = try call.query.snowflake("after")
         let around = try call.query.snowflake("around")
@@ -46,8 +46,8 @@ struct MessageRoutes {
 
     /// Creates or edits a message. Who cannot even see the channel is refused before a file is read.
     private func write(
-        _ call: Call, _ operation: @Sendable ([Attachment]) -> ChannelOperation
-    ) async throws -> Answer {
+        _ call: APIRequest, _ operation: @Sendable ([Attachment]) -> ChannelOperation
+    ) async throws -> APIResponse {
         let channel = try call.id("channel")
         if call.contentType == "multipart/form-data" { _ = try await services.channelReply(.get, on: channel, call) }
         return try await services.withMessageBody(of: call, in: channel) { body, files in

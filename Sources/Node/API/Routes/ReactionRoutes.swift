@@ -32,7 +32,7 @@ struct ReactionRoutes {
         }
     }
 
-    private func emoji(of call: Call) throws(APIError) -> Emoji {
+    private func emoji(of call: APIRequest) throws(APIError) -> Emoji {
         guard let emoji = Emoji(pathSegment: try call.text("emoji")) else { throw .unknownEmoji }
         return emoji
     }

@@ -17,9 +17,9 @@ extension Services {
     }
 
     /// Answers with a channel's history or pins.
-    func list(_ operation: ChannelOperation, on channel: ChannelID, _ call: Call) async throws -> Answer {
+    func list(_ operation: ChannelOperation, on channel: ChannelID, _ call: APIRequest) async throws -> APIResponse {
         let reply = try await channelReply(operation, on: channel, call, body: CommandReply.acceptsIDs)
-        guard reply.status == CommandReply.idsStatus else { return Answer(reply) }
+        guard reply.status == CommandReply.idsStatus else { return APIResponse(reply) }
         let outline = try JSON.parse(reply.body)
         let messages = (outline.arrayValue ?? outline.elements("items")).compactMap { element in
             (element["message"] ?? element).snowflakeValue.map {
@@ -31,7 +31,7 @@ extension Services {
     }
 
     /// A message as the caller sees it; nil if it is gone, or hidden from them.
-    func visibleMessage(_ id: MessageID, in channel: ChannelID, _ call: Call) async throws -> [UInt8]? {
+    func visibleMessage(_ id: MessageID, in channel: ChannelID, _ call: APIRequest) async throws -> [UInt8]? {
         do {
             return try await channelReply(.message(id), on: channel, call).body
         } catch let error as APIError where error.status == 403 || error.status == 404 {
@@ -40,7 +40,9 @@ extension Services {
     }
 
     /// A failure after the head was sent breaks the response off, so that no client takes a part for the whole.
-    func stream(_ messages: [ListedMessage], opening: String = "[", closing: String = "]", _ call: Call) -> Answer {
+    func stream(_ messages: [ListedMessage], opening: String = "[", closing: String = "]", _ call: APIRequest)
+        -> APIResponse
+    {
         let body = ResponseBody { output in
             try await output.write(ByteBuffer(string: opening))
             var separator = ""
@@ -65,6 +67,6 @@ extension Services {
             try await output.write(ByteBuffer(string: closing))
             try await output.finish(nil)
         }
-        return Answer(status: 200, headers: [.contentType: "application/json"], body: body)
+        return APIResponse(status: 200, headers: [.contentType: "application/json"], body: body)
     }
 }

@@ -9,7 +9,7 @@ extension Services {
     ///   - author: whose quota the files count against, if not the caller's.
     ///   - message: finds the message in the body, for the names and descriptions of its files.
     func withMessageBody<Value>(
-        of call: Call, in channel: ChannelID, author: UserID? = nil, message: (JSON) -> JSON? = { $0 },
+        of call: APIRequest, in channel: ChannelID, author: UserID? = nil, message: (JSON) -> JSON? = { $0 },
         _ write: (JSON, [Attachment]) async throws -> Value
     ) async throws -> Value {
         guard call.contentType == "multipart/form-data" else { return try await write(call.json(), []) }

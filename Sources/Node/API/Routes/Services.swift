@@ -42,7 +42,7 @@ public struct Services: Sendable {
     }
 
     /// Adds every resource's routes, files included.
-    public func register(in routes: RouteTable, storage: any ObjectStorage, orders: StandingOrders? = nil) {
+    public func register(in routes: RouteTable, storage: any ObjectStorage, orders: AdminStateCache? = nil) {
         FileRoutes(storage: storage, orders: orders).register(in: routes)
         GatewayRoutes(services: self).register(in: routes)
         UserRoutes(services: self).register(in: routes)
@@ -66,47 +66,47 @@ public struct Services: Sendable {
 
     /// Performs a guild operation for a call.
     func perform(
-        _ operation: GuildOperation, on guild: GuildID, _ call: Call, body: JSON = .null
-    ) async throws -> Answer {
-        Answer(try await guildReply(operation, on: guild, call, body: body))
+        _ operation: GuildOperation, on guild: GuildID, _ call: APIRequest, body: JSON = .null
+    ) async throws -> APIResponse {
+        APIResponse(try await guildReply(operation, on: guild, call, body: body))
     }
 
     /// The reply of a guild to an operation, for answers that are put together from several.
     func guildReply(
-        _ operation: GuildOperation, on guild: GuildID, _ call: Call, body: JSON = .null
+        _ operation: GuildOperation, on guild: GuildID, _ call: APIRequest, body: JSON = .null
     ) async throws -> CommandReply {
         try await owners.perform(call.command(operation, body: body), on: guild)
     }
 
     /// Performs a channel operation for a call.
     func perform(
-        _ operation: ChannelOperation, on channel: ChannelID, _ call: Call, body: JSON = .null
-    ) async throws -> Answer {
-        Answer(try await channelReply(operation, on: channel, call, body: body))
+        _ operation: ChannelOperation, on channel: ChannelID, _ call: APIRequest, body: JSON = .null
+    ) async throws -> APIResponse {
+        APIResponse(try await channelReply(operation, on: channel, call, body: body))
     }
 
     /// The reply of a channel to an operation, for answers that are put together from several.
     func channelReply(
-        _ operation: ChannelOperation, on channel: ChannelID, _ call: Call, body: JSON = .null
+        _ operation: ChannelOperation, on channel: ChannelID, _ call: APIRequest, body: JSON = .null
     ) async throws -> CommandReply {
         try await owners.perform(call.command(operation, body: body), on: channel)
     }
 
     /// Performs an operation on the caller's account.
-    func perform(_ operation: UserOperation, _ call: Call, body: JSON = .null) async throws -> Answer {
-        Answer(try await owners.perform(call.command(operation, body: body)))
+    func perform(_ operation: UserOperation, _ call: APIRequest, body: JSON = .null) async throws -> APIResponse {
+        APIResponse(try await owners.perform(call.command(operation, body: body)))
     }
 
     /// Performs an operation on a channel that only channels of guilds know; 403/50003 in a direct conversation.
     func performInGuild(
-        of channel: ChannelID, _ call: Call, body: JSON = .null, _ operation: GuildOperation
-    ) async throws -> Answer {
+        of channel: ChannelID, _ call: APIRequest, body: JSON = .null, _ operation: GuildOperation
+    ) async throws -> APIResponse {
         guard let guild = try await owners.guild(of: channel) else { throw APIError.notInDirectMessage }
         return try await perform(operation, on: guild, call, body: body)
     }
 }
 
-extension Call {
+extension APIRequest {
     /// The request as a command to an owner. Each draws its own idempotency key, so that repeats between nodes are one change.
     fileprivate func command<Operation>(_ operation: Operation, body: JSON) -> Command<Operation> {
         Command(
@@ -115,9 +115,9 @@ extension Call {
     }
 }
 
-extension Answer {
+extension APIResponse {
     /// 200 with the JSON that `write` writes.
-    static func writing(_ write: (inout JSONWriter) -> Void) -> Answer {
+    static func writing(_ write: (inout JSONWriter) -> Void) -> APIResponse {
         var writer = JSONWriter()
         write(&writer)
         return .json(writer.bytes)
@@ -125,6 +125,6 @@ extension Answer {
 
     /// Converts an actor's reply into the answer to the request.
     init(_ reply: CommandReply) {
-        self = reply.body.isEmpty ? Answer(status: reply.status) : .json(reply.body, status: reply.status)
+        self = reply.body.isEmpty ? APIResponse(status: reply.status) : .json(reply.body, status: reply.status)
     }
 }

@@ -49,15 +49,15 @@ struct ThreadRoutes {
         }
     }
 
-    private func perform(_ operation: ThreadOperation, target: Snowflake? = nil, _ call: Call, body: JSON = .null)
-        async throws -> Answer
+    private func perform(_ operation: ThreadOperation, target: Snowflake? = nil, _ call: APIRequest, body: JSON = .null)
+        async throws -> APIResponse
     {
         let channel = try call.id("channel")
         return try await services.performInGuild(
             of: channel, call, body: body, .thread(operation, channel, target: target))
     }
 
-    private func options(_ call: Call) throws -> JSON {
+    private func options(_ call: APIRequest) throws -> JSON {
         var options = JSONObject()
         options["with_member"] = .bool(try call.query.flag("with_member") ?? false)
         for key in ["before", "limit"] {

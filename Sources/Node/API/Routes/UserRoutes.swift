@@ -19,7 +19,7 @@ struct UserRoutes {
         }
         routes.add(.get, "/users/{user}", access: .user) { call in
             guard let user = try await services.directory.user(try call.id("user")) else { throw APIError.unknownUser }
-            return Answer.writing { user.write(to: &$0) }
+            return APIResponse.writing { user.write(to: &$0) }
         }
         routes.add(.get, "/users/{user}/profile", access: .person) { try await profile($0) }
         routes.add(.get, "/users/@me/guilds", access: .user) { try await guilds($0) }
@@ -47,8 +47,9 @@ struct UserRoutes {
 
     /// Changes a person's account: their actor all but the password, once that is confirmed where it has to be.
     private func update(
-        _ call: Call, _ body: JSON, _ accounts: AccountService, _ admitGuess: @Sendable (Call) async throws -> Void
-    ) async throws -> Answer {
+        _ call: APIRequest, _ body: JSON, _ accounts: AccountService,
+        _ admitGuess: @Sendable (APIRequest) async throws -> Void
+    ) async throws -> APIResponse {
         let caller = try call.caller
         let email = body["email"] == nil ? nil : try await services.directory.user(caller.userID)?.email
         guard let form = try CredentialForm(body, email: email) else {
@@ -70,7 +71,7 @@ struct UserRoutes {
     }
 
     /// The short forms of the caller's guilds, asked of the guilds themselves, a few at a time.
-    private func guilds(_ call: Call) async throws -> Answer {
+    private func guilds(_ call: APIRequest) async throws -> APIResponse {
         let limit = try call.query.integer("limit", in: 1...200) ?? 200
         let before = try call.query.snowflake("before")
         let after = try call.query.snowflake("after")
@@ -80,7 +81,7 @@ struct UserRoutes {
         if let after { ids = ids.filter { $0 > after } }
         // Before a cursor the nearest ones count, else the first ones.
         ids = before != nil && after == nil ? Array(ids.suffix(limit)) : Array(ids.prefix(limit))
-        let summaries = try await boundedMap(ids, width: 16) { id -> [UInt8]? in
+        let summaries = try await boundedMap(ids, concurrency: 16) { id -> [UInt8]? in
             do {
                 let answer = try await services.guildReply(.summary(withCounts: withCounts), on: id, call)
                 return answer.body
@@ -89,7 +90,7 @@ struct UserRoutes {
                 return nil
             }
         }
-        return Answer.writing { writer in
+        return APIResponse.writing { writer in
             writer.beginArray()
             for case let summary? in summaries { writer.raw(summary) }
             writer.endArray()
@@ -97,7 +98,7 @@ struct UserRoutes {
     }
 
     /// Protocol 9.4: only for people who have something in common, or oneself.
-    private func profile(_ call: Call) async throws -> Answer {
+    private func profile(_ call: APIRequest) async throws -> APIResponse {
         let id = try call.userID()
         let viewer = try call.caller.userID
         guard let user = try await services.directory.user(id) else { throw APIError.unknownUser }
@@ -110,7 +111,7 @@ struct UserRoutes {
         var member: [UInt8]?
         let guild = try call.query.snowflake("guild_id")
         if let guild { member = try await services.guildReply(.member(id), on: guild, call).body }
-        return Answer.writing { writer in
+        return APIResponse.writing { writer in
             writer.beginObject()
             writer.key("user")
             user.write(to: &writer)

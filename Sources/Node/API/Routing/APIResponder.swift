@@ -76,7 +76,7 @@ public struct APIResponder: Sendable {
             of: peer, forwardedFor: head.headerFields[values: .forwardedFor])
         var response: Response
         if configuration.isBanned(address) {
-            response = Answer.refusal(.addressBanned).response()
+            response = APIResponse.refusal(.addressBanned).response()
         } else if head.method == .options {
             response = Response(status: .noContent, headers: [.allow: Self.methods.joined(separator: ", ")])
             response.headers[.contentLength] = nil
@@ -97,7 +97,7 @@ public struct APIResponder: Sendable {
     }
 
     /// Nil where a path belongs to the routes.
-    private func answerOfWebClient(to head: HTTPRequest) async -> Answer? {
+    private func answerOfWebClient(to head: HTTPRequest) async -> APIResponse? {
         guard let client = configuration.webClient, head.method == .get || head.method == .head,
             !roots.contains((head.path ?? "/").dropFirst().prefix { $0 != "/" && $0 != "?" })
         else { return nil }

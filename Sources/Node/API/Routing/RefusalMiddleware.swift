@@ -14,12 +14,12 @@ struct RefusalMiddleware: RouterMiddleware {
             throw error
         } catch let error as HTTPError {
             // The router throws these; a route never does.
-            return Answer.refusal(
+            return APIResponse.refusal(
                 error.status == .notFound
                     ? .notFound : APIError(status: error.status.code, code: 0, message: error.status.reasonPhrase)
             ).response()
         } catch {
-            return Answer.refusal(Failure.refusal(for: error, logger: context.logger)).response()
+            return APIResponse.refusal(Failure.refusal(for: error, logger: context.logger)).response()
         }
     }
 }

@@ -14,7 +14,7 @@ import NIOHTTP1
 /// `user`, `role`, `emoji`, `code`, `application`, `command`, `webhook`, `overwrite`, `ban`): the router tells routes apart by position, not by name.
 public final class RouteTable {
     /// Answers one call.
-    public typealias Handler = @Sendable (Call) async throws -> Answer
+    public typealias Handler = @Sendable (APIRequest) async throws -> APIResponse
 
     private let router: Router<FluxRequestContext>
     private let authenticator: any Authenticator
@@ -42,7 +42,7 @@ public final class RouteTable {
         let limits = limits
         router.on(RouterPath("/api" + path), method: method) { request, context in
             let credential = try await Self.credential(of: request.head, access: access, context, authenticator)
-            let call = Call(request: request, context: context, credential: credential).rechecking {
+            let call = APIRequest(request: request, context: context, credential: credential).rechecking {
                 if let credential, try await authenticator.isRevoked(credential, of: request.head) {
                     throw APIError.unauthorized
                 }
@@ -63,7 +63,7 @@ public final class RouteTable {
     }
 
     /// Counts a call at a bucket of addresses, for what only its body shows; throws 429 beyond the limit.
-    func admission(to bucket: RateLimitBucket) -> @Sendable (Call) async throws -> Void {
+    func admission(to bucket: RateLimitBucket) -> @Sendable (APIRequest) async throws -> Void {
         let limits = limits
         return { call in
             let seconds = await limits.refuses(bucket, call.context.clientAddress)
@@ -75,7 +75,7 @@ public final class RouteTable {
     public func addAtRoot(_ method: HTTPRequest.Method, _ path: String, handler: @escaping Handler) {
         roots.insert(path.dropFirst().prefix { $0 != "/" })
         router.on(RouterPath(path), method: method) { request, context in
-            try await Self.answer(Call(request: request, context: context, credential: nil), handler).response()
+            try await Self.answer(APIRequest(request: request, context: context, credential: nil), handler).response()
         }
     }
 
@@ -83,7 +83,7 @@ public final class RouteTable {
     public func makeResponder(configuration: APIResponder.Configuration) -> APIResponder {
         registered["GET /openapi.json"] = .anyone
         // Built at the first request, because most nodes are never asked for it.
-        let document = NIOLockedValueBox<Answer?>(nil)
+        let document = NIOLockedValueBox<APIResponse?>(nil)
         add(.get, "/openapi.json", access: .anyone) { [registered] _ in
             document.withLockedValue { built in
                 let answer = built ?? .json(OpenAPIDocument.encode(routes: registered))
@@ -109,7 +109,7 @@ public final class RouteTable {
     }
 
     /// The answer of a handler, its refusals included, so that limit headers get on those too.
-    private static func answer(_ call: Call, _ handler: Handler) async throws -> Answer {
+    private static func answer(_ call: APIRequest, _ handler: Handler) async throws -> APIResponse {
         do {
             try call.query.checkCharacters()
             return try await RequestPictures.removedOnRefusal { try await handler(call) }
@@ -118,7 +118,7 @@ public final class RouteTable {
             throw error
         } catch {
             let refusal = Failure.refusal(for: error, logger: call.context.logger)
-            var answer = Answer.refusal(refusal)
+            var answer = APIResponse.refusal(refusal)
             // A limit of the channel or the user, not of this route's bucket: `shared` sends hikari to retry_after.
             if refusal.status == 429 { answer.headers[.rateLimitScope] = refusal.isGlobal ? "global" : "shared" }
             return answer

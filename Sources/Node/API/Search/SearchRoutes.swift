@@ -33,8 +33,9 @@ public struct SearchRoutes: Sendable {
         }
     }
 
-    private func answer(_ query: SearchQuery, in channels: [ChannelID], of guild: GuildID?, _ call: Call) async throws
-        -> Answer
+    private func answer(_ query: SearchQuery, in channels: [ChannelID], of guild: GuildID?, _ call: APIRequest)
+        async throws
+        -> APIResponse
     {
         var behind = try await index.behind(among: channels)
         for _ in 0..<Self.stepLimit { behind = try await index.step(behind) }
@@ -45,7 +46,8 @@ public struct SearchRoutes: Sendable {
             return .json(notYet, status: 202)
         }
         let hits = try await search.find(query, in: channels, of: guild)
-        let messages = try await boundedMap(hits.page, width: 16) { try await hit(at: $0, call) }.compactMap(\.self)
+        let messages = try await boundedMap(hits.page, concurrency: 16) { try await hit(at: $0, call) }.compactMap(
+            \.self)
         let body: JSON = [
             "total_results": JSON(hits.total - hits.page.count + messages.count),
             "exact_total": .bool(hits.isCounted),
@@ -55,7 +57,7 @@ public struct SearchRoutes: Sendable {
     }
 
     /// Asks the channel, which knows how the message stands and whether the caller may still read it (I7).
-    private func hit(at place: Mentions.Place, _ call: Call) async throws -> JSON? {
+    private func hit(at place: Mentions.Place, _ call: APIRequest) async throws -> JSON? {
         do {
             let reply = try await services.channelReply(.message(place.messageID), on: place.channelID, call)
             var message = try JSON.parse(reply.body).objectValue

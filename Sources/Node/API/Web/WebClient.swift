@@ -33,14 +33,14 @@ public struct WebClient: Sendable {
     public var isThere: Bool { files[Self.page] != nil }
 
     /// Answers GET or HEAD of a path that no route of the API has.
-    func answer(to request: HTTPRequest) async throws -> Answer {
+    func answer(to request: HTTPRequest) async throws -> APIResponse {
         let path = String((request.path ?? "/").prefix { $0 != "?" })
         let isHashed = path.hasPrefix(Self.hashedFiles)
         var file = files[path]
         if file == nil, isHashed { file = try await archive?.file(at: path) }
         if let file { return answer(to: request, with: file) }
         guard !isHashed, Self.isAddress(path, request.headerFields) else {
-            var missing = Answer.refusal(.notFound)
+            var missing = APIResponse.refusal(.notFound)
             // The next version of the client may bring it.
             missing.headers[.cacheControl] = "no-store"
             return missing
@@ -49,16 +49,16 @@ public struct WebClient: Sendable {
         return answer(to: request, with: page)
     }
 
-    private func answer(to request: HTTPRequest, with file: WebFile) -> Answer {
+    private func answer(to request: HTTPRequest, with file: WebFile) -> APIResponse {
         guard let form = file.form(for: request.headerFields) else { return .refusal(.notFound) }
         var headers = protection
         headers[.eTag] = form.tag
         headers[.cacheControl] = file.isHashed ? "public, max-age=31536000, immutable" : "no-cache"
         if file.isPacked { headers[.vary] = "Accept-Encoding" }
-        if request.headerFields.hasCopy(tagged: form.tag) { return Answer(status: 304, headers: headers) }
+        if request.headerFields.hasCopy(tagged: form.tag) { return APIResponse(status: 304, headers: headers) }
         headers[.contentType] = file.type
         headers[.contentEncoding] = form.coding
-        return Answer(status: 200, headers: headers, body: ResponseBody(byteBuffer: form.bytes))
+        return APIResponse(status: 200, headers: headers, body: ResponseBody(byteBuffer: form.bytes))
     }
 
     /// Whether a path is the client's to read: one of its own addresses, or any that a browser wants to show as a page.
@@ -67,7 +67,7 @@ public struct WebClient: Sendable {
             || fields[values: .accept].contains { $0.lowercased().contains("text/html") }
     }
 
-    private static let absent = Answer(
+    private static let absent = APIResponse(
         status: 200, headers: [.contentType: "text/plain; charset=utf-8", .cacheControl: "no-store"],
         body: ResponseBody(
             byteBuffer: ByteBuffer(

@@ -41,8 +41,8 @@ actor WebhookAvatars {
     /// Sends a message with the hash of the stored copy; with nil if the address is not public, does not answer in time or has no
     /// picture. The channel keeps the copy unless the message is refused.
     nonisolated func withCopy(
-        of address: String?, in channel: ChannelID, send: (String?) async throws -> Answer
-    ) async throws -> Answer {
+        of address: String?, in channel: ChannelID, send: (String?) async throws -> APIResponse
+    ) async throws -> APIResponse {
         guard let address else { return try await send(nil) }
         let key = Key(address: address, channel: channel)
         switch await copy(key) {

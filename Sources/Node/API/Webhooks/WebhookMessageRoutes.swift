@@ -42,7 +42,7 @@ public struct WebhookMessageRoutes: Sendable {
         }
     }
 
-    private func target(of call: Call) async throws -> Target {
+    private func target(of call: APIRequest) async throws -> Target {
         let webhook = try await webhooks.authenticate(call)
         let thread = try call.query.snowflake("thread_id")
         if let thread, try await !webhooks.isThread(thread, of: webhook.channelID) { throw APIError.unknownChannel }
@@ -51,7 +51,7 @@ public struct WebhookMessageRoutes: Sendable {
             withComponents: try call.query.flag("with_components") ?? false)
     }
 
-    private func answer(_ action: WebhookMessageAction, _ call: Call) async throws -> Answer {
+    private func answer(_ action: WebhookMessageAction, _ call: APIRequest) async throws -> APIResponse {
         if let answer = try await followUps?.answer(action, call) { return answer }
         let target = try await target(of: call)
         switch action {
@@ -75,14 +75,15 @@ public struct WebhookMessageRoutes: Sendable {
     }
 
     /// Slack's clients take anything but the text `ok` for a failure.
-    private func slack(_ call: Call) async throws -> Answer {
+    private func slack(_ call: APIRequest) async throws -> APIResponse {
         let target = try await target(of: call)
         let payload = try await Self.payload(of: call, limits: .request)
         _ = try await send(SlackPayload.message(payload, contentLimit: services.messageLength()), to: target)
-        return Answer(status: 200, headers: [.contentType: "text/plain"], body: .init(byteBuffer: .init(string: "ok")))
+        return APIResponse(
+            status: 200, headers: [.contentType: "text/plain"], body: .init(byteBuffer: .init(string: "ok")))
     }
 
-    private func gitHub(_ call: Call) async throws -> Answer {
+    private func gitHub(_ call: APIRequest) async throws -> APIResponse {
         let target = try await target(of: call)
         guard let event = HTTPField.Name("X-GitHub-Event").flatMap({ call.request.headers[$0] }) else {
             throw APIError.form(["X-GitHub-Event"], code: "BASE_TYPE_REQUIRED", message: "This header is required")
@@ -93,13 +94,13 @@ public struct WebhookMessageRoutes: Sendable {
     }
 
     /// Both services send their JSON either as the body or in a form's field `payload`.
-    private static func payload(of call: Call, limits: JSONLimits) async throws -> JSON {
+    private static func payload(of call: APIRequest, limits: JSONLimits) async throws -> JSON {
         let body = try await call.json(limits: limits)
         guard let text = body["payload"]?.stringValue else { return body }
         return try JSON.parse(input: text.utf8, limits: limits)
     }
 
-    private func send(_ body: JSON, files: [Attachment] = [], to target: Target) async throws -> Answer {
+    private func send(_ body: JSON, files: [Attachment] = [], to target: Target) async throws -> APIResponse {
         let message = try target.read(body)
         return try await avatars.withCopy(of: message.avatarURL, in: target.webhook.channelID) { avatar in
             var target = target
@@ -116,9 +117,10 @@ public struct WebhookMessageRoutes: Sendable {
         guard webhook.channelID == target.webhook.channelID else { throw APIError.missingAccess }
     }
 
-    private func perform(_ operation: SenderOperation, _ target: Target, body: JSON = .null) async throws -> Answer {
+    private func perform(_ operation: SenderOperation, _ target: Target, body: JSON = .null) async throws -> APIResponse
+    {
         let sender = WebhookSender(face: target.webhook.face, applicationID: target.webhook.applicationID)
-        return Answer(
+        return APIResponse(
             try await services.reply(
                 to: operation, as: sender, author: target.webhook.id, in: target.channel, body: body))
     }

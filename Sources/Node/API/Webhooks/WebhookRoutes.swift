@@ -46,7 +46,7 @@ public struct WebhookRoutes: Sendable {
         }
     }
 
-    private func create(_ call: Call) async throws -> Answer {
+    private func create(_ call: APIRequest) async throws -> APIResponse {
         let channel = try call.id("channel")
         guard let guild = try await services.owners.guild(of: channel) else { throw APIError.notInDirectMessage }
         try await requireManager(of: channel, in: guild, call)
@@ -54,18 +54,20 @@ public struct WebhookRoutes: Sendable {
         return try await perform(.createWebhook(channel, token: token, origin: origin), on: guild, call)
     }
 
-    private func update(_ call: Call) async throws -> Answer {
+    private func update(_ call: APIRequest) async throws -> APIResponse {
         let webhook = try await find(call)
         return try await perform(.updateWebhook(webhook.id, origin: origin), on: webhook.guildID, call)
     }
 
-    private func delete(_ call: Call) async throws -> Answer {
+    private func delete(_ call: APIRequest) async throws -> APIResponse {
         let webhook = try await find(call)
         return try await services.perform(.integration(.deleteWebhook(webhook.id)), on: webhook.guildID, call)
     }
 
     /// The guild checks the permission when it makes the change. The route's own check only spares reading a stranger's picture.
-    private func perform(_ operation: IntegrationOperation, on guild: GuildID, _ call: Call) async throws -> Answer {
+    private func perform(_ operation: IntegrationOperation, on guild: GuildID, _ call: APIRequest) async throws
+        -> APIResponse
+    {
         let body = try await services.images.replaceImages(in: call.json(pictures: ["avatar"]), keys: ["avatar"])
         return try await services.perform(.integration(operation), on: guild, call, body: body)
     }
@@ -73,7 +75,7 @@ public struct WebhookRoutes: Sendable {
     // MARK: Access
 
     /// The webhook of the path, for the holder of its token or a manager of its channel. A bot may also read its own.
-    private func find(_ call: Call, toRead: Bool = false) async throws -> Webhook {
+    private func find(_ call: APIRequest, toRead: Bool = false) async throws -> Webhook {
         guard let caller = call.credential else { return try await webhooks.authenticate(call) }
         guard let webhook = try await webhooks.find(call.id("webhook")) else { throw APIError.unknownWebhook }
         if toRead, webhook.applicationID == caller.userID { return webhook }
@@ -81,18 +83,18 @@ public struct WebhookRoutes: Sendable {
         return webhook
     }
 
-    private func requireManager(of channel: ChannelID, in guild: GuildID, _ call: Call) async throws {
+    private func requireManager(of channel: ChannelID, in guild: GuildID, _ call: APIRequest) async throws {
         try await services.access(of: call.caller.userID, in: guild, channels: .one(channel))
             .require(.manageWebhooks, in: channel)
     }
 
     // MARK: Responses
 
-    private func answer(_ webhook: Webhook, to call: Call) -> Answer {
+    private func answer(_ webhook: Webhook, to call: APIRequest) -> APIResponse {
         .writing { webhook.write(to: &$0, origin: origin, withCreator: call.credential != nil) }
     }
 
-    private func answer(_ list: [Webhook]) -> Answer {
+    private func answer(_ list: [Webhook]) -> APIResponse {
         .writing { writer in
             writer.beginArray()
             for webhook in list { webhook.write(to: &writer, origin: origin, withCreator: true) }
@@ -103,7 +105,7 @@ public struct WebhookRoutes: Sendable {
 
 extension Webhooks {
     /// The webhook whose id and token stand in the path.
-    func authenticate(_ call: Call) async throws -> Webhook {
+    func authenticate(_ call: APIRequest) async throws -> Webhook {
         guard let webhook = try await find(call.id("webhook")) else { throw APIError.unknownWebhook }
         guard ConstantTime.equal(webhook.token.utf8, try call.text("token").utf8) else {
             throw APIError.invalidWebhookToken

@@ -4,11 +4,11 @@
 /// no memory however many come in one turn; it asks the session for them when the client has read on.
 ///
 /// That so much waits does not make a client slow: it may have had no chance to read. Too slow is who
-/// - takes nothing while the loop looks `patience` times, about two seconds apart, and more than the limit waits;
+/// - takes nothing while the loop looks `maximumQuietLooks` times, about two seconds apart, and more than the limit waits;
 /// - leaves more than the limit of answers to what it said itself, which nobody else holds;
 /// - has fallen behind what its session holds, which the connection finds out when it asks.
 struct Backlog {
-    static let patience = 3
+    static let maximumQuietLooks = 3
     /// Unsent bytes beyond which dispatches are held back.
     static let room = 256 << 10
 
@@ -69,6 +69,6 @@ struct Backlog {
             return
         }
         quietLooks += 1
-        if quietLooks >= Self.patience, unsent + heldBackByteCount > limit { isTooLong = true }
+        if quietLooks >= Self.maximumQuietLooks, unsent + heldBackByteCount > limit { isTooLong = true }
     }
 }

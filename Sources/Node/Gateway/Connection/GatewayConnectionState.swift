@@ -16,7 +16,7 @@ struct GatewayConnectionState: Sendable {
         var heartbeatInterval = TimeAmount.milliseconds(41_250)
         /// From HELLO or INVALID_SESSION to IDENTIFY or RESUME.
         var identifyTimeout = TimeAmount.seconds(30)
-        /// Payloads held back while IDENTIFY or RESUME is under way.
+        /// Payloads held back while IDENTIFY or RESUME is in flight.
         var deferredPayloads = 64
         /// Payloads of a connection (protocol 3.6).
         var payloads = RateWindow.Rule(tokens: 120, seconds: 60)

@@ -25,7 +25,7 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     enum Ending {
         /// Open.
         case none
-        /// A close frame is under way to the client, which is given until then to answer it.
+        /// A close frame is in flight to the client, which is given until then to answer it.
         case awaitingClose(until: NIODeadline)
         /// Both sides have closed: the connection ends as soon as everything is sent.
         case whenSent(until: NIODeadline)

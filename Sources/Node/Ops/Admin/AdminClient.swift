@@ -23,9 +23,9 @@ struct AdminClient: Sendable {
     private static let answerLimit = 4 << 20
     /// How long a node may be silent before a call has failed: longer than it waits for Postgres itself, so that it can say
     /// what is the matter.
-    static let patience = Duration.seconds(15)
+    static let timeout = Duration.seconds(15)
     /// How long it may be silent when it is asked whether it lives.
-    private static let pulsePatience = Duration.seconds(5)
+    private static let pulseTimeout = Duration.seconds(5)
     /// How long connecting may take.
     private static let connectTime = TimeAmount.seconds(5)
 
@@ -41,7 +41,7 @@ struct AdminClient: Sendable {
     ///   - limit: how long the node may be silent.
     ///   - hint: what is said beside the failure when the node may have done what was asked and has not answered.
     func call(
-        _ method: HTTPMethod, _ path: String, body: JSON = [:], within limit: Duration = Self.patience,
+        _ method: HTTPMethod, _ path: String, body: JSON = [:], within limit: Duration = Self.timeout,
         ifUnanswered hint: String = ""
     ) async throws -> JSON {
         var answer = ByteBuffer()
@@ -60,7 +60,7 @@ struct AdminClient: Sendable {
     /// Whether a node is there. One that takes the connection and says nothing is.
     func isAnswered() async -> Bool {
         do {
-            try await exchange(.GET, "/livez", body: [], within: Self.pulsePatience) { _ in }
+            try await exchange(.GET, "/livez", body: [], within: Self.pulseTimeout) { _ in }
             return true
         } catch {
             return error as? Unanswered == .silent
@@ -70,7 +70,7 @@ struct AdminClient: Sendable {
     /// Posts a body and hands over the answer piece by piece. An answer other than 200 becomes a failure with its text.
     /// - Parameter limit: how long the node may be silent, before the answer and in it.
     func post(
-        _ path: String, body: [UInt8], within limit: Duration = Self.patience, onPiece: (ByteBuffer) throws -> Void
+        _ path: String, body: [UInt8], within limit: Duration = Self.timeout, onPiece: (ByteBuffer) throws -> Void
     ) async throws {
         try await send(.POST, path, body: body, within: limit, onPiece: onPiece)
     }

@@ -9,7 +9,7 @@ import Foundation
 /// every file that the dump names.
 struct Backup {
     /// How long copies from other nodes may make no progress.
-    private static let copyPatience = Duration.seconds(30)
+    private static let copyTimeout = Duration.seconds(30)
 
     let installation: Installation
     let skipsMissingFiles: Bool
@@ -44,7 +44,7 @@ struct Backup {
     {
         try await installation.withDatabase(at: url) { database in
             let begunAt = Timestamp.now()
-            let survey = try await DatabaseSurvey(database)
+            let survey = try await DatabaseInfo(database)
             guard survey.cluster == identity.cluster.bytes else {
                 throw CommandFailure(.wrongCluster, "the database is not this node's: is database.url right?")
             }
@@ -66,7 +66,7 @@ struct Backup {
                     \(MissingFiles.remedy) To back up the rest, add --skip-missing-files
                     """)
             }
-            guard try await store.releaseFiles(), try await DatabaseSurvey(database).schema == survey.schema else {
+            guard try await store.releaseFiles(), try await DatabaseInfo(database).schema == survey.schema else {
                 throw CommandFailure(.unavailable, "Postgres was away or upgraded during the backup; try again")
             }
             let manifest = BackupManifest(
@@ -104,7 +104,7 @@ struct Backup {
 
     /// Waits for the files that other nodes had taken when the dump ended.
     private func awaitCopies(_ store: BackupStore, node: UInt16, in storage: any ObjectStorage) async throws {
-        var deadline = ContinuousClock.now + Self.copyPatience
+        var deadline = ContinuousClock.now + Self.copyTimeout
         func pause(_ problem: String) async throws {
             guard .now < deadline else {
                 throw CommandFailure(.unavailable, "\(problem); start all nodes, or add --skip-missing-files")
@@ -121,7 +121,7 @@ struct Backup {
         while !missing.isEmpty {
             try await pause("\(missing.count) files are on other nodes only")
             let rest = missing.intersection(try await store.awaitedFiles(of: node))
-            if rest.count < missing.count { deadline = .now + Self.copyPatience }
+            if rest.count < missing.count { deadline = .now + Self.copyTimeout }
             missing = rest
         }
     }

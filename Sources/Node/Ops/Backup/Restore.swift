@@ -42,7 +42,7 @@ struct Restore {
     private func restore(
         _ identity: MemberIdentity, in directory: DataDirectory, url: String, server: PrivatePostgres?
     ) async throws -> [String] {
-        let survey = try await installation.withDatabase(at: url) { try await DatabaseSurvey($0) }
+        let survey = try await installation.withDatabase(at: url) { try await DatabaseInfo($0) }
         try admit(survey, isPrivate: server != nil)
         let programs = try DumpPrograms(url: url, serverVersion: survey.serverVersion)
         try await copyFiles(spool: UploadSpool(directory: directory.file("uploads")))
@@ -61,7 +61,7 @@ struct Restore {
         }
     }
 
-    private func admit(_ survey: DatabaseSurvey, isPrivate: Bool) throws(CommandFailure) {
+    private func admit(_ survey: DatabaseInfo, isPrivate: Bool) throws(CommandFailure) {
         if let cluster = survey.cluster { try requireOurs(cluster, in: "the database") }
         guard survey.serverVersion >= backup.manifest.postgres else {
             throw CommandFailure(

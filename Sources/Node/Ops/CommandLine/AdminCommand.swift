@@ -46,7 +46,7 @@ struct AdminCommand: ParsableCommand {
         var out = "-"
 
         /// The node makes everything before it sends the first line.
-        private static let patience = Duration.seconds(600)
+        private static let timeout = Duration.seconds(600)
 
         private var request: ProvisionRequest {
             ProvisionRequest(users: users, guilds: guilds, members: members, channels: channels, prefix: prefix)
@@ -64,7 +64,7 @@ struct AdminCommand: ParsableCommand {
             let client = try AdminClient(admin)
             let file = try Self.open(out)
             var tail = ByteBuffer()
-            try await client.post("/admin/v1/provision", body: request.encoded(), within: Self.patience) { piece in
+            try await client.post("/admin/v1/provision", body: request.encoded(), within: Self.timeout) { piece in
                 do {
                     try file.write(contentsOf: Data(buffer: piece))
                 } catch {

@@ -6,7 +6,7 @@ import Foundation
 struct AdminOptions: ParsableArguments {
     /// The admin port that is asked unless another one is named.
     static var presetAddress: String {
-        let given = ProcessInfo.processInfo.environment["FLUX_ADMIN"]?.asMeant ?? ""
+        let given = ProcessInfo.processInfo.environment["FLUX_ADMIN"]?.normalized ?? ""
         return given.isEmpty ? "http://127.0.0.1:9400" : given
     }
 

@@ -48,7 +48,7 @@ struct ConfigurationOptions: ParsableArguments {
 
     /// The file that is read, if any.
     func file(_ environment: [String: String]) -> String? {
-        let given = config ?? environment["FLUX_CONFIG"]?.asMeant
+        let given = config ?? environment["FLUX_CONFIG"]?.normalized
         return given.flatMap { $0.isEmpty ? nil : $0.asPath ?? $0 }
     }
 

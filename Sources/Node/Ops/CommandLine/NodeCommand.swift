@@ -129,9 +129,9 @@ struct NodeCommand: ParsableCommand {
         }
 
         private func text() throws -> String {
-            guard let tokenFile else { return token?.asMeant ?? "" }
+            guard let tokenFile else { return token?.normalized ?? "" }
             do throws(TextFile.Failure) {
-                return try TextFile.read(tokenFile).asMeant
+                return try TextFile.read(tokenFile).normalized
             } catch {
                 throw CommandFailure(.usage, "--token-file: \(error.reason)")
             }

@@ -90,13 +90,13 @@ extension NodeCommand {
                 """)
 
         /// Longer than the node takes: a minute for its slots, ten seconds for its clients, and the answers of Postgres.
-        static let patience = ClusterAdministration.drainTime + .seconds(60)
+        static let timeout = ClusterAdministration.drainTime + .seconds(60)
 
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
             let answer = try await options.client().call(
-                .POST, ClusterRoutes.root + "/drain", within: Self.patience,
+                .POST, ClusterRoutes.root + "/drain", within: Self.timeout,
                 ifUnanswered: ClusterAdministration.mayDrain)
             options.show(answer) { _ in ["drained"] }
         }
@@ -132,7 +132,7 @@ extension NodeCommand {
                 """)
 
         /// Longer than a drained node takes to end what is open.
-        private static let patience = Duration.seconds(90)
+        private static let timeout = Duration.seconds(90)
 
         @OptionGroup var options: AdminOptions
 
@@ -146,24 +146,24 @@ extension NodeCommand {
             let answer: JSON
             do {
                 answer = try await client.call(
-                    .POST, ClusterRoutes.root + "/leave", within: Drain.patience,
+                    .POST, ClusterRoutes.root + "/leave", within: Drain.timeout,
                     ifUnanswered: "The node may leave all the same.")
             } catch let failure as CommandFailure where failure.status == .noNode && hasLeft {
                 options.show(["leaving": false]) { _ in ["has left already"] }
                 return
             }
-            let end = ContinuousClock.now + Self.patience
+            let end = ContinuousClock.now + Self.timeout
             while await client.isAnswered() {
                 guard ContinuousClock.now < end else {
                     throw CommandFailure(
-                        .failure, "the node has not ended after \(TimeText.text(Self.patience)); see its log")
+                        .failure, "the node has not ended after \(TimeText.text(Self.timeout)); see its log")
                 }
                 try await Task.sleep(for: .milliseconds(100))
             }
             options.show(answer) { _ in ["left"] }
         }
 
-        private var hasLeft: Bool { dataDir.map(DepartureMark.isIn) ?? false }
+        private var hasLeft: Bool { dataDir.map(DepartureMarker.isIn) ?? false }
     }
 
     /// `flux node remove`.

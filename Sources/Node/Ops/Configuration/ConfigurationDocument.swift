@@ -22,7 +22,7 @@ struct ConfigurationDocument {
     /// Reads a file's text. Throws what libYAML refuses, with its line.
     init(yaml: String, file: String) throws(ConfigurationProblem) {
         self.file = file
-        let yaml = MeantYAML.text(yaml)
+        let yaml = YAMLNormalizer.text(yaml)
         let root: Node?
         do {
             root = try compose(yaml: yaml)

@@ -133,7 +133,7 @@ struct ConfigurationDraft {
             }
         }
         do throws(TextFile.Failure) {
-            let content = try TextFile.read(file).asMeant
+            let content = try TextFile.read(file).normalized
             guard !content.isEmpty else { throw TextFile.Failure(reason: "the file is empty") }
             return Secret(content)
         } catch {

@@ -51,11 +51,11 @@ public struct ConfigurationLoader: Sendable {
         }
         for key in ConfigurationSchema.keys {
             // An empty variable is what a compose file or a shell makes of one that is not set.
-            guard let text = environment[key.environmentName]?.asMeant, !text.isEmpty else { continue }
+            guard let text = environment[key.environmentName]?.normalized, !text.isEmpty else { continue }
             draft.set(key, to: .scalar(text), from: .environment(key.environmentName))
         }
         for option in options {
-            draft.set(path: option.path, to: .scalar(option.text.asMeant), from: .option(option.name))
+            draft.set(path: option.path, to: .scalar(option.text.normalized), from: .option(option.name))
         }
         return try draft.finished(warnings: strayVariables())
     }

@@ -14,7 +14,7 @@ struct DemoWriter {
     private(set) var statements: [Statement] = []
 
     private let now = Timestamp.now()
-    private var identifiers = PastIdentifiers()
+    private var identifiers = ImportedIdentifiers()
     private var people: [String: UserID] = [:]
 
     init(images: ImageStore, attachments: AttachmentStore, directMessages: DirectMessages, passwordHash: String) {
@@ -89,7 +89,7 @@ struct DemoWriter {
         _ guild: DemoCommunity.Guild, _ talks: [Talk], founded: Timestamp, arrivals: [String: Timestamp]
     ) async throws {
         let guildID = identifiers.next(at: founded)
-        var scribe = DemoScribe(people: people, guildID: guildID)
+        var scribe = DemoHistoryWriter(people: people, guildID: guildID)
         for channel in guild.channels { scribe.channels[channel.name] = identifiers.next(at: founded) }
         for role in guild.roles { scribe.roles[role.name] = identifiers.next(at: founded) }
 
@@ -140,7 +140,8 @@ struct DemoWriter {
         }
     }
 
-    private mutating func writeChannels(of guild: DemoCommunity.Guild, _ scribe: DemoScribe, founded: Timestamp) {
+    private mutating func writeChannels(of guild: DemoCommunity.Guild, _ scribe: DemoHistoryWriter, founded: Timestamp)
+    {
         guard let guildID = scribe.guildID else { return }
         var categories: [String: ChannelID] = [:]
         for (position, channel) in guild.channels.enumerated() {
@@ -187,25 +188,26 @@ struct DemoWriter {
         }
         statements += members.map { .openDirectMessage(channelID, userID: $0) }
         try await write(
-            talk, DemoScribe(people: people), in: channelID, readers: conversation.people, unread: conversation.unread)
+            talk, DemoHistoryWriter(people: people), in: channelID, readers: conversation.people,
+            unread: conversation.unread)
     }
 
     // MARK: Messages
 
     private mutating func write(
-        _ talk: Talk, _ scribe: DemoScribe, in channelID: ChannelID, readers: [String], unread: Int
+        _ talk: Talk, _ scribe: DemoHistoryWriter, in channelID: ChannelID, readers: [String], unread: Int
     ) async throws {
         var files: [Int: [Attachment]] = [:]
         for (index, line) in talk.lines.enumerated() {
             for file in line.files {
                 files[index, default: []].append(
                     try await attachments.keep(
-                        try DemoScribe.content(of: file.name), named: file.name,
+                        try DemoHistoryWriter.content(of: file.name), named: file.name,
                         description: file.description.isEmpty ? nil : file.description, in: channelID))
             }
         }
         let messages = try scribe.messages(of: talk, in: channelID, files: files, &identifiers)
-        var past = ChannelPast(of: channelID)
+        var past = HistoryWriter(of: channelID)
         statements += try past.write(messages)
         for name in readers {
             let read = messages.dropLast(name == DemoCommunity.visitor ? unread : 0).last ?? messages.last
@@ -218,7 +220,7 @@ struct DemoWriter {
 }
 
 /// Gives ids that say that something was made in the past. No node gives such again, and each is given once.
-struct PastIdentifiers {
+struct ImportedIdentifiers {
     private var count: UInt64 = 0
 
     mutating func next(at moment: Timestamp) -> Snowflake {

@@ -127,7 +127,7 @@ struct Doctor {
         do {
             guard let url = try installation.runningDatabaseURL(identity) else { return [] }
             return try await installation.withDatabase(at: url) { database in
-                let survey = try await DatabaseSurvey(database)
+                let survey = try await DatabaseInfo(database)
                 if let identity, survey.cluster != identity.cluster.bytes {
                     throw CommandFailure(.wrongCluster, "the database is not this node's")
                 }
@@ -146,7 +146,7 @@ struct Doctor {
         }
     }
 
-    private func settings(_ survey: DatabaseSurvey, of database: Database) async throws(StoreError) -> [Finding] {
+    private func settings(_ survey: DatabaseInfo, of database: Database) async throws(StoreError) -> [Finding] {
         let needed = 6 + configuration.database.connections + configuration.database.lanes
         var findings = [
             Finding(

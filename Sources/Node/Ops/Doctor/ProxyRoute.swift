@@ -15,7 +15,7 @@ enum ProxyRoute {
         let mark = mark(of: cluster)
         routes.addAtRoot(.get, path) { call in
             let body: JSON = ["server": .string(mark), "client": .string(call.context.clientAddress.description)]
-            var answer = Answer.json(body.encoded())
+            var answer = APIResponse.json(body.encoded())
             answer.headers[.cacheControl] = "no-store"
             return answer
         }

@@ -8,7 +8,7 @@ extension EdgeParts {
     /// Adds the administrators' API. The node also serves it on its admin port, and obeys its bans.
     func makeAdministration() -> (api: Administration, chore: Chore) {
         let (realtime, logger) = (engine.realtime, logger)
-        let orders = StandingOrders(store.database) { name, order in
+        let orders = AdminStateCache(store.database) { name, order in
             switch name {
             case .announcement: realtime.tellPeople(.announcementUpdate, ["announcement": order ?? .null])
             case .logLevel:
@@ -31,9 +31,9 @@ extension EdgeParts {
     /// Adds reports, push and the watch on the disk.
     func addAdministration() throws(CommandFailure) -> [Chore] {
         ReportRoutes(store.database, services: services).register(in: routes)
-        let courier = PushCourier(store.database, http: outgoing, contact: engine.address.origin)
+        let courier = WebPushClient(store.database, http: outgoing, contact: engine.address.origin)
         PushRoutes(courier: courier).register(in: routes)
-        let sender = PushSender(engine.realtime.callingMessages, courier: courier, services: services, logger: logger)
+        let sender = PushSender(engine.realtime.pushQueue, courier: courier, services: services, logger: logger)
         let (reports, logger) = (Reports(store.database), logger)
         let purge: Chore = {
             await Rounds.run(every: .seconds(3_600), orWarn: "old reports are deleted later", logger, reports.purge)

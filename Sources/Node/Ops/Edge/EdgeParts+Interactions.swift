@@ -3,7 +3,7 @@ import FluxStore
 
 extension EdgeParts {
     /// Bots' answers to interactions, which also come by the routes of webhooks.
-    var followUps: InteractionAnswers { InteractionAnswers(database: store.database, services: services) }
+    var followUps: InteractionResponses { InteractionResponses(database: store.database, services: services) }
 
     /// Adds application commands and interactions.
     func addInteractions() throws(CommandFailure) -> [Chore] {

@@ -17,8 +17,8 @@ struct HealthRoutes: Sendable {
     }
 
     /// Builds an answer that must not be cached: a stale health status is useless.
-    private static func answer(_ bytes: [UInt8], status: Int = 200) -> Answer {
-        var answer = Answer.json(bytes, status: status)
+    private static func answer(_ bytes: [UInt8], status: Int = 200) -> APIResponse {
+        var answer = APIResponse.json(bytes, status: status)
         answer.headers[.cacheControl] = "no-store"
         return answer
     }

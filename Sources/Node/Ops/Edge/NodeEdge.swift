@@ -87,7 +87,7 @@ struct NodeEdge: Sendable {
         var answers = APIResponder.Configuration(bodyLimit: shared.current(\.uploads.totalBytes), logger: logger)
         answers.trustedProxies = trustedProxies
         answers.isBanned = administration.api.orders.isBanned
-        webClient = try WebClientPlace(configuration.web).read(publicOrigin: address.origin, logger: logger)
+        webClient = try WebClientLocation(configuration.web).read(publicOrigin: address.origin, logger: logger)
         webClient.archive = WebArchive(WebFiles(store.database))
         answers.webClient = webClient
         responder = routes.makeResponder(configuration: answers)

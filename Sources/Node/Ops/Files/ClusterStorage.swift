@@ -17,7 +17,7 @@ final class ClusterStorage: ObjectStorage {
         self.own = own
         copies = FileCopies(database, node: system.identity.id.rawValue)
         peerFiles = PeerFiles(system)
-        FileShelf.register(own, in: system)
+        PeerFileServer.register(own, in: system)
     }
 
     var isShared: Bool { own.isShared && !hasPeers.withLockedValue(\.self) }
@@ -56,6 +56,6 @@ final class ClusterStorage: ObjectStorage {
         return nil
     }
 
-    /// Removes this node's copy. Each node removes its own (`Removal`).
+    /// Removes this node's copy. Each node removes its own (`DeletionJob`).
     func delete(_ key: ObjectKey) async throws(StorageError) { try await own.delete(key) }
 }

@@ -5,7 +5,7 @@ import NIOCore
 
 /// Reads files from the shelves of other nodes.
 ///
-/// Few pieces are under way at a time, so that many downloads cannot fill a link. The other readers wait in order: at most one for
+/// Few pieces are in flight at a time, so that many downloads cannot fill a link. The other readers wait in order: at most one for
 /// each connection of a client.
 actor PeerFiles {
     private let system: ClusterActorSystem
@@ -33,10 +33,10 @@ actor PeerFiles {
     }
 
     private func ask<Value: Sendable>(
-        _ node: UInt16, _ question: @Sendable (FileShelf) async throws -> Value
+        _ node: UInt16, _ question: @Sendable (PeerFileServer) async throws -> Value
     ) async throws(StorageError) -> Value {
         do {
-            return try await question(try system.handle(at: FileShelf.address(of: node)))
+            return try await question(try system.handle(at: PeerFileServer.address(of: node)))
         } catch {
             throw .unavailable("node \(node): \(error)")
         }

@@ -11,8 +11,8 @@ struct StorageProbe: Sendable {
     /// The first segment of its files' keys.
     static let folder = "probe"
     /// How long the start waits for the first try.
-    private static let patience = Duration.seconds(5)
-    private static let pause = Duration.seconds(30)
+    private static let timeout = Duration.seconds(5)
+    private static let interval = Duration.seconds(30)
     private static let content = ByteBuffer(string: "flux")
 
     private let storage: any ObjectStorage
@@ -32,16 +32,16 @@ struct StorageProbe: Sendable {
     /// Returns when the first try is over, or takes too long. - Returns: what goes on until the storage has worked.
     func begin() async -> Task<Void, Never> {
         let first = Task { await isDone() }
-        let patience = Task { try? await Task.sleep(for: Self.patience) }
+        let timer = Task { try? await Task.sleep(for: Self.timeout) }
         let trying = Task {
             var isDone = await first.value
-            patience.cancel()
+            timer.cancel()
             while !isDone, !Task.isCancelled {
-                try? await Task.sleep(for: Self.pause)
+                try? await Task.sleep(for: Self.interval)
                 isDone = await self.isDone()
             }
         }
-        await patience.value
+        await timer.value
         return trying
     }
 

@@ -22,7 +22,7 @@ struct Installation {
     /// An absolute path.
     var dataDirectory: String { URL(fileURLWithPath: configuration.dataDirectory).path }
 
-    /// The running node's process and addresses (`NodeCard`); nil if no node serves.
+    /// The running node's process and addresses (`NodeInfoFile`); nil if no node serves.
     var card: (process: pid_t, url: String, admin: String, voice: [Endpoint])? {
         guard let text = try? TextFile.read(dataDirectory + "/node.json"), let card = try? JSON.parse(Array(text.utf8)),
             let process = card["pid"]?.intValue.flatMap(pid_t.init(exactly:)), SystemProgram.isNode(process),

@@ -24,7 +24,7 @@ struct ServerData {
         _ work: (ServerData) async throws -> Void
     ) async throws {
         try await installation.withDatabase(at: url) { database in
-            guard try await DatabaseSurvey(database).cluster == identity.cluster.bytes else {
+            guard try await DatabaseInfo(database).cluster == identity.cluster.bytes else {
                 throw CommandFailure(.wrongCluster, "the database is not this node's: is database.url right?")
             }
             let storage = OfferingStorage(

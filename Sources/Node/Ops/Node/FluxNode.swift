@@ -119,7 +119,7 @@ public final class FluxNode: Sendable {
         let outcome = await attempt { try await self.runStore(inner, joining) }
         if case .success = outcome, !hasLostItsPlace.withLockedValue(\.self) {
             // Before the port closes, so that who finds nobody there finds this.
-            DepartureMark.write(in: place.directory)
+            DepartureMarker.write(in: place.directory)
         }
         await server.stop()
         try outcome.get()
@@ -134,7 +134,7 @@ public final class FluxNode: Sendable {
             logger: logger)
         let store = try await NodeStore.open(
             configuration, file: file, address: advertised, in: place.directory, logger: logger)
-        DepartureMark.remove(from: place.directory)
+        DepartureMarker.remove(from: place.directory)
         let outcome = await attempt {
             let network = try NodeNetwork(
                 store.identity, listen: listen, advertise: self.configuration.clusterAdvertise,
@@ -189,7 +189,7 @@ public final class FluxNode: Sendable {
             let edge = try NodeEdge(
                 self.configuration, engine: engine, store: store, directory: place.directory, listen: listen,
                 readiness: self.readiness, group: place.group, logger: self.logger)
-            let card = NodeCard(
+            let card = NodeInfoFile(
                 name: name, url: engine.address.origin, listen: listen, admin: place.admin,
                 voice: engine.media?.endpoints ?? [])
             try await self.serve(edge, engine, store, card, in: place.directory)
@@ -207,7 +207,7 @@ public final class FluxNode: Sendable {
     }
 
     private func serve(
-        _ edge: NodeEdge, _ engine: NodeEngine, _ store: NodeStore, _ card: NodeCard, in directory: DataDirectory
+        _ edge: NodeEdge, _ engine: NodeEngine, _ store: NodeStore, _ card: NodeInfoFile, in directory: DataDirectory
     ) async throws {
         try await edge.accounts.refresh()
         let upkeep = Task { await edge.accounts.maintain() }
@@ -227,7 +227,7 @@ public final class FluxNode: Sendable {
         }
         defer { fileCheck.cancel() }
         let removal = Task {
-            await Removal(
+            await DeletionJob(
                 store.database, storage: edge.storage, node: store.identity.node.rawValue, logger: self.logger
             ).run()
         }
@@ -259,7 +259,7 @@ public final class FluxNode: Sendable {
         }
         serviceManager.tell(.stopping)
         logger.notice("stopping: clients are told to reconnect, what was accepted is committed")
-        NodeCard.remove(from: directory)
+        NodeInfoFile.remove(from: directory)
         serving.withLockedValue { $0 = nil }
         if await !engine.cluster.handSlotsOver(atMost: Self.handoverTime) {
             logger.warning("not every slot could be handed over; the others take them when this node has left")

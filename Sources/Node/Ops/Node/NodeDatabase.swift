@@ -5,7 +5,7 @@ import Logging
 /// node known to be a member of its cluster.
 struct NodeDatabase: Sendable {
     /// How long a heartbeat may take: after as long without one the node is not ready.
-    private static let patience = Duration.seconds(2)
+    private static let timeout = Duration.seconds(2)
 
     /// The node's own server; nil when the configuration, or the cluster, names one.
     let server: PrivatePostgres?
@@ -59,7 +59,7 @@ struct NodeDatabase: Sendable {
 
     private static func connect(_ url: String, logger: Logger) async throws(CommandFailure) -> Database {
         var settings = DatabaseConfiguration(url: url, applicationName: "flux/control", connections: 1)
-        settings.callTimeout = patience
+        settings.callTimeout = timeout
         // After an outage, a node that returns much later than the others loses its slots to them.
         settings.longestBackoff = .milliseconds(250)
         do throws(StoreError) {

@@ -56,7 +56,7 @@ struct NodeEngine: Sendable {
                     configuration: store.configuration, identity: registration.identity,
                     lanes: configuration.database.lanes, logger: logger, onOutcomes: onOutcomes)
             })
-        var foundations = ClusterFoundations(
+        var foundations = ClusterDependencies(
             realtime: realtime, heartbeats: store.control, leases: store.leases, logger: logger)
         foundations.links = transport
         foundations.watch = watch

@@ -4,7 +4,7 @@ import ServiceLifecycle
 /// A server that listens, running in a task of its own.
 struct RunningServer: Sendable {
     /// How long what is open may take when the server is stopped; then it is cut off.
-    private static let patience = Duration.seconds(10)
+    private static let timeout = Duration.seconds(10)
 
     private let services: ServiceGroup
     private let task: Task<Void, any Error>
@@ -19,7 +19,7 @@ struct RunningServer: Sendable {
         let (listening, continuation) = AsyncStream.makeStream(of: Void.self)
         let service = try make { continuation.yield() }
         var configuration = ServiceGroupConfiguration(services: [.init(service: service)], logger: logger)
-        configuration.maximumGracefulShutdownDuration = patience
+        configuration.maximumGracefulShutdownDuration = timeout
         let services = ServiceGroup(configuration: configuration)
         let task = Task {
             defer { continuation.finish() }

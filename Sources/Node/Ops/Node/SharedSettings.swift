@@ -101,7 +101,7 @@ final class SharedSettings: Sendable {
             throw CommandFailure(.usage, "\(path) is none of the settings that the cluster keeps; \(hint)")
         }
         var changed = NodeConfiguration()
-        guard key.write(.scalar(text.asMeant), &changed) else { throw CommandFailure(.usage, key.refusal(of: text)) }
+        guard key.write(.scalar(text.normalized), &changed) else { throw CommandFailure(.usage, key.refusal(of: text)) }
         do { try await store.set(path, to: changed.sharedValues[path]) } catch { throw CommandFailure(error) }
         return ["key": .string(path), "value": .string(key.read(changed)?.line ?? "")]
     }

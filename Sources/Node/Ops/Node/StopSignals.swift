@@ -8,7 +8,7 @@ struct StopSignals {
     enum Meaning {
         /// Stop in good order.
         case stop
-        /// Nothing more than is under way.
+        /// Nothing more than is in flight.
         case nothing
         /// End at once.
         case end

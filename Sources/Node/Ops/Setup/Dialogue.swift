@@ -47,7 +47,7 @@ struct Dialogue {
         guard line.utf8.count <= Self.answerLimit, !line.utf8.contains(where: { $0 < 32 || $0 == 127 }) else {
             throw CommandFailure(.usage, "an answer has at most \(Self.answerLimit) bytes and no control characters")
         }
-        let answer = isSecret ? line : line.asMeant
+        let answer = isSecret ? line : line.normalized
         return answer.isEmpty ? preset : answer
     }
 

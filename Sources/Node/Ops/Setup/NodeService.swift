@@ -3,7 +3,7 @@ import Foundation
 /// Starts a node that outlives the command: through systemd where the unit is installed, otherwise in the background.
 struct NodeService {
     static var hasSystemd: Bool { FileManager.default.fileExists(atPath: "/run/systemd/system") }
-    private static let patience = Duration.seconds(120)
+    private static let timeout = Duration.seconds(120)
 
     let installation: Installation
     /// The configuration file.
@@ -36,7 +36,7 @@ struct NodeService {
         let node = [Bundle.main.executablePath ?? "flux", "node", "run", "--config", URL(fileURLWithPath: file).path]
         let user = ServiceUser(owning: directory).map { ["--chdir=/"] + $0.prefix } ?? []
         let printed = try SystemProgram.run(user + ["sh", "-c", #"setsid "$@" >>"$0" 2>&1 & echo $!"#, log] + node)
-        let deadline = ContinuousClock.now + Self.patience
+        let deadline = ContinuousClock.now + Self.timeout
         while let process = pid_t(printed), SystemProgram.isRunning(process), .now < deadline {
             if installation.card?.process == process {
                 return

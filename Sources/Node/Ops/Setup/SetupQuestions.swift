@@ -25,14 +25,15 @@ struct SetupQuestions {
         }
     }
 
-    mutating func front(at address: WebAddress, given: String?) async throws -> Front {
-        let allowed = Front.allCases.filter { ($0 != .plain) == address.isSecure }
+    mutating func front(at address: WebAddress, given: String?) async throws -> ReverseProxy {
+        let allowed = ReverseProxy.allCases.filter { ($0 != .plain) == address.isSecure }
         let choices = allowed.map(\.rawValue).joined(separator: ", ")
-        let preset: Front = !address.isSecure ? .plain : configuration.tls.certificate == nil ? .caddy : .certificate
+        let preset: ReverseProxy =
+            !address.isSecure ? .plain : configuration.tls.certificate == nil ? .caddy : .certificate
         let front = try await dialogue.ask(
             "2. Proxy or own certificate (\(choices))", preset: preset.rawValue, given: given
         ) {
-            guard let front = Front(rawValue: $0.lowercased()), allowed.contains(front) else {
+            guard let front = ReverseProxy(rawValue: $0.lowercased()), allowed.contains(front) else {
                 throw CommandFailure(
                     .usage, "allowed for an \(address.isSecure ? "https" : "http"):// address: \(choices)")
             }
@@ -67,7 +68,7 @@ struct SetupQuestions {
             case "own":
                 let url = try dialogue.read(
                     "   URL (hidden)", preset: configuration.database.url?.exposed ?? "", isSecret: true)
-                try await useDatabase(url.asMeant)
+                try await useDatabase(url.normalized)
             case _ where answer.contains("://"): try await useDatabase(answer)
             default: throw CommandFailure(.usage, "allowed: private, own")
             }
@@ -81,7 +82,7 @@ struct SetupQuestions {
         let own = try installation.identity()?.cluster.bytes
         try await installation.withDatabase(at: url) { database in
             try await ServerCheck(database).requireDurability()
-            guard try await DatabaseSurvey(database).cluster == own else {
+            guard try await DatabaseInfo(database).cluster == own else {
                 throw CommandFailure(
                     .wrongCluster, "the database is another server's; `flux node join` adds a node to that one")
             }
@@ -122,7 +123,7 @@ struct SetupQuestions {
             let answer = try dialogue.read(
                 "   " + name, preset: key.read(configuration)?.line ?? "", isSecret: key.isSecret)
             guard !answer.isEmpty else { throw CommandFailure(.usage, "\(key.path) is needed") }
-            try set(key.path, answer.asMeant)
+            try set(key.path, answer.normalized)
         }
         try require(await Doctor(installation: installation).bucket())
     }

@@ -63,7 +63,7 @@ public struct JoinClient: Sendable {
     /// The wire dialect to use. Only tests use one other than this build's own.
     public var dialect = WireDialect.own
     /// How long to wait for the connection and for the answer, each.
-    public var patience = TimeAmount.seconds(15)
+    public var timeout = TimeAmount.seconds(15)
 
     /// A client with the defaults for everything else.
     public init(token: JoinToken, name: String, address: PeerAddress, privateKeyPEM: [UInt8]) {
@@ -97,11 +97,11 @@ public struct JoinClient: Sendable {
     ) async throws(JoinError) -> JoinGrant {
         let answer = loop.makePromise(of: JoinGrant.self)
         ClientBootstrap(group: loop)
-            .connectTimeout(patience)
+            .connectTimeout(timeout)
             .channelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {
                     try channel.pipeline.syncOperations.addHandlers(
-                        try tls.makeHandler(), JoinClientHandler(request, answer, self.dialect, patience: self.patience)
+                        try tls.makeHandler(), JoinClientHandler(request, answer, self.dialect, timeout: self.timeout)
                     )
                 }
             }
@@ -155,18 +155,18 @@ private final class JoinClientHandler: ChannelInboundHandler {
     private let request: JoinRequest
     private let answer: EventLoopPromise<JoinGrant>
     private let dialect: WireDialect
-    private let patience: TimeAmount
+    private let timeout: TimeAmount
     private var decoder = RawFrameDecoder(limit: JoinClient.answerLimit)
     private var deadlineTask: Scheduled<Void>?
     private var isAnswered = false
 
     init(
-        _ request: JoinRequest, _ answer: EventLoopPromise<JoinGrant>, _ dialect: WireDialect, patience: TimeAmount
+        _ request: JoinRequest, _ answer: EventLoopPromise<JoinGrant>, _ dialect: WireDialect, timeout: TimeAmount
     ) {
         self.dialect = dialect
         self.request = request
         self.answer = answer
-        self.patience = patience
+        self.timeout = timeout
     }
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
@@ -175,7 +175,7 @@ private final class JoinClientHandler: ChannelInboundHandler {
         buffer.writeBytes(ConnectionMode.join.preamble)
         RawFrame(kind: JoinRequest.frameKind, body: request.encoded(dialect: dialect)).encode(into: &buffer)
         context.writeAndFlush(wrapOutboundOut(buffer), promise: nil)
-        deadlineTask = context.eventLoop.assumeIsolated().scheduleTask(in: patience) {
+        deadlineTask = context.eventLoop.assumeIsolated().scheduleTask(in: timeout) {
             self.finish(.failure(JoinError.unreachable("no answer came")), context)
         }
     }

@@ -64,7 +64,7 @@ public final class JoinDesk: Sendable {
     let dialect: WireDialect
     private let store: any JoinStore
     private let now: @Sendable () -> Timestamp
-    private let underWay = NIOLockedValueBox(0)
+    private let inFlight = NIOLockedValueBox(0)
 
     /// A desk of a cluster.
     public init(
@@ -127,7 +127,7 @@ public final class JoinDesk: Sendable {
     }
 
     private func enter() -> Bool {
-        underWay.withLockedValue { count in
+        inFlight.withLockedValue { count in
             guard count < Self.bound else { return false }
             count += 1
             return true
@@ -135,6 +135,6 @@ public final class JoinDesk: Sendable {
     }
 
     private func leave() {
-        underWay.withLockedValue { $0 -= 1 }
+        inFlight.withLockedValue { $0 -= 1 }
     }
 }

@@ -31,7 +31,7 @@ final class JoinServerHandler: ChannelInboundHandler {
 
     func handlerAdded(context: ChannelHandlerContext) {
         deadlineTask = context.eventLoop.assumeIsolated().scheduleTask(deadline: deadline) {
-            // A decision that is under way is waited for: the store has its own time-outs, and the answer is worth having.
+            // A decision that is in flight is waited for: the store has its own time-outs, and the answer is worth having.
             if case .awaitingRequest = self.state { context.close(promise: nil) }
         }
     }

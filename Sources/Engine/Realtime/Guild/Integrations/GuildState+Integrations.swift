@@ -9,7 +9,7 @@ extension GuildState {
             guard let creator = members[request.callerID]?.user else { throw .missingAccess }
             var reader = request.reader
             let name = reader.require("name", reader.name("name", Webhook.nameLength)) ?? ""
-            let face = WebhookFace(name: name, avatar: reader.imageHash("avatar").value)
+            let face = WebhookProfile(name: name, avatar: reader.imageHash("avatar").value)
             try reader.finish()
             let webhook = Webhook(
                 id: try request.mint(), guildID: guild.id, channelID: channelID, creator: creator, face: face,

@@ -3,7 +3,7 @@ import FluxCore
 /// Showing and changing moderation rules, the limits for new members and the lockdown.
 extension GuildState {
     mutating func plan(
-        _ operation: SafetyOperation, rule ruleID: Snowflake?, _ request: GuildRequest, _ actor: GuildActing
+        _ operation: SafetyOperation, rule ruleID: Snowflake?, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         switch operation {
         case .enforce: break
@@ -52,7 +52,7 @@ extension GuildState {
 
     /// Checks only the new references, because clients send back those whose role or channel has been deleted since.
     private mutating func store(
-        _ rule: ModerationRule, over old: ModerationRule?, _ reader: inout BodyReader, _ actor: GuildActing
+        _ rule: ModerationRule, over old: ModerationRule?, _ reader: inout BodyReader, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         for (index, action) in rule.actions.enumerated() {
             if case .timeOut = action { try actor.require(.moderateMembers) }

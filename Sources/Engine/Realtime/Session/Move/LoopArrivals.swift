@@ -19,7 +19,7 @@ final class LoopArrivals {
     /// How many users' actors are asked for sessions at a time. Each may have to be read from Postgres.
     static let concurrentSearches = 24
     /// How long an owner is waited for that cannot be asked now, before it is asked again.
-    private static let pause: TimeAmount = .milliseconds(100)
+    private static let backoff: TimeAmount = .milliseconds(100)
 
     /// A session on its way.
     private struct Arriving {
@@ -130,14 +130,14 @@ final class LoopArrivals {
         let (ticket, index) = (way.ticket, loop.index)
         searches += 1
         services.system.invoke(
-            UserCalls.whereabouts, on: .user(way.userID), SessionQuestion(session: way.key),
+            UserCalls.whereabouts, on: .user(way.userID), SessionRequest(session: way.key),
             replyOn: index, deadline: .milliseconds(Int64(SessionArrival.searching))
         ) { [services] result in
             services.run(on: index) { $0.arrivals.userAnswered(ticket, result) }
         }
     }
 
-    private func userAnswered(_ ticket: UInt64, _ result: Result<SessionWhereabouts, CallError>) {
+    private func userAnswered(_ ticket: UInt64, _ result: Result<SessionLocation, CallError>) {
         searches -= 1
         defer { beginStranded() }
         guard let key = arrivals[ticket]?.way.key else { return }
@@ -206,7 +206,7 @@ final class LoopArrivals {
         guard let position else {
             // Its owner cannot be asked now.
             let (services, home) = (services, loop.index)
-            loop.executor.eventLoop.scheduleTask(in: Self.pause) {
+            loop.executor.eventLoop.scheduleTask(in: Self.backoff) {
                 services.run(on: home) { $0.arrivals.follow(key, ticket, as: userID) }
             }
             return
@@ -363,7 +363,7 @@ final class LoopArrivals {
             }
         }
         if loop.index == 0 {
-            let kept = services.limits.resumeMilliseconds + SessionArrival.patience
+            let kept = services.limits.resumeMilliseconds + SessionArrival.timeout
             services.sessions.forgetDepartures(before: now > kept ? now - kept : 0)
         }
     }

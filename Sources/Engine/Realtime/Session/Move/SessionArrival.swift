@@ -13,7 +13,7 @@ package struct SessionArrival {
     /// How long it may take to find the session, in milliseconds: a client of a node that has just died shall not wait for long.
     package static let searching: UInt64 = 3_000
     /// How long the whole way may take, in milliseconds, before the client is told to try again.
-    package static let patience: UInt64 = 10_000
+    package static let timeout: UInt64 = 10_000
     /// Dispatches and their bytes that a session may bring along.
     package static let maximumDispatches: UInt64 = 65_536
     package static let maximumCost = 64 << 20
@@ -176,11 +176,11 @@ package struct SessionArrival {
 
     // MARK: Failing
 
-    /// A link broke, and with it what was under way.
+    /// A link broke, and with it what was in flight.
     package func linkLost(to peer: NodeID) -> Action? { holder == peer ? .fail(isResumable: true) : nil }
 
     /// Once a second, or more often. - Parameter now: milliseconds of the node's clock.
     package func timedOut(at now: UInt64) -> Action? {
-        now >= since + (rounds == 0 ? Self.searching : Self.patience) ? .fail(isResumable: true) : nil
+        now >= since + (rounds == 0 ? Self.searching : Self.timeout) ? .fail(isResumable: true) : nil
     }
 }

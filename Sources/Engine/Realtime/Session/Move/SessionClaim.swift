@@ -42,6 +42,6 @@ package struct SessionClaim: Equatable, Sendable {
     ///   - isOver: whether the holder's process has ended.
     package func step(at now: UInt64, isOver: Bool) -> Step {
         if isOver { return .abandon }
-        return isReached ? .askAgain(isPatient: now < since + SessionArrival.patience) : .wait
+        return isReached ? .askAgain(isPatient: now < since + SessionArrival.timeout) : .wait
     }
 }

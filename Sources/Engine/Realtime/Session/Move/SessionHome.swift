@@ -23,7 +23,7 @@ struct SessionHome: WireCodable, Equatable {
 }
 
 /// A node that a client has come to asks the User actor where one of the user's sessions lives.
-struct SessionQuestion: WireCodable, Equatable {
+struct SessionRequest: WireCodable, Equatable {
     var session: SessionKey
 
     init(session: SessionKey) { self.session = session }
@@ -36,7 +36,7 @@ struct SessionQuestion: WireCodable, Equatable {
 }
 
 /// The answer: the node, or nil if the user has no such session.
-struct SessionWhereabouts: WireCodable, Equatable {
+struct SessionLocation: WireCodable, Equatable {
     var node: NodeID?
 
     init(node: NodeID?) { self.node = node }

@@ -24,8 +24,8 @@ enum SessionMoveMessage: WireCodable {
     case settle(ticket: UInt64, key: SessionKey)
     /// Whether the holder has let go.
     case settled(ticket: UInt64, isYours: Bool)
-    /// The answer to an op 100 that was under way.
-    case answer(ticket: UInt64, key: SessionKey, ForwardedAnswer)
+    /// The answer to an op 100 that was in flight.
+    case answer(ticket: UInt64, key: SessionKey, ForwardedResponse)
     /// The holder does not serve any more, and the session waits for its client: it may be had with all dispatches after `sequence`.
     case offer(ticket: UInt64, key: SessionKey, userID: UserID, sequence: UInt64)
     /// The holder leaves and wants to know when all that it has said is read.

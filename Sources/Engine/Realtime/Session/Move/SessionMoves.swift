@@ -67,12 +67,12 @@ final class SessionMoves: Sendable {
         let (heard, end) = AsyncStream<Never>.makeStream()
         let ticket = hearings.withLockedValue { $0.begin((), peers: nodes) { end.finish() } }
         for node in nodes where !send(.confirm(ticket: ticket), to: node) { stopWaiting(for: node) }
-        let patience = Task {
+        let timer = Task {
             try? await Task.sleep(for: limit)
             end.finish()
         }
         for await _ in heard {}
-        patience.cancel()
+        timer.cancel()
         hearings.withLockedValue { $0.abandon(ticket) }
     }
 
@@ -81,7 +81,7 @@ final class SessionMoves: Sendable {
     }
 
     /// Brings an answer to the node where its session has gone.
-    func forward(_ answer: ForwardedAnswer, of key: SessionKey, ticket: UInt64, to peer: NodeID) {
+    func forward(_ answer: ForwardedResponse, of key: SessionKey, ticket: UInt64, to peer: NodeID) {
         send(.answer(ticket: ticket, key: key, answer), to: peer)
     }
 

@@ -68,7 +68,7 @@ struct SessionState: WireCodable {
     /// The presence that the client shows for its user.
     var presence: SessionPresence
     var places: [Place]
-    /// Answers to sends that are under way, or that wait for those before them.
+    /// Answers to sends that are in flight, or that wait for those before them.
     var acknowledgements: PendingAcknowledgements
     var unroutedSends: [UnroutedSend]
     /// Requests for members that have no answer yet.
@@ -147,7 +147,7 @@ extension PendingAcknowledgements: WireCodable {
                 let entry = Entry(
                     ticket: try reader.unsigned(), answer: try reader.bool() ? try reader.byteArray() : nil)
                 guard keep(entry, of: channel), entry.ticket <= lastTicket else {
-                    throw .malformed("no session has so many sends under way")
+                    throw .malformed("no session has so many sends in flight")
                 }
             }
         }

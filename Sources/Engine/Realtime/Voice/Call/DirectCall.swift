@@ -19,8 +19,8 @@ struct DirectCall {
 
     mutating func stopRinging(_ userIDs: [UserID]) { for id in userIDs { ringsUntil[id] = nil } }
 
-    func news(of channelID: ChannelID, at now: UInt64) -> CallNews {
-        CallNews(
+    func news(of channelID: ChannelID, at now: UInt64) -> CallUpdate {
+        CallUpdate(
             channelID: channelID, states: states.values.sorted { $0.userID < $1.userID },
             ringing: ringsUntil.filter { now < $0.value }.keys.sorted())
     }

@@ -1,7 +1,7 @@
 import FluxCluster
 import FluxCore
 
-extension DirectConversation: VoiceVenue {
+extension DirectConversation: VoiceHostContext {
     var voiceHost: VoiceHost { .direct(value.id) }
 
     func voiceRights(of userID: UserID, in channelID: ChannelID) throws(APIError) -> VoiceRights {
@@ -39,10 +39,10 @@ extension DirectConversation: VoiceVenue {
         guard let desk = loop.voice[value.id] else { return }
         desk.reviewAll()
         voiceCall.stopRinging(removed)
-        for userID in removed { tell(CallNews(channelID: value.id), to: userID) }
+        for userID in removed { tell(CallUpdate(channelID: value.id), to: userID) }
     }
 
-    private func tell(_ news: CallNews, to userID: UserID) {
+    private func tell(_ news: CallUpdate, to userID: UserID) {
         loop.services.system.invoke(
             VoiceCalls.callNews, on: .user(userID), news, replyOn: loop.index, deadline: VoiceCalls.deadline
         ) { _ in }

@@ -1,9 +1,9 @@
 import FluxCore
 import FluxStore
 
-extension GuildHome: VoiceVenue {
+extension GuildHome: VoiceHostContext {
     var voiceHost: VoiceHost { .guild(guildID) }
-    var voiceDesk: VoiceDesk { loop.voice.desk(of: self, epoch: epoch) }
+    var voiceDesk: VoiceCoordinator { loop.voice.desk(of: self, epoch: epoch) }
 
     func voiceRights(of userID: UserID, in channelID: ChannelID) throws(APIError) -> VoiceRights {
         guard let rights = try state?.voiceRights(of: userID, in: channelID, at: .now()) else { throw .unknownChannel }

@@ -48,7 +48,7 @@ extension GuildState {
     }
 
     /// The permissions by which a moderator mutes, deafens or moves a member: those in the member's voice channel, if there is one.
-    mutating func voicePowers(of actor: GuildActing, over userID: UserID, at now: Timestamp) -> Permissions {
+    mutating func voicePowers(of actor: ActingMember, over userID: UserID, at now: Timestamp) -> Permissions {
         guard let channelID = voiceStates[userID]?.channelID else { return actor.permissions }
         return permissions(of: actor.userID, in: channelID, at: now)
     }

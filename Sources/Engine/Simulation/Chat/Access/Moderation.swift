@@ -24,7 +24,7 @@ final class Moderation {
     private var lastAttempt = 0
 
     /// How long an answer is waited for.
-    private static let patience = Duration.seconds(12)
+    private static let timeout = Duration.seconds(12)
 
     init(world: ChatWorld) { self.world = world }
 
@@ -64,7 +64,7 @@ final class Moderation {
         lastAttempt += 1
         let attempt = lastAttempt
         standings[place] = .asking(attempt: attempt, request.kind)
-        world.after(Self.patience) { [self] in askAgain(request, after: attempt) }
+        world.after(Self.timeout) { [self] in askAgain(request, after: attempt) }
         let ready = world.nodes.all.filter { $0.isRunning && world.cluster.nodes.isReady($0.id) }
         guard !ready.isEmpty else { return }
         let node = world.pick(ready)

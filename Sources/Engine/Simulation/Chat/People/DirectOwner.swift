@@ -7,7 +7,7 @@ import FluxStore
 /// `DirectCorrection`.
 final class DirectOwner: ChannelHome {
     /// How long somebody whose owner could not be reached is left alone.
-    private static let patience = Duration.seconds(1)
+    private static let timeout = Duration.seconds(1)
 
     let direct: ChatDirect
     let node: ChatNode
@@ -78,7 +78,7 @@ final class DirectOwner: ChannelHome {
     /// Tells a recipient's owner where the log stands, until it has heard.
     private func remind(_ recipient: UserID) {
         guard isActive, behind.insert(recipient).inserted else { return }
-        node.world.after(Self.patience, on: node) { [self] in
+        node.world.after(Self.timeout, on: node) { [self] in
             guard isActive else { return }
             behind.remove(recipient)
             let head = ChannelHead(channelID: direct.id, sequence: head.lastSequence, epoch: head.epoch)
@@ -91,7 +91,7 @@ final class DirectOwner: ChannelHome {
     }
 
     /// A recipient's owner asks. Answered when everything that is live now is final.
-    func missed(_ question: DirectQuestion, _ respond: @escaping (DirectCorrection?) -> Void) {
+    func missed(_ question: DirectLogRequest, _ respond: @escaping (DirectCorrection?) -> Void) {
         guard let channel else { return respond(nil) }
         let head = question.head
         channel.events(after: head.sequence, epoch: head.epoch, limit: ChannelEvents.pageLimit) { [self] page in

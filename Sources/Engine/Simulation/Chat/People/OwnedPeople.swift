@@ -16,7 +16,7 @@ struct OwnedPeople {
     var sweeps = SweepSchedule()
     var isSweeping = false
 
-    /// Whether nothing is under way.
+    /// Whether nothing is in flight.
     var isAtRest: Bool { users.values.allSatisfy(\.isAtRest) && directs.values.allSatisfy(\.isAtRest) }
 }
 

@@ -49,8 +49,8 @@ final class UserOwner {
     }
 
     /// The unstored state that the user's next owner needs.
-    var memory: UserMemory {
-        UserMemory(
+    var memory: UserHandoverState {
+        UserHandoverState(
             userID: userID, position: publisher.position, version: version, sessions: [],
             conversations: conversations.memory)
     }
@@ -61,9 +61,9 @@ final class UserOwner {
     /// Stands for all durable things that the user's sessions are shown.
     private var version: UInt64 { state.digest &+ conversations.digest }
     private var view: RelayView { RelayView(version: version) }
-    /// Whether no call is under way.
+    /// Whether no call is in flight.
     var isQuiet: Bool { turns.isIdle && waitingLooks.isEmpty }
-    /// Whether nothing is under way.
+    /// Whether nothing is in flight.
     var isAtRest: Bool { isQuiet && openCommits == 0 && asked == 0 && !isComparisonDue }
 
     private func trace(_ text: @autoclosure () -> String) {
@@ -94,7 +94,7 @@ final class UserOwner {
         }
         node.relays.attach(request.node, registration: request.number, to: key, replaying: next.replayed)
         perform(conversations.followed())
-        if next.isToBeMadeUpFor { compareSoon() }
+        if next.needsResend { compareSoon() }
         trace("node \(request.node), that stands at \(request.position.map { "\($0)" } ?? "-"): \(next.continuation)")
         return RelayWelcome(owner: node.id, continuation: next.continuation)
     }
@@ -190,7 +190,7 @@ final class UserOwner {
         }
     }
 
-    private func ask(_ question: DirectQuestion) {
+    private func ask(_ question: DirectLogRequest) {
         let channel = question.head.channelID
         guard let direct = world.society.directs.first(where: { $0.id == channel }) else { return }
         asked += 1

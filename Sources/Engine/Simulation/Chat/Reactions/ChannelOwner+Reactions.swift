@@ -68,7 +68,7 @@ extension ChannelOwner {
             payload: Ledger.body(number))
         let isTaken = commit(.reaction(change, logged), sequence) { [self] result in
             if result != .lost, state.reactionSettled(change, by: sequence, isDurable: result == .committed) {
-                takeBack()
+                retract()
             }
             respond(result == .committed ? .done(change.messageID, sequence) : .notCommitted)
         }

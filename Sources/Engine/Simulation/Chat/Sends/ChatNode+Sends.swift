@@ -6,7 +6,7 @@ import FluxRealtime
 /// owner and a link, leave again when either is lost, and are taken in the order in which they were made.
 extension ChatNode {
     private static let tick = Duration.milliseconds(50)
-    private static let patience = Duration.seconds(60)
+    private static let timeout = Duration.seconds(60)
     private static let stallTicks: Int64 = 600
 
     private var currentTick: Int64 { Int64(world.now.inMilliseconds / 50) }
@@ -20,7 +20,7 @@ extension ChatNode {
         guard let place = world.places[channel] else { return completion(.refused) }
         lastCall += 1
         let call = SendCall(
-            order: lastCall, nonce: nonce, channel: channel, place: place, deadline: world.now + Self.patience,
+            order: lastCall, nonce: nonce, channel: channel, place: place, deadline: world.now + Self.timeout,
             failed: failed, completion: completion)
         sends[call.order] = call
         startTicking()
@@ -99,7 +99,7 @@ extension ChatNode {
         world.after(wait, on: self) { [self] in wakeSends { $0 == address } }
     }
 
-    /// One came back and waits, and with it what is under way to the same channel.
+    /// One came back and waits, and with it what is in flight to the same channel.
     private func makeAgain(with call: SendCall) {
         stall(call)
         stallAll(stalledSends.callBack(from: call.address))

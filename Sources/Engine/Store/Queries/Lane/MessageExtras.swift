@@ -55,7 +55,7 @@ enum MessageExtras {
         message.webhookID = json["webhook"]?.snowflakeValue
         message.applicationID = json["application"]?.snowflakeValue
         if let face = json["face"], let name = face["name"]?.stringValue {
-            message.face = WebhookFace(name: name, avatar: face["avatar"]?.stringValue)
+            message.face = WebhookProfile(name: name, avatar: face["avatar"]?.stringValue)
         }
         message.interaction = json["interaction"]
     }

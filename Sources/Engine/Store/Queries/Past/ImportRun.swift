@@ -12,7 +12,7 @@ public struct ImportRun: Sendable {
         case taken
     }
 
-    private static let patience = Duration.seconds(600)
+    private static let timeout = Duration.seconds(600)
 
     private let database: Database
     private let guild: GuildID
@@ -49,7 +49,7 @@ public struct ImportRun: Sendable {
     public func write(_ statements: [Statement]) async throws(StoreError) {
         do {
             try await database.transaction(
-                [Statement(Queries.fence, [.id(guild), .int(run)])] + statements, timeout: Self.patience)
+                [Statement(Queries.fence, [.id(guild), .int(run)])] + statements, timeout: Self.timeout)
         } catch {
             if case .refused(LaneFence.refusalState, _) = error { throw .fenced }
             throw error

@@ -114,7 +114,7 @@ public struct FileCopies: Sendable {
             RETURNING source, key
             """, [.int2])
 
-        // The file may have been deleted while it was copied: then this node has to remove it once more. A removal that is under way
+        // The file may have been deleted while it was copied: then this node has to remove it once more. A removal that is in flight
         // may or may not meet the copy, so the row stays until that is over.
         static let finish = PreparedQuery(
             "fileCopies.finish",

@@ -31,7 +31,7 @@ public struct Webhooks: Sendable {
             Webhook(
                 id: try row.id(0), guildID: try row.id(1), channelID: try row.id(2),
                 creator: try UserRow.read(row, from: 6),
-                face: WebhookFace(name: try row.text(3), avatar: try row.optionalText(4)), token: try row.text(5))
+                face: WebhookProfile(name: try row.text(3), avatar: try row.optionalText(4)), token: try row.text(5))
         }
     }
 

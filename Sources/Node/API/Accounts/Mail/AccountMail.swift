@@ -53,7 +53,7 @@ public struct AccountMail: Sendable {
         let words = Self.words(isReset: isReset, isGerman: user.locale.hasPrefix("de"), name: user.username)
         do {
             try await server.send(
-                Letter(recipient: recipient, subject: words.subject, text: "\(words.text)\n\n\(link)\n"))
+                MailMessage(recipient: recipient, subject: words.subject, text: "\(words.text)\n\n\(link)\n"))
         } catch {
             system.logger.warning("a mail was not sent: \(error)")
             throw APIError(status: 424, code: 0, message: "The mail server did not take the mail.")

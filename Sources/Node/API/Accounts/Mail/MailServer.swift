@@ -33,7 +33,7 @@ public struct MailServer: Sendable {
     }
 
     /// Returns when the server has taken the letter.
-    func send(_ letter: Letter) async throws {
+    func send(_ letter: MailMessage) async throws {
         let connection = try await ClientBootstrap(group: group).connectTimeout(.seconds(10)).connect(
             host: host, port: port
         ) { channel in
@@ -78,7 +78,7 @@ public struct MailServer: Sendable {
         }
     }
 
-    private func hand(_ letter: Letter, to dialogue: inout SMTPDialogue) async throws {
+    private func hand(_ letter: MailMessage, to dialogue: inout SMTPDialogue) async throws {
         try await dialogue.say("MAIL FROM:<\(sender.text)>", expecting: 250)
         try await dialogue.say("RCPT TO:<\(letter.recipient.text)>", expecting: 250)
         try await dialogue.say("DATA", expecting: 354)

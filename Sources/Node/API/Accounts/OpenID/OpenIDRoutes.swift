@@ -35,13 +35,13 @@ struct OpenIDRoutes {
         }
     }
 
-    private func start(_ flow: OpenIDFlow) async throws -> Answer {
-        var answer = Answer.secret(["url": .string(try await ask { try await $0.authorizationURL(for: flow) })])
+    private func start(_ flow: OpenIDFlow) async throws -> APIResponse {
+        var answer = APIResponse.secret(["url": .string(try await ask { try await $0.authorizationURL(for: flow) })])
         answer.headers.append(system.cookies.providerFlow(flow.cookie))
         return answer
     }
 
-    private func finish(_ call: Call) async throws -> Answer {
+    private func finish(_ call: APIRequest) async throws -> APIResponse {
         var form = FormReader(try await call.json(limit: 16 << 10))
         let (code, state, returnsToken) = (form.required("code"), form.required("state"), form.flag("return_token"))
         try form.check()
@@ -62,7 +62,7 @@ struct OpenIDRoutes {
         return .secret(["oidc_ticket": .string(ticket), "name": .string(token.name)])
     }
 
-    private func link(_ identity: ProviderIdentity, ticket: String) async throws -> Answer {
+    private func link(_ identity: ProviderIdentity, ticket: String) async throws -> APIResponse {
         let user = try await system.tickets.user(of: ticket, .linkIdentity, spending: true)
         do {
             try await system.methods.link(identity, to: user.id)

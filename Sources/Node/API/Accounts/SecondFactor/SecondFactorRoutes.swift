@@ -28,7 +28,7 @@ struct SecondFactorRoutes {
         }
     }
 
-    private func logIn(_ call: Call) async throws -> Answer {
+    private func logIn(_ call: APIRequest) async throws -> APIResponse {
         try system.refuseForeignOrigin(call)
         var form = FormReader(try await call.json())
         let (ticket, code, returnsToken) = (form.required("ticket"), form.required("code"), form.flag("return_token"))
@@ -40,11 +40,11 @@ struct SecondFactorRoutes {
         return try await system.logIn(user, call, withTokens: returnsToken)
     }
 
-    private func spendCode(of call: Call) async throws {
+    private func spendCode(of call: APIRequest) async throws {
         try await system.secondFactor.spend(FormReader.only("code", of: call.json()), of: call.caller.userID)
     }
 
-    private func answer(_ recoveryCodes: [String]) -> Answer {
+    private func answer(_ recoveryCodes: [String]) -> APIResponse {
         .secret(["backup_codes": .array(recoveryCodes.map { ["code": .string($0), "consumed": false] })])
     }
 }

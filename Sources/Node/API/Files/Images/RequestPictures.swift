@@ -17,7 +17,7 @@ final class RequestPictures: Sendable {
     private let pictures = NIOLockedValueBox<[Picture]>([])
 
     /// Runs a route's handler. After an outcome that is not known the change may stand, so the pictures stay for a day.
-    static func removedOnRefusal(_ handler: () async throws -> Answer) async throws -> Answer {
+    static func removedOnRefusal(_ handler: () async throws -> APIResponse) async throws -> APIResponse {
         let request = RequestPictures()
         do {
             return try await $current.withValue(request) { try await handler() }

@@ -18,23 +18,23 @@ public final class S3Storage: ObjectStorage {
     private let signature: SignatureV4
     private let tls: TLSContext?
     private let group: any EventLoopGroup
-    private let firstPause: Duration
+    private let firstBackoff: Duration
     private let idle = NIOLockedValueBox<[(connection: ClientConnection, since: NIODeadline)]>([])
     private static let idleConnections = 16
     private static let idleSeconds = TimeAmount.seconds(4)
     private static let attempts = 8
     /// The longest pause, as a multiple of the first one.
-    private static let longestPause = 30.0
+    private static let longestBackoff = 30.0
     private static let pieceBytes = 128 << 10
     public let isShared = true
 
     /// Makes a client; nothing is sent yet. Throws if the authorities are no certificates.
-    /// - Parameter firstPause: before a request is sent for the second time.
+    /// - Parameter firstBackoff: before a request is sent for the second time.
     public init(
-        _ configuration: S3Configuration, group: any EventLoopGroup, firstPause: Duration = .milliseconds(100)
+        _ configuration: S3Configuration, group: any EventLoopGroup, firstBackoff: Duration = .milliseconds(100)
     ) throws {
         self.configuration = configuration
-        self.firstPause = firstPause
+        self.firstBackoff = firstBackoff
         signature = SignatureV4(credentials: configuration.credentials, region: configuration.region)
         self.group = group
         tls =
@@ -130,9 +130,9 @@ public final class S3Storage: ObjectStorage {
                 }
             }
             // Twice as long each time, each between half and whole: nodes that failed together do not come back together.
-            let pause = min(Double(1 << (attempt - 1)), Self.longestPause) * Double.random(in: 0.5...1)
+            let backoff = min(Double(1 << (attempt - 1)), Self.longestBackoff) * Double.random(in: 0.5...1)
             do {
-                try await Task.sleep(for: firstPause * pause)
+                try await Task.sleep(for: firstBackoff * backoff)
             } catch {
                 throw .unavailable("cancelled")
             }

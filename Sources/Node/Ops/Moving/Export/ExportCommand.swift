@@ -27,7 +27,7 @@ struct ExportCommand: ParsableCommand {
 
         func run() async throws {
             try await ServerData.use(options.installation()) { server in
-                let ids = try await PastReading(server.database).guilds(called: guild)
+                let ids = try await HistoryReader(server.database).guilds(called: guild)
                 guard ids.count < 2 else {
                     throw CommandFailure(.usage, "\(guild): several guilds have this name; give an id: \(ids)")
                 }

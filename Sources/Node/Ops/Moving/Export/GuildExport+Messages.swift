@@ -3,7 +3,7 @@ import FluxStore
 
 /// Messages as DiscordChatExporter writes them with `--media --markdown false`. The member `flux` holds the rest.
 extension GuildExport {
-    func exported(_ past: PastMessage) async throws -> JSON {
+    func exported(_ past: ImportedMessage) async throws -> JSON {
         let message = past.message
         var json = JSONObject()
         json["id"] = JSON(message.id)
@@ -35,7 +35,7 @@ extension GuildExport {
         ]
     }
 
-    private func ownFields(of past: PastMessage) async throws -> JSON {
+    private func ownFields(of past: ImportedMessage) async throws -> JSON {
         let message = past.message
         var own = JSONObject()
         own["flags"] = JSON(message.flags & MessageLimits.senderFlags)

@@ -84,7 +84,7 @@ final class GuildExport {
         let file = try media.create("\(title.joined(separator: " - ")) [\(channel.id)].json")
         var text = Array(try await head(of: channel, parent: parent).encoded().dropLast())
         text += ",\"messages\":[".utf8
-        let (reading, before) = (PastReading(database), count)
+        let (reading, before) = (HistoryReader(database), count)
         var page = try await reading.page(of: channel, after: MessageID(0))
         while let last = page.last?.message.id {
             try await meetPeople(of: page)
@@ -120,7 +120,7 @@ final class GuildExport {
     }
 
     /// Loads those who have left the guild.
-    private func meetPeople(of page: [PastMessage]) async throws {
+    private func meetPeople(of page: [ImportedMessage]) async throws {
         let named = page.flatMap { [$0.message.authorID] + $0.message.mentions + $0.reactions.flatMap(\.userIDs) }
         for user in try await Users(database).batch(Set(named).filter { people[$0] == .none }).values {
             people[user.id] = try await person(user)

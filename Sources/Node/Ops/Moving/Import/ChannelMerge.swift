@@ -5,14 +5,14 @@ struct ChannelMerge {
     /// Messages that may wait for older ones. Only a shuffled file gets near it.
     private static let waitingLimit = 100_000
 
-    private var stretches: ArraySlice<GuildSurvey.Stretch>
+    private var stretches: ArraySlice<ExportedGuild.Stretch>
     private var waiting: [MessageID: (message: ExportedMessage, exportedAt: Timestamp)] = [:]
     private let stored: MessageID
     private let folder: ExportFolder
     private let now: Timestamp
 
     /// - Parameter stored: messages up to this one are left out.
-    init(_ stretches: [GuildSurvey.Stretch], after stored: MessageID, in folder: ExportFolder, now: Timestamp) {
+    init(_ stretches: [ExportedGuild.Stretch], after stored: MessageID, in folder: ExportFolder, now: Timestamp) {
         self.stretches = stretches.sorted { $0.ids.lowerBound < $1.ids.lowerBound }[...]
         self.stored = stored
         self.folder = folder
@@ -28,7 +28,7 @@ struct ChannelMerge {
         return (ready.compactMap { waiting.removeValue(forKey: $0)?.message }, stretch.count)
     }
 
-    private mutating func read(_ stretch: GuildSurvey.Stretch) throws {
+    private mutating func read(_ stretch: ExportedGuild.Stretch) throws {
         var scanner = ExportScanner(from: stretch.start, to: stretch.end, try folder.source(of: stretch.file))
         var count = 0
         while let item = try scanner.next() {

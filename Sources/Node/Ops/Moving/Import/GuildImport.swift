@@ -8,7 +8,7 @@ final class GuildImport {
     /// Messages and reactions that make a transaction full.
     private static let batchRows = 20_000
 
-    private let survey: GuildSurvey
+    private let survey: ExportedGuild
     private let owner: User
     private let database: Database
     private let media: ImportedMedia
@@ -17,7 +17,7 @@ final class GuildImport {
     private var channelNames = ExportedText()
     private var readCount = 0
 
-    init(_ survey: GuildSurvey, owner: User, database: Database, media: ImportedMedia, now: Timestamp) {
+    init(_ survey: ExportedGuild, owner: User, database: Database, media: ImportedMedia, now: Timestamp) {
         self.survey = survey
         self.owner = owner
         self.database = database
@@ -82,7 +82,7 @@ final class GuildImport {
     private func writeMessages(of channel: inout Channel) async throws {
         guard let stretches = survey.stretches[channel.id] else { return }
         let stored = try await message(.newest, in: channel.id)
-        var past = ChannelPast(of: channel.id, after: stored)
+        var past = HistoryWriter(of: channel.id, after: stored)
         var merge = ChannelMerge(stretches, after: stored?.id ?? MessageID(0), in: media.folder, now: now)
         while let (messages, read) = try merge.next() {
             var rest = messages[...]
@@ -101,9 +101,9 @@ final class GuildImport {
     }
 
     private func writeBatch(
-        from rest: inout ArraySlice<ExportedMessage>, in channel: ChannelID, to past: inout ChannelPast
+        from rest: inout ArraySlice<ExportedMessage>, in channel: ChannelID, to past: inout HistoryWriter
     ) async throws {
-        var (batch, statements, rows) = ([PastMessage](), [Statement](), 0)
+        var (batch, statements, rows) = ([ImportedMessage](), [Statement](), 0)
         while rows < Self.batchRows, let source = rest.popFirst() {
             report.progress("writing: \(readCount) of \(survey.messageCount) messages")
             let conversion = MessageImport(source, in: channel, of: survey.layout, media: media)
@@ -125,7 +125,7 @@ final class GuildImport {
         var authors: [ImportedAuthor] = []
         for (id, person) in survey.people.sorted(by: { $0.key < $1.key }) {
             report.progress("writing: \(authors.count) of \(survey.people.count) authors")
-            if let user = known[id], !user.isBot, !user.username.contains(GuildSurvey.placeholderSign) {
+            if let user = known[id], !user.isBot, !user.username.contains(ExportedGuild.placeholderSign) {
                 report.say("\(person.author.name) is the account \(user.username) of this server, and needs no claim")
                 continue
             }

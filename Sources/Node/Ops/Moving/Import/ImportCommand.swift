@@ -54,7 +54,7 @@ struct ImportCommand: ParsableCommand {
             }
             try await ServerData.use(installation) { server in
                 guard let account = try await Users(server.database).person(named: owner),
-                    !account.username.contains(GuildSurvey.placeholderSign)
+                    !account.username.contains(ExportedGuild.placeholderSign)
                 else { throw CommandFailure(.usage, "--owner \(owner): nobody has this username; register first") }
                 let media = ImportedMedia(folder, report: report, server: server)
                 for guild in try survey(folder, report, now) {
@@ -69,8 +69,8 @@ struct ImportCommand: ParsableCommand {
             if report.problemCount > 0 { report.say("Left out or changed, as named above: \(report.problemCount)") }
         }
 
-        private func survey(_ folder: ExportFolder, _ report: MoveReport, _ now: Timestamp) throws -> [GuildSurvey] {
-            var survey = ExportSurvey(folder, report: report, now: now)
+        private func survey(_ folder: ExportFolder, _ report: MoveReport, _ now: Timestamp) throws -> [ExportedGuild] {
+            var survey = ExportSummary(folder, report: report, now: now)
             let guilds = try survey.run()
             guard !guilds.isEmpty else {
                 throw CommandFailure(

@@ -20,7 +20,7 @@ final class ImportedMedia {
     }
 
     /// Stores an avatar or an icon and returns its hash.
-    func image(_ picture: GuildSurvey.Picture?, of owner: String) async throws -> String? {
+    func image(_ picture: ExportedGuild.Picture?, of owner: String) async throws -> String? {
         guard let picture else { return nil }
         let path = folder.locate(picture.address, from: picture.file) ?? picture.address
         if let known = hashes[path] { return known }
@@ -33,7 +33,7 @@ final class ImportedMedia {
     }
 
     /// Stores an emoji's picture and returns whether it moves.
-    func emoji(_ picture: GuildSurvey.Picture, id: EmojiID, name: String) async throws -> Bool? {
+    func emoji(_ picture: ExportedGuild.Picture, id: EmojiID, name: String) async throws -> Bool? {
         try await attempt("emoji \(name)", at: folder.name(of: picture.file)) {
             let bytes = try folder.media(picture.address, from: picture.file, limit: ImageStore.limit)
             return try await images.keepEmoji(

@@ -27,7 +27,7 @@ final class MessageImport {
     }
 
     /// - Parameter channelNames: restores the mentions of channels.
-    func run(channelNames: ExportedText) async throws -> PastMessage {
+    func run(channelNames: ExportedText) async throws -> ImportedMessage {
         let json = source.json
         readReference()
         var seen: Set<UserID> = []
@@ -48,7 +48,7 @@ final class MessageImport {
             note("timestamp replaced: the id says \(message.createdAt.iso8601)")
         }
         let pinnedAt = json["isPinned"] == true ? source.own?.moment("pinnedAt") ?? message.createdAt : nil
-        return PastMessage(message, reactions: reactions(), pinnedAt: pinnedAt)
+        return ImportedMessage(message, reactions: reactions(), pinnedAt: pinnedAt)
     }
 
     private func note(_ text: String) { media.report.problem(media.place(of: source), text) }
@@ -91,7 +91,7 @@ final class MessageImport {
     private func readWebhook() async throws {
         let name = source.author.label("name", limit: 80) ?? "Webhook"
         let avatar = try await media.image(.init(source.author["avatarUrl"]?.stringValue, in: source.file), of: name)
-        (message.webhookID, message.face) = (source.authorID, WebhookFace(name: name, avatar: avatar))
+        (message.webhookID, message.face) = (source.authorID, WebhookProfile(name: name, avatar: avatar))
     }
 
     private func read(_ own: JSON) async throws {

@@ -1,0 +1,27 @@
+import FluxCore
+
+/// The caller of a command, who is a member.
+struct ActingMember {
+    let member: Member
+    let place: HierarchyPlace
+    /// Never true of an administrator.
+    let isTimedOut: Bool
+    /// In the guild as a whole.
+    private let base: Permissions
+
+    init(member: Member, place: HierarchyPlace, base: Permissions, isTimedOut: Bool) {
+        self.member = member
+        self.place = place
+        self.isTimedOut = isTimedOut && !base.contains(.administrator)
+        self.base = self.isTimedOut ? base.intersection(.whileTimedOut) : base
+    }
+
+    var userID: UserID { member.userID }
+    var isOwner: Bool { place == .owner }
+    var permissions: Permissions { base }
+
+    /// Refuses those who lack a permission in the guild as a whole.
+    func require(_ needed: Permissions) throws(APIError) {
+        guard base.isSuperset(of: needed) else { throw .missingPermissions }
+    }
+}

@@ -1,0 +1,50 @@
+import FluxCluster
+import FluxCore
+
+/// Work that a guild gives to one of its channels after a commit. It is lost if their node dies in between.
+enum ChannelTask: WireCodable, Equatable {
+    /// Flags the message at which a thread was started.
+    case markStarter(MessageID)
+    /// Posts the embed that tells moderators of a filtered message.
+    case alert(about: UserID, in: ChannelID?, JSON)
+
+    func encode(to writer: inout WireWriter) {
+        switch self {
+        case .markStarter(let id):
+            writer.byte(1)
+            writer.value(id)
+        case .alert(let userID, let source, let embed):
+            writer.byte(2)
+            writer.value(userID)
+            writer.optional(source)
+            writer.value(embed)
+        }
+    }
+
+    init(from reader: inout WireReader) throws(WireError) {
+        switch try reader.byte() {
+        case 1: self = .markStarter(try reader.value())
+        case 2: self = .alert(about: try reader.value(), in: try reader.optional(), try reader.value())
+        case let number: throw .unknownCase(UInt64(number))
+        }
+    }
+}
+
+extension ChannelActor {
+    func run(_ errand: ChannelTask) async throws {
+        switch errand {
+        case .markStarter(let id):
+            try await withMessage(id) { channel, entry, message in
+                var changed = message
+                changed.flags |= ThreadDetails.starterFlag
+                try await channel.store(changed, in: entry, by: nil)
+            }
+        case .alert(let userID, let source, let embed):
+            guard let author = conversation.participant(userID) else { return }
+            try await postNotice(.autoModerationAction, by: author, idempotencyKey: 0) { message in
+                message.content = source.map { "<#\($0)>" } ?? ""
+                message.embeds = [embed]
+            }
+        }
+    }
+}

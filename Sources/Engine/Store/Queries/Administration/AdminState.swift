@@ -1,0 +1,79 @@
+import FluxCore
+
+/// Administrators' orders that every node obeys until they expire: the announcement, the log level and banned addresses.
+public struct AdminState: Sendable {
+    /// The orders that exist once.
+    public enum Name: String, Sendable {
+        case announcement
+        case logLevel = "log_level"
+    }
+
+    /// The most banned addresses and networks. Every request is compared with them.
+    public static let banLimit = 1_000
+
+    private let database: Database
+
+    public init(_ database: Database) { self.database = database }
+
+    /// The orders in force, each as `{id, text, expires_at}`.
+    public func current() async throws(StoreError) -> [Name: JSON] {
+        var orders: [Name: JSON] = [:]
+        for var order in try await database.listing(Queries.current).compactMap(\.objectValue) {
+            guard let name = order["name"]?.stringValue.flatMap(Name.init) else { continue }
+            order["name"] = nil
+            orders[name] = .object(order)
+        }
+        return orders
+    }
+
+    /// Replaces an order. Without seconds it holds until it is withdrawn.
+    public func give(_ name: Name, id: Snowflake, text: String, seconds: Int?) async throws(StoreError) {
+        try await database.run(Statement(Queries.give, [.text(name.rawValue), .id(id), .text(text), .int(seconds)]))
+    }
+
+    /// Ends an order.
+    public func withdraw(_ name: Name) async throws(StoreError) {
+        try await database.run(Statement(Queries.withdraw, [.text(name.rawValue)]))
+    }
+
+    /// The bans in force, the newest first.
+    public func bans() async throws(StoreError) -> [JSON] { try await database.listing(Queries.bans) }
+
+    /// Bans an address or a network, and forgets expired bans. Nil at the limit.
+    public func ban(_ address: String, reason: String, seconds: Int?) async throws(StoreError) -> JSON? {
+        try await database.run(Statement(Queries.forget))
+        return try await database.listing(Queries.ban, [.text(address), .text(reason), .int(seconds)]).first
+    }
+
+    /// Lifts a ban; false if there was none.
+    public func unban(_ address: String) async throws(StoreError) -> Bool {
+        try await database.run(Statement(Queries.unban, [.text(address)])).first != nil
+    }
+
+    enum Queries {
+        private static let inForce = "WHERE expires_at IS NULL OR expires_at > now()"
+        private static let banColumns = "abbrev(address::inet) AS address, reason, created_at, expires_at"
+
+        static let current = PreparedQuery(
+            "orders.current", "SELECT name, id, text, expires_at FROM server_orders \(inForce)")
+        static let give = PreparedQuery(
+            "orders.give",
+            """
+            INSERT INTO server_orders VALUES ($1, $2, $3, now() + $4 * interval '1 second')
+            ON CONFLICT (name) DO UPDATE SET id = $2, text = $3, expires_at = excluded.expires_at
+            """, [.text, .int8, .text, .int4])
+        static let withdraw = PreparedQuery("orders.withdraw", "DELETE FROM server_orders WHERE name = $1", [.text])
+        static let bans = PreparedQuery(
+            "orders.bans", "SELECT \(banColumns) FROM address_bans \(inForce) ORDER BY created_at DESC")
+        static let forget = PreparedQuery("orders.forget", "DELETE FROM address_bans WHERE expires_at <= now()")
+        static let ban = PreparedQuery(
+            "orders.ban",
+            """
+            INSERT INTO address_bans SELECT network($1::inet), $2, now(), now() + $3 * interval '1 second'
+            WHERE (SELECT count(*) FROM address_bans) < \(banLimit)
+            ON CONFLICT (address) DO UPDATE SET reason = $2, expires_at = excluded.expires_at RETURNING \(banColumns)
+            """, [.text, .text, .int4])
+        static let unban = PreparedQuery(
+            "orders.unban", "DELETE FROM address_bans WHERE address = network($1::inet) RETURNING 1", [.text])
+    }
+}

@@ -1,0 +1,49 @@
+import FluxCore
+import FluxStore
+
+/// The work on a queue of reports, which is the same for moderators and administrators.
+struct ReportService: Sendable {
+    let reports: Reports
+    private let users: AdministeredUsers
+    private let services: Services
+
+    init(_ database: Database, services: Services) {
+        reports = Reports(database)
+        users = AdministeredUsers(database)
+        self.services = services
+    }
+
+    func list(_ scope: Reports.Scope, _ call: APIRequest) async throws -> JSON {
+        let (state, page) = (try call.query.word("state") ?? Reports.State.open, try ListPage(call.query))
+        return ["reports": .array(try await reports.list(scope, state, before: page.before, limit: page.limit))]
+    }
+
+    func update(in scope: Reports.Scope, by body: JSON, _ call: APIRequest) async throws -> JSON {
+        var reader = BodyReader(body)
+        let state: Reports.State? = reader.word("state").value
+        let note = reader.string("note", length: 0...1_000).value
+        let escalates = reader.bool("escalate").value ?? false
+        try reader.finish()
+        guard
+            let report = try await reports.update(
+                call.id("report"), in: scope, state: state, note: note, escalates: escalates,
+                by: call.credential?.userID)
+        else { throw APIError.unknownReport }
+        let (guild, isForServer) = (report["guild_id"]?.snowflakeValue, report["queue"]?.stringValue == "server")
+        if isForServer { await announce(.server, guild) }
+        if escalates || !isForServer { await announce(.guild, guild) }
+        return report
+    }
+
+    /// Tells a queue's readers to load it again. The event names no report, because not all of them may see each.
+    func announce(_ queue: Reports.Queue, _ guild: GuildID?) async {
+        if queue == .guild, let guild {
+            try? await services.publish(
+                .reportUpdate, ["guild_id": JSON(guild)], in: guild, toHoldersOf: .manageMessages)
+        } else {
+            _ = try? await boundedMap(users.administrators(), concurrency: 8) { user in
+                try? await services.publish(.reportUpdate, ["guild_id": .null], to: user)
+            }
+        }
+    }
+}

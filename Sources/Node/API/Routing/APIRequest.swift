@@ -1,0 +1,125 @@
+import FluxCore
+import HTTPTypes
+import Hummingbird
+import NIOCore
+
+/// One request to one route, with total accessors for what clients put into it.
+public struct APIRequest: Sendable {
+    /// The request as it came, its path below `/api` whichever prefix it had.
+    public let request: Request
+    /// Address, captured segments, logger.
+    public let context: FluxRequestContext
+    /// Who calls; nil on routes for anyone.
+    public let credential: Credential?
+    /// The parameters after the `?`.
+    public let query: QueryParameters
+    /// The checks of access that have passed so far, and that a slow body must not outlast.
+    private var accessChecks: [@Sendable () async throws -> Void] = []
+
+    /// Makes the call that a route handles.
+    public init(request: Request, context: FluxRequestContext, credential: Credential?) {
+        self.request = request
+        self.context = context
+        self.credential = credential
+        query = QueryParameters(request.uri.query)
+    }
+
+    /// Who calls. On a route for anyone, which has no caller, this throws 401.
+    public var caller: Credential {
+        get throws(APIError) {
+            guard let credential else { throw .unauthorized }
+            return credential
+        }
+    }
+
+    /// The call with a check of access that runs again once the body is here, because the sender decides how long that takes (I7).
+    /// Checks that an actor makes with its change need none of this.
+    func rechecking(_ check: @escaping @Sendable () async throws -> Void) -> APIRequest {
+        var call = self
+        call.accessChecks.append(check)
+        return call
+    }
+
+    /// Runs those checks again. Reading the body as JSON does so by itself.
+    func recheckAccess() async throws {
+        for check in accessChecks { try await check() }
+    }
+
+    /// A captured segment, percent-decoded. 400/50035 if it does not decode.
+    public func text(_ name: String) throws(APIError) -> String {
+        guard let raw = context.parameters[name[...]], let text = PercentEncoding.decode(raw), !text.utf8.contains(0)
+        else {
+            throw .form([name], code: "BASE_TYPE_BAD_LENGTH", message: "Not a valid path segment.")
+        }
+        var limits = CharacterLimits()
+        try limits.check(text, at: [name])
+        return text
+    }
+
+    /// A captured segment that must be an id. 400/50035 if it is none.
+    public func id(_ name: String) throws(APIError) -> Snowflake {
+        guard let id = Snowflake(try text(name)) else {
+            throw .form(["\(name)_id"], code: "NUMBER_TYPE_COERCE", message: "Value is not a snowflake.")
+        }
+        return id
+    }
+
+    /// A captured segment that is a user's id, or `@me` for the caller's own.
+    public func userID(_ name: String = "user") throws(APIError) -> UserID {
+        try text(name) == "@me" ? try caller.userID : try id(name)
+    }
+
+    /// The reason for the audit log: percent-decoded, without NUL, at most 512 characters, nil if absent or empty.
+    public var auditLogReason: String? {
+        guard let raw = request.headers[.auditLogReason] else { return nil }
+        let text = (PercentEncoding.decode(raw) ?? raw).unicodeScalars.lazy.filter { $0 != "\0" }
+        let reason = String(String.UnicodeScalarView(text.prefix(512)))
+        return reason.isEmpty ? nil : reason
+    }
+
+    /// The body as JSON; nil if there is none. 413/40005 beyond the limit, which is 1 MiB where nothing is said; 400/50109
+    /// if it is neither JSON nor the fields of a form; 400/50035 beyond the other limits of protocol 3.7.
+    public func optionalJSON(limit: Int = BodyCollector.jsonLimit) async throws -> JSON? {
+        var limits = JSONLimits.request
+        limits.bytes = limit
+        return try await body(limits, total: limit)
+    }
+
+    /// The body as JSON; an absent one counts as `{}`, because libraries leave empty bodies out.
+    public func json(limit: Int = BodyCollector.jsonLimit) async throws -> JSON {
+        try await optionalJSON(limit: limit) ?? .object(JSONObject())
+    }
+
+    /// As `json()`, with limits of the route's own.
+    func json(limits: JSONLimits) async throws -> JSON {
+        try await body(limits, total: limits.bytes) ?? .object(JSONObject())
+    }
+
+    /// As `json()`, with room for pictures in these members. The rest of the body has its usual limit.
+    public func json(pictures keys: [String]) async throws -> JSON {
+        var limits = JSONLimits.request
+        limits.pictureKeys = keys
+        return try await body(limits, total: ImageStore.bodyLimit) ?? .object(JSONObject())
+    }
+
+    private func body(_ limits: JSONLimits, total: Int) async throws -> JSON? {
+        let bytes = try await BodyCollector.collect(request, limit: total)
+        try await recheckAccess()
+        guard bytes.readableBytes > 0 else { return nil }
+        do throws(APIError) {
+            return try JSON.parse(input: bytes.readableBytesView, limits: limits)
+        } catch {
+            guard error == .notJSON, contentType == "application/x-www-form-urlencoded" else { throw error }
+            return try FormFields.body(ofQuery: Array(buffer: bytes), limits: limits)
+        }
+    }
+
+    /// The media type of the body in lower case, without parameters.
+    public var contentType: String? {
+        request.headers[.contentType].map { header in
+            // No type is longer (RFC 6838, 4.2), and dropping blanks can join runs of combining marks.
+            let type = header.utf8.prefix(255).prefix { $0 != UInt8(ascii: ";") }
+            return String(decoding: type.filter { $0 != 0x20 && $0 != 0x09 }, as: UTF8.self).lowercased()
+        }
+    }
+}

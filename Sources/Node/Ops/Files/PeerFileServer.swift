@@ -1,0 +1,65 @@
+import Distributed
+import FluxAPI
+import FluxCluster
+import FluxCore
+import NIOCore
+
+/// Lets other nodes read this node's files, piece by piece. Each node has one, under its number.
+distributed actor PeerFileServer: KeyedActor {
+    typealias ActorSystem = ClusterActorSystem
+
+    /// Pieces share their link with calls and gossip, so they are small.
+    static let pieceBytes = 128 << 10
+
+    private static let kind = ActorKind(rawValue: 6)
+
+    nonisolated var unownedExecutor: UnownedSerialExecutor { actorSystem.unownedExecutor(for: id) }
+
+    private let storage: any ObjectStorage
+
+    private init(_ storage: any ObjectStorage, system: ClusterActorSystem) {
+        actorSystem = system
+        self.storage = storage
+    }
+
+    static func register(_ storage: any ObjectStorage, in system: ClusterActorSystem) {
+        system.register(kind, node: { UInt16(exactly: $0).flatMap(NodeID.init) })
+        system.register(kind) { _, _, _ in PeerFileServer(storage, system: system) }
+        system.register("size", number: 60) { (shelf: PeerFileServer, arguments) in
+            try await shelf.size(of: arguments.next())
+        }
+        system.register("piece", number: 61) { (shelf: PeerFileServer, arguments) in
+            try await shelf.piece(of: arguments.next(), at: arguments.next())
+        }
+    }
+
+    static func address(of node: UInt16) -> ActorAddress { ActorAddress(kind: kind, key: Snowflake(UInt64(node))) }
+
+    /// The bytes of a file; nil if it is not here.
+    distributed func size(of path: String) async throws -> Int? {
+        guard let key = ObjectKey(path: path) else { return nil }
+        return try await storage.open(key, range: nil)?.size
+    }
+
+    /// The piece of a file that begins at an offset; empty if the file is not here.
+    distributed func piece(of path: String, at offset: UInt32) async throws -> FilePiece {
+        var piece = FilePiece(bytes: [])
+        let range = RequestedRange.from(Int(offset), through: Int(offset) + Self.pieceBytes - 1)
+        guard let key = ObjectKey(path: path), let object = try await storage.open(key, range: range) else {
+            return piece
+        }
+        while let bytes = try await object.reader.next() { piece.bytes += Array(buffer: bytes) }
+        return piece
+    }
+}
+
+/// Bytes of a file on their way to another node.
+struct FilePiece {
+    var bytes: [UInt8]
+}
+
+extension FilePiece: WireCodable {
+    func encode(to writer: inout WireWriter) { writer.byteArray(bytes) }
+
+    init(from reader: inout WireReader) throws(WireError) { bytes = try reader.byteArray() }
+}
