@@ -50,8 +50,11 @@ struct PNGChunks: Sequence, IteratorProtocol {
 
     /// The CRC of annex D, bit by bit: what we write ourselves is short.
     private static func checksum(_ bytes: [UInt8]) -> UInt32 {
-        ~bytes.reduce(0xFFFF_FFFF as UInt32) { sum, byte in
-            (0..<8).reduce(sum ^ UInt32(byte)) { value, _ in value & 1 == 1 ? value >> 1 ^ 0xEDB8_8320 : value >> 1 }
+        var sum = UInt32.max
+        for byte in bytes {
+            sum ^= UInt32(byte)
+            for _ in 0..<8 { sum = sum.isMultiple(of: 2) ? sum / 2 : (sum / 2) ^ 0xEDB8_8320 }
         }
+        return ~sum
     }
 }

@@ -52,9 +52,12 @@ enum PlainPNG {
     }
 
     private static func crc(_ bytes: [UInt8]) -> UInt32 {
-        ~bytes.reduce(0xFFFF_FFFF as UInt32) { crc, byte in
-            (0..<8).reduce(crc ^ UInt32(byte)) { value, _ in value & 1 == 1 ? value >> 1 ^ 0xEDB8_8320 : value >> 1 }
+        var sum = UInt32.max
+        for byte in bytes {
+            sum ^= UInt32(byte)
+            for _ in 0..<8 { sum = sum.isMultiple(of: 2) ? sum / 2 : (sum / 2) ^ 0xEDB8_8320 }
         }
+        return ~sum
     }
 
     private static func big(_ number: UInt32) -> [UInt8] {
