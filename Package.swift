@@ -106,9 +106,13 @@ let package = Package(
             name: "FluxSimulation", dependencies: ["FluxCore", "FluxCluster", "FluxStore", "FluxRealtime", deque],
             path: "Sources/Engine/Simulation", swiftSettings: strict),
         .target(
+            name: "FluxCommands", dependencies: ["FluxCore", "FluxCluster", concurrencyHelpers],
+            path: "Sources/Engine/Commands", swiftSettings: strict),
+        .target(
             name: "FluxRealtime",
             dependencies: [
-                "FluxCore", "FluxCluster", "FluxStore", nioCore, concurrencyHelpers, deque, orderedCollections, logging,
+                "FluxCore", "FluxCluster", "FluxCommands", "FluxStore", nioCore, concurrencyHelpers, deque,
+                orderedCollections, logging,
                 metrics,
             ],
             path: "Sources/Engine/Realtime", swiftSettings: strict),
@@ -129,7 +133,7 @@ let package = Package(
         .target(
             name: "FluxAPI",
             dependencies: [
-                "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxRealtime", hummingbird, nioCore,
+                "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxCommands", hummingbird, nioCore,
                 concurrencyHelpers, logging, metrics,
                 .product(name: "HummingbirdCore", package: "hummingbird"),
                 .product(name: "HTTPTypes", package: "swift-http-types"),
@@ -138,19 +142,38 @@ let package = Package(
             ],
             path: "Sources/Node/API", swiftSettings: strict),
         .target(
-            name: "FluxOps",
+            name: "FluxConfiguration",
             dependencies: [
-                "CCrash", "CJemalloc", "CPNG", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxRealtime",
-                "FluxMedia", "FluxGateway", "FluxAPI",
-                hummingbird, lifecycle, nioCore, nioPosix, concurrencyHelpers, deque, logging, metrics,
-                .product(name: "HTTPTypes", package: "swift-http-types"),
-                .product(name: "NIOHTTP1", package: "swift-nio"),
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
-                .product(name: "Yams", package: "Yams"),
+                "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxCommands", "FluxAPI", nioCore, nioPosix,
+                concurrencyHelpers, logging, .product(name: "Yams", package: "Yams"),
             ],
-            path: "Sources/Node/Ops", swiftSettings: strict),
+            path: "Sources/Node/Configuration", swiftSettings: strict),
+        .target(
+            name: "FluxData",
+            dependencies: [
+                "CPNG", "FluxCore", "FluxSecurity", "FluxStore", "FluxAPI", "FluxConfiguration", nioCore, nioPosix,
+                concurrencyHelpers, logging,
+            ],
+            path: "Sources/Node/Data", swiftSettings: strict),
+        .target(
+            name: "FluxRuntime",
+            dependencies: [
+                "CCrash", "CJemalloc", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxCommands",
+                "FluxRealtime", "FluxMedia", "FluxGateway", "FluxAPI", "FluxConfiguration", hummingbird, lifecycle,
+                nioCore, nioPosix, concurrencyHelpers, deque, logging, metrics,
+                .product(name: "HTTPTypes", package: "swift-http-types"),
+            ],
+            path: "Sources/Node/Runtime", swiftSettings: strict),
+        .target(
+            name: "FluxCLI",
+            dependencies: [
+                "FluxCore", "FluxSecurity", "FluxStore", "FluxMedia", "FluxAPI", "FluxConfiguration", "FluxData",
+                "FluxRuntime", nioCore, nioPosix, nioHTTP1, logging, metrics,
+                .product(name: "ArgumentParser", package: "swift-argument-parser"),
+            ],
+            path: "Sources/Node/CLI", swiftSettings: strict),
         .executableTarget(
-            name: "flux", dependencies: ["FluxOps"], path: "Sources/Node/Main", swiftSettings: strict),
+            name: "flux", dependencies: ["FluxCLI"], path: "Sources/Node/Main", swiftSettings: strict),
         .executableTarget(
             name: "flux-bench",
             dependencies: [
@@ -222,7 +245,7 @@ let package = Package(
         .testTarget(
             name: "APITests",
             dependencies: [
-                "FluxAPI", "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxRealtime", "FluxFuzzing",
+                "FluxAPI", "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxCommands", "FluxFuzzing",
                 hummingbird, nioCore, nioPosix, nioHTTP1, concurrencyHelpers, logging,
                 .product(name: "HummingbirdCore", package: "hummingbird"),
                 .product(name: "HTTPTypes", package: "swift-http-types"),
@@ -231,20 +254,21 @@ let package = Package(
         .testTarget(
             name: "AccountTests",
             dependencies: [
-                "FluxAPI", "FluxCore", "FluxSecurity", "FluxStore", "FluxRealtime", "FluxTestSupport", hummingbird,
+                "FluxAPI", "FluxCore", "FluxSecurity", "FluxStore", "FluxCommands", "FluxTestSupport", hummingbird,
                 nioCore,
                 concurrencyHelpers, logging,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
             ],
             path: "Tests/AccountTests", swiftSettings: strict),
         .testTarget(
-            name: "OpsTests",
+            name: "NodeTests",
             dependencies: [
-                "FluxOps", "FluxAPI", "CCrash", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore",
+                "FluxConfiguration", "FluxData", "FluxRuntime", "FluxCLI", "FluxAPI", "CCrash", "FluxCore",
+                "FluxSecurity", "FluxCluster", "FluxStore",
                 "FluxTestSupport", "FluxFuzzing", lifecycle, logging, nioCore, nioPosix,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ],
-            path: "Tests/OpsTests", swiftSettings: strict),
+            path: "Tests/NodeTests", swiftSettings: strict),
         .testTarget(
             name: "ClientTests", dependencies: ["FluxClient", "FluxCore"], path: "Tests/ClientTests",
             swiftSettings: strict),

@@ -1,10 +1,11 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import FluxStore
 import HTTPTypes
 import Testing
 
 @testable import FluxAPI
+@testable import FluxCommands
 @testable import FluxSecurity
 
 /// Protocol 5.8: how a person makes a bot.

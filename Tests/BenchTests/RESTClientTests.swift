@@ -29,7 +29,7 @@ import Testing
         let target = try Target("http://127.0.0.1:\(port)")
         let loop = MultiThreadedEventLoopGroup.singleton.any()
         let client = try await loop.submit {
-            NIOLoopBound(RESTClient(on: loop, width: 4, limit: .seconds(30)), eventLoop: loop)
+            NIOLoopBound(RESTClient(on: loop, concurrency: 4, limit: .seconds(30)), eventLoop: loop)
         }.get()
         for _ in 0..<3 {
             let failures = try await loop.flatSubmit {

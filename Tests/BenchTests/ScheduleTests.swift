@@ -32,7 +32,7 @@ import Testing
     }
 
     @Test func connectionsArePaced() {
-        var pacer = ConnectPacer<Int>(rate: 10, width: 3)
+        var pacer = ConnectPacer<Int>(rate: 10, concurrency: 3)
         for number in 0..<10 { pacer.wait(number) }
         #expect(pacer.begin(at: 1_000_000_000) == 0)
         #expect(pacer.begin(at: 1_000_000_000) == nil, "a tenth of a second apart")

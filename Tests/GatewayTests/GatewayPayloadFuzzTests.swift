@@ -6,6 +6,7 @@ import NIOCore
 import NIOHTTP1
 import Testing
 
+@testable import FluxCommands
 @testable import FluxGateway
 
 /// A client's input besides frames: bodies of IDENTIFY and RESUME, the URL, the handshake's head. Hostile ones are refused with a close

@@ -4,6 +4,7 @@ import FluxSecurity
 import NIOHTTP1
 import Testing
 
+@testable import FluxCommands
 @testable import FluxGateway
 
 /// The values that a client may write into the upgrade request and the bodies of IDENTIFY and RESUME.

@@ -46,11 +46,11 @@ import Testing
         _ = backlog.took(unsent: 300 << 10)
         backlog.letPass(1 << 20)
         backlog.look(unsent: 300 << 10, left: 300 << 10)
-        for _ in 1..<Backlog.timeout { backlog.look(unsent: 300 << 10, left: 300 << 10) }
+        for _ in 1..<Backlog.maximumQuietLooks { backlog.look(unsent: 300 << 10, left: 300 << 10) }
         #expect(!backlog.isTooLong)
         // However little it reads.
         backlog.look(unsent: 300 << 10, left: 299 << 10)
-        for _ in 1..<Backlog.timeout { backlog.look(unsent: 300 << 10, left: 299 << 10) }
+        for _ in 1..<Backlog.maximumQuietLooks { backlog.look(unsent: 300 << 10, left: 299 << 10) }
         #expect(!backlog.isTooLong)
         backlog.look(unsent: 300 << 10, left: 299 << 10)
         #expect(backlog.isTooLong)

@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 import FluxStore
 import Logging
@@ -34,6 +35,9 @@ public final class Realtime: SessionService, Sendable {
             self.logger = logger
         }
     }
+
+    /// The DMs and mentions that this node has committed.
+    public var pushQueue: PushQueue { services.pushQueue }
 
     /// - Parameter makeLanes: makes the node's lanes, which hand what becomes of mutations to the handler they are given.
     public init(

@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 import FluxStore
 import Logging

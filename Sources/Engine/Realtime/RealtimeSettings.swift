@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// The part of the node's configuration that the engine needs.

@@ -1,4 +1,4 @@
-import FluxOps
+import FluxCLI
 
 /// The process.
 @main enum Flux {

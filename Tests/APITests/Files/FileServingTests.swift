@@ -1,6 +1,6 @@
 import FluxAPI
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import Foundation
 import Testing
 

@@ -1,7 +1,9 @@
 import FluxAPI
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import Testing
+
+@testable import FluxCommands
 
 /// Libraries ask unbidden for what this server has none of. They get lists, like from a server where nobody has made any.
 @Suite struct AbsentRouteTests {

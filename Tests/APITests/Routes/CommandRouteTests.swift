@@ -1,7 +1,9 @@
 import FluxAPI
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import Testing
+
+@testable import FluxCommands
 
 /// That each path becomes the command it stands for, with the right key, and that replies come back as they are.
 @Suite struct CommandRouteTests {

@@ -1,9 +1,11 @@
 import FluxAPI
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import FluxStore
 import Foundation
 import Testing
+
+@testable import FluxCommands
 
 /// The conventions that every answer follows (protocol 3.3 to 3.5), seen from a socket.
 @Suite struct ConventionTests {

@@ -1,6 +1,6 @@
 import FluxAPI
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import Testing
 
 /// Bodies, paths and queries that are meant to break a reader: the contract's refusals, over a real port.

@@ -1,10 +1,12 @@
 import FluxAPI
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import FluxSecurity
 import FluxStore
 import HTTPTypes
 import NIOConcurrencyHelpers
+
+@testable import FluxCommands
 
 /// Believes `Authorization: person N` and `Authorization: bot N`.
 struct FakeAuthenticator: Authenticator {

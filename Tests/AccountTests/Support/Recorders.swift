@@ -1,8 +1,10 @@
 import FluxAPI
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import FluxStore
 import NIOConcurrencyHelpers
+
+@testable import FluxCommands
 
 /// Notes whose gateway sessions would be closed.
 final class RecordingRevoker: SessionRevoker {

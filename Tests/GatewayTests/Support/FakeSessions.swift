@@ -4,6 +4,7 @@ import NIOConcurrencyHelpers
 import NIOCore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxGateway
 
 /// The session layer as a gateway sees it: answers IDENTIFY with READY, keeps what it was told, and delivers what a test

@@ -3,6 +3,7 @@ import FluxCore
 import FluxStore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// A client that names its epoch may get a channel's log from memory. It must be what Postgres would say.

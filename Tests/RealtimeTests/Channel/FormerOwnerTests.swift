@@ -3,6 +3,7 @@ import FluxCore
 import NIOConcurrencyHelpers
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// A channel changes hands, and one of two nodes hears of it late.

@@ -4,6 +4,7 @@ import FluxStore
 import FluxTestSupport
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// The edge's own name for a request: the same request again is the same message, and clients neither see nor feel it (I4).

@@ -3,6 +3,7 @@ import FluxCore
 import FluxStore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// The owner has carried out what it was asked for, and its answer is lost with the link: the edge asks again, and the command has

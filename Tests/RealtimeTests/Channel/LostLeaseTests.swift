@@ -3,6 +3,7 @@ import FluxCore
 import FluxStore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Another node has taken a slot, and nobody has told its owner yet (I3, I9).

@@ -4,6 +4,7 @@ import FluxTestSupport
 import Testing
 
 @testable import FluxCluster
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Engines that make a cluster by themselves, over real links and a real Postgres.

@@ -9,6 +9,7 @@ import NIOCore
 import Testing
 
 @testable import FluxCluster
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// A whole engine that takes part in a cluster: links over TCP with certificates, a real Postgres, real lanes.

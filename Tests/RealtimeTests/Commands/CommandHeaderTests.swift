@@ -3,6 +3,8 @@ import FluxCore
 import FluxRealtime
 import Testing
 
+@testable import FluxCommands
+
 /// The bytes of a command, as nodes of each wire version read them.
 @Suite struct CommandHeaderTests {
     private func bytes(_ operation: some CommandOperation, version: UInt8) -> [UInt8] {

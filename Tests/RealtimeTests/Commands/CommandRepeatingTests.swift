@@ -4,6 +4,7 @@ import FluxStore
 import FluxTestSupport
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// The same request again, to the same owner and to the next one: one change, and the same answer (I4).

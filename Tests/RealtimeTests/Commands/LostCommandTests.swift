@@ -4,6 +4,7 @@ import FluxStore
 import FluxTestSupport
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// The owner has carried out what it was asked for and dies before its answer arrives, or the answer alone gets lost. The edge asks

@@ -3,6 +3,7 @@ import FluxCore
 import NIOConcurrencyHelpers
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// The cost of a message does not grow with its receivers: counted exactly, with a thousand sessions.

@@ -4,6 +4,7 @@ import FluxFuzzing
 import FluxStore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Bodies of commands and of gateway payloads, as clients send them and as nodes pass them on.

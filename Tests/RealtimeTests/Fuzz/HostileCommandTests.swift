@@ -1,6 +1,7 @@
 import FluxCore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Bodies that are well-formed JSON and wrong: what a channel and a guild say of them, and that nothing of them is shown.

@@ -2,6 +2,7 @@ import FluxCore
 import Synchronization
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// I7 with messages going through at full speed: once a change is acknowledged, nothing of what was taken reaches the member

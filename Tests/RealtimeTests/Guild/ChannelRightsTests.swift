@@ -2,6 +2,7 @@ import FluxCluster
 import FluxCore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// A channel's overwrites hold on every route that changes it.

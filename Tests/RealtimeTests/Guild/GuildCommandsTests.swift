@@ -2,6 +2,7 @@ import FluxCore
 import FluxStore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// The replies, changes and events of commands, and the bodies they refuse.

@@ -1,6 +1,7 @@
 import FluxCore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Random commands of everybody, sensible and not: whatever is accepted, the invariants hold, every member's client has

@@ -2,6 +2,7 @@ import FluxCore
 import FluxStore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// What survives leaving, and the limits that keep one member or one request from taking too much.

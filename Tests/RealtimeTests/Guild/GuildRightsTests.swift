@@ -1,6 +1,7 @@
 import FluxCore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Who may do what: each row tries to do what the rules of protocol 4 forbid, and what they allow.

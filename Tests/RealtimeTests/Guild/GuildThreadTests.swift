@@ -2,6 +2,7 @@ import FluxCluster
 import FluxCore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// The decisions about threads and new members that depend on time or on large numbers.

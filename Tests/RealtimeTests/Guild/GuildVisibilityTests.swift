@@ -1,6 +1,7 @@
 import FluxCore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Channels that enter and leave a member's view, and the order in which members hear of it (I7, protocol 7.9).

@@ -2,6 +2,7 @@ import FluxCore
 import FluxStore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// A guild with an owner (1), a moderator (2) with role `mod`, a plain member (3), a bot (4) with no role, and channels

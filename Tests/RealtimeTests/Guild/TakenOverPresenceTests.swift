@@ -2,6 +2,7 @@ import FluxCluster
 import FluxCore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Who is there is stored nowhere: a guild whose owner died learns it from the members themselves.

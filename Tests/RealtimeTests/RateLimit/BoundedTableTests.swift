@@ -1,6 +1,7 @@
 import FluxCore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Limits that are counted in bounded memory, at a bounded cost.
@@ -29,10 +30,10 @@ import Testing
         let filling = looks(keys: 4_096, into: &table, at: 1)
         #expect(filling < 4_096)
         #expect(table.entries.count == 4_096)
-        // Full: once a pause, however many come.
+        // Full: once an interval, however many come.
         let once = looks(keys: 1_000, into: &table, from: 10_000, at: 2)
         let meanwhile = looks(keys: 1_000, into: &table, from: 20_000, at: 3)
-        let again = looks(keys: 1_000, into: &table, from: 30_000, at: 2 + BoundedTable<Int, UInt64>.pause)
+        let again = looks(keys: 1_000, into: &table, from: 30_000, at: 2 + BoundedTable<Int, UInt64>.interval)
         #expect(once == 4_096 && meanwhile == 0 && again == 4_096)
         #expect(table.entries.count == 4_096)
     }
@@ -48,7 +49,7 @@ import Testing
         #expect(!hasRoomEarly)
         let hasRoomForOld = table.hasRoom(for: 7, at: 2) { 2 >= $0 }
         #expect(hasRoomForOld)
-        let now = 2 + BoundedTable<Int, UInt64>.pause
+        let now = 2 + BoundedTable<Int, UInt64>.interval
         let hasRoomLate = table.hasRoom(for: 8, at: now) { now >= $0 }
         #expect(hasRoomLate)
         #expect(table.entries.isEmpty)

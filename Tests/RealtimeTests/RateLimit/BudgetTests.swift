@@ -3,6 +3,7 @@ import FluxCore
 import FluxFuzzing
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Budgets that are lent: however calls, answers and clocks lie, no window lets more through than the limit allows.

@@ -2,6 +2,7 @@ import FluxCluster
 import FluxCore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// A person's limits over three engines: who spreads calls over nodes gets no more than who stays on one.

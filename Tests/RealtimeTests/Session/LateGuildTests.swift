@@ -4,6 +4,7 @@ import FluxStore
 import FluxTestSupport
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// A guild that cannot be had while a session opens comes to it when it can be had.

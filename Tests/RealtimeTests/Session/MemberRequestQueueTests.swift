@@ -45,11 +45,11 @@ import Testing
         #expect(answers.answered(0, MemberChunk(body: [], rest: [UserID(5)])) == true)
         let questionAsked = answers.ask(1)
         let question = try #require(questionAsked)
-        for number in 1..<UInt64(MemberRequestQueue.timeout) {
+        for number in 1..<UInt64(MemberRequestQueue.maximumFailures) {
             answers.failed(number)
             #expect(answers.ask(number + 1)?.part == question.part)
         }
-        answers.failed(UInt64(MemberRequestQueue.timeout))
+        answers.failed(UInt64(MemberRequestQueue.maximumFailures))
         #expect(answers.ask(100)?.request == request(2))
         #expect(answers.ended(100) == true)
         #expect(answers.requests.isEmpty)

@@ -2,6 +2,7 @@ import FluxCluster
 import FluxCore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Nobody is shown online by a session that is not there.

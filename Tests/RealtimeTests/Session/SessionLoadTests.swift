@@ -1,6 +1,7 @@
 import FluxCore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Sessions while messages arrive at full speed: built, cut, moved, taken over. Nothing may be lost, repeated or out of order (I6).

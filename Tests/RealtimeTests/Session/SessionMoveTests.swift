@@ -4,6 +4,7 @@ import FluxFuzzing
 import NIOConcurrencyHelpers
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Sessions that are taken up again on other nodes than the one that holds them, while messages arrive at full speed: nothing lost,

@@ -2,6 +2,7 @@ import FluxCore
 import FluxStore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Thousands of sessions come back at once: Postgres is asked by the batch, not by the session.

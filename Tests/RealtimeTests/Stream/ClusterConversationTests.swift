@@ -2,6 +2,7 @@ import FluxCore
 import Testing
 
 @testable import FluxCluster
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// A conversation's events go from its owner through its people's owners to their sessions: nothing is lost, doubled or false

@@ -2,6 +2,7 @@ import FluxCore
 import Testing
 
 @testable import FluxCluster
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Streams between nodes: nothing lost, doubled or out of order when links break and owners change (I5, I6, I7).

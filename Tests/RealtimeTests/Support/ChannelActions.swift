@@ -2,6 +2,7 @@ import FluxCore
 import FluxStore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// The actions of people and bots in channels, and their setup.

@@ -1,6 +1,7 @@
 import FluxCore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// The history of one session over all its connections.

@@ -3,6 +3,7 @@ import NIOConcurrencyHelpers
 import NIOCore
 import Synchronization
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Many sessions without sockets, which count what they get and keep which bytes it was.

@@ -3,6 +3,7 @@ import NIOConcurrencyHelpers
 import NIOCore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// The connection and client of one session, without a socket. Checks as it goes that sequence numbers have no gap.

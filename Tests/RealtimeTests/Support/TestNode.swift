@@ -8,6 +8,7 @@ import NIOCore
 import NIOPosix
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// One engine over a database of its own: real lanes, real leases, no sockets.

@@ -2,6 +2,7 @@ import FluxCore
 import NIOConcurrencyHelpers
 import Synchronization
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Messages without a pause into some channels, for as long as a closure runs: several senders, each waiting for the

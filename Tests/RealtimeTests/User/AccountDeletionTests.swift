@@ -3,6 +3,7 @@ import FluxStore
 import FluxTestSupport
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// A person deletes their account (protocol 10.1): what is left, and what others see of it, wherever in the cluster they are.

@@ -2,6 +2,7 @@ import FluxCore
 import FluxStore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Who may write a DM (protocol 9.5), over a real engine. Each change is in force when it is answered, also in a conversation that is

@@ -3,6 +3,7 @@ import FluxFuzzing
 import FluxStore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// How two people come to be friends and cease to be, by plain calls (protocol 9.1).

@@ -3,6 +3,7 @@ import FluxStore
 import FluxTestSupport
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// I11: what a change means for others reaches them, also when the node that made it dies between its commit and its hint.

@@ -1,6 +1,7 @@
 import FluxCore
 import FluxStore
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Some people, each with a state of their own, and what waits on its way between them. Plans are applied at once, as if

@@ -1,6 +1,7 @@
 import FluxCore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// The badges of READY: the mentions that a person has not read, may read, and wants to.

@@ -3,6 +3,7 @@ import FluxStore
 import FluxTestSupport
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// People's actions on their own accounts, and the events that their clients saw.

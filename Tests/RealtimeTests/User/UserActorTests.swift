@@ -2,6 +2,7 @@ import FluxCore
 import FluxStore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Friends, reading, settings and profiles over a real engine: what is answered, what both sides' clients are shown.

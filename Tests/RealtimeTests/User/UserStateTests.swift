@@ -2,6 +2,7 @@ import FluxCore
 import FluxStore
 import Testing
 
+@testable import FluxCommands
 @testable import FluxRealtime
 
 /// Read states, receipts, settings and notes, by plain calls (protocol 9.2, 9.5, 10.3).

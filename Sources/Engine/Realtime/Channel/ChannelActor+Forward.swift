@@ -1,5 +1,6 @@
 import Distributed
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// Forwards: a message that shows another one as it was, also to those who may not see where that came from.

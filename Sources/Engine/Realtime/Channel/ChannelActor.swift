@@ -1,6 +1,7 @@
 import DequeModule
 import Distributed
 import FluxCluster
+import FluxCommands
 import FluxCore
 import FluxStore
 

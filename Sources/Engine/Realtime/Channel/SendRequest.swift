@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// Op 100 on its way to the channel. Carries a nonce, so that it may be sent again.

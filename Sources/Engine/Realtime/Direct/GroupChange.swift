@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// The decision on a `GroupOperation`. A value without I/O.

@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// The plan for a command: the changes to commit, apply and announce, and the reply that the caller then gets.

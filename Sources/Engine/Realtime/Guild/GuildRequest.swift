@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// A command with what is needed to plan it.

@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// Making a guild (protocol 5.4).

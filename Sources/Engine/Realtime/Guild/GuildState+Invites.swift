@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// The ways in: making, showing, taking and withdrawing invites, and adding bots.

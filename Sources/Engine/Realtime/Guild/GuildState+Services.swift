@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// The guild's services to features that keep their own data: permissions, events and audit entries.

@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// Commands that a guild gives itself, such as a filter's time-out. They run one at a time, so that a flood of them cannot hold up a

@@ -1,3 +1,5 @@
+import FluxCommands
+
 /// A node's borrowed share of one budget: it lets calls through as long as there is something left, asks for more when there is not, and
 /// refuses without asking when the lender has nothing. A value without a clock.
 ///

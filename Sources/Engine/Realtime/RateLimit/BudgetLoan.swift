@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 
 /// A node asks for a portion of a person's budget.
 struct BudgetLoanRequest: WireCodable, Equatable {

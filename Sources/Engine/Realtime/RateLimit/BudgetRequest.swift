@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// One use of a channel's limit, asked for by the edge.

@@ -1,13 +1,5 @@
+import FluxCommands
 import FluxCore
-
-/// A rate limit bucket per person and channel (protocol 3.6).
-public enum ChannelBucket: UInt8, Sendable, CaseIterable {
-    case messageCreate = 1
-    case messageChange = 2
-    case bulkDelete = 3
-    case reaction = 4
-    case typing = 5
-}
 
 /// The limits of one channel. They live in the channel, so that they hold however a caller comes and on whichever node.
 /// Bounded: windows that are over are dropped; beyond the capacity new ones are not counted.

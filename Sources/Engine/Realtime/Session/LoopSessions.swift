@@ -1,5 +1,6 @@
 import DequeModule
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// The sessions of one event loop: begins, resumes, moves and ends them. Confined to its loop.

@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// Carries op 100 from the sessions of one loop to the channels, and the answers back in order (protocol 10.2).

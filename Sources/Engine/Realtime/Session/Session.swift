@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// One gateway session (protocol 7): its subscriptions, its sequence numbers, and what a client may have to be told again.

@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// A connection's interface to the session it carries. Every call happens on the connection's event loop.

@@ -53,35 +53,6 @@ package struct WireStreamEvent: WireCodable, Equatable {
     }
 }
 
-extension EventKind {
-    /// The first wire version that knows this kind.
-    var since: WireVersion {
-        if rawValue >= Self.voiceRefusal.rawValue { return WireVersion(rawValue: 4) }
-        return rawValue >= Self.threadCreate.rawValue ? WireVersion(rawValue: 3) : .oldest
-    }
-}
-
-extension WireWriter {
-    /// Whether the reader knows this kind of event.
-    func knows(_ kind: EventKind) -> Bool {
-        version >= kind.since
-    }
-
-    /// The number of an event's kind. An unknown number would cost the reader its whole frame, so a harmless one stands in.
-    mutating func eventKind(_ kind: EventKind) {
-        byte((knows(kind) ? kind : .typingStart).rawValue)
-    }
-}
-
-extension WireReader {
-    /// The number of an event's kind.
-    mutating func eventKind() throws(WireError) -> EventKind {
-        let number = try byte()
-        guard let kind = EventKind(rawValue: number) else { throw .unknownCase(UInt64(number)) }
-        return kind
-    }
-}
-
 extension Audience: WireCodable {
     public func encode(to writer: inout WireWriter) {
         switch self {

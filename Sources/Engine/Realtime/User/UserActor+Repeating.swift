@@ -1,5 +1,6 @@
 import Distributed
 import FluxCluster
+import FluxCommands
 import FluxCore
 import FluxStore
 

@@ -13,11 +13,6 @@ enum VoiceLimits {
     static let ringMilliseconds: UInt64 = 30_000
 }
 
-extension WireVersion {
-    /// The first version with voice.
-    static let voice = WireVersion(rawValue: 4)
-}
-
 extension APIError {
     static let unknownVoiceState = APIError(status: 404, code: 10065, message: "Unknown Voice State")
     static let unknownStage = APIError(status: 404, code: 10067, message: "Unknown Stage Instance")

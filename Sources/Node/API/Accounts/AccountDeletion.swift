@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import FluxStore
 
 /// Deleting one's own account (protocol 5.2): for good, and only for who knows the password.

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import FluxStore
 
 /// The commands that a person can use, and a guild's rules about them (protocol 5.10).

@@ -17,7 +17,7 @@ public struct DiskReserve: Sendable {
     }
 
     /// Runs a write of `count` bytes if they fit. Throws `StorageError.full` if not, or if the disk fills meanwhile. Blocks.
-    func write<Value>(_ count: Int, in directory: String, _ write: () throws -> Value) throws -> Value {
+    package func write<Value>(_ count: Int, in directory: String, _ write: () throws -> Value) throws -> Value {
         guard count <= room(in: directory) ?? .max else { throw StorageError.full }
         do {
             return try write()

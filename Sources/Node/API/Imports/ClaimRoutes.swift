@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import FluxStore
 
 /// A member claims an imported author, and an administrator of the guild confirms it.

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// A channel as one person has it, at the moment of an interaction.
 struct InteractionContext: Sendable {

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import FluxStore
 
 /// The messages that one interaction reaches: its bot's messages in the channel, and the person's ephemeral ones there.

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import FluxStore
 
 /// Carries out a bot's answers to interactions: one callback, then any follow-ups (protocol 8). The token is their only credential.

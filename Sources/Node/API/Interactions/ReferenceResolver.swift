@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// Looks up the ids in a person's input for the interaction's `resolved`. It finds only things that the person may see.
 struct ReferenceResolver {

@@ -1,4 +1,4 @@
-import FluxRealtime
+import FluxCommands
 import NIOConcurrencyHelpers
 import NIOCore
 

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// Whose calls are counted together.
 public struct RateLimitKey: Hashable, Sendable {

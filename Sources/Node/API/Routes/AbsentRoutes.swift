@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import HTTPTypes
 
 /// Routes for features that this server lacks but libraries request unprompted: stickers, scheduled events and sounds. They

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// Bans (protocol 5.4).
 struct BanRoutes {

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// The event logs of channels (protocol 10.5).
 struct ChannelEventRoutes {

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// Channels, their overwrites and typing (protocol 5.5).
 struct ChannelRoutes {

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// A user's conversations outside of guilds (protocol 5.2).
 struct DirectMessageRoutes {

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// Custom emoji (protocol 5.4).
 struct EmojiRoutes {

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// Guilds and the list of their channels (protocol 5.4).
 struct GuildRoutes {

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import FluxSecurity
 
 /// Invites (protocol 5.4).

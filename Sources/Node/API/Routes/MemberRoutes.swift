@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// Members and the roles they have (protocol 5.4).
 struct MemberRoutes {

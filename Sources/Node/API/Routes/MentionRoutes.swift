@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// Where one was mentioned (protocol 5.2).
 struct MentionRoutes {

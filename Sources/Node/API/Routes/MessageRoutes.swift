@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// Messages (protocol 5.5).
 struct MessageRoutes {

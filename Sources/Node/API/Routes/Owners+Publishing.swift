@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 extension Owners {
     /// Sends an event to a user's sessions, at most once and whatever their intents. Nothing is stored.

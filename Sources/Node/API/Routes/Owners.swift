@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import FluxStore
 
 /// The routes' interface to the engine. It hands a command to the actor of a guild, a channel or a user, wherever that lives, and returns

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// Pinned messages, at their new paths and the old ones (protocol 5.5).
 struct PinRoutes {

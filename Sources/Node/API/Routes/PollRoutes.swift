@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import FluxStore
 
 /// Votes, voters and the end of polls. A poll is made as a message.

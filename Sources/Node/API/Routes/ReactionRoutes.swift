@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// Reactions (protocol 5.6).
 struct ReactionRoutes {

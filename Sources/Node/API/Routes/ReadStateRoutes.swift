@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// Routes for a person's read states (protocol 5.3, 9.2) and for others' read receipts in a conversation (10.3).
 struct ReadStateRoutes {

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// Friends, requests and blocks (protocol 5.3, 9.1).
 struct RelationshipRoutes {

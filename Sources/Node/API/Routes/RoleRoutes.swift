@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// Roles (protocol 5.4).
 struct RoleRoutes {

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import HTTPTypes
 
 /// Moderation rules, limits for new members and the lockdown.

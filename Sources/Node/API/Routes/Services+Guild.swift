@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// A member and their permissions, as the guild's owner knew them when it answered.
 public struct MemberAccess: Sendable {

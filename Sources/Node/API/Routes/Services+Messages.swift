@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 extension Services {
     /// Reads the body of a message, JSON or a form with files, and passes it to `write`. Check the caller's access first.

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import FluxStore
 
 /// The services that the resource routes share.

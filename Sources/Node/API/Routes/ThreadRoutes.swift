@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import HTTPTypes
 
 /// Starting and listing threads, and their members. A thread's other routes are those of a channel.

@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 
 /// Users, profiles, settings and the guilds of a user (protocol 5.2).
 struct UserRoutes {

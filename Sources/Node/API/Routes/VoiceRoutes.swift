@@ -1,5 +1,5 @@
+import FluxCommands
 import FluxCore
-import FluxRealtime
 import HTTPTypes
 
 /// Voice states, live stages and ringing (protocol 9.6).

@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxRealtime
 import NIOCore
 

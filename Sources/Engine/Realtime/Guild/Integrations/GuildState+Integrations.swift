@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// Making, changing and deleting webhooks, and setting the rules about commands.

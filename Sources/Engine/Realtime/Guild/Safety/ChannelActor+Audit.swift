@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// The entries that a channel adds to its guild's audit log.

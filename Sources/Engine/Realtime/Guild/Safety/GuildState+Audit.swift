@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// Derives audit entries from a plan's changes, so that no operation can forget its entry.

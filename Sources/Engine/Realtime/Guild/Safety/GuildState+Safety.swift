@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// Showing and changing moderation rules, the limits for new members and the lockdown.

@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// The rules of archived and locked threads. They do nothing in other channels.

@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// Lists of threads and of their members.

@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// Starting, changing and deleting threads, and changing their members.

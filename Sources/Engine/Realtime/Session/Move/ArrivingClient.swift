@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// A connection whose client wants its session back.

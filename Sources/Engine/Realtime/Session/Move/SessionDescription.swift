@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// A session's identity and subscriptions: enough to prepare a place for it.

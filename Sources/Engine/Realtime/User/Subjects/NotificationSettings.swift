@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 import FluxStore
 
@@ -16,11 +17,6 @@ extension UserSubject {
             writer.field("partial", false)
             writer.endObject()
         })
-}
-
-extension GuildID {
-    /// Stands for a guild in the notification settings of DMs.
-    public static let directMessages = GuildID(0)
 }
 
 extension UserState {

@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// Calls in DMs and group DMs. Whoever may write there may begin a call and ring.

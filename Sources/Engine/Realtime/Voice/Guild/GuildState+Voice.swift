@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// Rights in voice channels, and the changes of voice states over REST (protocol 9.6).

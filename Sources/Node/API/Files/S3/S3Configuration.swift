@@ -61,7 +61,7 @@ public struct S3Configuration: Sendable {
     }
 
     /// The path of an object, or of the bucket for nil, percent-encoded segment by segment.
-    func path(of key: ObjectKey?) -> String {
+    package func path(of key: ObjectKey?) -> String {
         let segments = (key.map { "\(prefix)\($0)" } ?? "").split(separator: "/").map {
             PercentEncoding.encode(String($0))
         }

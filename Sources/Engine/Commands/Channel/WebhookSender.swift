@@ -1,0 +1,106 @@
+import FluxCluster
+import FluxCore
+
+/// A webhook or an interaction as the sender of messages. The route has checked its token, so the channel asks for no membership.
+///
+/// The command's caller is the author: the webhook's id, or the application's bot.
+public struct WebhookSender: Sendable, Equatable {
+    /// Nil for an interaction, whose author is the bot's account.
+    public var face: WebhookProfile?
+    public var applicationID: ApplicationID?
+    /// The type of a new message. A `message_reference` in the body makes it a reply instead.
+    public var kind: MessageKind
+    /// An object with the members `interaction` and `interaction_metadata`, which a new message shows as they are.
+    public var interaction: JSON?
+    /// A new message may be empty, and has the loading flag until its first edit.
+    public var isLoading: Bool
+
+    public init(
+        face: WebhookProfile? = nil, applicationID: ApplicationID? = nil, kind: MessageKind = .plain,
+        interaction: JSON? = nil, isLoading: Bool = false
+    ) {
+        self.face = face
+        self.applicationID = applicationID
+        self.kind = kind
+        self.interaction = interaction
+        self.isLoading = isLoading
+    }
+
+    /// Marks a new message as this sender's.
+    package func sign(_ message: inout Message) {
+        message.webhookID = message.authorID
+        message.applicationID = applicationID
+        message.face = face
+        message.kind = kind
+        message.interaction = interaction
+        if isLoading { message.flags |= MessageLimits.loadingFlag }
+    }
+}
+
+/// An operation of a `WebhookSender`. It reaches only messages of the same author or application; others are unknown to it.
+public enum SenderOperation: Sendable, Equatable {
+    /// Body: the message create.
+    case send(attachments: [Attachment])
+    /// Body: the message create. Answers with the message under this id and with the ephemeral flag, but neither stores nor publishes it.
+    case ephemeral(MessageID, attachments: [Attachment])
+    case message(MessageID)
+    /// Body: the message edit.
+    case edit(MessageID, attachments: [Attachment])
+    case delete(MessageID)
+}
+
+extension WebhookSender: WireCodable {
+    public func encode(to writer: inout WireWriter) {
+        writer.optional(face?.name)
+        if let face { writer.optional(face.avatar) }
+        writer.optional(applicationID)
+        writer.signed(kind.rawValue)
+        writer.optional(interaction)
+        writer.bool(isLoading)
+    }
+
+    public init(from reader: inout WireReader) throws(WireError) {
+        if let name: String = try reader.optional() { face = WebhookProfile(name: name, avatar: try reader.optional()) }
+        applicationID = try reader.optional()
+        guard let kind = MessageKind(rawValue: try reader.signed()) else { throw .malformed("no kind of message") }
+        self.kind = kind
+        let interaction: JSON? = try reader.optional()
+        self.interaction = interaction
+        isLoading = try reader.bool()
+    }
+}
+
+extension SenderOperation: WireCodable {
+    public func encode(to writer: inout WireWriter) {
+        switch self {
+        case .send(let attachments):
+            writer.byte(1)
+            writer.list(attachments)
+        case .ephemeral(let id, let attachments):
+            writer.byte(2)
+            writer.value(id)
+            writer.list(attachments)
+        case .message(let id):
+            writer.byte(3)
+            writer.value(id)
+        case .edit(let id, let attachments):
+            writer.byte(4)
+            writer.value(id)
+            writer.list(attachments)
+        case .delete(let id):
+            writer.byte(5)
+            writer.value(id)
+        }
+    }
+
+    public init(from reader: inout WireReader) throws(WireError) {
+        switch try reader.byte() {
+        case 1: self = .send(attachments: try reader.list())
+        case 2: self = .ephemeral(try reader.value(), attachments: try reader.list())
+        case 3: self = .message(try reader.value())
+        case 4: self = .edit(try reader.value(), attachments: try reader.list())
+        case 5: self = .delete(try reader.value())
+        case let other: throw .unknownCase(UInt64(other))
+        }
+    }
+}

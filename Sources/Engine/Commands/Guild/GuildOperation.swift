@@ -1,0 +1,133 @@
+import FluxCore
+
+/// An operation on a guild: protocol 5.4, the changes of channels in 5.5, and adding a bot (5.8).
+public enum GuildOperation: Sendable, Equatable {
+    /// Makes the guild; its id was minted by the edge. Body: `name`, `icon`, `channels`.
+    case create
+    /// The whole guild.
+    case get(withCounts: Bool)
+    /// The short form of `GET /users/@me/guilds`.
+    case summary(withCounts: Bool)
+    /// Body: the partial guild.
+    case update
+    case delete
+    /// The caller leaves.
+    case leave
+
+    /// The channels that the caller may view.
+    case listChannels
+    case channel(ChannelID)
+    /// Body: the channel.
+    case createChannel
+    /// Body: a list of `{id, position?, parent_id?, lock_permissions?}`.
+    case reorderChannels
+    /// Body: the partial channel.
+    case updateChannel(ChannelID)
+    case deleteChannel(ChannelID)
+    /// Body: `type`, `allow`, `deny`.
+    case setOverwrite(ChannelID, target: Snowflake)
+    case deleteOverwrite(ChannelID, target: Snowflake)
+
+    case member(UserID)
+    case listMembers(after: UserID?, limit: Int)
+    case searchMembers(query: String, limit: Int)
+    /// Body: the partial member.
+    case updateMember(UserID)
+    /// Body: `nick`, `avatar`.
+    case updateOwnMember
+    case addRole(UserID, RoleID)
+    case removeRole(UserID, RoleID)
+    case kick(UserID)
+
+    case listBans(before: UserID?, after: UserID?, limit: Int)
+    case getBan(UserID)
+    /// Body: `delete_message_seconds`.
+    case ban(UserID)
+    case unban(UserID)
+
+    case listRoles
+    /// Body: the role.
+    case createRole
+    /// Body: the partial role.
+    case updateRole(RoleID)
+    /// Body: a list of `{id, position}`.
+    case reorderRoles
+    case deleteRole(RoleID)
+
+    case listEmojis
+    case emoji(EmojiID)
+    /// Body: `name`. The edge has drawn the id and stored the picture under it.
+    case createEmoji(EmojiID, isAnimated: Bool)
+    /// Body: `name`.
+    case updateEmoji(EmojiID)
+    case deleteEmoji(EmojiID)
+
+    /// Body: `max_age`, `max_uses`, `temporary`, `unique`; may be empty. The code was drawn by the edge.
+    case createInvite(ChannelID, code: String)
+    /// Needs no credential.
+    case invite(code: String, withCounts: Bool)
+    case acceptInvite(code: String)
+    case deleteInvite(code: String)
+    /// Of one channel, or of all.
+    case listInvites(ChannelID?)
+
+    /// The bot joins, with a managed role where the permissions are not empty.
+    case addBot(UserID, permissions: Permissions)
+
+    /// The caller's member object and permissions.
+    case access(ChannelScope)
+    /// Body: an audit entry. No permission is checked.
+    case record
+    /// Body: an event for the holders of permissions, in a channel or in the guild. No permission is checked.
+    case publish(EventKind, to: Permissions, in: ChannelID?)
+
+    case thread(ThreadOperation, Snowflake, target: Snowflake? = nil)
+    case safety(SafetyOperation, rule: Snowflake? = nil)
+    case voice(VoiceOperation, Snowflake)
+    case integration(IntegrationOperation)
+}
+
+/// One request to a guild.
+public typealias GuildCommand = Command<GuildOperation>
+
+extension GuildCommand {
+    /// Whose membership it is about. Of the deletion of a guild these are the members, who find it in the outbox.
+    package var subjects: [UserID] {
+        switch operation {
+        case .create, .leave, .acceptInvite: [caller.userID]
+        case .kick(let id), .ban(let id), .addBot(let id, _): [id]
+        default: []
+        }
+    }
+}
+
+extension GuildOperation: CommandOperation {
+    /// The key is stored with the change (`PerformedCommand`), and a repeat gets the answer of the first try.
+    public var needsKeyToRepeat: Bool { !isRead }
+
+    /// Whether it stores something that a node of wire version 2 could not load, or would not enforce.
+    package var needsUpgradedCluster: Bool {
+        switch self {
+        case .thread(.start, _, _), .safety(.createRule, _), .safety(.updateSettings, _), .safety(.beginLockdown, _):
+            true
+        default: false
+        }
+    }
+
+    /// Whether it never changes anything.
+    package var isRead: Bool {
+        switch self {
+        case .thread(let operation, _, _): operation.isRead
+        case .safety(let operation, _): operation.isRead
+        case .voice(let operation, _): operation.isRead
+        case .get, .summary, .listChannels, .channel, .member, .listMembers, .searchMembers, .listBans, .getBan,
+            .listRoles, .listEmojis, .emoji, .invite, .listInvites, .access, .publish:
+            true
+        case .create, .update, .delete, .leave, .createChannel, .reorderChannels, .updateChannel, .deleteChannel,
+            .setOverwrite, .deleteOverwrite, .updateMember, .updateOwnMember, .addRole, .removeRole, .kick, .ban,
+            .unban, .createRole, .updateRole, .reorderRoles, .deleteRole, .createInvite, .acceptInvite, .deleteInvite,
+            .createEmoji, .updateEmoji, .deleteEmoji, .addBot, .record, .integration:
+            false
+        }
+    }
+}

@@ -1,0 +1,27 @@
+import FluxCore
+
+/// An operation on a guild's moderation rules or safety settings. The raw value is its number between nodes.
+public enum SafetyOperation: UInt8, Sendable, CaseIterable {
+    case listRules = 1
+    case rule, createRule, updateRule, deleteRule
+    case settings, updateSettings
+    /// Body: `joined_within_minutes`.
+    case beginLockdown
+    case endLockdown
+    /// From a channel: a rule matched the caller's message. Body: the fields of AUTO_MODERATION_ACTION_EXECUTION, without `action`.
+    case enforce
+
+    package var isRead: Bool { self == .listRules || self == .rule || self == .settings }
+}
+
+extension APIError {
+    package static let unknownRule = APIError(status: 404, code: 0, message: "Unknown Auto Moderation Rule")
+    package static let titleBlocked = APIError(
+        status: 400, code: 200001, message: "Title was blocked by automatic moderation")
+    package static let lockedDown = APIError(
+        status: 403, code: 200000, message: "New members cannot write during the lockdown.")
+
+    package static func blocked(_ explanation: String?) -> APIError {
+        APIError(status: 400, code: 200000, message: explanation ?? "Message was blocked by automatic moderation")
+    }
+}

@@ -1,0 +1,142 @@
+import FluxCluster
+import FluxCore
+
+/// An operation of a person or bot on their own account: protocol 5.2, 5.3, 9 and 10.3.
+public enum UserOperation: Sendable, Equatable {
+    /// The own user object.
+    case get
+    /// Body: the partial own user; images stand as their hashes.
+    case updateProfile
+    /// The person deletes the account. The edge has asked for the password, and whether they own guilds.
+    case delete
+
+    case listRelationships
+    /// Asks the peer, whom the edge has found by name, or accepts.
+    case requestFriend(UserID)
+    /// Body: `type` 1 or none asks or accepts, 2 blocks.
+    case setRelationship(UserID)
+    case removeRelationship(UserID)
+    /// Body: `nickname`.
+    case updateRelationship(UserID)
+
+    case listDirectMessages
+    /// Body: `recipient_id` or `recipients`.
+    case openDirectMessage
+    case closeDirectMessage(ChannelID)
+
+    /// Body: `mention_count`, `manual`.
+    case acknowledge(ChannelID, MessageID)
+    /// Body: `read_states`.
+    case acknowledgeMany
+    case receipts(ChannelID)
+
+    case settings
+    /// Body: the partial settings.
+    case updateSettings
+    /// Body: the partial settings of a guild.
+    case updateGuildSettings(GuildID)
+    case note(UserID)
+    /// Body: `note`.
+    case setNote(UserID)
+
+    /// The server sends an event to the user's sessions. Body: its `d`. Answered with a `UserReach`.
+    case publish(EventKind)
+    /// Answered with a `UserReach`.
+    case reach
+    /// The edge has switched the second factor on or off.
+    case secondFactorChanged
+}
+
+/// One request of somebody to their own account. The actor's key is the caller's id.
+public typealias UserCommand = Command<UserOperation>
+
+extension UserOperation: CommandOperation {
+    public static let reasonSince = WireVersion(rawValue: 2)
+
+    /// The key is stored with the change (`PerformedCommand`), and a repeat gets the answer of the first try.
+    public var needsKeyToRepeat: Bool {
+        if case .publish = self { true } else { isRecorded }
+    }
+
+    /// Whether it is stored with its changes that it was carried out. The others read, or say how far the user has read.
+    package var isRecorded: Bool {
+        switch self {
+        case .get, .listRelationships, .listDirectMessages, .receipts, .settings, .note, .acknowledge,
+            .acknowledgeMany, .publish, .reach, .secondFactorChanged:
+            false
+        case .updateProfile, .delete, .requestFriend, .setRelationship, .removeRelationship, .updateRelationship,
+            .openDirectMessage, .closeDirectMessage, .updateSettings, .updateGuildSettings, .setNote:
+            true
+        }
+    }
+}
+
+extension UserOperation: WireCodable {
+    // The numbers of the operations between nodes never change their meaning.
+    public func encode(to writer: inout WireWriter) {
+        func put(_ number: UInt8, _ ids: Snowflake..., since version: WireVersion = .oldest) {
+            writer.require(version)
+            writer.byte(number)
+            for id in ids { id.encode(to: &writer) }
+        }
+        switch self {
+        case .get: put(1)
+        case .updateProfile: put(2)
+        case .listRelationships: put(3)
+        case .requestFriend(let id): put(4, id)
+        case .setRelationship(let id): put(5, id)
+        case .removeRelationship(let id): put(6, id)
+        case .updateRelationship(let id): put(7, id)
+        case .listDirectMessages: put(8)
+        case .openDirectMessage: put(9)
+        case .closeDirectMessage(let id): put(10, id)
+        case .acknowledge(let channelID, let messageID): put(11, channelID, messageID)
+        case .acknowledgeMany: put(12)
+        case .receipts(let id): put(13, id)
+        case .settings: put(14)
+        case .updateSettings: put(15)
+        case .updateGuildSettings(let id): put(16, id)
+        case .note(let id): put(17, id)
+        case .setNote(let id): put(18, id)
+        case .delete: put(19, since: WireVersion(rawValue: 2))
+        case .publish(let kind):
+            put(20, since: WireVersion(rawValue: 3))
+            writer.byte(kind.rawValue)
+        case .reach: put(21, since: WireVersion(rawValue: 3))
+        case .secondFactorChanged: put(22, since: WireVersion(rawValue: 3))
+        }
+    }
+
+    public init(from reader: inout WireReader) throws(WireError) {
+        switch try reader.byte() {
+        case 1: self = .get
+        case 2: self = .updateProfile
+        case 3: self = .listRelationships
+        case 4: self = .requestFriend(try reader.value())
+        case 5: self = .setRelationship(try reader.value())
+        case 6: self = .removeRelationship(try reader.value())
+        case 7: self = .updateRelationship(try reader.value())
+        case 8: self = .listDirectMessages
+        case 9: self = .openDirectMessage
+        case 10: self = .closeDirectMessage(try reader.value())
+        case 11: self = .acknowledge(try reader.value(), try reader.value())
+        case 12: self = .acknowledgeMany
+        case 13: self = .receipts(try reader.value())
+        case 14: self = .settings
+        case 15: self = .updateSettings
+        case 16: self = .updateGuildSettings(try reader.value())
+        case 17: self = .note(try reader.value())
+        case 18: self = .setNote(try reader.value())
+        case 19: self = .delete
+        case 20: self = .publish(try reader.eventKind())
+        case 21: self = .reach
+        case 22: self = .secondFactorChanged
+        case let other: throw .unknownCase(UInt64(other))
+        }
+    }
+}
+
+extension GuildID {
+    /// Stands for a guild in the notification settings of DMs.
+    public static let directMessages = GuildID(0)
+}

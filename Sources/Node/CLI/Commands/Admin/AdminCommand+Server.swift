@@ -1,0 +1,53 @@
+import ArgumentParser
+import FluxConfiguration
+import FluxCore
+
+/// The commands about the server as a whole.
+extension AdminCommand {
+    struct Stats: AdminJob {
+        static let abstract = "Show the server's totals."
+        @OptionGroup var options: AdminOptions
+
+        func run() async throws { show(try await call(.GET, "statistics")) }
+    }
+
+    struct Announce: AdminJob {
+        static let abstract = "Show a line to everybody in the web client."
+        @OptionGroup var options: AdminOptions
+        @Argument(help: "The new announcement. Without it, the present one is shown.") var text: String?
+        @Option(
+            name: .customLong("for"),
+            help: ArgumentHelp("How long, such as 2h. Default: until it is cleared.", valueName: "time")) var time:
+            TimeArgument?
+        @Flag(help: "Take the announcement down.") var clear = false
+
+        func run() async throws { try await order("announcement", text, for: time, clears: clear) }
+    }
+
+    struct LogLevel: AdminJob {
+        static let abstract = "Change the log level of all nodes for a while."
+        @OptionGroup var options: AdminOptions
+        @Argument(
+            help: "trace, debug, info, notice, warning, error or critical. Without it, the present change is shown.")
+        var level: String?
+        @Option(name: .customLong("for"), help: ArgumentHelp("How long, such as 2h. Default: 1h.", valueName: "time"))
+        var time: TimeArgument?
+        @Flag(help: "Go back to each node's logging.level.") var clear = false
+
+        func run() async throws { try await order("log-level", level, for: time, clears: clear) }
+    }
+}
+
+extension AdminJob {
+    /// Gives, withdraws or shows an order.
+    fileprivate func order(_ name: String, _ text: String?, for time: TimeArgument?, clears: Bool) async throws {
+        let answer: JSON
+        if let text {
+            guard !clears else { throw CommandFailure(.usage, "--clear takes no value") }
+            answer = try await call(.PUT, name, body: ["text": .string(text), "seconds": JSON(seconds: time)])
+        } else {
+            answer = try await call(clears ? .DELETE : .GET, name)
+        }
+        show(answer)
+    }
+}

@@ -1,0 +1,137 @@
+import ArgumentParser
+import FluxConfiguration
+import FluxCore
+
+/// `flux admin file`.
+struct AdminFileCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "file", abstract: "See who stores how much, set quotas, and quarantine or remove files.",
+        subcommands: [Usage.self, Find.self, Quota.self, Quarantine.self, Release.self, Clean.self])
+
+    /// The conditions on files. All that are given must hold.
+    struct Choice: ParsableArguments {
+        @Option(help: "Only the file with this id.") var id: String?
+        @Option(help: "Only files of this username or id.") var user: String?
+        @Option(help: "Only files in the guild with this id.") var guild: String?
+        @Option(help: ArgumentHelp("Only files older than this, such as 365d.", valueName: "time")) var olderThan:
+            TimeArgument?
+        @Option(help: ArgumentHelp("Only files larger than this, such as 10MiB.", valueName: "size")) var largerThan:
+            String?
+
+        func query() throws -> [String: String?] {
+            let (seconds, size) = (olderThan?.seconds, try largerThan.map(bytes))
+            return [
+                "file_id": id, "user": user, "guild_id": guild, "older_than_seconds": seconds?.description,
+                "larger_than_bytes": size?.description,
+            ]
+        }
+    }
+
+    private static func bytes(_ text: String) throws -> Int {
+        guard let bytes = ByteSize.parse(text) else {
+            throw CommandFailure(.usage, "\(text): expected a size such as 10MiB")
+        }
+        return bytes
+    }
+
+    /// A file's address ends in its id and its name.
+    private static func id(of file: String) -> String {
+        file.split(separator: "/").dropLast().last.map(String.init) ?? file
+    }
+
+    struct Usage: AdminJob {
+        static let abstract = "List the users who store most."
+        @OptionGroup var options: AdminOptions
+        @Option(help: "The most rows, up to 200.") var limit = 50
+
+        func run() async throws { show(try await call(.GET, "files", "usage", query: ["limit": String(limit)])) }
+    }
+
+    struct Find: AdminJob {
+        static let abstract = "List files, the largest first."
+        @OptionGroup var options: AdminOptions
+        @OptionGroup var choice: Choice
+        @Option(help: "The most rows, up to 200.") var limit = 50
+
+        func run() async throws {
+            var query = try choice.query()
+            query["limit"] = String(limit)
+            show(
+                try await call(.GET, "files", query: query), list: "files", "id", "bytes", "filename",
+                "username", "guild_id", "created_at", "quarantined")
+        }
+    }
+
+    struct Quota: AdminJob {
+        static let abstract = "Set the default quota, or one user's."
+        @OptionGroup var options: AdminOptions
+        @Argument(help: "A size such as 2GiB, or none. A user with none has the default.") var size: String
+        @Option(help: "A username or an id.") var user: String?
+
+        func run() async throws {
+            let body: JSON = ["quota_bytes": size == "none" ? .null : JSON(try bytes(size))]
+            let answer =
+                if let user { try await call(.PATCH, "users", user, body: body) } else {
+                    try await call(.PUT, "files", "quota", body: body)
+                }
+            show(answer, saying: "\(user.map { "The quota of \($0)" } ?? "The default quota") is \(size).")
+        }
+    }
+
+    struct Quarantine: AdminJob {
+        static let abstract = "Stop serving a file without deleting it."
+        @OptionGroup var options: AdminOptions
+        @OptionGroup var paging: Paging
+        @Argument(help: "The file's id or address. Without it, the files in quarantine are listed.") var file: String?
+        @Option(help: "A note for other administrators.") var reason = ""
+
+        func run() async throws {
+            guard let file else {
+                let answer = try await call(.GET, "quarantine", query: paging.query())
+                return show(answer, list: "files", "id", "filename", "username", "created_at", "reason")
+            }
+            let answer = try await call(.PUT, "quarantine", id(of: file), body: ["reason": .string(reason)])
+            show(answer, saying: "The file is in quarantine.")
+        }
+    }
+
+    struct Release: AdminJob {
+        static let abstract = "Serve a quarantined file again."
+        @OptionGroup var options: AdminOptions
+        @Argument(help: "The file's id or address.") var file: String
+
+        func run() async throws {
+            show(try await call(.DELETE, "quarantine", id(of: file)), saying: "The file is served again.")
+        }
+    }
+
+    struct Clean: AdminJob {
+        static let abstract = "Remove the chosen files from their messages and from the storage."
+        @OptionGroup var options: AdminOptions
+        @OptionGroup var consent: Consent
+        @OptionGroup var choice: Choice
+
+        func run() async throws {
+            let query = try choice.query()
+            guard query.values.contains(where: { $0 != nil }) else {
+                throw CommandFailure(.usage, "give at least one condition, such as --older-than 365d")
+            }
+            let found = try await call(.GET, "files", query: query)
+            var (removed, remaining) = (0, found["count"]?.intValue ?? 0)
+            if remaining > 0 {
+                try consent.ask(
+                    "This removes \(remaining) files (\(AdminText.field("bytes", of: found))) for good. Their messages keep their text."
+                )
+            }
+            while remaining > 0 {
+                let step = try await call(.DELETE, "files", query: query)
+                let left = step["remaining"]?.intValue ?? 0
+                removed += step["removed"]?.intValue ?? 0
+                guard left < remaining else { throw CommandFailure(.failure, "\(left) files could not be removed") }
+                remaining = left
+                if left > 0 { AdminOptions.advise(["\(left) files to go"]) }
+            }
+            show(["removed": JSON(removed)], saying: "Removed \(removed) files.")
+        }
+    }
+}

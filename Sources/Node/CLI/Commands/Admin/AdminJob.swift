@@ -1,0 +1,110 @@
+import ArgumentParser
+import FluxConfiguration
+import FluxCore
+import FluxRuntime
+import Foundation
+import NIOHTTP1
+
+/// A subcommand of `flux admin`, named like its type.
+protocol AdminJob: AsyncParsableCommand {
+    /// Its line in the help.
+    static var abstract: String { get }
+    var options: AdminOptions { get }
+}
+
+extension AdminJob {
+    static var configuration: CommandConfiguration { CommandConfiguration(abstract: abstract) }
+
+    /// Calls the administrators' API. The path is given by its segments, which may hold any text.
+    func call(
+        _ method: HTTPMethod, _ path: String..., query: [String: String?] = [:], body: JSON = [:]
+    ) async throws -> JSON {
+        guard !path.contains("") else { throw CommandFailure(.usage, "a name or id is empty") }
+        let pairs = query.compactMap { name, value in value.map { "\(name)=\(PercentEncoding.encode($0))" } }
+        let target = ([AdminServer.root] + path.map(PercentEncoding.encode)).joined(separator: "/")
+        return try await options.client().call(
+            method, pairs.isEmpty ? target : "\(target)?\(pairs.joined(separator: "&"))", body: body)
+    }
+
+    /// Prints all fields of the answer.
+    func show(_ answer: JSON) { options.show(answer, AdminText.record) }
+
+    /// Prints one list of the answer as a table with these columns.
+    func show(_ answer: JSON, list: String, _ columns: String...) {
+        options.show(answer) { AdminText.table($0[list]?.arrayValue ?? [], columns) }
+    }
+
+    /// Prints the answer, or in its place a sentence.
+    func show(_ answer: JSON, saying sentence: String) { options.show(answer) { _ in [sentence] } }
+}
+
+/// A job on one account.
+protocol AccountJob: AdminJob {
+    var target: AccountTarget { get }
+}
+
+/// The arguments that all jobs on an account share.
+struct AccountTarget: ParsableArguments {
+    @OptionGroup var options: AdminOptions
+    @Argument(help: "A username or an id.") var user: String
+}
+
+extension AccountJob {
+    var options: AdminOptions { target.options }
+    var user: String { target.user }
+
+    /// Finds the account before a question. The job goes on with the id, because a name may change hands meanwhile.
+    func find() async throws -> (id: String, name: String, account: JSON) {
+        let account = try await call(.GET, "users", user)
+        return (AdminText.field("id", of: account), AdminText.field("username", of: account), account)
+    }
+
+    func change(_ fields: JSON, saying outcome: String) async throws {
+        show(try await call(.PATCH, "users", user, body: fields), saying: "\(user) \(outcome).")
+    }
+}
+
+/// The question before a command that cannot be undone.
+struct Consent: ParsableArguments {
+    @Flag(help: "Do not ask. Without a terminal and without this flag, the command only says what it would do.")
+    var yes = false
+
+    /// Says on standard error what will happen, and returns only if the operator agrees.
+    func ask(_ effect: String) throws(CommandFailure) {
+        AdminOptions.advise([effect])
+        if yes { return }
+        guard isatty(STDIN_FILENO) == 1 else { throw CommandFailure(.usage, "nothing was done; add --yes to go on") }
+        FileHandle.standardError.write(Data("Go on? [y/N] ".utf8))
+        guard ["y", "yes"].contains(readLine()?.lowercased()) else {
+            throw CommandFailure(.failure, "nothing was done")
+        }
+    }
+}
+
+/// The part of a list that a command shows.
+struct Paging: ParsableArguments {
+    @Option(help: "The most rows, up to 200.")
+    var limit = 50
+
+    @Option(help: ArgumentHelp("Go on below this id, the last of the previous page.", valueName: "id"))
+    var before: String?
+
+    func query(_ more: [String: String?] = [:]) -> [String: String?] {
+        more.merging(["limit": String(limit), "before": before]) { $1 }
+    }
+}
+
+/// A time on the command line, such as `90d` or `1h30m`.
+struct TimeArgument: ExpressibleByArgument {
+    let seconds: Int
+
+    init?(argument: String) {
+        guard let time = TimeText.parse(argument) else { return nil }
+        seconds = Int(time.components.seconds)
+    }
+}
+
+extension JSON {
+    /// A time in seconds; null for none.
+    init(seconds time: TimeArgument?) { self = time.map { JSON($0.seconds) } ?? .null }
+}

@@ -1,0 +1,55 @@
+import ArgumentParser
+import FluxConfiguration
+import FluxCore
+import Foundation
+
+/// Which node a command asks, and how it prints.
+struct AdminOptions: ParsableArguments {
+    /// The admin port that is asked unless another one is named.
+    static var presetAddress: String {
+        let given = ProcessInfo.processInfo.environment["FLUX_ADMIN"]?.normalized ?? ""
+        return given.isEmpty ? "http://127.0.0.1:9400" : given
+    }
+
+    @Option(help: ArgumentHelp("The admin port of the node that is asked (or FLUX_ADMIN).", valueName: "url"))
+    var admin = AdminOptions.presetAddress
+
+    @Flag(help: "Print one JSON object.")
+    var json = false
+
+    func client() throws(CommandFailure) -> AdminClient { try AdminClient(admin) }
+
+    /// Prints the answer: as it came, or as the lines that are made of it.
+    func show(_ answer: JSON, _ lines: (JSON) -> [String]) {
+        if json {
+            print(String(decoding: answer.encoded(), as: UTF8.self))
+        } else {
+            for line in lines(answer) { print(line) }
+        }
+    }
+
+    /// Says what to do with the answer, where it does not get into the file or program that the answer goes to.
+    static func advise(_ lines: [String]) {
+        FileHandle.standardError.write(Data(lines.map { $0 + "\n" }.joined().utf8))
+    }
+}
+
+/// Columns of text, as wide as they have to be.
+enum TextTable {
+    /// A moment of the API to the second; - for none.
+    static func moment(_ value: JSON?) -> String {
+        guard let text = value?.stringValue else { return "-" }
+        return text.prefix(19).replacing("T", with: " ") + " UTC"
+    }
+
+    static func lines(_ rows: [[String]]) -> [String] {
+        let columns = rows.map(\.count).max() ?? 0
+        let widths = (0..<columns).map { column in
+            rows.map { column < $0.count ? $0[column].count : 0 }.max() ?? 0
+        }
+        return rows.map { row in
+            let cells = zip(row, widths).map { $0 + String(repeating: " ", count: $1 - $0.count) }
+            return String(cells.joined(separator: "  ").reversed().drop { $0 == " " }.reversed())
+        }
+    }
+}

@@ -1,0 +1,26 @@
+import ArgumentParser
+import FluxConfiguration
+import FluxCore
+
+/// `flux doctor`.
+struct DoctorCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "doctor",
+        abstract: "Find the usual faults of this machine's node, and say what to do.",
+        discussion: """
+            Checks clock, disk, descriptors, Postgres, bucket, certificate, proxy and the ports of other nodes. Ends with \
+            status 1 if it finds a problem; warnings do not count. \(ConfigurationOptions.installedHelp)
+            """)
+
+    @Flag(help: "Print one JSON object.")
+    var json = false
+
+    @OptionGroup var options: ConfigurationOptions
+
+    func run() async throws {
+        let findings = try await Doctor(installation: options.installation()).examine()
+        let report: JSON = ["findings": .array(findings.map(\.json))]
+        print(json ? String(decoding: report.encoded(), as: UTF8.self) : Finding.table(findings))
+        if findings.contains(where: { $0.level == .problem }) { throw LoggedFailure(status: .failure) }
+    }
+}

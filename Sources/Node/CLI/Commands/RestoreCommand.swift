@@ -1,0 +1,70 @@
+import ArgumentParser
+import FluxConfiguration
+import FluxCore
+import FluxData
+import Foundation
+
+/// `flux restore`.
+struct RestoreCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "restore",
+        abstract: "Bring a server back from a backup, while its nodes are stopped.",
+        discussion: """
+            A damaged or newer backup (status 78), or one of another server (13), is refused before anything changes. \
+            \(ConfigurationOptions.installedHelp) If the file is missing, it is made from the backup and the options, \
+            with a private Postgres and a directory for files unless the options name others.
+            """)
+
+    @Argument(help: "A directory that `flux backup` made.", completion: .directory)
+    var directory: String
+
+    @Flag(help: "Replace what the private Postgres holds.")
+    var replace = false
+
+    @Flag(help: "Only verify the backup. It fails if files are missing.")
+    var check = false
+
+    @Flag(help: "Print one JSON object.")
+    var json = false
+
+    @OptionGroup var options: ConfigurationOptions
+
+    func run() async throws {
+        let folder = BackupFolder(directory)
+        let manifest = try await CommandFailure.explaining {
+            let backup = try folder.verify()
+            let missing = try await folder.missingFileCount(of: backup)
+            let complaint = "lacks \(missing) files that its database names"
+            if check, missing > 0 {
+                throw CommandFailure(
+                    .configuration, "the backup is incomplete: it \(complaint). The rest can be restored")
+            }
+            if !check { try await restore(backup, from: folder) }
+            if missing > 0 { AdminOptions.advise(["The backup \(complaint)."]) }
+            return backup.manifest
+        }
+        let outcome = check ? "is whole" : "is restored; start the node"
+        print(
+            json
+                ? String(decoding: manifest.json.encoded(), as: UTF8.self)
+                : "the backup of \(manifest.begunAt.iso8601) with \(manifest.fileCount) files \(outcome)")
+    }
+
+    private func restore(_ backup: BackupFolder.Verified, from folder: BackupFolder) async throws {
+        let newFile = options.installedFile.flatMap { FileManager.default.fileExists(atPath: $0) ? nil : $0 }
+        let installation =
+            try newFile.map { try options.installation(toBeWrittenTo: $0, from: folder.path(of: .configuration)) }
+            ?? options.installation()
+        let others = try await Restore(installation: installation, folder: folder, backup: backup, replaces: replace)
+            .run()
+        if let newFile {
+            try installation.writeConfiguration(to: newFile)
+            AdminOptions.advise(["Wrote \(newFile). Check its addresses and certificates."])
+        }
+        guard !others.isEmpty else { return }
+        AdminOptions.advise([
+            "The other nodes count as stopped: \(others.joined(separator: ", ")). Start each on this database, "
+                + "or drop it with `flux node remove`."
+        ])
+    }
+}

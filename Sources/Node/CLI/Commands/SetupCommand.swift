@@ -1,0 +1,139 @@
+import ArgumentParser
+import FluxAPI
+import FluxConfiguration
+import FluxCore
+import Foundation
+
+/// `flux setup`.
+struct SetupCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "setup",
+        abstract: "Ask five questions, start the server, make its administrator and check its address.",
+        discussion: """
+            Writes \(Installation.systemFile), or ./node.yaml if /etc/flux is missing. If the file exists, it stays as it \
+            is and only the missing steps are done. Ends with status 69 if the server runs but its address does not work yet.
+
+              flux setup --yes --address chat.example.org --front nginx --password-file FILE
+
+            Postgres, files and certificates are preset by their keys: --set database.url_file=FILE.
+            """)
+
+    @Flag(help: "Ask nothing: take the options and the defaults.")
+    var yes = false
+
+    @Option(help: "The address that people will open.")
+    var address: String?
+
+    @Option(help: "caddy, nginx, haproxy, traefik, certificate (the node does TLS) or plain (no TLS).")
+    var front: String?
+
+    @Option(help: "Who may register: open, invitation or closed.")
+    var registration: String?
+
+    @Option(help: "The first administrator's username.")
+    var administrator: String?
+
+    @Option(
+        help: "A file with that account's password. Otherwise it is asked for, or drawn and printed.",
+        completion: .file())
+    var passwordFile: String?
+
+    @Flag(help: "Only write the configuration.")
+    var noStart = false
+
+    @OptionGroup var options: ConfigurationOptions
+
+    private var dialogue: Dialogue { Dialogue(isInteractive: !yes) }
+
+    func run() async throws {
+        try await CommandFailure.explaining {
+            let file = options.installedFile ?? ConfigurationOptions.usualFile
+            let password = try readPassword()
+            if FileManager.default.fileExists(atPath: file) {
+                dialogue.say("Keeping \(file) as it is. Edit it to change an answer.")
+            } else {
+                try await configure(file)
+            }
+            guard !noStart else { return }
+            // The service sees the file alone.
+            let installation = Installation(
+                configuration: try ConfigurationLoader(file: file, environment: [:]).load().configuration)
+            if installation.card == nil {
+                dialogue.say(try await NodeService(installation: installation, file: file).start())
+            }
+            guard let card = installation.card else {
+                throw CommandFailure(.noNode, "the node has stopped; see its log")
+            }
+            try await makeAdministrator(AdminClient(card.admin), password: password)
+            if let port = card.voice.first?.port {
+                dialogue.say("Voice and video use port \(port). Open it in the firewall, for UDP and TCP.")
+            }
+            try await check(card.url, of: installation)
+        }
+    }
+
+    private func readPassword() throws(CommandFailure) -> String? {
+        guard let passwordFile else { return nil }
+        do {
+            return try TextFile.read(passwordFile).trimmingCharacters(in: .newlines)
+        } catch {
+            throw CommandFailure(.usage, "--password-file: \(error.reason)")
+        }
+    }
+
+    private func configure(_ file: String) async throws {
+        var questions = SetupQuestions(
+            dialogue: dialogue, installation: try options.installation(toBeWrittenTo: file, from: nil))
+        let address = try await questions.address(given: address)
+        let front = try await questions.front(at: address, given: front)
+        try await questions.postgres()
+        try await questions.files()
+        try await questions.registration(given: registration ?? presetRegistration())
+        try questions.installation.writeConfiguration(to: file)
+        dialogue.say("Wrote \(file).")
+        guard let example = front.example else { return }
+        let path = URL(fileURLWithPath: file).deletingLastPathComponent().path + "/flux-" + example.name
+        if let text = front.configuration(for: address, node: questions.installation.configuration.listen) {
+            try text.write(toFile: path, atomically: true, encoding: .utf8)
+            dialogue.say("Wrote \(path). \(example.use)")
+        } else {
+            dialogue.say("Set up the proxy from cluster-config/proxy/\(example.name) of Flux's sources.")
+        }
+    }
+
+    /// The mode that `--set` or a variable names. The key's own default is not setup's.
+    private func presetRegistration() throws -> String? {
+        var options = options
+        options.config = ""
+        let loaded = try options.load()
+        return loaded.places["auth.registration"].map { _ in loaded.configuration.authentication.registration.rawValue }
+    }
+
+    private func makeAdministrator(_ node: AdminClient, password: String?) async throws {
+        let existing = try await node.call(.GET, "/admin/v1/users?filter=administrators")
+        guard existing["users"]?.arrayValue?.isEmpty == true else { return }
+        var given = password
+        try await dialogue.ask("The administrator's username", preset: "admin", given: administrator) { name in
+            let password = try given.take() ?? dialogue.read("   Password (hidden; empty draws one)", isSecret: true)
+            let body: JSON = [
+                "username": .string(name), "administrator": true,
+                "password": password.isEmpty ? .null : .string(password),
+            ]
+            let drawn = try await node.call(.POST, "/admin/v1/users", body: body)["password"]?.stringValue
+            dialogue.say("Made the administrator \(name)" + (drawn.map { " with the password \($0)" } ?? "."))
+        }
+    }
+
+    private func check(_ origin: String, of installation: Installation) async throws {
+        let check = AddressCheck(
+            origin: origin, cluster: try installation.requireIdentity().cluster,
+            configuration: installation.configuration)
+        repeat {
+            let findings = await check.run()
+            dialogue.say(Finding.table(findings))
+            if !findings.contains(where: { $0.level == .problem }) { return dialogue.say("Open \(origin)") }
+        } while !yes && (try? dialogue.read("Check again (yes, no)", preset: "yes"))?.lowercased().first == "y"
+        throw CommandFailure(
+            .unavailable, "the server runs, but its address does not work yet; `flux doctor` checks again")
+    }
+}

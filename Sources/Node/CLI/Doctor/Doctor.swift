@@ -1,0 +1,206 @@
+import FluxAPI
+import FluxConfiguration
+import FluxCore
+import FluxRuntime
+import FluxSecurity
+import FluxStore
+import Foundation
+import NIOCore
+import NIOPosix
+
+/// Looks for the usual faults of a node and its surroundings. A check that fails does not stop the others.
+struct Doctor {
+    let installation: Installation
+    private var configuration: NodeConfiguration { installation.configuration }
+
+    func examine() async throws(CommandFailure) -> [Finding] {
+        let identity = try installation.identity()
+        var findings = [await node()] + disks() + descriptors() + certificate() + adminPort()
+        findings += await bucket()
+        findings += await database(identity)
+        findings += timeService()
+        if let card = installation.card, let identity {
+            findings += await AddressCheck(origin: card.url, cluster: identity.cluster, configuration: configuration)
+                .run()
+            findings += await VoiceCheck(
+                settings: configuration.voice, origin: card.url, addresses: card.voice,
+                password: identity.mediaProbePassword
+            ).run()
+        }
+        return findings
+    }
+
+    private func node() async -> Finding {
+        let remedy = "Read its log: journalctl -u flux, or node.log in the data directory."
+        guard let card = installation.card else {
+            return Finding(
+                "node", .problem, "none serves from \(installation.dataDirectory)", remedy: "Start it. " + remedy)
+        }
+        do {
+            let status = try await AdminClient(card.admin).call(.GET, ClusterRoutes.root + "/status")
+            let reasons = status["reasons"]?.arrayValue?.compactMap(\.stringValue) ?? []
+            guard reasons.isEmpty else {
+                return Finding("node", .problem, "not ready: " + reasons.joined(separator: ", "), remedy: remedy)
+            }
+            let version = status["version"]?.stringValue ?? "unknown"
+            return Finding(
+                "node", version == FluxVersion.text ? .ok : .warning, "ready, version \(version)",
+                remedy: "Restart it: version \(FluxVersion.text) is installed.")
+        } catch {
+            return Finding("node", failed: error, remedy: remedy)
+        }
+    }
+
+    // MARK: The machine
+
+    private func disks() -> [Finding] {
+        [installation.dataDirectory, configuration.storage.directory].compactMap { path in
+            var status = statvfs()
+            guard let path, statvfs(path, &status) == 0 else { return nil }
+            return .disk(
+                path, free: Int(clamping: status.f_bavail &* status.f_frsize),
+                total: Int(clamping: status.f_blocks &* status.f_frsize))
+        }
+    }
+
+    /// The node's own limit counts, which may differ from this shell's.
+    private func descriptors() -> [Finding] {
+        guard let process = installation.card?.process, let limits = try? TextFile.read("/proc/\(process)/limits"),
+            let line = limits.split(separator: "\n").first(where: { $0.hasPrefix("Max open files") }),
+            let limit = line.split(separator: " ").compactMap({ Int($0) }).first,
+            let open = try? FileManager.default.contentsOfDirectory(atPath: "/proc/\(process)/fd")
+        else { return [] }
+        return [.descriptors(open: open.count, limit: limit)]
+    }
+
+    /// A private Postgres shares the node's clock, so comparing the two shows nothing.
+    private func timeService() -> [Finding] {
+        guard NodeService.hasSystemd,
+            (try? SystemProgram.run(["timedatectl", "show", "--property=NTPSynchronized", "--value"])) == "no"
+        else { return [] }
+        return [Finding("clock", .warning, "not synchronised", remedy: "Run NTP: timedatectl set-ntp true")]
+    }
+
+    private func adminPort() -> [Finding] {
+        let address = configuration.adminListen
+        guard !Endpoint.isLoopback(address.host) else { return [] }
+        return [
+            Finding(
+                "admin port", .warning, "\(address) asks for no password",
+                remedy: "Set admin_listen to 127.0.0.1, or close the port in the firewall.")
+        ]
+    }
+
+    func certificate() -> [Finding] {
+        guard let certificate = configuration.tls.certificate, let key = configuration.tls.key else { return [] }
+        do {
+            _ = try NodeEdge.tls(configuration.tls)
+            for path in [certificate, key] where ServiceUser(owning: installation.dataDirectory)?.canRead(path) == false
+            {
+                throw CommandFailure(.configuration, "the service's user cannot read \(path)")
+            }
+            let validity = try TLSIdentity(certificateFile: certificate, privateKeyFile: key).validity()
+            return [.certificate(from: validity.from, until: validity.until, now: .now())]
+        } catch {
+            return [
+                Finding(
+                    "certificate", failed: error, remedy: "Give the node a matching pair of PEM files that it may read."
+                )
+            ]
+        }
+    }
+
+    /// Stores and removes a small file.
+    func bucket() async -> [Finding] {
+        guard configuration.storage.kind == .s3, let key = ObjectKey([ObjectKey.probeFolder, "doctor"]) else {
+            return []
+        }
+        do {
+            let storage = try installation.storage()
+            try await storage.put(UploadedContent(ByteBuffer(string: "flux")), at: key, contentType: "text/plain")
+            try await storage.delete(key)
+            return [Finding("bucket", .ok, "takes files")]
+        } catch {
+            return [Finding("bucket", failed: error, remedy: "Check endpoint, bucket, region and keys.")]
+        }
+    }
+
+    // MARK: Postgres and the cluster
+
+    private func database(_ identity: MemberIdentity?) async -> [Finding] {
+        do {
+            guard let url = try installation.runningDatabaseURL(identity) else { return [] }
+            return try await installation.withDatabase(at: url) { database in
+                let survey = try await DatabaseInfo(database)
+                if let identity, survey.cluster != identity.cluster.bytes {
+                    throw CommandFailure(.wrongCluster, "the database is not this node's")
+                }
+                let clock = try await ServerCheck(database).clockOffset()
+                var findings = try await settings(survey, of: database)
+                findings.append(.clock(offset: clock.offset, roundTrip: clock.roundTrip))
+                guard let identity else { return findings }
+                if survey.schema >= FilesInUse.firstSchema { findings.append(await files(of: identity, in: database)) }
+                for member in try await ClusterStore(database).members() where member.node.name != identity.name {
+                    findings.append(await peer(member.node))
+                }
+                return findings
+            }
+        } catch {
+            return [Finding("postgres", failed: error, remedy: "Check database.url, and that the server runs.")]
+        }
+    }
+
+    private func settings(_ survey: DatabaseInfo, of database: Database) async throws(StoreError) -> [Finding] {
+        let needed = 6 + configuration.database.connections + configuration.database.lanes
+        var findings = [
+            Finding(
+                "postgres", survey.freeConnections < needed ? .warning : .ok,
+                "version \(survey.serverVersion), schema \(survey.schema), \(survey.freeConnections) connections free",
+                remedy: "Raise max_connections: a starting node needs \(needed).")
+        ]
+        if !survey.hasAutovacuum {
+            findings.append(
+                Finding("postgres", .warning, "autovacuum = off", remedy: "Turn it on, or tables grow without end."))
+        }
+        do throws(StoreError) {
+            try await ServerCheck(database).requireDurability()
+        } catch .unsafeSettings(let setting, let value, let remedy) {
+            findings.append(Finding("postgres", .problem, "\(setting) = \(value)", remedy: remedy))
+        }
+        return findings
+    }
+
+    private func files(of identity: MemberIdentity, in database: Database) async -> Finding {
+        let place = installation.storagePlace
+        do {
+            let (missing, total) = try await MissingFiles(database: database, node: identity.node.rawValue)
+                .all(in: installation.storageToRead())
+            guard !missing.isEmpty else { return Finding("files", .ok, "none of \(total) is missing from \(place)") }
+            return Finding(
+                "files", .problem, MissingFiles.describe(missing, of: total, in: place), remedy: MissingFiles.remedy)
+        } catch {
+            return Finding("files", failed: error, remedy: "Check that this user can read \(place).")
+        }
+    }
+
+    private func peer(_ node: NodeRow) async -> Finding {
+        guard node.isLive, node.state != .left, let address = Endpoint(node.address) else {
+            return Finding(
+                "peer", .warning, "\(node.name) does not run", remedy: "Start it, or: flux node remove \(node.name)")
+        }
+        let isOpen = await address.acceptsConnections()
+        return Finding(
+            "peer", isOpen ? .ok : .problem,
+            "\(node.name) \(isOpen ? "is" : "cannot be") reached at \(address)",
+            remedy: "Open that port between the nodes, or correct its cluster_listen and cluster_advertise.")
+    }
+}
+
+extension Endpoint {
+    func acceptsConnections() async -> Bool {
+        let bootstrap = ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup).connectTimeout(.seconds(3))
+        let channel = try? await bootstrap.connect(host: host, port: port).get()
+        try? await channel?.close()
+        return channel != nil
+    }
+}

@@ -1,0 +1,52 @@
+import FluxConfiguration
+import Foundation
+
+/// Starts a node that outlives the command: through systemd where the unit is installed, otherwise in the background.
+struct NodeService {
+    static var hasSystemd: Bool { FileManager.default.fileExists(atPath: "/run/systemd/system") }
+    private static let timeout = Duration.seconds(120)
+
+    let installation: Installation
+    /// The configuration file.
+    let file: String
+
+    /// Returns when the node serves, with a sentence about where it runs.
+    func start() async throws -> String {
+        guard Self.hasSystemd, file == Installation.systemFile,
+            (try? SystemProgram.run(["systemctl", "cat", "flux"])) != nil
+        else { return try await startInBackground() }
+        if let directory = installation.configuration.storage.directory { try allowWriting(to: directory) }
+        try SystemProgram.run(["systemctl", "enable", "--now", "flux"])
+        return "The service flux runs, and starts with the machine."
+    }
+
+    /// The unit makes everything outside the data directory read-only.
+    private func allowWriting(to directory: String) throws {
+        let folder = "/etc/systemd/system/flux.service.d"
+        let quoted = directory.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"").replacing("%", with: "%%")
+        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        try "[Service]\nReadWritePaths=\"\(quoted)\"\n".write(
+            toFile: folder + "/files.conf", atomically: true, encoding: .utf8)
+        try SystemProgram.run(["systemctl", "daemon-reload"])
+    }
+
+    private func startInBackground() async throws -> String {
+        let directory = installation.dataDirectory
+        try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
+        let log = directory + "/node.log"
+        let node = [Bundle.main.executablePath ?? "flux", "node", "run", "--config", URL(fileURLWithPath: file).path]
+        let user = ServiceUser(owning: directory).map { ["--chdir=/"] + $0.prefix } ?? []
+        let printed = try SystemProgram.run(user + ["sh", "-c", #"setsid "$@" >>"$0" 2>&1 & echo $!"#, log] + node)
+        let deadline = ContinuousClock.now + Self.timeout
+        while let process = pid_t(printed), SystemProgram.isRunning(process), .now < deadline {
+            if installation.card?.process == process {
+                return
+                    "The node runs as process \(process) and logs to \(log). After a reboot: \(node.joined(separator: " "))"
+            }
+            try await Task.sleep(for: .milliseconds(100))
+        }
+        let last = (try? SystemProgram.run(["tail", "-n", "1", log])) ?? printed
+        throw CommandFailure(
+            .unavailable, "the node did not start (\(last)); correct \(file) and run `flux setup` again")
+    }
+}

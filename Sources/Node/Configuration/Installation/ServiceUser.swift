@@ -1,0 +1,35 @@
+import Foundation
+
+/// The user that a node runs as, seen from a command that root runs: the owner of the data directory.
+package struct ServiceUser {
+    private let user: uid_t
+    private let group: gid_t
+
+    /// Nil unless this process is root's and the directory is somebody else's.
+    package init?(owning directory: String) {
+        var status = stat()
+        guard geteuid() == 0, stat(directory, &status) == 0, status.st_uid != 0 else { return nil }
+        (user, group) = (status.st_uid, status.st_gid)
+    }
+
+    /// The words before a command line that run it as this user. Like the systemd unit, they allow ports below 1024.
+    package var prefix: [String] {
+        [
+            "setpriv", "--reuid=\(user)", "--regid=\(group)", "--init-groups", "--inh-caps=+net_bind_service",
+            "--ambient-caps=+net_bind_service", "--",
+        ]
+    }
+
+    /// Gives this user all that root has made in a directory.
+    package func take(_ directory: String) throws {
+        guard FileManager.default.fileExists(atPath: directory) else { return }
+        try SystemProgram.run(["chown", "-R", "--from=0", "\(user):\(group)", "--", directory + "/"])
+    }
+
+    func allowReading(_ file: String) throws {
+        try FileManager.default.setAttributes(
+            [.groupOwnerAccountID: group, .posixPermissions: 0o640], ofItemAtPath: file)
+    }
+
+    package func canRead(_ path: String) -> Bool { (try? SystemProgram.run(prefix + ["test", "-r", path])) != nil }
+}

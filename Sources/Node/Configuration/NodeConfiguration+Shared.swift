@@ -1,0 +1,30 @@
+extension ConfigurationSchema {
+    /// The keys that the cluster keeps for all nodes: a client must meet the same rules wherever it connects.
+    package static let sharedKeys = keys.filter {
+        ["limits.message_length", "limits.attachment_size", "auth.registration"].contains($0.path)
+            || $0.path.hasPrefix("rate_limits.")
+    }
+}
+
+extension NodeConfiguration {
+    /// The values of shared keys that differ from their defaults, as text by path.
+    package var sharedValues: [String: String] {
+        let preset = NodeConfiguration()
+        return ConfigurationSchema.sharedKeys.reduce(into: [:]) { values, key in
+            if key.read(self) != key.read(preset) { values[key.path] = key.read(self)?.line }
+        }
+    }
+
+    /// The same configuration with the cluster's values for shared keys. A value that only a newer version understands leaves
+    /// the node's own in force.
+    package func sharing(_ values: [String: String]) -> NodeConfiguration {
+        let preset = NodeConfiguration()
+        var result = self
+        for key in ConfigurationSchema.sharedKeys {
+            if let text = values[key.path].map(ConfigurationText.scalar) ?? key.read(preset) {
+                _ = key.write(text, &result)
+            }
+        }
+        return result
+    }
+}

@@ -1,0 +1,57 @@
+import FluxSecurity
+
+/// The keys of voice and video.
+public struct VoiceSettings: Sendable, Equatable {
+    package static let usualPort = 7402
+
+    package var isEnabled = true
+    package var listen: Endpoint?
+    /// Port 0 stands for the port that is listened on.
+    package var publicAddresses: [Endpoint] = []
+    package var turnURLs: [String] = []
+    package var turnSecret: Secret?
+    var turnSecretFile: String?
+
+    /// The broken rules, each with the key at which it is reported.
+    var problems: [(key: String, message: String)] {
+        guard turnURLs.isEmpty != (turnSecret == nil) else { return [] }
+        return [
+            (
+                turnURLs.isEmpty ? "voice.turn_secret" : "voice.turn_urls",
+                "voice.turn_urls and voice.turn_secret: set both or none"
+            )
+        ]
+    }
+}
+
+extension ConfigurationSchema {
+    static let voice: [ConfigurationKey] = [
+        ConfigurationKey("voice.enabled", .flag, \.voice.isEnabled, "Opens the media port. Set it alike on all nodes."),
+        ConfigurationKey(
+            "voice.listen", optional: .endpoint, \.voice.listen,
+            "The media port, UDP and TCP; 0.0.0.0 includes IPv6. Nothing: 7402, or a free port if that is taken, on the address of "
+                + "listen, or on all addresses behind a proxy."),
+        ConfigurationKey(
+            "voice.public_addresses", list: publicAddress, \.voice.publicAddresses,
+            "The addresses that clients are told instead, behind NAT."),
+        ConfigurationKey(
+            "voice.turn_urls", list: turnURL, \.voice.turnURLs, "Relays for clients that cannot reach the media port."),
+        ConfigurationKey(
+            "voice.turn_secret", optional: .secret("a secret"), \.voice.turnSecret, secret: true,
+            "coturn's static-auth-secret."),
+        ConfigurationKey(
+            "voice.turn_secret_file", optional: .path, \.voice.turnSecretFile,
+            "A file that holds it, instead of turn_secret."),
+    ]
+
+    private static let publicAddress = ConfigurationValueType<Endpoint>(
+        allowed: "an IP address, with a port if that differs",
+        scalar: { text in
+            let endpoint = Endpoint(text) ?? Endpoint(host: text, port: 0)
+            return ClientAddress(endpoint.host) == nil || endpoint.isEveryAddress ? nil : endpoint
+        }, text: { $0.port == 0 ? $0.host : $0.description })
+
+    private static let turnURL = ConfigurationValueType<String>(
+        allowed: "a URL such as turn:HOST:3478 or turns:HOST:443",
+        scalar: { ($0.hasPrefix("turn:") || $0.hasPrefix("turns:")) && !$0.contains("/") ? $0 : nil }, text: { $0 })
+}

@@ -1,0 +1,55 @@
+import FluxConfiguration
+import FluxCore
+import FluxStore
+
+/// The description of a backup, in its `backup.json`.
+package struct BackupManifest: Equatable {
+    static let format = 1
+
+    /// The version of Flux that made the backup.
+    var version = FluxVersion.text
+    package var begunAt: Timestamp
+    var schema: Int
+    /// The major version of the server that was dumped.
+    var postgres: Int
+    package var fileCount: Int
+    /// The files that the database names and the backup lacks; nil if the build that made it did not count them.
+    package var missingFileCount: Int?
+
+    package var json: JSON {
+        [
+            "format": JSON(Self.format), "flux": .string(version), "begun_at": .string(begunAt.iso8601),
+            "schema": JSON(schema), "postgres": JSON(postgres), "files": JSON(fileCount),
+            "missing_files": missingFileCount.map { JSON($0) } ?? .null,
+        ]
+    }
+}
+
+extension BackupManifest {
+    /// Reads a manifest, and refuses one of a newer version.
+    init(parsing bytes: [UInt8]) throws(CommandFailure) {
+        guard let json = try? JSON.parse(bytes), let format = json["format"]?.intValue else {
+            throw .damagedBackup("backup.json names no format")
+        }
+        guard format <= Self.format else { throw Self.newer("format \(format)", than: Self.format) }
+        guard let version = json["flux"]?.stringValue, let schema = json["schema"]?.intValue,
+            let postgres = json["postgres"]?.intValue, let fileCount = json["files"]?.intValue,
+            let begunAt = Timestamp(iso8601: json["begun_at"]?.stringValue ?? "")
+        else { throw .damagedBackup("backup.json lacks a field") }
+        guard schema <= Migration.all.count else { throw Self.newer("schema \(schema)", than: Migration.all.count) }
+        self.init(
+            version: version, begunAt: begunAt, schema: schema, postgres: postgres, fileCount: fileCount,
+            missingFileCount: json["missing_files"]?.intValue)
+    }
+
+    private static func newer(_ found: String, than known: Int) -> CommandFailure {
+        CommandFailure(
+            .configuration, "the backup is of a newer Flux (\(found); this one knows \(known)); upgrade Flux first")
+    }
+}
+
+extension CommandFailure {
+    static func damagedBackup(_ reason: String) -> CommandFailure {
+        CommandFailure(.configuration, "the backup is damaged: \(reason)")
+    }
+}

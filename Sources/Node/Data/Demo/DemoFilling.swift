@@ -1,0 +1,35 @@
+import FluxAPI
+import FluxConfiguration
+import FluxCore
+import FluxSecurity
+import FluxStore
+import Foundation
+import NIOPosix
+
+/// Fills a new server with the people and the talk of ``DemoCommunity``, before a node serves it.
+///
+/// Everything is written in one transaction: after an interruption nobody is there, and it can be done again.
+package enum DemoFilling {
+    /// - Parameter password: everybody's.
+    package static func fill(
+        _ database: Database, configuration: NodeConfiguration, in directory: DataDirectory, password: String
+    ) async throws {
+        guard try await !Accounts(database).isAnybodyHere() else {
+            throw CommandFailure(
+                .failure,
+                """
+                people have accounts on this server, and the demo is for a new one. To look at a demo that is there, run the \
+                node; for another one choose an empty --data-dir
+                """)
+        }
+        let storage = try configuration.storage.open(
+            dataDirectory: directory.path, group: MultiThreadedEventLoopGroup.singleton)
+        let files = StoredFiles(database)
+        var writer = DemoWriter(
+            images: ImageStore(storage: storage, files: files),
+            attachments: AttachmentStore(storage: storage, files: files),
+            directMessages: DirectMessages(database), passwordHash: try await PasswordHasher().hash(password))
+        try await writer.write()
+        try await database.transaction(writer.statements, timeout: .seconds(60))
+    }
+}

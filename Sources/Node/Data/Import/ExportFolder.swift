@@ -1,0 +1,112 @@
+import FluxConfiguration
+import Foundation
+
+/// The files of an export. Nothing outside of its folders is read, whatever path or link the export names.
+struct ExportFolder {
+    /// Why a file cannot be taken.
+    struct Unusable: Error { let reason: String }
+
+    /// Bytes of one media file: the most that Discord accepts.
+    static let fileLimit = 500 << 20
+
+    /// The files that may be exports of channels, by name.
+    private(set) var files: [String] = []
+    private let root: String
+    private let mediaRoot: String?
+
+    /// - Parameter media: the folder that the exporter was given as `--media-dir`.
+    init(_ path: String, media: String?) throws(CommandFailure) {
+        for case let given? in [path, media] where !FileManager.default.isReadableFile(atPath: given) {
+            throw CommandFailure(.usage, "\(given): not there, or not readable by this user")
+        }
+        let path = Self.resolved(path)
+        mediaRoot = media.map(Self.resolved)
+        let isFolder = Self.type(of: path) == .typeDirectory
+        root = isFolder ? path : Self.folder(of: path)
+        files = isFolder ? try list(path) : [path]
+    }
+
+    private func list(_ folder: String) throws(CommandFailure) -> [String] {
+        guard let names = try? FileManager.default.contentsOfDirectory(atPath: folder) else {
+            throw CommandFailure(.usage, "\(folder): not readable by this user")
+        }
+        var found: [String] = []
+        // A JSON file among the media is somebody's attachment, and must not pass for a channel.
+        for name in names.sorted() where !name.hasPrefix("._") && !name.hasSuffix("_Files") {
+            let path = folder + "/" + name
+            if Self.type(of: path) == .typeDirectory {
+                if path != mediaRoot { found += try list(path) }
+            } else if [".json", ".html", ".csv", ".zip"].contains(where: name.lowercased().hasSuffix) {
+                found.append(path)
+            }
+        }
+        return found
+    }
+
+    /// The path as reports show it.
+    func name(of file: String) -> String { String(file.dropFirst(root.count).drop { $0 == "/" }) }
+
+    func source(of file: String) throws(Unusable) -> ExportScanner.Source {
+        guard isInside(file), let handle = FileHandle(forReadingAtPath: file) else {
+            throw Unusable(reason: "not readable by this user, or a link that leaves the export")
+        }
+        return { range in
+            let size = Int(try handle.seekToEnd())
+            try handle.seek(toOffset: UInt64(range.lowerBound))
+            return Array(try handle.read(upToCount: range.clamped(to: 0..<size).count) ?? Data())
+        }
+    }
+
+    static func isOnWeb(_ address: String) -> Bool {
+        ["https://", "http://"].contains(where: address.lowercased().hasPrefix)
+    }
+
+    /// The path of the media file that a JSON file names.
+    func locate(_ address: String, from file: String) -> String? {
+        guard !Self.isOnWeb(address), address.utf8.count <= 4_096 else { return nil }
+        let folder = Self.folder(of: file)
+        // Some versions of the exporter percent-encode paths. An absolute path is one of another machine.
+        return [address, address.removingPercentEncoding ?? address].lazy.flatMap { address in
+            let parts = address.split { $0 == "/" || $0 == "\\" }
+            let name = parts.last ?? ""
+            return [
+                "\(folder)/\(parts.joined(separator: "/"))", "\(folder)/\(parts.suffix(2).joined(separator: "/"))",
+                "\(file)_Files/\(name)",
+            ] + (mediaRoot.map { ["\($0)/\(name)"] } ?? [])
+        }.first(where: isInside)
+    }
+
+    func media(_ address: String, from file: String, limit: Int = Self.fileLimit) throws(Unusable) -> [UInt8] {
+        guard let path = locate(address, from: file) else {
+            throw Unusable(
+                reason: Self.isOnWeb(address)
+                    ? "only its address is in the export; export with --media"
+                    : "\(address) is not in the export; see --media-dir")
+        }
+        let read = try source(of: path)
+        guard (try? read(limit..<limit + 1))?.isEmpty == true, let bytes = try? read(0..<limit) else {
+            throw Unusable(reason: "\(address) is larger than \(limit >> 20) MiB, or cannot be read")
+        }
+        return bytes
+    }
+
+    private func isInside(_ path: String) -> Bool {
+        let path = Self.resolved(path)
+        return Self.type(of: path) == .typeRegular
+            && [root, mediaRoot ?? root].contains { path.utf8.starts(with: ($0 == "/" ? $0 : $0 + "/").utf8) }
+    }
+
+    static func folder(of file: String) -> String { URL(fileURLWithPath: file).deletingLastPathComponent().path }
+
+    /// The path without links and dots; empty where it leads nowhere.
+    private static func resolved(_ path: String) -> String {
+        // Safe: `realpath` returns a terminated string of its own allocation, which is copied before it is freed.
+        guard let real = realpath(path, nil) else { return "" }
+        defer { free(real) }
+        return String(cString: real)
+    }
+
+    private static func type(of path: String) -> FileAttributeType? {
+        (try? FileManager.default.attributesOfItem(atPath: path))?[.type] as? FileAttributeType
+    }
+}

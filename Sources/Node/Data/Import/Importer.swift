@@ -1,0 +1,59 @@
+import FluxConfiguration
+import FluxCore
+import FluxStore
+
+/// Imports the guilds of one export. What is left out is named on standard output.
+package struct Importer {
+    private let path: String
+    private let folder: ExportFolder
+    private let report = MoveReport()
+    private let now = Timestamp.now()
+
+    package init(_ path: String, mediaFolder: String?) throws {
+        self.path = path
+        folder = try ExportFolder(path, media: mediaFolder)
+    }
+
+    /// Only reads the messages and names the broken ones.
+    package func check() throws {
+        for guild in try guilds() {
+            report.say(
+                """
+                \(guild.layout.guild.name): \(guild.messageCount) messages, repeats included, in \(guild.stretches.count) \
+                channels, \(guild.people.count) authors
+                """)
+        }
+    }
+
+    package func run(into installation: Installation, owner: String) async throws {
+        guard ServiceUser(owning: installation.dataDirectory) == nil else {
+            throw CommandFailure(
+                .usage, "the node could not use files of root; run this as its user, such as with `sudo -u flux`")
+        }
+        try await ServerData.use(installation) { server in
+            guard let account = try await Users(server.database).person(named: owner),
+                !account.username.contains(ExportedGuild.placeholderSign)
+            else { throw CommandFailure(.usage, "--owner \(owner): nobody has this username; register first") }
+            let media = ImportedMedia(folder, report: report, server: server)
+            for guild in try guilds() {
+                do {
+                    try await GuildImport(guild, owner: account, database: server.database, media: media, now: now)
+                        .run()
+                } catch StoreError.fenced {
+                    throw CommandFailure(.failure, "another import of this guild has taken over")
+                }
+            }
+        }
+        if report.problemCount > 0 { report.say("Left out or changed, as named above: \(report.problemCount)") }
+    }
+
+    private func guilds() throws -> [ExportedGuild] {
+        var summary = ExportSummary(folder, report: report, now: now)
+        let guilds = try summary.run()
+        guard !guilds.isEmpty else {
+            throw CommandFailure(
+                .failure, "\(path): no guild found; export with DiscordChatExporter and --format Json")
+        }
+        return guilds
+    }
+}

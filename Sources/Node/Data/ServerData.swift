@@ -1,0 +1,60 @@
+import FluxAPI
+import FluxConfiguration
+import FluxStore
+
+/// A node's database and files, for an import or an export. The node may be running.
+struct ServerData {
+    let database: Database
+    let storage: any ObjectStorage
+
+    /// Opens them for the time of `work`.
+    static func use(_ installation: Installation, _ work: (ServerData) async throws -> Void) async throws {
+        try await CommandFailure.explaining {
+            let identity = try installation.requireIdentity()
+            if let url = try installation.runningDatabaseURL(identity) {
+                return try await use(installation, at: url, as: identity, work)
+            }
+            try await installation.withPrivatePostgres(in: DataDirectory(installation.dataDirectory)) {
+                try await use(installation, at: $0.url, as: identity, work)
+            }
+        }
+    }
+
+    private static func use(
+        _ installation: Installation, at url: String, as identity: MemberIdentity,
+        _ work: (ServerData) async throws -> Void
+    ) async throws {
+        try await installation.withDatabase(at: url) { database in
+            guard try await DatabaseInfo(database).cluster == identity.cluster.bytes else {
+                throw CommandFailure(.wrongCluster, "the database is not this node's: is database.url right?")
+            }
+            let storage = OfferingStorage(
+                own: try installation.storage(), copies: FileCopies(database, node: identity.node.rawValue))
+            do {
+                try await work(ServerData(database: database, storage: storage))
+            } catch StoreError.refused("42P01", _) {
+                throw CommandFailure(
+                    .versionMismatch, "the database is of an older version; start the node with this one first")
+            }
+        }
+    }
+}
+
+/// The node's own storage. Its peers are told of each new file, and copy it from the node.
+private struct OfferingStorage: ObjectStorage {
+    let own: any ObjectStorage
+    let copies: FileCopies
+
+    var isShared: Bool { own.isShared }
+
+    func put(_ content: UploadedContent, at key: ObjectKey, contentType: String) async throws(StorageError) {
+        try await own.put(content, at: key, contentType: contentType)
+        do { try await copies.offer([key.description]) } catch { throw .unavailable("\(error)") }
+    }
+
+    func open(_ key: ObjectKey, range: RequestedRange?) async throws(StorageError) -> OpenObject? {
+        try await own.open(key, range: range)
+    }
+
+    func delete(_ key: ObjectKey) async throws(StorageError) { try await own.delete(key) }
+}

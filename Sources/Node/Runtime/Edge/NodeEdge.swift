@@ -1,0 +1,142 @@
+import FluxAPI
+import FluxConfiguration
+import FluxCore
+import FluxGateway
+import FluxRealtime
+import FluxSecurity
+import FluxStore
+import Hummingbird
+import HummingbirdCore
+import Logging
+import NIOCore
+import ServiceLifecycle
+
+/// The client-facing side of a node: the API's routes, the gateway, and the port that both share.
+package struct NodeEdge: Sendable {
+    /// Accounts and credentials; its `maintain` has to run as long as the port is open.
+    let accounts: AccountSystem
+    /// The web client served at the root of the port; its `maintain` has to run as long as the port is open.
+    private(set) var webClient: WebClient
+    /// Where files are.
+    let storage: ClusterStorage
+    /// Its `run` has to run as long as the port is open.
+    let copier: FileCopier
+    /// The features' background work, which has to run as long as the port is open.
+    let chores: [EdgeParts.Chore]
+    let gateway: Gateway
+    /// Answers the administrators' API on the admin port.
+    let operatorResponder: APIResponder
+    private let responder: APIResponder
+    private let tls: TLSContext?
+    private let listen: Endpoint
+    private let trustedProxies: TrustedProxies
+    private let idle: Duration
+    private let group: any EventLoopGroup
+    private let logger: Logger
+
+    /// Puts everything together; nothing is open yet.
+    init(
+        _ configuration: NodeConfiguration, engine: NodeEngine, store: NodeStore, directory: DataDirectory,
+        listen: Endpoint, readiness: Readiness, group: any EventLoopGroup, logger: Logger
+    ) throws(CommandFailure) {
+        trustedProxies = TrustedProxies(configuration.trustedProxies) ?? .none
+        idle = configuration.limits.httpIdle
+        self.listen = listen
+        self.group = group
+        self.logger = logger
+        let address = engine.address
+        let realtime = engine.realtime
+        let identifiers = engine.identifiers
+        tls = try Self.tls(configuration.tls)
+        accounts = AccountSystem(
+            database: store.database, hasher: PasswordHasher(), publicURL: address.origin,
+            revoker: RealtimeRevoker(realtime: realtime), logger: logger, mintID: { try identifiers.next() })
+
+        storage = ClusterStorage(
+            try configuration.storage.open(dataDirectory: directory.path, group: group), database: store.database,
+            system: engine.system)
+        let shared = store.settings
+        let spool: UploadSpool
+        do {
+            spool = try UploadSpool(
+                directory: directory.file("uploads"), reserve: DiskReserve(bytes: configuration.storage.keepFreeBytes))
+        } catch {
+            throw CommandFailure(.cannotCreate, "\(directory.file("uploads")): \(error)")
+        }
+        copier = FileCopier(
+            storage: storage, spool: spool, place: configuration.storage.place(dataDirectory: directory.path),
+            logger: logger)
+        var services = Services(
+            owners: realtime, directory: StoreDirectory(store.database), accounts: accounts, storage: storage,
+            files: StoredFiles(store.database), spool: spool, multipart: shared.current(\.uploads),
+            publicOrigin: address.origin)
+        services.messageLength = { shared.current(\.chat.messageLength) }
+
+        let routes = RouteTable(
+            authenticator: accounts.authenticator,
+            limits: RateLimitGate(
+                configuration: shared.current(\.rateLimits), limiter: RealtimeRateLimiter(realtime: realtime)))
+        let parts = EdgeParts(
+            configuration: configuration, engine: engine, store: store, directory: directory, accounts: accounts,
+            services: services, storage: storage, routes: routes, group: group, logger: logger
+        )
+        let administration = parts.makeAdministration()
+        services.register(in: routes, storage: storage, orders: administration.api.orders)
+        chores = try parts.addFeatures() + [administration.chore]
+        operatorResponder = administration.api.operatorResponder()
+        HealthRoutes(readiness: readiness).register(in: routes)
+        var answers = APIResponder.Configuration(bodyLimit: shared.current(\.uploads.totalBytes), logger: logger)
+        answers.trustedProxies = trustedProxies
+        answers.isBanned = administration.api.orders.isBanned
+        webClient = try WebClientLocation(configuration.web).read(publicOrigin: address.origin, logger: logger)
+        webClient.archive = WebArchive(WebFiles(store.database))
+        answers.webClient = webClient
+        responder = routes.makeResponder(configuration: answers)
+
+        var settings = GatewayConfiguration(publicOrigin: address.origin)
+        settings.unsentByteLimit = configuration.limits.slowConsumerBytes
+        settings.isBanned = answers.isBanned
+        settings.payloadLimit = { shared.current(\.gatewayPayloads) }
+        gateway = Gateway(
+            configuration: settings, mesh: engine.system.mesh, sessions: realtime,
+            authenticator: accounts.authenticator,
+            logger: logger)
+    }
+
+    /// The server of the client port. `onListening` is called when it listens.
+    func server(quietLogger: Logger, onListening: @escaping @Sendable () -> Void) throws -> any Service {
+        var port = ClientPortConfiguration()
+        port.tls = tls
+        port.trustedProxies = trustedProxies
+        port.limits.idle = TimeAmount(idle)
+        return try HTTPServerBuilder.clientPort(gateway: gateway, configuration: port).buildServer(
+            configuration: ServerConfiguration(
+                address: .hostname(listen.host, port: listen.port), backlog: 4_096),
+            eventLoopGroup: group, logger: quietLogger, responder: responder.respond,
+            onServerRunning: { _ in onListening() })
+    }
+
+    /// Reads the certificate and its key again. A failure leaves the old ones in force.
+    func reloadCertificates() {
+        guard let tls else { return }
+        do {
+            try tls.reload()
+            logger.notice("certificates reloaded")
+        } catch {
+            logger.error("certificates not reloaded, the old ones stay", metadata: ["error": "\(error)"])
+        }
+    }
+
+    /// Reads the certificate and its key; nil where none are configured.
+    package static func tls(_ settings: NodeConfiguration.TLS) throws(CommandFailure) -> TLSContext? {
+        guard let certificate = settings.certificate, let key = settings.key else { return nil }
+        do {
+            return try TLSContext(certificateFile: certificate, privateKeyFile: key) {
+                $0.applicationProtocols = ClientPortConfiguration.applicationProtocols
+                $0.usesKernel = settings.usesKernel
+            }
+        } catch {
+            throw CommandFailure(.configuration, "tls.cert \(certificate), tls.key \(key): \(error)")
+        }
+    }
+}

@@ -1,0 +1,87 @@
+import FluxAPI
+import FluxStore
+import Logging
+
+/// Gives this node a copy of every file, so that no node takes a file with it when it goes.
+///
+/// Nodes that have mounted one directory find each file there already and copy nothing.
+struct FileCopier: Sendable {
+    private static let interval = Duration.seconds(1)
+
+    let storage: ClusterStorage
+    let spool: UploadSpool
+    /// The path or address of the node's own storage.
+    let place: String
+    let logger: Logger
+
+    /// Makes the node's storage known to its peers. Before the first upload.
+    func register() async throws(StoreError) {
+        try await storage.copies.register(place: place, isBucket: storage.own.isShared)
+    }
+
+    /// Runs until the task is cancelled.
+    func run() async {
+        await Rounds.run(every: Self.interval, orWarn: "files are copied between nodes later", logger) {
+            while try await round() { try Task.checkCancellation() }
+        }
+    }
+
+    /// - Returns: whether a copy was finished, so that more may wait.
+    private func round() async throws -> Bool {
+        let peers = try await storage.peers()
+        guard !peers.isEmpty else { return false }
+        for peer in peers where !peer.isOffered { try await offerAll(to: peer.node) }
+        var hasFinished = false
+        var failure: (any Error)?
+        for copy in try await storage.copies.takeDue() {
+            do {
+                let isReached = peers.contains { $0.node == copy.source && $0.isLiving }
+                guard try await make(copy, isSourceLiving: isReached) else { continue }
+                try await storage.copies.finish(copy)
+                hasFinished = true
+            } catch {
+                try Task.checkCancellation()
+                failure = error
+            }
+        }
+        if let failure { throw failure }
+        return hasFinished
+    }
+
+    private func offerAll(to peer: UInt16) async throws {
+        // Files in a bucket are not offered: it outlives its nodes, and they answer for it meanwhile.
+        try await (storage.own as? DirectoryStorage)?.list { keys in
+            try await storage.copies.offer(
+                keys.filter { $0.segments[0] != ObjectKey.probeFolder }.map(\.description), to: peer)
+        }
+        try await storage.copies.offeredAll(to: peer)
+    }
+
+    /// - Returns: false if the copy has to wait for its source.
+    private func make(_ copy: FileCopies.Copy, isSourceLiving: Bool) async throws -> Bool {
+        guard let key = ObjectKey(path: copy.key), try await storage.own.open(key, range: nil) == nil,
+            try await !storage.copies.isDeleted(copy.key)
+        else {
+            return true
+        }
+        guard isSourceLiving else { return false }
+        if let object = try await storage.peerFiles.open(key, on: copy.source, range: nil) {
+            // Offered on like an upload: the source may leave before the other peers have it.
+            try await storage.put(
+                try await spool.collect(object.reader), at: key, contentType: "application/octet-stream")
+        }
+        return true
+    }
+}
+
+extension FileCopies {
+    /// Waits until another member has all files of a node.
+    /// - Returns: whether it has.
+    func awaitCopies(of node: UInt16, atMost limit: Duration) async throws(StoreError) -> Bool {
+        let end = ContinuousClock.now + limit
+        while try await holdsOnlyCopies(node) {
+            guard .now < end, (try? await Task.sleep(for: .milliseconds(100))) != nil else { return false }
+        }
+        return true
+    }
+}

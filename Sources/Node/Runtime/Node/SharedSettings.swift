@@ -1,0 +1,110 @@
+import FluxAPI
+import FluxCommands
+import FluxConfiguration
+import FluxCore
+import FluxRealtime
+import FluxStore
+import Logging
+import NIOConcurrencyHelpers
+
+/// The settings that are equal on every node, as this node follows them. Postgres holds them; a change is in force within a second.
+final class SharedSettings: Sendable {
+    private static let interval = Duration.seconds(1)
+
+    /// The values in the forms that their readers need, so that no request converts them.
+    struct Rules: Sendable {
+        let values: StoredSettings.Values
+        let chat: ChatRules
+        let rateLimits: RateLimitConfiguration
+        let gatewayPayloads: RateWindow.Rule
+        let uploads: MultipartLimits
+        let registration: RegistrationGate.Mode
+
+        init(_ values: StoredSettings.Values, over own: NodeConfiguration) {
+            let configuration = own.sharing(values)
+            self.values = values
+            var chat = ChatRules()
+            chat.messageLength = configuration.limits.messageLength
+            chat.channelLimits = configuration.rateLimits.forChannels
+            chat.presenceChanges = configuration.rateLimits.presence.window
+            self.chat = chat
+            rateLimits = configuration.rateLimits.forAPI
+            gatewayPayloads = configuration.rateLimits.gateway.window
+            uploads = MultipartLimits(fileBytes: configuration.limits.attachmentBytes)
+            registration = .init(rawValue: configuration.authentication.registration.rawValue) ?? .closed
+        }
+    }
+
+    private let database: Database
+    private let store: StoredSettings
+    private let own: NodeConfiguration
+    private let rules: NIOLockedValueBox<Rules>
+    private let logger: Logger
+
+    /// Tells the cluster what was edited in the node's configuration, and logs where that is overruled.
+    init(_ own: NodeConfiguration, node: UInt16, database: Database, logger: Logger) async throws(StoreError) {
+        self.database = database
+        store = StoredSettings(database)
+        self.own = own
+        self.logger = logger
+        let configured = own.sharedValues
+        let (before, after) = try await store.start(node: node, configured: configured)
+        rules = NIOLockedValueBox(Rules(after, over: own))
+        logChanges(from: before, to: after)
+        for (key, value) in configured where after[key] != value {
+            logger.warning(
+                "the cluster's setting overrules this node's; `flux config set` changes it for all nodes",
+                metadata: ["key": "\(key)", "node": "\(value)", "cluster": "\(after[key] ?? "default")"])
+        }
+    }
+
+    /// One of the rules in force.
+    func current<Rule>(_ rule: (Rules) -> Rule) -> Rule { rules.withLockedValue { rule($0) } }
+
+    /// Admits new accounts by `auth.registration`.
+    var registrationGate: RegistrationGate { RegistrationGate(database) { self.current(\.registration) } }
+
+    /// Follows changes until the task is cancelled. While Postgres is away the last values stand.
+    func follow() async {
+        while (try? await Task.sleep(for: Self.interval)) != nil {
+            let before = current(\.values)
+            guard let values = try? await store.values(), values != before else { continue }
+            let next = Rules(values, over: own)
+            rules.withLockedValue { $0 = next }
+            logChanges(from: before, to: values)
+        }
+    }
+
+    private func logChanges(from before: StoredSettings.Values, to after: StoredSettings.Values) {
+        for key in Set(before.keys).union(after.keys).sorted() where before[key] != after[key] {
+            logger.info(
+                "a setting of the cluster changed", metadata: ["key": "\(key)", "value": "\(after[key] ?? "default")"])
+        }
+    }
+
+    // MARK: For the admin API
+
+    /// `{settings: [{key, value, default}]}`.
+    func list() async throws(StoreError) -> JSON {
+        let (values, preset) = (try await store.values(), NodeConfiguration())
+        let rows = ConfigurationSchema.sharedKeys.map { key -> JSON in
+            let usual = key.read(preset)?.line ?? ""
+            return ["key": .string(key.path), "value": .string(values[key.path] ?? usual), "default": .string(usual)]
+        }
+        return ["settings": .array(rows)]
+    }
+
+    /// Changes a setting for all nodes: `{key, value}`.
+    func set(_ path: String, to text: String) async throws(CommandFailure) -> JSON {
+        guard let key = ConfigurationSchema.sharedKeys.first(where: { $0.path == path }) else {
+            let hint =
+                ConfigurationSchema.keys.contains { $0.path == path }
+                ? "each node has it in its own configuration" : "`flux config shared` lists them"
+            throw CommandFailure(.usage, "\(path) is none of the settings that the cluster keeps; \(hint)")
+        }
+        var changed = NodeConfiguration()
+        guard key.write(.scalar(text.normalized), &changed) else { throw CommandFailure(.usage, key.refusal(of: text)) }
+        do { try await store.set(path, to: changed.sharedValues[path]) } catch { throw CommandFailure(error) }
+        return ["key": .string(path), "value": .string(key.read(changed)?.line ?? "")]
+    }
+}
