@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. They expect the job name "flux". See docs/monitoring.md.
+# Alert rules for Prometheus. They expect the job name "flux". See docs/operating/monitoring.md.
 groups:
   - name: flux
     rules:

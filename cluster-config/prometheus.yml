@@ -1,4 +1,4 @@
-# Prometheus: list every node's admin port. See docs/monitoring.md.
+# Prometheus: list every node's admin port. See docs/operating/monitoring.md.
 global:
   evaluation_interval: 15s
 rule_files:

@@ -102,7 +102,8 @@ struct CommandLineTests {
     func statusesAreTold() throws {
         let help = FluxCommand.helpMessage(columns: 400)
         let root = ConfigurationSchemaTests.root
-        let manual = try String(contentsOf: root.appendingPathComponent("docs/operations.md"), encoding: .utf8)
+        let manual = try String(
+            contentsOf: root.appendingPathComponent("docs/operating/operations.md"), encoding: .utf8)
         let rows = manual.split(separator: "\n")
         var hopeless: [String] = []
         for status in FluxConfiguration.ExitStatus.allCases {

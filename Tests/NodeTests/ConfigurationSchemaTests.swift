@@ -53,9 +53,10 @@ struct ConfigurationSchemaTests {
         }
     }
 
-    @Test("docs/operations.md holds the tables that `flux config print --table` and `flux metrics` print")
+    @Test("docs/operating/operations.md holds the tables that `flux config print --table` and `flux metrics` print")
     func documented() throws {
-        let text = try String(contentsOf: Self.root.appendingPathComponent("docs/operations.md"), encoding: .utf8)
+        let text = try String(
+            contentsOf: Self.root.appendingPathComponent("docs/operating/operations.md"), encoding: .utf8)
         #expect(text.contains(ConfigurationPrinter.table()))
         #expect(text.contains(MetricCatalog.table()))
     }

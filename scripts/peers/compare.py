@@ -100,14 +100,14 @@ def main() -> None:
     parser.add_argument("--receivers", type=int, default=1000)
     parser.add_argument("--seconds", type=int, default=2, choices=range(1, 4), help="of each step; the meter sends no heartbeats")
     parser.add_argument("--rounds", type=int, default=3, help="the servers take turns, and the median counts")
-    parser.add_argument("--write", action="store_true", help="put the table and the plot into docs/benchmarks.md")
+    parser.add_argument("--write", action="store_true", help="put the table and the plot into docs/internals/benchmarks.md")
     options = parser.parse_args()
     rounds = [{name: measure(name, options.receivers, options.seconds) for name in options.only} for _ in range(options.rounds)]
     results = {name: median([one[name] for one in rounds]) for name in options.only}
     print(table(results))
     if options.write:
-        (ROOT / "docs/peers.svg").write_text(plot(results))
-        page = ROOT / "docs/benchmarks.md"
+        (ROOT / "docs/internals/peers.svg").write_text(plot(results))
+        page = ROOT / "docs/internals/benchmarks.md"
         page.write_text(re.sub(r"^\| server \|.*\n(\|.*\n)*", table(results), page.read_text(), count=1, flags=re.M))
 
 

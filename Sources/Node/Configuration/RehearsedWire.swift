@@ -1,7 +1,7 @@
 import FluxCluster
 
 /// Which build a node plays on the wire: `FLUX_WIRE` lets a debug build take the part of one that comes later, so that
-/// rolling upgrades are rehearsed with real processes (docs/testing.md). A release build refuses the variable.
+/// rolling upgrades are rehearsed with real processes (docs/internals/testing.md). A release build refuses the variable.
 package enum RehearsedWire {
     /// The variable.
     static let variable = "FLUX_WIRE"

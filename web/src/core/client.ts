@@ -57,7 +57,7 @@ export interface Client {
   begin<T>(path: string, body: object): Promise<T>;
   logOut(): Promise<void>;
   /**
-   * Takes in an event (docs/protocol.md, "Events") before the gateway tells it, so that what somebody does shows at once. When the server
+   * Takes in an event (docs/api/protocol.md, "Events") before the gateway tells it, so that what somebody does shows at once. When the server
    * refuses the deed, whoever foresaw it tells the opposite: `foresee("CHANNEL_UPDATE", changed)`, then `foresee("CHANNEL_UPDATE", former)`.
    */
   foresee(event: string, data: unknown): void;

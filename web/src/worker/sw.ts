@@ -34,7 +34,7 @@ self.addEventListener("notificationclick", (event) => {
 
 self.addEventListener("push", (event) => event.waitUntil(notify(event.data?.json() ?? {})));
 
-/** Shows a push (docs/push.md). Each one shows something, because browsers end the subscriptions of silent workers. */
+/** Shows a push (docs/api/push.md). Each one shows something, because browsers end the subscriptions of silent workers. */
 function notify(push: Readonly<Record<string, string | null>>): Promise<void> {
   const icon = push.author_avatar ? `/avatars/${push.author_id}/${push.author_avatar}.png` : "/icon-192.png";
   if (push.type !== "message") return self.registration.showNotification("Flux", { body: "✓", icon, data: "/" });

@@ -13,7 +13,7 @@ public protocol AdministeredSettings: Sendable {
     func change(_ key: String, to value: String) async throws -> JSON
 }
 
-/// The API that `flux admin` and the client's pages share (docs/administration.md).
+/// The API that `flux admin` and the client's pages share (docs/operating/administration.md).
 ///
 /// The client port serves it to administrators. The admin port serves the same routes without a login.
 public struct Administration: Sendable {

@@ -2,7 +2,7 @@ import FluxCore
 import FluxSecurity
 import FluxStore
 
-/// The push subscription of the calling login, for browsers and UnifiedPush apps alike (docs/push.md).
+/// The push subscription of the calling login, for browsers and UnifiedPush apps alike (docs/api/push.md).
 public struct PushRoutes: Sendable {
     private let courier: WebPushClient
 

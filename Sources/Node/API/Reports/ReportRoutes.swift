@@ -1,7 +1,7 @@
 import FluxCore
 import FluxStore
 
-/// Making a report, and a guild's queue of them (docs/reports.md).
+/// Making a report, and a guild's queue of them (docs/api/reports.md).
 public struct ReportRoutes: Sendable {
     private enum Category: String, CaseIterable {
         case spam, harassment, illegal, other

@@ -9,7 +9,7 @@ from libraries import Ears, Said
 class Bot(Ears):
     def __init__(self, library, url, token):
         super().__init__()
-        # As docs/bots.md says; the CDN's address is a constant of the module, copied to where it is used.
+        # As docs/api/bots.md says; the CDN's address is a constant of the module, copied to where it is used.
         importlib.import_module("hikari.urls").CDN_URL = url
         self.api, self.token = url + "/api/v10", token
         self.bot = None

@@ -2,7 +2,7 @@
 export class ApiError extends Error {
   /** HTTP's status; 0 when no answer came. */
   readonly status: number;
-  /** The contract's code (docs/protocol.md, "Errors"); 0 when there is none. */
+  /** The contract's code (docs/api/protocol.md, "Errors"); 0 when there is none. */
   readonly code: number;
   /** The error of each form field, by its path: `username`, `embeds.0.title`. */
   readonly fields: Readonly<Record<string, { code: string; message: string }>>;

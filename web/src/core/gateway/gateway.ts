@@ -78,7 +78,7 @@ export class Gateway {
     this.#take({ is: "attended", present });
   }
 
-  /** Sends a message (docs/protocol.md, "Sending over the socket"). Fails with status 0 when its fate is not known. */
+  /** Sends a message (docs/api/protocol.md, "Sending over the socket"). Fails with status 0 when its fate is not known. */
   send(message: { nonce: string; [key: string]: unknown }): Promise<Sent> {
     return this.#ask({ op: Op.send, d: message }, message.nonce) as Promise<Sent>;
   }

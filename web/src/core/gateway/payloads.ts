@@ -1,4 +1,4 @@
-/** The gateway's payloads (docs/protocol.md, "Gateway"). */
+/** The gateway's payloads (docs/api/protocol.md, "Gateway"). */
 export interface Payload {
   op: number;
   d?: unknown;

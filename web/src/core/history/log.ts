@@ -6,7 +6,7 @@ export interface Place {
   readonly seq: number;
 }
 
-/** The answer of a channel's log to "what came after this place?" (docs/protocol.md, "Dense sequence numbers"). */
+/** The answer of a channel's log to "what came after this place?" (docs/api/protocol.md, "Dense sequence numbers"). */
 export interface LogAnswer extends Place {
   readonly events: readonly Logged[];
   readonly last_seq: number;

@@ -2,7 +2,7 @@ import type { Bits, Guild, Id, Member, Overwrite, Role } from "./types";
 
 const bit = (place: number) => 1n << BigInt(place);
 
-/** The members' permissions (docs/protocol.md, "Permissions"). */
+/** The members' permissions (docs/api/protocol.md, "Permissions"). */
 export const Permission = {
   createInvites: bit(0),
   kickMembers: bit(1),

@@ -1,4 +1,4 @@
-/** The objects of the wire contract (docs/protocol.md, "Objects"), with the keys that the client reads. */
+/** The objects of the wire contract (docs/api/protocol.md, "Objects"), with the keys that the client reads. */
 
 export type Id = string;
 /** A 64-bit set as a decimal string; see core/model/permissions.ts. */

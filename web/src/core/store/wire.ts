@@ -15,7 +15,7 @@ import type {
   VoiceState,
 } from "../model/types";
 
-/** The types that only events carry (docs/protocol.md, "READY and GUILD_CREATE"). */
+/** The types that only events carry (docs/api/protocol.md, "READY and GUILD_CREATE"). */
 export interface WirePresence {
   user: { id: Id };
   guild_id?: Id;

@@ -1,4 +1,4 @@
-/** The lines that lead a library to this server (docs/bots.md), and start the bot. */
+/** The lines that lead a library to this server (docs/api/bots.md), and start the bot. */
 export const libraries = ["discord.py", "hikari", "disnake", "nextcord"] as const;
 export type Library = (typeof libraries)[number];
 

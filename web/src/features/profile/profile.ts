@@ -2,7 +2,7 @@ import type { Id, User } from "../../core/model/types";
 import { client } from "../../core/start";
 import { useQuery } from "../../ui/query";
 
-/** The fields that a profile has besides the user (docs/protocol.md, "Profile"). */
+/** The fields that a profile has besides the user (docs/api/protocol.md, "Profile"). */
 export interface Profile {
   user: User;
   user_profile: { bio: string | null; accent_color: number | null; pronouns: string | null; banner: string | null };

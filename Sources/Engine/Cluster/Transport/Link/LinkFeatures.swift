@@ -4,7 +4,7 @@
 /// smaller. Each node says in its handshake which ones it has; what a link uses is the intersection
 /// (`Transport.features`), so that a node that lacks one is never sent anything of it.
 ///
-/// To add one: a constant with the next bit that was never used, its name in `own`, a line in `docs/wire.md`, and
+/// To add one: a constant with the next bit that was never used, its name in `own`, a line in `docs/internals/wire.md`, and
 /// whoever makes use of it asks the link first:
 ///
 /// ```swift

@@ -12,7 +12,7 @@ import NIOPosix
 /// often.
 ///
 /// Who does not speak the protocol, belongs elsewhere, or shows no member's certificate is refused with a reason, and costs at
-/// most one of a bounded number of half-open connections for a few seconds. `docs/wire.md` has the protocol.
+/// most one of a bounded number of half-open connections for a few seconds. `docs/internals/wire.md` has the protocol.
 public final class LinkTransport: Transport {
     private enum Life: Sendable {
         case detached
