@@ -40,7 +40,7 @@ public struct RateLimitGate: Sendable {
         case refused(APIResponse)
     }
 
-    /// Counts a call at the caller's limit over all routes and at its bucket. The seconds are Unix time.
+    /// Counts a request at the caller's limit over all routes and at its bucket. The seconds are Unix time.
     func admit(
         bucket: RateLimitBucket?, credential: Credential?, address: ClientAddress, major: UInt64, at seconds: Double
     ) async -> Verdict {
@@ -77,11 +77,11 @@ public struct RateLimitGate: Sendable {
     private static func refusal(_ decision: RateLimitDecision, bucket: RateLimitBucket?, at seconds: Double)
         -> APIResponse
     {
-        var answer = APIResponse.refusal(.rateLimited(retryAfter: decision.resetAfter, isGlobal: bucket == nil))
-        Admission(bucket: bucket, decision: decision).mark(&answer.headers, at: seconds)
-        answer.headers[.rateLimitScope] = bucket == nil ? "global" : "user"
-        if bucket == nil { answer.headers[.rateLimitGlobal] = "true" }
-        return answer
+        var response = APIResponse.refusal(.rateLimited(retryAfter: decision.resetAfter, isGlobal: bucket == nil))
+        Admission(bucket: bucket, decision: decision).mark(&response.headers, at: seconds)
+        response.headers[.rateLimitScope] = bucket == nil ? "global" : "user"
+        if bucket == nil { response.headers[.rateLimitGlobal] = "true" }
+        return response
     }
 
     /// Seconds with three decimals, never rounded down: a client that comes back exactly then must be welcome.

@@ -6,7 +6,7 @@ import NIOCore
 /// One request to one route, with total accessors for what clients put into it.
 public struct APIRequest: Sendable {
     /// The request as it came, its path below `/api` whichever prefix it had.
-    public let request: Request
+    public let http: Request
     /// Address, captured segments, logger.
     public let context: FluxRequestContext
     /// Who calls; nil on routes for anyone.
@@ -16,12 +16,12 @@ public struct APIRequest: Sendable {
     /// The checks of access that have passed so far, and that a slow body must not outlast.
     private var accessChecks: [@Sendable () async throws -> Void] = []
 
-    /// Makes the call that a route handles.
-    public init(request: Request, context: FluxRequestContext, credential: Credential?) {
-        self.request = request
+    /// Makes the request that a route handles.
+    public init(http: Request, context: FluxRequestContext, credential: Credential?) {
+        self.http = http
         self.context = context
         self.credential = credential
-        query = QueryParameters(request.uri.query)
+        query = QueryParameters(http.uri.query)
     }
 
     /// Who calls. On a route for anyone, which has no caller, this throws 401.
@@ -32,12 +32,12 @@ public struct APIRequest: Sendable {
         }
     }
 
-    /// The call with a check of access that runs again once the body is here, because the sender decides how long that takes (I7).
+    /// The request with a check of access that runs again once the body is here, because the sender decides how long that takes (I7).
     /// Checks that an actor makes with its change need none of this.
     func rechecking(_ check: @escaping @Sendable () async throws -> Void) -> APIRequest {
-        var call = self
-        call.accessChecks.append(check)
-        return call
+        var request = self
+        request.accessChecks.append(check)
+        return request
     }
 
     /// Runs those checks again. Reading the body as JSON does so by itself.
@@ -71,7 +71,7 @@ public struct APIRequest: Sendable {
 
     /// The reason for the audit log: percent-decoded, without NUL, at most 512 characters, nil if absent or empty.
     public var auditLogReason: String? {
-        guard let raw = request.headers[.auditLogReason] else { return nil }
+        guard let raw = http.headers[.auditLogReason] else { return nil }
         let text = (PercentEncoding.decode(raw) ?? raw).unicodeScalars.lazy.filter { $0 != "\0" }
         let reason = String(String.UnicodeScalarView(text.prefix(512)))
         return reason.isEmpty ? nil : reason
@@ -103,7 +103,7 @@ public struct APIRequest: Sendable {
     }
 
     private func body(_ limits: JSONLimits, total: Int) async throws -> JSON? {
-        let bytes = try await BodyCollector.collect(request, limit: total)
+        let bytes = try await BodyCollector.collect(http, limit: total)
         try await recheckAccess()
         guard bytes.readableBytes > 0 else { return nil }
         do throws(APIError) {
@@ -116,7 +116,7 @@ public struct APIRequest: Sendable {
 
     /// The media type of the body in lower case, without parameters.
     public var contentType: String? {
-        request.headers[.contentType].map { header in
+        http.headers[.contentType].map { header in
             // No type is longer (RFC 6838, 4.2), and dropping blanks can join runs of combining marks.
             let type = header.utf8.prefix(255).prefix { $0 != UInt8(ascii: ";") }
             return String(decoding: type.filter { $0 != 0x20 && $0 != 0x09 }, as: UTF8.self).lowercased()

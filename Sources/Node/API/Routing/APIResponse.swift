@@ -34,11 +34,11 @@ public struct APIResponse: Sendable {
 
     /// The answer to a refusal: its body as protocol 3.5 has it, with `Retry-After` in whole seconds where it says when.
     public static func refusal(_ error: APIError) -> APIResponse {
-        var answer = APIResponse.json(error.encoded(), status: error.status)
+        var response = APIResponse.json(error.encoded(), status: error.status)
         if let seconds = error.retryAfter, seconds.isFinite {
-            answer.headers[.retryAfter] = String(max(1, Int(min(seconds, 86_400).rounded(.up))))
+            response.headers[.retryAfter] = String(max(1, Int(min(seconds, 86_400).rounded(.up))))
         }
-        return answer
+        return response
     }
 
     /// The response to send. A 204 says nothing about a body, nor does a 304, whose length would be taken for that of the

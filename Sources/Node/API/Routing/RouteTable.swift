@@ -13,7 +13,7 @@ import NIOHTTP1
 /// Captured segments are written `{guild}`, and one kind of thing has one name everywhere (`guild`, `channel`, `message`,
 /// `user`, `role`, `emoji`, `code`, `application`, `command`, `webhook`, `overwrite`, `ban`): the router tells routes apart by position, not by name.
 public final class RouteTable {
-    /// Answers one call.
+    /// Answers one request.
     public typealias Handler = @Sendable (APIRequest) async throws -> APIResponse
 
     private let router: Router<FluxRequestContext>
@@ -40,10 +40,10 @@ public final class RouteTable {
         registered["\(method) \(path)"] = access
         let authenticator = authenticator
         let limits = limits
-        router.on(RouterPath("/api" + path), method: method) { request, context in
-            let credential = try await Self.credential(of: request.head, access: access, context, authenticator)
-            let call = APIRequest(request: request, context: context, credential: credential).rechecking {
-                if let credential, try await authenticator.isRevoked(credential, of: request.head) {
+        router.on(RouterPath("/api" + path), method: method) { http, context in
+            let credential = try await Self.credential(of: http.head, access: access, context, authenticator)
+            let request = APIRequest(http: http, context: context, credential: credential).rechecking {
+                if let credential, try await authenticator.isRevoked(credential, of: http.head) {
                     throw APIError.unauthorized
                 }
             }
@@ -52,21 +52,21 @@ public final class RouteTable {
                 bucket: limit, credential: credential, address: context.clientAddress,
                 major: Self.majorParameter(context), at: now)
             switch verdict {
-            case .refused(let answer):
-                return answer.response()
+            case .refused(let response):
+                return response.response()
             case .admitted(let admission):
-                var answer = try await Self.answer(call, handler)
-                admission.mark(&answer.headers, at: now)
-                return answer.response()
+                var response = try await Self.respond(request, handler)
+                admission.mark(&response.headers, at: now)
+                return response.response()
             }
         }
     }
 
-    /// Counts a call at a bucket of addresses, for what only its body shows; throws 429 beyond the limit.
+    /// Counts a request at a bucket of addresses, for what only its body shows; throws 429 beyond the limit.
     func admission(to bucket: RateLimitBucket) -> @Sendable (APIRequest) async throws -> Void {
         let limits = limits
-        return { call in
-            let seconds = await limits.refuses(bucket, call.context.clientAddress)
+        return { request in
+            let seconds = await limits.refuses(bucket, request.context.clientAddress)
             if let seconds { throw APIError.rateLimited(retryAfter: seconds) }
         }
     }
@@ -74,8 +74,8 @@ public final class RouteTable {
     /// Adds a route at the root of the origin that anyone may call: files, and nothing of the API.
     public func addAtRoot(_ method: HTTPRequest.Method, _ path: String, handler: @escaping Handler) {
         roots.insert(path.dropFirst().prefix { $0 != "/" })
-        router.on(RouterPath(path), method: method) { request, context in
-            try await Self.answer(APIRequest(request: request, context: context, credential: nil), handler).response()
+        router.on(RouterPath(path), method: method) { http, context in
+            try await Self.respond(APIRequest(http: http, context: context, credential: nil), handler).response()
         }
     }
 
@@ -86,9 +86,9 @@ public final class RouteTable {
         let document = NIOLockedValueBox<APIResponse?>(nil)
         add(.get, "/openapi.json", access: .anyone) { [registered] _ in
             document.withLockedValue { built in
-                let answer = built ?? .json(OpenAPIDocument.encode(routes: registered))
-                built = answer
-                return answer
+                let response = built ?? .json(OpenAPIDocument.encode(routes: registered))
+                built = response
+                return response
             }
         }
         return APIResponder(routes: router.buildResponder(), roots: roots, configuration: configuration)
@@ -109,19 +109,19 @@ public final class RouteTable {
     }
 
     /// The answer of a handler, its refusals included, so that limit headers get on those too.
-    private static func answer(_ call: APIRequest, _ handler: Handler) async throws -> APIResponse {
+    private static func respond(_ request: APIRequest, _ handler: Handler) async throws -> APIResponse {
         do {
-            try call.query.checkCharacters()
-            return try await RequestPictures.removedOnRefusal { try await handler(call) }
+            try request.query.checkCharacters()
+            return try await RequestPictures.removedOnRefusal { try await handler(request) }
         } catch let error as HTTPParserError {
             // The request itself is broken; the server says so and closes.
             throw error
         } catch {
-            let refusal = Failure.refusal(for: error, logger: call.context.logger)
-            var answer = APIResponse.refusal(refusal)
+            let refusal = Failure.refusal(for: error, logger: request.context.logger)
+            var response = APIResponse.refusal(refusal)
             // A limit of the channel or the user, not of this route's bucket: `shared` sends hikari to retry_after.
-            if refusal.status == 429 { answer.headers[.rateLimitScope] = refusal.isGlobal ? "global" : "shared" }
-            return answer
+            if refusal.status == 429 { response.headers[.rateLimitScope] = refusal.isGlobal ? "global" : "shared" }
+            return response
         }
     }
 

@@ -17,8 +17,8 @@ extension Services {
     }
 
     /// Answers with a channel's history or pins.
-    func list(_ operation: ChannelOperation, on channel: ChannelID, _ call: APIRequest) async throws -> APIResponse {
-        let reply = try await channelReply(operation, on: channel, call, body: CommandReply.acceptsIDs)
+    func list(_ operation: ChannelOperation, on channel: ChannelID, _ request: APIRequest) async throws -> APIResponse {
+        let reply = try await channelReply(operation, on: channel, request, body: CommandReply.acceptsIDs)
         guard reply.status == CommandReply.idsStatus else { return APIResponse(reply) }
         let outline = try JSON.parse(reply.body)
         let messages = (outline.arrayValue ?? outline.elements("items")).compactMap { element in
@@ -26,21 +26,21 @@ extension Services {
                 ListedMessage(channel: channel, id: $0, pinnedAt: element["pinned_at"])
             }
         }
-        guard let hasMore = outline["has_more"]?.boolValue else { return stream(messages, call) }
-        return stream(messages, opening: #"{"items":["#, closing: #"],"has_more":\#(hasMore)}"#, call)
+        guard let hasMore = outline["has_more"]?.boolValue else { return stream(messages, request) }
+        return stream(messages, opening: #"{"items":["#, closing: #"],"has_more":\#(hasMore)}"#, request)
     }
 
     /// A message as the caller sees it; nil if it is gone, or hidden from them.
-    func visibleMessage(_ id: MessageID, in channel: ChannelID, _ call: APIRequest) async throws -> [UInt8]? {
+    func visibleMessage(_ id: MessageID, in channel: ChannelID, _ request: APIRequest) async throws -> [UInt8]? {
         do {
-            return try await channelReply(.message(id), on: channel, call).body
+            return try await channelReply(.message(id), on: channel, request).body
         } catch let error as APIError where error.status == 403 || error.status == 404 {
             return nil
         }
     }
 
     /// A failure after the head was sent breaks the response off, so that no client takes a part for the whole.
-    func stream(_ messages: [ListedMessage], opening: String = "[", closing: String = "]", _ call: APIRequest)
+    func stream(_ messages: [ListedMessage], opening: String = "[", closing: String = "]", _ request: APIRequest)
         -> APIResponse
     {
         let body = ResponseBody { output in
@@ -48,7 +48,7 @@ extension Services {
             var separator = ""
             for message in messages {
                 var fetched = message.body
-                if fetched == nil { fetched = try await visibleMessage(message.id, in: message.channel, call) }
+                if fetched == nil { fetched = try await visibleMessage(message.id, in: message.channel, request) }
                 guard let fetched else { continue }
                 var buffer = ByteBuffer(string: separator)
                 if let pinnedAt = message.pinnedAt {

@@ -9,18 +9,18 @@ extension Services {
     ///   - author: whose quota the files count against, if not the caller's.
     ///   - message: finds the message in the body, for the names and descriptions of its files.
     func withMessageBody<Value>(
-        of call: APIRequest, in channel: ChannelID, author: UserID? = nil, message: (JSON) -> JSON? = { $0 },
+        of request: APIRequest, in channel: ChannelID, author: UserID? = nil, message: (JSON) -> JSON? = { $0 },
         _ write: (JSON, [Attachment]) async throws -> Value
     ) async throws -> Value {
-        guard call.contentType == "multipart/form-data" else { return try await write(call.json(), []) }
-        let form = try await MultipartForm.read(call.request, limits: multipart(), spool: spool)
-        if let author = author ?? call.credential?.userID {
+        guard request.contentType == "multipart/form-data" else { return try await write(request.json(), []) }
+        let form = try await MultipartForm.read(request.http, limits: multipart(), spool: spool)
+        if let author = author ?? request.credential?.userID {
             try await attachments.checkQuota(of: author, adding: form.files)
         }
         let body = form.payload ?? .object(JSONObject())
         let files = try await attachments.keep(form.files, describedBy: message(body), in: channel).map(\.attachment)
         do {
-            try await call.recheckAccess()
+            try await request.recheckAccess()
             return try await write(body, files)
         } catch let error as APIError where error.status < 500 {
             // After any other outcome the message may stand and need its files; where it does not, they go a day later.

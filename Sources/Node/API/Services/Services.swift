@@ -64,45 +64,45 @@ public struct Services: Sendable {
         AbsentRoutes(services: self).register(in: routes)
     }
 
-    /// Performs a guild operation for a call.
+    /// Performs a guild operation for a request.
     func perform(
-        _ operation: GuildOperation, on guild: GuildID, _ call: APIRequest, body: JSON = .null
+        _ operation: GuildOperation, on guild: GuildID, _ request: APIRequest, body: JSON = .null
     ) async throws -> APIResponse {
-        APIResponse(try await guildReply(operation, on: guild, call, body: body))
+        APIResponse(try await guildReply(operation, on: guild, request, body: body))
     }
 
     /// The reply of a guild to an operation, for answers that are put together from several.
     func guildReply(
-        _ operation: GuildOperation, on guild: GuildID, _ call: APIRequest, body: JSON = .null
+        _ operation: GuildOperation, on guild: GuildID, _ request: APIRequest, body: JSON = .null
     ) async throws -> CommandReply {
-        try await owners.perform(call.command(operation, body: body), on: guild)
+        try await owners.perform(request.command(operation, body: body), on: guild)
     }
 
-    /// Performs a channel operation for a call.
+    /// Performs a channel operation for a request.
     func perform(
-        _ operation: ChannelOperation, on channel: ChannelID, _ call: APIRequest, body: JSON = .null
+        _ operation: ChannelOperation, on channel: ChannelID, _ request: APIRequest, body: JSON = .null
     ) async throws -> APIResponse {
-        APIResponse(try await channelReply(operation, on: channel, call, body: body))
+        APIResponse(try await channelReply(operation, on: channel, request, body: body))
     }
 
     /// The reply of a channel to an operation, for answers that are put together from several.
     func channelReply(
-        _ operation: ChannelOperation, on channel: ChannelID, _ call: APIRequest, body: JSON = .null
+        _ operation: ChannelOperation, on channel: ChannelID, _ request: APIRequest, body: JSON = .null
     ) async throws -> CommandReply {
-        try await owners.perform(call.command(operation, body: body), on: channel)
+        try await owners.perform(request.command(operation, body: body), on: channel)
     }
 
     /// Performs an operation on the caller's account.
-    func perform(_ operation: UserOperation, _ call: APIRequest, body: JSON = .null) async throws -> APIResponse {
-        APIResponse(try await owners.perform(call.command(operation, body: body)))
+    func perform(_ operation: UserOperation, _ request: APIRequest, body: JSON = .null) async throws -> APIResponse {
+        APIResponse(try await owners.perform(request.command(operation, body: body)))
     }
 
     /// Performs an operation on a channel that only channels of guilds know; 403/50003 in a direct conversation.
     func performInGuild(
-        of channel: ChannelID, _ call: APIRequest, body: JSON = .null, _ operation: GuildOperation
+        of channel: ChannelID, _ request: APIRequest, body: JSON = .null, _ operation: GuildOperation
     ) async throws -> APIResponse {
         guard let guild = try await owners.guild(of: channel) else { throw APIError.notInDirectMessage }
-        return try await perform(operation, on: guild, call, body: body)
+        return try await perform(operation, on: guild, request, body: body)
     }
 }
 

@@ -10,16 +10,16 @@ struct HealthRoutes: Sendable {
     let readiness: Readiness
 
     func register(in routes: RouteTable) {
-        routes.addAtRoot(.get, "/livez") { _ in Self.answer(Self.alive) }
+        routes.addAtRoot(.get, "/livez") { _ in Self.respond(Self.alive) }
         routes.addAtRoot(.get, "/readyz") { [readiness] _ in
-            Self.answer(readiness.encoded(), status: readiness.isReady ? 200 : 503)
+            Self.respond(readiness.encoded(), status: readiness.isReady ? 200 : 503)
         }
     }
 
     /// Builds an answer that must not be cached: a stale health status is useless.
-    private static func answer(_ bytes: [UInt8], status: Int = 200) -> APIResponse {
-        var answer = APIResponse.json(bytes, status: status)
-        answer.headers[.cacheControl] = "no-store"
-        return answer
+    private static func respond(_ bytes: [UInt8], status: Int = 200) -> APIResponse {
+        var response = APIResponse.json(bytes, status: status)
+        response.headers[.cacheControl] = "no-store"
+        return response
     }
 }

@@ -13,11 +13,11 @@ package enum ProxyRoute {
 
     static func register(in routes: RouteTable, cluster: ClusterID) {
         let mark = mark(of: cluster)
-        routes.addAtRoot(.get, path) { call in
-            let body: JSON = ["server": .string(mark), "client": .string(call.context.clientAddress.description)]
-            var answer = APIResponse.json(body.encoded())
-            answer.headers[.cacheControl] = "no-store"
-            return answer
+        routes.addAtRoot(.get, path) { request in
+            let body: JSON = ["server": .string(mark), "client": .string(request.context.clientAddress.description)]
+            var response = APIResponse.json(body.encoded())
+            response.headers[.cacheControl] = "no-store"
+            return response
         }
     }
 }

@@ -9,17 +9,17 @@ struct AccountArchive {
 
     func register(in routes: RouteTable) {
         let confirm = system.accounts.confirmation(in: routes)
-        routes.add(.post, "/users/@me/archive", access: .person) { call in
-            try await confirm(call, call.json())
-            let ticket = try await system.tickets.issue(.archive, to: call.caller.userID.description)
+        routes.add(.post, "/users/@me/archive", access: .person) { request in
+            try await confirm(request, request.json())
+            let ticket = try await system.tickets.issue(.archive, to: request.caller.userID.description)
             return .secret(["url": .string("/api/v10/users/@me/archive/\(ticket)")])
         }
-        routes.add(.get, "/users/@me/archive/{code}", access: .person) { call in
-            let ticket = try call.text("code")
+        routes.add(.get, "/users/@me/archive/{code}", access: .person) { request in
+            let ticket = try request.text("code")
             let user = try await system.tickets.user(of: ticket, .archive, spending: false)
-            guard try user.id == call.caller.userID else { throw APIError.badTicket }
+            guard try user.id == request.caller.userID else { throw APIError.badTicket }
             let head = try await head(of: user.id)
-            if call.request.method == .get { try await system.tickets.user(of: ticket, .archive, spending: true) }
+            if request.http.method == .get { try await system.tickets.user(of: ticket, .archive, spending: true) }
             return APIResponse(
                 status: 200,
                 headers: [

@@ -23,9 +23,9 @@ struct AccountDeletion: Sendable {
 
     func register(in routes: RouteTable) {
         let confirm = system.accounts.confirmation(in: routes)
-        routes.add(.post, "/users/@me/delete", access: .person) { call in
-            try await confirm(call, call.json())
-            try await delete(call.caller.userID)
+        routes.add(.post, "/users/@me/delete", access: .person) { request in
+            try await confirm(request, request.json())
+            try await delete(request.caller.userID)
             return .noContent
         }
     }

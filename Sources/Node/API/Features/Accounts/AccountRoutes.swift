@@ -57,8 +57,8 @@ public struct AccountRoutes: Sendable {
         }
     }
 
-    private func security(_ call: APIRequest) async throws -> APIResponse {
-        let summary = try await system.methods.summary(of: call.caller.userID)
+    private func security(_ request: APIRequest) async throws -> APIResponse {
+        let summary = try await system.methods.summary(of: request.caller.userID)
         return .writing { writer in
             writer.beginObject()
             writer.field("has_password", summary.hasPassword)
@@ -70,14 +70,14 @@ public struct AccountRoutes: Sendable {
         }
     }
 
-    private func register(_ call: APIRequest) async throws -> APIResponse {
-        try system.refuseForeignOrigin(call)
-        let form = try RegistrationForm(await call.json())
+    private func register(_ request: APIRequest) async throws -> APIResponse {
+        try system.refuseForeignOrigin(request)
+        let form = try RegistrationForm(await request.json())
         let user = try await create(form)
-        let answer = try await system.logIn(user, call, status: 201, withTokens: form.returnsToken)
-        if let invite = form.invite { await accept(invite, by: user, call) }
+        let response = try await system.logIn(user, request, status: 201, withTokens: form.returnsToken)
+        if let invite = form.invite { await accept(invite, by: user, request) }
         if user.email != nil { mail?.enqueue(.verification(user)) }
-        return answer
+        return response
     }
 
     private func create(_ form: RegistrationForm) async throws -> User {
@@ -93,40 +93,40 @@ public struct AccountRoutes: Sendable {
         return user
     }
 
-    private func logIn(_ call: APIRequest) async throws -> APIResponse {
-        try system.refuseForeignOrigin(call)
-        let form = try LoginForm(await call.json())
-        return try await system.passFirstFactor(system.logins.identify(form), call, withTokens: form.returnsToken)
+    private func logIn(_ request: APIRequest) async throws -> APIResponse {
+        try system.refuseForeignOrigin(request)
+        let form = try LoginForm(await request.json())
+        return try await system.passFirstFactor(system.logins.identify(form), request, withTokens: form.returnsToken)
     }
 
-    private func refresh(_ call: APIRequest) async throws -> APIResponse {
-        if let field = try await call.json()["refresh_token"], !field.isNull {
+    private func refresh(_ request: APIRequest) async throws -> APIResponse {
+        if let field = try await request.json()["refresh_token"], !field.isNull {
             guard let text = field.stringValue else {
                 throw APIError.form(
                     ["refresh_token"], code: "STRING_TYPE_CONVERT",
                     message: "Could not interpret \"refresh_token\" as string.")
             }
-            return system.answer(
+            return system.respond(
                 try await system.logins.refresh(text), status: 200, withTokens: true, withCookies: false)
         }
-        guard let text = SessionCookies.refreshToken(in: call.request.headers) else { throw APIError.unauthorized }
-        try system.refuseForeignOrigin(call)
+        guard let text = SessionCookies.refreshToken(in: request.http.headers) else { throw APIError.unauthorized }
+        try system.refuseForeignOrigin(request)
         do {
             let grant = try await system.logins.refresh(text)
-            return system.answer(grant, status: 200, withTokens: false, withCookies: true)
+            return system.respond(grant, status: 200, withTokens: false, withCookies: true)
         } catch let error as APIError where error.status == 401 {
             return forgetting(.refusal(error))
         }
     }
 
-    private func logOut(_ call: APIRequest) async throws -> APIResponse {
-        let caller = try call.caller
+    private func logOut(_ request: APIRequest) async throws -> APIResponse {
+        let caller = try request.caller
         if let loginID = caller.loginID { try await system.logins.end([loginID], of: caller.userID) }
         return forgetting(.noContent)
     }
 
-    private func sessions(_ call: APIRequest) async throws -> APIResponse {
-        let logins = try await system.logins.current(of: call.caller.userID)
+    private func sessions(_ request: APIRequest) async throws -> APIResponse {
+        let logins = try await system.logins.current(of: request.caller.userID)
         return APIResponse.writing { writer in
             writer.beginObject()
             writer.key("user_sessions")
@@ -138,7 +138,7 @@ public struct AccountRoutes: Sendable {
                 writer.field("client_info", login.clientInfo)
                 writer.field("created_at", login.createdAt)
                 writer.field("address", login.address)
-                writer.field("current", login.id == call.credential?.loginID)
+                writer.field("current", login.id == request.credential?.loginID)
                 writer.endObject()
             }
             writer.endArray()
@@ -146,18 +146,18 @@ public struct AccountRoutes: Sendable {
         }
     }
 
-    private func endSessions(_ call: APIRequest) async throws -> APIResponse {
-        let list = try await call.json()["session_ids"]?.arrayValue ?? []
+    private func endSessions(_ request: APIRequest) async throws -> APIResponse {
+        let list = try await request.json()["session_ids"]?.arrayValue ?? []
         guard (1...100).contains(list.count) else {
             throw APIError.form(
                 ["session_ids"], code: "BASE_TYPE_BAD_LENGTH", message: "Must be between 1 and 100 in length.")
         }
-        try await system.logins.end(list.compactMap(\.snowflakeValue), of: call.caller.userID)
+        try await system.logins.end(list.compactMap(\.snowflakeValue), of: request.caller.userID)
         return .noContent
     }
 
     /// Joins the guild that a new account was invited to. The account stands in any case, and the invite can be used again.
-    private func accept(_ code: String, by user: User, _ call: APIRequest) async {
+    private func accept(_ code: String, by user: User, _ request: APIRequest) async {
         do {
             guard let guild = try await directory.guild(ofInvite: code) else { throw APIError.unknownInvite }
             let command = GuildCommand(
@@ -165,13 +165,13 @@ public struct AccountRoutes: Sendable {
                 operation: .acceptInvite(code: code))
             _ = try await owners.perform(command, on: guild)
         } catch {
-            call.context.logger.info("the invite of a new account was refused", metadata: ["error": "\(error)"])
+            request.context.logger.info("the invite of a new account was refused", metadata: ["error": "\(error)"])
         }
     }
 
-    private func forgetting(_ answer: APIResponse) -> APIResponse {
-        var answer = answer
-        for field in system.cookies.clearing() { answer.headers.append(field) }
-        return answer
+    private func forgetting(_ response: APIResponse) -> APIResponse {
+        var response = response
+        for field in system.cookies.clearing() { response.headers.append(field) }
+        return response
     }
 }

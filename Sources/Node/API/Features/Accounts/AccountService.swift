@@ -109,10 +109,10 @@ extension AccountService {
     /// Makes the check of a body's `password`. Each check counts as a sign-in of its address.
     func confirmation(in routes: RouteTable) -> @Sendable (APIRequest, JSON) async throws -> Void {
         let admitGuess = routes.admission(to: .login)
-        return { call, body in
+        return { request, body in
             let password = try FormReader.only("password", of: body)
-            try await admitGuess(call)
-            try await confirm(password, of: call.caller)
+            try await admitGuess(request)
+            try await confirm(password, of: request.caller)
         }
     }
 }

@@ -6,7 +6,7 @@ extension APIRequest {
         if let wrong = query.pairs.first(where: { !known.contains($0.name) || $0.value.isEmpty }) {
             throw .form([wrong.name], code: "BASE_TYPE_INVALID", message: "This condition is unknown or empty.")
         }
-        guard Set(query.pairs.map(\.name)).count == request.uri.query?.split(separator: "&").count ?? 0 else {
+        guard Set(query.pairs.map(\.name)).count == http.uri.query?.split(separator: "&").count ?? 0 else {
             throw .notAdministrable("A condition is repeated, or not percent-encoded properly.")
         }
         return query

@@ -9,64 +9,64 @@ extension Administration {
 
     func addFiles(_ add: Add) {
         let uploads = Uploads(system.database)
-        add(.get, "/files") { call in
-            let filter = try await filter(call)
-            let files = try await uploads.list(filter, limit: ListPage(call.query).limit)
+        add(.get, "/files") { request in
+            let filter = try await filter(request)
+            let files = try await uploads.list(filter, limit: ListPage(request.query).limit)
             let total = try await uploads.total(filter)
             return ["count": JSON(total.count), "bytes": JSON(total.bytes), "files": .array(files)]
         }
-        add(.delete, "/files") { call in
-            let filter = try await filter(call)
+        add(.delete, "/files") { request in
+            let filter = try await filter(request)
             guard filter != Uploads.Filter() else { throw APIError.notAdministrable("Give at least one condition.") }
             let removed = try await remove(uploads.list(filter, limit: Self.removalLimit))
             return ["removed": JSON(removed), "remaining": JSON(try await uploads.total(filter).count)]
         }
-        add(.get, "/files/usage") { call in
+        add(.get, "/files/usage") { request in
             let quota = try await uploads.defaultQuota().map { JSON($0) }
             return [
                 "quota_bytes": quota ?? .null,
-                "users": .array(try await uploads.usage(limit: ListPage(call.query).limit)),
+                "users": .array(try await uploads.usage(limit: ListPage(request.query).limit)),
             ]
         }
-        add(.put, "/files/quota") { call in
-            var reader = BodyReader(try await call.json())
+        add(.put, "/files/quota") { request in
+            var reader = BodyReader(try await request.json())
             let quota = reader.integer("quota_bytes", in: Self.byteCounts)
             if !quota.isPresent { _ = reader.require("quota_bytes", quota) }
             try reader.finish()
             try await uploads.setQuota(quota.value, of: nil)
             return ["quota_bytes": quota.value.map { JSON($0) } ?? .null]
         }
-        add(.delete, "/channels/{channel}/messages/{message}") { call in
-            ["deleted": .bool(try await expunge(call.id("message"), file: nil, in: call.id("channel")))]
+        add(.delete, "/channels/{channel}/messages/{message}") { request in
+            ["deleted": .bool(try await expunge(request.id("message"), file: nil, in: request.id("channel")))]
         }
     }
 
     func addQuarantine(_ add: Add) {
         let quarantine = orders.quarantine
-        add(.get, "/quarantine") { call in
-            let page = try ListPage(call.query)
+        add(.get, "/quarantine") { request in
+            let page = try ListPage(request.query)
             return ["files": .array(try await quarantine.list(before: page.before, limit: page.limit))]
         }
-        add(.put, "/quarantine/{file}") { call in
-            var reader = BodyReader(try await call.json())
+        add(.put, "/quarantine/{file}") { request in
+            var reader = BodyReader(try await request.json())
             let reason = reader.string("reason", length: 0...512).value ?? ""
             try reader.finish()
             guard try await quarantine.all().count < Quarantine.limit else {
                 throw APIError.notAdministrable("\(Quarantine.limit) files are in quarantine. Remove or release some.")
             }
-            guard try await quarantine.add(call.id("file"), reason: reason) else { throw APIError.unknownFile }
+            guard try await quarantine.add(request.id("file"), reason: reason) else { throw APIError.unknownFile }
             try await orders.refresh()
             return ["quarantined": true]
         }
-        add(.delete, "/quarantine/{file}") { call in
-            guard try await quarantine.release(call.id("file")) else { throw APIError.unknownFile }
+        add(.delete, "/quarantine/{file}") { request in
+            guard try await quarantine.release(request.id("file")) else { throw APIError.unknownFile }
             try await orders.refresh()
             return ["quarantined": false]
         }
     }
 
-    private func filter(_ call: APIRequest) async throws -> Uploads.Filter {
-        let query = try call.conditions(
+    private func filter(_ request: APIRequest) async throws -> Uploads.Filter {
+        let query = try request.conditions(
             "file_id", "user", "guild_id", "older_than_seconds", "larger_than_bytes", "limit")
         var filter = Uploads.Filter()
         filter.file = try query.snowflake("file_id")

@@ -7,17 +7,17 @@ extension Administration {
     private static let batch = (request: 500, event: 100)
 
     func addMessages(_ add: Add) {
-        add(.get, "/messages") { call in
-            let messages = try await oldMessages(call)
+        add(.get, "/messages") { request in
+            let messages = try await oldMessages(request)
             let count = try await messages.count()
             return [
                 "count": JSON(count.all), "direct_count": JSON(count.direct),
                 "exact": .bool(count.all < OldMessages.countLimit), "before": JSON(messages.before),
             ]
         }
-        add(.delete, "/messages") { call in
-            let page = try await oldMessages(call).page(
-                after: call.query["cursor"].map(Self.place), limit: Self.batch.request)
+        add(.delete, "/messages") { request in
+            let page = try await oldMessages(request).page(
+                after: request.query["cursor"].map(Self.place), limit: Self.batch.request)
             let counts = try await boundedMap(Array(Dictionary(grouping: page, by: \.channel)), concurrency: 4) {
                 try await delete($0.value.map(\.message), in: $0.key)
             }
@@ -29,8 +29,8 @@ extension Administration {
         }
     }
 
-    private func oldMessages(_ call: APIRequest) async throws -> OldMessages {
-        let query = try call.conditions(
+    private func oldMessages(_ request: APIRequest) async throws -> OldMessages {
+        let query = try request.conditions(
             "older_than_seconds", "before", "guild_id", "channel_id", "user", "include_pinned", "cursor")
         guard let before = try [query.snowflake("before"), ageLimit(in: query)].compactMap(\.self).min() else {
             throw APIError.notAdministrable("Give older_than_seconds or before.")

@@ -5,11 +5,11 @@ extension Administration {
     var notices: ServerNotices { ServerNotices(system.database) }
 
     func addNotices(_ add: Add) {
-        add(.post, "/users/{user}/notices") { call in
-            var reader = BodyReader(try await call.json())
+        add(.post, "/users/{user}/notices") { request in
+            var reader = BodyReader(try await request.json())
             let text = reader.require("text", reader.name("text", 1...1_000)) ?? ""
             try reader.finish()
-            let user = try await account(call.text("user"))
+            let user = try await account(request.text("user"))
             guard !user.isBot else { throw APIError.notAdministrable("This is a bot. Send the notice to its owner.") }
             guard let notice = try await notices.add(text, id: services.owners.mintID(), for: user.id) else {
                 throw APIError.notAdministrable("\(ServerNotices.limit) notices wait for this person already.")

@@ -10,8 +10,8 @@ extension Administration {
     func addServer(_ add: Add) {
         add(.get, "/statistics") { _ in try await ServerOverview(system.database).statistics() }
         add(.get, "/settings") { _ in try await settings.list() }
-        add(.post, "/settings") { call in
-            var reader = BodyReader(try await call.json())
+        add(.post, "/settings") { request in
+            var reader = BodyReader(try await request.json())
             let key = reader.require("key", reader.string("key", length: 1...100)) ?? ""
             let value = reader.require("value", reader.string("value", length: 1...100)) ?? ""
             try reader.finish()
@@ -24,8 +24,8 @@ extension Administration {
         }
         add(.get, "/address-bans") { _ in ["bans": .array(try await orders.store.bans())] }
         add(.post, "/address-bans") { try await ban($0) }
-        add(.delete, "/address-bans") { call in
-            guard try await orders.store.unban(Self.network(call.query["address"] ?? "")) else {
+        add(.delete, "/address-bans") { request in
+            guard try await orders.store.unban(Self.network(request.query["address"] ?? "")) else {
                 throw APIError.unknownBan
             }
             try await orders.refresh()
@@ -42,8 +42,8 @@ extension Administration {
             return [name.rawValue: orders[name] ?? .null]
         }
         add(.get, path) { _ in try await current() }
-        add(.put, path) { call in
-            var reader = BodyReader(try await call.json())
+        add(.put, path) { request in
+            var reader = BodyReader(try await request.json())
             let text = reader.require("text", readText(&reader)) ?? ""
             let seconds = reader.integer("seconds", in: Self.durations).value ?? usualSeconds
             try reader.finish()
@@ -56,15 +56,16 @@ extension Administration {
         }
     }
 
-    private func ban(_ call: APIRequest) async throws -> JSON {
-        var reader = BodyReader(try await call.json())
+    private func ban(_ request: APIRequest) async throws -> JSON {
+        var reader = BodyReader(try await request.json())
         let text = reader.require("address", reader.name("address", 1...100)) ?? ""
         let reason = reader.string("reason", length: 0...512).value ?? ""
         let seconds = reader.integer("seconds", in: Self.durations).value
         try reader.finish()
         let network = try Self.network(text)
         // Behind a local proxy that is not in `trusted_proxies`, everybody comes from loopback.
-        let spared = [call.context.clientAddress, ClientAddress("127.0.0.1"), ClientAddress("::1")].compactMap(\.self)
+        let spared = [request.context.clientAddress, ClientAddress("127.0.0.1"), ClientAddress("::1")].compactMap(
+            \.self)
         guard let range = AddressRanges([network]), !spared.contains(where: range.contains) else {
             throw APIError.notAdministrable("This would ban your own address or the server's.")
         }

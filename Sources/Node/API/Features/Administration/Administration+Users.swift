@@ -5,10 +5,10 @@ import FluxStore
 
 extension Administration {
     func addUsers(_ add: Add) {
-        add(.get, "/users") { call in
-            let page = try ListPage(call.query)
+        add(.get, "/users") { request in
+            let page = try ListPage(request.query)
             let found = try await users.list(
-                call.query["query"] ?? "", call.query.word("filter"), before: page.before, limit: page.limit)
+                request.query["query"] ?? "", request.query.word("filter"), before: page.before, limit: page.limit)
             return ["users": .array(found)]
         }
         add(.get, "/online") { try await online(ListPage($0.query)) }
@@ -17,14 +17,14 @@ extension Administration {
         add(.patch, "/users/{user}") { try await change(account($0.text("user")), $0) }
         add(.patch, "/users/{user}/profile") { try await editProfile(of: account($0.text("user")), $0) }
         add(.post, "/users/{user}/password") { try await setPassword(of: account($0.text("user")), $0) }
-        add(.post, "/users/{user}/logout") { call in
-            let user = try await account(call.text("user"))
+        add(.post, "/users/{user}/logout") { request in
+            let user = try await account(request.text("user"))
             try await logOut(user)
             return try await details(user.id)
         }
-        add(.delete, "/users/{user}") { call in
-            let user = try await account(call.text("user"))
-            try refuseSelf(user, call)
+        add(.delete, "/users/{user}") { request in
+            let user = try await account(request.text("user"))
+            try refuseSelf(user, request)
             if user.isBot {
                 try await applications.delete(user.id, for: applications.find(ofBot: user.id).owner.id)
             } else {
@@ -78,8 +78,8 @@ extension Administration {
     }
 
     /// The user's actor checks and announces the change, as if they had made it.
-    private func editProfile(of user: User, _ call: APIRequest) async throws -> JSON {
-        let body = try await call.json(pictures: ["avatar", "banner"])
+    private func editProfile(of user: User, _ request: APIRequest) async throws -> JSON {
+        let body = try await request.json(pictures: ["avatar", "banner"])
         try BodyReader(body).finish()
         let fields =
             ["username", "avatar", "banner"] + (user.isBot ? [] : ["global_name", "bio", "pronouns", "email"])
@@ -90,7 +90,7 @@ extension Administration {
         _ = form.optional("email", RegistrationForm.readEmail)
         try form.check()
         // The address can reset the password, so one's own changes only with the password.
-        if body["email"] != .none { try refuseSelf(user, call) }
+        if body["email"] != .none { try refuseSelf(user, request) }
         let command = UserCommand(
             caller: Caller(userID: user.id, isBot: user.isBot), idempotencyKey: .random(in: 1 ... .max),
             operation: .updateProfile,
@@ -113,13 +113,13 @@ extension Administration {
         return try await details(user.id, drawnPassword: drawn)
     }
 
-    private func change(_ user: User, _ call: APIRequest) async throws -> JSON {
-        var reader = BodyReader(try await call.json())
+    private func change(_ user: User, _ request: APIRequest) async throws -> JSON {
+        var reader = BodyReader(try await request.json())
         let (isAdministrator, isLocked) = (reader.bool("administrator").value, reader.bool("locked").value)
         let reason = reader.string("lock_reason", length: 0...512).value ?? ""
         let quota = reader.integer("quota_bytes", in: Self.byteCounts)
         try reader.finish()
-        if isAdministrator == false || isLocked == true { try refuseSelf(user, call) }
+        if isAdministrator == false || isLocked == true { try refuseSelf(user, request) }
         if isAdministrator == true || isLocked == true { try refuseBot(user) }
 
         if quota.isPresent { try await Uploads(system.database).setQuota(quota.value, of: user.id) }
@@ -132,10 +132,10 @@ extension Administration {
         return try await details(user.id)
     }
 
-    private func setPassword(of user: User, _ call: APIRequest) async throws -> JSON {
-        try refuseSelf(user, call)
+    private func setPassword(of user: User, _ request: APIRequest) async throws -> JSON {
+        try refuseSelf(user, request)
         try refuseBot(user)
-        let body = try await call.json()
+        let body = try await request.json()
         try BodyReader(body).finish()
         var form = FormReader(body)
         let given = form.optional("password", RegistrationForm.readPassword)
@@ -159,8 +159,8 @@ extension Administration {
     }
 
     /// Keeps the last administrator from shutting themselves out.
-    private func refuseSelf(_ user: User, _ call: APIRequest) throws(APIError) {
-        guard call.credential?.userID != user.id else {
+    private func refuseSelf(_ user: User, _ request: APIRequest) throws(APIError) {
+        guard request.credential?.userID != user.id else {
             throw .notAdministrable("You cannot do this to your own account.")
         }
     }

@@ -46,22 +46,23 @@ public struct Administration: Sendable {
     /// Adds the routes of the client port.
     public func register(in routes: RouteTable) {
         addAll { method, path, handler in
-            routes.add(method, "/admin" + path, access: .person) { call in
-                try await requireAdministrator(call)
-                return try await answer(call.rechecking { try await requireAdministrator(call) }, handler)
+            routes.add(method, "/admin" + path, access: .person) { request in
+                try await requireAdministrator(request)
+                return try await respond(request.rechecking { try await requireAdministrator(request) }, handler)
             }
         }
         routes.add(.get, "/auth/registration", access: .anyone) { _ in
             .json(["mode": .string(settings.registrationGate.mode.rawValue)])
         }
-        routes.add(.get, "/users/@me/server", access: .person) { call in
+        routes.add(.get, "/users/@me/server", access: .person) { request in
             .json([
-                "administrator": .bool(try await isAdministrator(call)), "announcement": orders[.announcement] ?? .null,
-                "notices": .array(try await notices.list(for: call.caller.userID)),
+                "administrator": .bool(try await isAdministrator(request)),
+                "announcement": orders[.announcement] ?? .null,
+                "notices": .array(try await notices.list(for: request.caller.userID)),
             ])
         }
-        routes.add(.delete, "/users/@me/notices/{notice}", access: .person) { call in
-            try await dismissNotice(call.id("notice"), for: call.caller.userID)
+        routes.add(.delete, "/users/@me/notices/{notice}", access: .person) { request in
+            try await dismissNotice(request.id("notice"), for: request.caller.userID)
             return .noContent
         }
     }
@@ -72,7 +73,7 @@ public struct Administration: Sendable {
             configuration: RateLimitConfiguration(isOn: false), limiter: LocalRateLimiter(capacity: 64))
         let routes = RouteTable(authenticator: system.authenticator, limits: limits)
         addAll { method, path, handler in
-            routes.add(method, "/admin" + path, access: .anyone) { try await answer($0, handler) }
+            routes.add(method, "/admin" + path, access: .anyone) { try await respond($0, handler) }
         }
         return routes.makeResponder(configuration: .init(logger: system.logger))
     }
@@ -86,13 +87,13 @@ public struct Administration: Sendable {
         addNotices(add)
         addServer(add)
         let desk = ReportService(system.database, services: services)
-        add(.get, "/reports") { call in
+        add(.get, "/reports") { request in
             let scope = Reports.Scope(
-                queue: try call.query.word("queue") ?? .server, guild: try call.query.snowflake("guild_id"))
-            return try await desk.list(scope, call)
+                queue: try request.query.word("queue") ?? .server, guild: try request.query.snowflake("guild_id"))
+            return try await desk.list(scope, request)
         }
-        add(.get, "/reports/{report}") { call in
-            guard let report = try await desk.reports.find(call.id("report"), in: .init()) else {
+        add(.get, "/reports/{report}") { request in
+            guard let report = try await desk.reports.find(request.id("report"), in: .init()) else {
                 throw APIError.unknownReport
             }
             return report
@@ -101,23 +102,25 @@ public struct Administration: Sendable {
     }
 
     /// Asked at each request, so that a demotion holds at once on every node.
-    private func isAdministrator(_ call: APIRequest) async throws -> Bool {
-        try await users.administrators().contains(call.caller.userID)
+    private func isAdministrator(_ request: APIRequest) async throws -> Bool {
+        try await users.administrators().contains(request.caller.userID)
     }
 
-    private func requireAdministrator(_ call: APIRequest) async throws {
-        guard try await isAdministrator(call) else { throw APIError.missingPermissions }
+    private func requireAdministrator(_ request: APIRequest) async throws {
+        guard try await isAdministrator(request) else { throw APIError.missingPermissions }
     }
 
     /// Logs who made a change. Bodies are left out, because they may hold passwords.
-    private func answer(_ call: APIRequest, _ handler: (APIRequest) async throws -> JSON) async throws -> APIResponse {
-        var answer = APIResponse.json(try await handler(call))
-        answer.headers[.cacheControl] = "no-store"
-        if ![.get, .head].contains(call.request.method) {
-            let author = call.credential?.userID.description ?? "the admin port"
+    private func respond(_ request: APIRequest, _ handler: (APIRequest) async throws -> JSON) async throws
+        -> APIResponse
+    {
+        var response = APIResponse.json(try await handler(request))
+        response.headers[.cacheControl] = "no-store"
+        if ![.get, .head].contains(request.http.method) {
+            let author = request.credential?.userID.description ?? "the admin port"
             system.logger.notice(
-                "administered", metadata: ["by": "\(author)", "request": "\(call.request.method) \(call.request.uri)"])
+                "administered", metadata: ["by": "\(author)", "request": "\(request.http.method) \(request.http.uri)"])
         }
-        return answer
+        return response
     }
 }

@@ -9,49 +9,51 @@ struct ApplicationCommandRoutes: Sendable {
 
     func register(in routes: RouteTable) {
         for path in ["/applications/{application}/commands", "/applications/{application}/guilds/{guild}/commands"] {
-            routes.add(.get, path, access: .user) { call in
-                .json(JSON.array(try await list(call).map(\.json)))
+            routes.add(.get, path, access: .user) { request in
+                .json(JSON.array(try await list(request).map(\.json)))
             }
-            routes.add(.put, path, access: .user) { call in
-                let entries = try CommandDefinition.list(await call.json()).map {
+            routes.add(.put, path, access: .user) { request in
+                let entries = try CommandDefinition.list(await request.json()).map {
                     (definition: $0, fresh: try services.owners.mintID())
                 }
-                return .json(JSON.array(try await apply(.replace(entries), call).map(\.json)))
+                return .json(JSON.array(try await apply(.replace(entries), request).map(\.json)))
             }
-            routes.add(.post, path, access: .user) { call in
+            routes.add(.post, path, access: .user) { request in
                 let fresh = try services.owners.mintID()
-                let command = try await apply(.put(CommandDefinition(body: call.json()), fresh: fresh), call).last
-                return try answer(command, status: command?.id == fresh ? 201 : 200)
+                let command = try await apply(.put(CommandDefinition(body: request.json()), fresh: fresh), request).last
+                return try respond(command, status: command?.id == fresh ? 201 : 200)
             }
-            routes.add(.get, path + "/{command}", access: .user) { call in
-                let id = try call.id("command")
-                return try answer(await list(call).first { $0.id == id })
+            routes.add(.get, path + "/{command}", access: .user) { request in
+                let id = try request.id("command")
+                return try respond(await list(request).first { $0.id == id })
             }
-            routes.add(.patch, path + "/{command}", access: .user) { call in
-                try answer(
-                    await apply(.edit(call.id("command"), body: call.json(), fresh: services.owners.mintID()), call)
-                        .last)
+            routes.add(.patch, path + "/{command}", access: .user) { request in
+                try respond(
+                    await apply(
+                        .edit(request.id("command"), body: request.json(), fresh: services.owners.mintID()), request
+                    )
+                    .last)
             }
-            routes.add(.delete, path + "/{command}", access: .user) { call in
-                _ = try await apply(.delete(call.id("command")), call)
+            routes.add(.delete, path + "/{command}", access: .user) { request in
+                _ = try await apply(.delete(request.id("command")), request)
                 return .noContent
             }
         }
     }
 
-    private func list(_ call: APIRequest) async throws -> [ApplicationCommand] {
-        try await commands.list(of: applications.own(call), in: guild(call))
+    private func list(_ request: APIRequest) async throws -> [ApplicationCommand] {
+        try await commands.list(of: applications.own(request), in: guild(request))
     }
 
-    private func apply(_ change: CommandSet.Change, _ call: APIRequest) async throws -> [ApplicationCommand] {
-        try await commands.apply(change, of: applications.own(call), in: guild(call))
+    private func apply(_ change: CommandSet.Change, _ request: APIRequest) async throws -> [ApplicationCommand] {
+        try await commands.apply(change, of: applications.own(request), in: guild(request))
     }
 
-    private func guild(_ call: APIRequest) throws -> GuildID? {
-        call.context.parameters.has("guild") ? try call.id("guild") : nil
+    private func guild(_ request: APIRequest) throws -> GuildID? {
+        request.context.parameters.has("guild") ? try request.id("guild") : nil
     }
 
-    private func answer(_ command: ApplicationCommand?, status: Int = 200) throws -> APIResponse {
+    private func respond(_ command: ApplicationCommand?, status: Int = 200) throws -> APIResponse {
         guard let command else { throw APIError.unknownCommand }
         return .json(command.json, status: status)
     }

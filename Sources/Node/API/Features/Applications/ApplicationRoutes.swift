@@ -21,14 +21,14 @@ public struct ApplicationRoutes: Sendable {
 
     /// Adds the routes.
     public func register(in routes: RouteTable) {
-        routes.add(.post, "/applications", access: .person, limit: .applicationCreate) { call in
-            let entry = try await applications.create(form(call), ownedBy: call.caller.userID)
-            var answer = APIResponse.writing { entry.write(to: &$0) }
-            answer.status = 201
-            return answer
+        routes.add(.post, "/applications", access: .person, limit: .applicationCreate) { request in
+            let entry = try await applications.create(form(request), ownedBy: request.caller.userID)
+            var response = APIResponse.writing { entry.write(to: &$0) }
+            response.status = 201
+            return response
         }
-        routes.add(.get, "/applications", access: .person) { call in
-            let entries = try await applications.list(ownedBy: call.caller.userID)
+        routes.add(.get, "/applications", access: .person) { request in
+            let entries = try await applications.list(ownedBy: request.caller.userID)
             return APIResponse.writing { writer in
                 writer.beginArray()
                 for entry in entries { entry.write(to: &writer) }
@@ -36,14 +36,14 @@ public struct ApplicationRoutes: Sendable {
             }
         }
         for path in ["/applications/@me", "/oauth2/applications/@me"] {
-            routes.add(.get, path, access: .bot) { call in
-                let entry = try await applications.find(ofBot: call.caller.userID)
+            routes.add(.get, path, access: .bot) { request in
+                let entry = try await applications.find(ofBot: request.caller.userID)
                 return APIResponse.writing { entry.write(to: &$0) }
             }
         }
-        routes.add(.patch, "/applications/@me", access: .bot, limit: .applicationCreate) { call in
-            let own = try await applications.find(ofBot: call.caller.userID).application
-            var form = try await form(call)
+        routes.add(.patch, "/applications/@me", access: .bot, limit: .applicationCreate) { request in
+            let own = try await applications.find(ofBot: request.caller.userID).application
+            var form = try await form(request)
             // Only the owner decides who may install the bot.
             form.isPublic = nil
             let entry = try await applications.update(own.id, for: own.ownerID, form, endpoints: endpoints)
@@ -61,17 +61,17 @@ public struct ApplicationRoutes: Sendable {
 
     private func registerOne(in routes: RouteTable) {
         let path = "/applications/{application}"
-        routes.add(.get, path, access: .person) { call in
-            let entry = try await applications.find(call.id("application"), for: call.caller.userID)
+        routes.add(.get, path, access: .person) { request in
+            let entry = try await applications.find(request.id("application"), for: request.caller.userID)
             return APIResponse.writing { entry.write(to: &$0) }
         }
-        routes.add(.patch, path, access: .person) { call in
+        routes.add(.patch, path, access: .person) { request in
             let entry = try await applications.update(
-                call.id("application"), for: call.caller.userID, form(call), endpoints: endpoints)
+                request.id("application"), for: request.caller.userID, form(request), endpoints: endpoints)
             return APIResponse.writing { entry.write(to: &$0) }
         }
-        routes.add(.delete, path, access: .person) { call in
-            try await applications.delete(call.id("application"), for: call.caller.userID)
+        routes.add(.delete, path, access: .person) { request in
+            try await applications.delete(request.id("application"), for: request.caller.userID)
             return .noContent
         }
     }
@@ -81,10 +81,10 @@ public struct ApplicationRoutes: Sendable {
         let lists: [(String, JSON)] = [
             ("emojis", ["items": []]), ("role-connections/metadata", []), ("entitlements", []), ("skus", []),
         ]
-        for (path, answer) in lists {
-            routes.add(.get, "/applications/{application}/\(path)", access: .user) { call in
-                _ = try await applications.own(call)
-                return .json(answer)
+        for (path, response) in lists {
+            routes.add(.get, "/applications/{application}/\(path)", access: .user) { request in
+                _ = try await applications.own(request)
+                return .json(response)
             }
         }
     }
@@ -92,42 +92,42 @@ public struct ApplicationRoutes: Sendable {
     private func registerBot(in routes: RouteTable) {
         let path = "/applications/{application}/bot"
         for tokenPath in [path, path + "/reset"] {
-            routes.add(.post, tokenPath, access: .person, limit: .applicationCreate) { call in
-                let token = try await applications.newToken(call.id("application"), for: call.caller.userID)
-                var answer = APIResponse.writing { writer in
+            routes.add(.post, tokenPath, access: .person, limit: .applicationCreate) { request in
+                let token = try await applications.newToken(request.id("application"), for: request.caller.userID)
+                var response = APIResponse.writing { writer in
                     writer.beginObject()
                     writer.field("token", token.text)
                     writer.endObject()
                 }
-                answer.headers[.cacheControl] = "no-store"
-                return answer
+                response.headers[.cacheControl] = "no-store"
+                return response
             }
         }
-        routes.add(.patch, path, access: .person) { call in
+        routes.add(.patch, path, access: .person) { request in
             let body = try await services.images.replaceImages(
-                in: call.json(pictures: ["avatar"]), keys: ["avatar"])
+                in: request.json(pictures: ["avatar"]), keys: ["avatar"])
             let bot = try await applications.updateBot(
-                call.id("application"), for: call.caller.userID, BotForm.kept(of: body))
+                request.id("application"), for: request.caller.userID, BotForm.kept(of: body))
             return APIResponse.writing { bot.write(to: &$0) }
         }
     }
 
-    private func form(_ call: APIRequest) async throws -> ApplicationForm {
+    private func form(_ request: APIRequest) async throws -> ApplicationForm {
         let body = try await services.images.replaceImages(
-            in: call.json(pictures: ["icon"]), keys: ["icon"])
+            in: request.json(pictures: ["icon"]), keys: ["icon"])
         return try ApplicationForm(body)
     }
 
     // MARK: Letting a bot in
 
     /// Returns the details that a person is shown before they let a bot in.
-    private func describeAuthorization(_ call: APIRequest) async throws -> APIResponse {
-        let caller = try call.caller.userID
-        let entry = try await applications.find(toAuthorize: client(call), by: caller)
+    private func describeAuthorization(_ request: APIRequest) async throws -> APIResponse {
+        let caller = try request.caller.userID
+        let entry = try await applications.find(toAuthorize: client(request), by: caller)
         guard let user = try await services.directory.user(caller) else { throw APIError.unauthorized }
         let guilds = try await boundedMap(try await services.directory.guilds(of: caller), concurrency: 16) { guild in
             do {
-                return try await services.guildReply(.summary(withCounts: false), on: guild, call).body
+                return try await services.guildReply(.summary(withCounts: false), on: guild, request).body
             } catch let error as APIError where error.status == 404 || error.status == 403 {
                 return []
             }
@@ -151,12 +151,12 @@ public struct ApplicationRoutes: Sendable {
         }
     }
 
-    private func authorize(_ call: APIRequest) async throws -> APIResponse {
-        let caller = try call.caller.userID
-        let body = try await call.json()
-        let entry = try await applications.find(toAuthorize: client(call), by: caller)
+    private func authorize(_ request: APIRequest) async throws -> APIResponse {
+        let caller = try request.caller.userID
+        let body = try await request.json()
+        let entry = try await applications.find(toAuthorize: client(request), by: caller)
         guard body["authorize"]?.boolValue ?? true else { return location("?error=access_denied") }
-        let scopes = call.query["scope"]?.split(whereSeparator: { $0 == " " || $0 == "+" }) ?? []
+        let scopes = request.query["scope"]?.split(whereSeparator: { $0 == " " || $0 == "+" }) ?? []
         guard scopes.contains("bot") else { return location("") }
         guard let guild = body["guild_id"]?.snowflakeValue else {
             throw APIError.form(["guild_id"], code: "BASE_TYPE_REQUIRED", message: "This field is required")
@@ -167,12 +167,12 @@ public struct ApplicationRoutes: Sendable {
                 ["permissions"], code: "NUMBER_TYPE_COERCE", message: "Value is not a set of permissions.")
         }
         try await applications.install(
-            entry, in: guild, permissions: wanted, by: caller, reason: call.auditLogReason)
+            entry, in: guild, permissions: wanted, by: caller, reason: request.auditLogReason)
         return location("?guild_id=\(guild)&permissions=\(wanted.rawValue)")
     }
 
-    private func client(_ call: APIRequest) throws(APIError) -> ApplicationID {
-        guard let id = try call.query.snowflake("client_id") else {
+    private func client(_ request: APIRequest) throws(APIError) -> ApplicationID {
+        guard let id = try request.query.snowflake("client_id") else {
             throw .form(["client_id"], code: "BASE_TYPE_REQUIRED", message: "This field is required")
         }
         return id

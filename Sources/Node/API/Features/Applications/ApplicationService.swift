@@ -162,9 +162,9 @@ public struct ApplicationService: Sendable {
         _ = try await owners.perform(command, on: guild)
     }
 
-    /// The id of the application in a call's path, if the caller is its bot or its owner.
-    func own(_ call: APIRequest) async throws -> ApplicationID {
-        let (id, caller) = (try call.id("application"), try call.caller)
+    /// The id of the application in a request's path, if the caller is its bot or its owner.
+    func own(_ request: APIRequest) async throws -> ApplicationID {
+        let (id, caller) = (try request.id("application"), try request.caller)
         guard caller.isBot else { return try await owned(id, by: caller.userID).id }
         guard id == caller.userID else { throw APIError.missingAccess }
         return id

@@ -9,28 +9,29 @@ struct CommandAccessRoutes: Sendable {
     let services: Services
 
     func register(in routes: RouteTable) {
-        routes.add(.get, "/guilds/{guild}/application-command-index", access: .person) { call in
-            let guild = try call.id("guild")
-            _ = try await services.access(of: call.caller.userID, in: guild)
+        routes.add(.get, "/guilds/{guild}/application-command-index", access: .person) { request in
+            let guild = try request.id("guild")
+            _ = try await services.access(of: request.caller.userID, in: guild)
             return try await index(commands.offered(in: guild).filter { $0.isOffered(inGuilds: true) })
         }
-        routes.add(.get, "/channels/{channel}/application-command-index", access: .person) { call in
-            try await index(usable(at: InteractionContext(call.id("channel"), for: call.caller.userID, services)))
+        routes.add(.get, "/channels/{channel}/application-command-index", access: .person) { request in
+            try await index(usable(at: InteractionContext(request.id("channel"), for: request.caller.userID, services)))
         }
         let path = "/applications/{application}/guilds/{guild}/commands"
-        routes.add(.get, path + "/permissions", access: .user) { call in
-            .json(JSON.array(try await permissions(call).values.sorted { $0.id < $1.id }.map(\.json)))
+        routes.add(.get, path + "/permissions", access: .user) { request in
+            .json(JSON.array(try await permissions(request).values.sorted { $0.id < $1.id }.map(\.json)))
         }
-        routes.add(.get, path + "/{command}/permissions", access: .user) { call in
-            guard let found = try await permissions(call)[call.id("command")] else {
+        routes.add(.get, path + "/{command}/permissions", access: .user) { request in
+            guard let found = try await permissions(request)[request.id("command")] else {
                 throw APIError(status: 404, code: 10066, message: "Unknown application command permissions")
             }
             return .json(found.json)
         }
-        routes.add(.put, path + "/{command}/permissions", access: .person, limit: .guildChange) { call in
+        routes.add(.put, path + "/{command}/permissions", access: .person, limit: .guildChange) { request in
             let operation = IntegrationOperation.setCommandPermissions(
-                try call.id("application"), try call.id("command"))
-            return try await services.perform(.integration(operation), on: call.id("guild"), call, body: call.json())
+                try request.id("application"), try request.id("command"))
+            return try await services.perform(
+                .integration(operation), on: request.id("guild"), request, body: request.json())
         }
     }
 
@@ -55,13 +56,13 @@ struct CommandAccessRoutes: Sendable {
     }
 
     /// The bot, its owner and the guild's managers may read the rules.
-    private func permissions(_ call: APIRequest) async throws -> [Snowflake: CommandPermissions] {
-        let guild = try call.id("guild")
+    private func permissions(_ request: APIRequest) async throws -> [Snowflake: CommandPermissions] {
+        let guild = try request.id("guild")
         do {
-            _ = try await applications.own(call)
+            _ = try await applications.own(request)
         } catch let error as APIError where error == .missingAccess {
-            try await services.access(of: call.caller.userID, in: guild).require(.manageGuild)
+            try await services.access(of: request.caller.userID, in: guild).require(.manageGuild)
         }
-        return try await commands.permissions(in: guild, of: call.id("application"))
+        return try await commands.permissions(in: guild, of: request.id("application"))
     }
 }

@@ -13,15 +13,16 @@ struct ChannelEventRoutes {
         routes.add(.post, "/channels/events", access: .user) { try await many($0) }
     }
 
-    private func one(_ call: APIRequest) async throws -> APIResponse {
-        guard let after = try call.query.integer("after_seq", in: 0...Int.max) else {
+    private func one(_ request: APIRequest) async throws -> APIResponse {
+        guard let after = try request.query.integer("after_seq", in: 0...Int.max) else {
             throw APIError.form(["after_seq"], code: "BASE_TYPE_REQUIRED", message: "This field is required")
         }
-        let limit = try call.query.integer("limit", in: 1...500) ?? 100
-        let epoch = try call.query.integer("epoch", in: 0...Int.max)
+        let limit = try request.query.integer("limit", in: 1...500) ?? 100
+        let epoch = try request.query.integer("epoch", in: 0...Int.max)
         return try await services.perform(
-            .events(after: SequenceNumber(after), limit: limit, epoch: epoch.map { Epoch($0) }), on: call.id("channel"),
-            call)
+            .events(after: SequenceNumber(after), limit: limit, epoch: epoch.map { Epoch($0) }),
+            on: request.id("channel"),
+            request)
     }
 
     /// One channel of a request for many.
@@ -33,14 +34,14 @@ struct ChannelEventRoutes {
 
     /// The logs of up to 100 channels, those that answer. One that the caller may no longer read has `error` in place of
     /// events, so that the client can tell it from one without news.
-    private func many(_ call: APIRequest) async throws -> APIResponse {
-        let wishes = try Self.wishes(in: await call.json())
+    private func many(_ request: APIRequest) async throws -> APIResponse {
+        let wishes = try Self.wishes(in: await request.json())
         let budget = ByteBudget(Self.responseBytes)
         let answers = try await boundedMap(wishes, concurrency: 16) { wish -> (ChannelID, Result<[UInt8], APIError>) in
             do {
                 let operation = ChannelOperation.events(
                     after: wish.after, limit: budget.isSpent ? 1 : 500, epoch: wish.epoch)
-                let page = try await services.channelReply(operation, on: wish.channel, call).body
+                let page = try await services.channelReply(operation, on: wish.channel, request).body
                 return (wish.channel, .success(budget.take(page.count) ? page : try Self.withoutEvents(page)))
             } catch let error as APIError where error.status == 403 || error.status == 404 {
                 return (wish.channel, .failure(error))

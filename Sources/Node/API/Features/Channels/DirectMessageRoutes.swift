@@ -7,19 +7,21 @@ struct DirectMessageRoutes {
 
     func register(in routes: RouteTable) {
         let services = services
-        routes.add(.get, "/users/@me/channels", access: .person) { call in
-            try await services.perform(.listDirectMessages, call)
+        routes.add(.get, "/users/@me/channels", access: .person) { request in
+            try await services.perform(.listDirectMessages, request)
         }
-        routes.add(.post, "/users/@me/channels", access: .user) { call in
-            try await services.perform(.openDirectMessage, call, body: call.json())
+        routes.add(.post, "/users/@me/channels", access: .user) { request in
+            try await services.perform(.openDirectMessage, request, body: request.json())
         }
         let recipient = "/channels/{channel}/recipients/{user}"
-        routes.add(.put, recipient, access: .person, limit: .guildChange) { call in
-            _ = try await services.channelReply(.changeGroup(.add(call.userID())), on: call.id("channel"), call)
+        routes.add(.put, recipient, access: .person, limit: .guildChange) { request in
+            _ = try await services.channelReply(
+                .changeGroup(.add(request.userID())), on: request.id("channel"), request)
             return .noContent
         }
-        routes.add(.delete, recipient, access: .person, limit: .guildChange) { call in
-            _ = try await services.channelReply(.changeGroup(.remove(call.userID())), on: call.id("channel"), call)
+        routes.add(.delete, recipient, access: .person, limit: .guildChange) { request in
+            _ = try await services.channelReply(
+                .changeGroup(.remove(request.userID())), on: request.id("channel"), request)
             return .noContent
         }
     }
@@ -27,8 +29,8 @@ struct DirectMessageRoutes {
 
 extension Services {
     /// `PATCH /channels/{channel}` outside of guilds.
-    func editGroup(_ channel: ChannelID, _ call: APIRequest) async throws -> APIResponse {
-        let body = try await images.replaceImages(in: call.json(pictures: ["icon"]), keys: ["icon"])
-        return try await perform(.changeGroup(.edit), on: channel, call, body: body)
+    func editGroup(_ channel: ChannelID, _ request: APIRequest) async throws -> APIResponse {
+        let body = try await images.replaceImages(in: request.json(pictures: ["icon"]), keys: ["icon"])
+        return try await perform(.changeGroup(.edit), on: channel, request, body: body)
     }
 }

@@ -27,30 +27,31 @@ public struct FileRoutes: Sendable {
             for kind in ["avatars", "icons", "banners", "role-icons", "app-icons", "channel-icons"] {
                 routes.addAtRoot(method, "/\(kind)/{owner}/{file}") { try await image($0) }
             }
-            routes.addAtRoot(method, "/emojis/{file}") { call in
-                try await image(call) { Snowflake(String($0)).flatMap(ImageStore.emojiKey) }
+            routes.addAtRoot(method, "/emojis/{file}") { request in
+                try await image(request) { Snowflake(String($0)).flatMap(ImageStore.emojiKey) }
             }
             routes.addAtRoot(method, "/guilds/{guild}/users/{user}/avatars/{file}") { try await image($0) }
         }
     }
 
-    private func attachment(_ call: APIRequest) async throws -> APIResponse {
-        guard let channelID = Snowflake(try call.text("channel")),
-            let attachmentID = Snowflake(try call.text("attachment")),
+    private func attachment(_ request: APIRequest) async throws -> APIResponse {
+        guard let channelID = Snowflake(try request.text("channel")),
+            let attachmentID = Snowflake(try request.text("attachment")),
             let key = AttachmentStore.key(
-                channelID: channelID, attachmentID: attachmentID, filename: try call.text("file"))
+                channelID: channelID, attachmentID: attachmentID, filename: try request.text("file"))
         else { throw APIError.notFound }
         if try await orders?.isQuarantined(attachmentID) == true { throw APIError.notFound }
-        let filename = try call.text("file")
+        let filename = try request.text("file")
         let type = MediaType.of(filename) ?? MediaType.unknown
         var headers = Self.headers(type: type, tag: Self.tag(of: key), cache: "private, max-age=31536000, immutable")
         headers[.acceptRanges] = "bytes"
         if !MediaType.isShownInline(type) {
             headers[.contentDisposition] = "attachment; filename*=UTF-8''\(PercentEncoding.encode(filename))"
         }
-        if call.request.headers.hasCopy(tagged: Self.tag(of: key)) { return APIResponse(status: 304, headers: headers) }
+        if request.http.headers.hasCopy(tagged: Self.tag(of: key)) { return APIResponse(status: 304, headers: headers) }
         do {
-            guard let object = try await storage.open(key, range: Self.range(of: call, tag: Self.tag(of: key))) else {
+            guard let object = try await storage.open(key, range: Self.range(of: request, tag: Self.tag(of: key)))
+            else {
                 throw APIError.notFound
             }
             let isPart = object.range.count < object.size
@@ -60,7 +61,7 @@ public struct FileRoutes: Sendable {
             }
             return APIResponse(
                 status: isPart ? 206 : 200, headers: headers,
-                body: Self.body(object, first: nil, isWanted: call.request.method == .get))
+                body: Self.body(object, first: nil, isWanted: request.http.method == .get))
         } catch StorageError.unsatisfiable(let size) {
             headers[.contentType] = nil
             headers[.contentRange] = "bytes */\(size)"
@@ -70,13 +71,13 @@ public struct FileRoutes: Sendable {
 
     /// An avatar, icon, banner or emoji; `key` says where the image of a name is kept. It answers every extension and size.
     private func image(
-        _ call: APIRequest, key: (Substring) -> ObjectKey? = { ImageHash($0)?.key }
+        _ request: APIRequest, key: (Substring) -> ObjectKey? = { ImageHash($0)?.key }
     ) async throws -> APIResponse {
-        let file = try call.text("file")
+        let file = try request.text("file")
         guard let dot = file.lastIndex(of: "."), let key = key(file[..<dot]) else { throw APIError.notFound }
         let tag = Self.tag(of: key)
         let cache = "public, max-age=31536000, immutable"
-        if call.request.headers.hasCopy(tagged: tag) {
+        if request.http.headers.hasCopy(tagged: tag) {
             return APIResponse(status: 304, headers: Self.headers(type: nil, tag: tag, cache: cache))
         }
         guard let object = try await storage.open(key, range: nil), let first = try await object.reader.next(),
@@ -84,17 +85,17 @@ public struct FileRoutes: Sendable {
         else { throw APIError.notFound }
         return APIResponse(
             status: 200, headers: Self.headers(type: format.contentType, tag: tag, cache: cache),
-            body: Self.body(object, first: first, isWanted: call.request.method == .get))
+            body: Self.body(object, first: first, isWanted: request.http.method == .get))
     }
 
-    private func defaultAvatar(_ call: APIRequest) throws -> APIResponse {
-        let file = try call.text("file")
+    private func defaultAvatar(_ request: APIRequest) throws -> APIResponse {
+        let file = try request.text("file")
         guard file.hasSuffix(".png"), let number = Int(file.dropLast(4)),
             DefaultAvatar.pictures.indices.contains(number)
         else { throw APIError.notFound }
         let tag = "\"default-\(number)\""
         let headers = Self.headers(type: "image/png", tag: tag, cache: "public, max-age=86400")
-        if call.request.headers.hasCopy(tagged: tag) { return APIResponse(status: 304, headers: headers) }
+        if request.http.headers.hasCopy(tagged: tag) { return APIResponse(status: 304, headers: headers) }
         return APIResponse(
             status: 200, headers: headers,
             body: ResponseBody(byteBuffer: ByteBuffer(bytes: DefaultAvatar.pictures[number])))
@@ -115,10 +116,10 @@ public struct FileRoutes: Sendable {
     }
 
     /// The range that is asked for, unless it belongs to other bytes (RFC 9110 13.1.5). Only GET has ranges (14.2).
-    private static func range(of call: APIRequest, tag: String) -> RequestedRange? {
-        guard call.request.method == .get else { return nil }
-        if let condition = call.request.headers[.ifRange], condition != tag { return nil }
-        return call.request.headers[.range].flatMap(RequestedRange.init)
+    private static func range(of request: APIRequest, tag: String) -> RequestedRange? {
+        guard request.http.method == .get else { return nil }
+        if let condition = request.http.headers[.ifRange], condition != tag { return nil }
+        return request.http.headers[.range].flatMap(RequestedRange.init)
     }
 
     /// The bytes of an open object. For HEAD the length alone.

@@ -8,34 +8,35 @@ struct EmojiRoutes {
     func register(in routes: RouteTable) {
         let services = services
         let path = "/guilds/{guild}/emojis"
-        routes.add(.get, path, access: .user) { call in
-            try await services.perform(.listEmojis, on: call.id("guild"), call)
+        routes.add(.get, path, access: .user) { request in
+            try await services.perform(.listEmojis, on: request.id("guild"), request)
         }
-        routes.add(.get, path + "/{emoji}", access: .user) { call in
-            try await services.perform(.emoji(call.id("emoji")), on: call.id("guild"), call)
+        routes.add(.get, path + "/{emoji}", access: .user) { request in
+            try await services.perform(.emoji(request.id("emoji")), on: request.id("guild"), request)
         }
         routes.add(.post, path, access: .user, limit: .guildChange) { try await create($0) }
-        routes.add(.patch, path + "/{emoji}", access: .user, limit: .guildChange) { call in
-            try await services.perform(.updateEmoji(call.id("emoji")), on: call.id("guild"), call, body: call.json())
+        routes.add(.patch, path + "/{emoji}", access: .user, limit: .guildChange) { request in
+            try await services.perform(
+                .updateEmoji(request.id("emoji")), on: request.id("guild"), request, body: request.json())
         }
-        routes.add(.delete, path + "/{emoji}", access: .user, limit: .guildChange) { call in
-            let id = try call.id("emoji")
-            let answer = try await services.perform(.deleteEmoji(id), on: call.id("guild"), call)
+        routes.add(.delete, path + "/{emoji}", access: .user, limit: .guildChange) { request in
+            let id = try request.id("emoji")
+            let response = try await services.perform(.deleteEmoji(id), on: request.id("guild"), request)
             await services.images.forgetEmoji(id)
-            return answer
+            return response
         }
     }
 
     /// Keeps the picture before the guild has the emoji, because members ask for it as soon as they hear of it.
-    private func create(_ call: APIRequest) async throws -> APIResponse {
-        let guild = try call.id("guild")
+    private func create(_ request: APIRequest) async throws -> APIResponse {
+        let guild = try request.id("guild")
         // Who is no member leaves no file here.
-        _ = try await services.guildReply(.listEmojis, on: guild, call)
-        var body = try await call.json(pictures: ["image"]).objectValue ?? JSONObject()
+        _ = try await services.guildReply(.listEmojis, on: guild, request)
+        var body = try await request.json(pictures: ["image"]).objectValue ?? JSONObject()
         let id = try services.owners.mintID()
         let isAnimated = try await services.images.keepEmoji(body["image"], as: id)
         body["image"] = nil
         return try await services.perform(
-            .createEmoji(id, isAnimated: isAnimated), on: guild, call, body: .object(body))
+            .createEmoji(id, isAnimated: isAnimated), on: guild, request, body: .object(body))
     }
 }

@@ -8,38 +8,38 @@ struct InviteRoutes {
 
     func register(in routes: RouteTable) {
         let services = services
-        routes.add(.post, "/channels/{channel}/invites", access: .user, limit: .guildChange) { call in
-            let channel = try call.id("channel")
+        routes.add(.post, "/channels/{channel}/invites", access: .user, limit: .guildChange) { request in
+            let channel = try request.id("channel")
             return try await services.performInGuild(
-                of: channel, call, body: call.json(), .createInvite(channel, code: Self.newCode()))
+                of: channel, request, body: request.json(), .createInvite(channel, code: Self.newCode()))
         }
-        routes.add(.get, "/channels/{channel}/invites", access: .user) { call in
-            let channel = try call.id("channel")
-            return try await services.performInGuild(of: channel, call, .listInvites(channel))
+        routes.add(.get, "/channels/{channel}/invites", access: .user) { request in
+            let channel = try request.id("channel")
+            return try await services.performInGuild(of: channel, request, .listInvites(channel))
         }
-        routes.add(.get, "/guilds/{guild}/invites", access: .user) { call in
-            try await services.perform(.listInvites(nil), on: call.id("guild"), call)
+        routes.add(.get, "/guilds/{guild}/invites", access: .user) { request in
+            try await services.perform(.listInvites(nil), on: request.id("guild"), request)
         }
-        routes.add(.get, "/invites/{code}", access: .anyone) { call in
-            let withCounts = try call.query.flag("with_counts") ?? false
-            return try await perform(call) { .invite(code: $0, withCounts: withCounts) }
+        routes.add(.get, "/invites/{code}", access: .anyone) { request in
+            let withCounts = try request.query.flag("with_counts") ?? false
+            return try await perform(request) { .invite(code: $0, withCounts: withCounts) }
         }
-        routes.add(.post, "/invites/{code}", access: .person) { call in
-            try await perform(call, body: call.json()) { .acceptInvite(code: $0) }
+        routes.add(.post, "/invites/{code}", access: .person) { request in
+            try await perform(request, body: request.json()) { .acceptInvite(code: $0) }
         }
-        routes.add(.delete, "/invites/{code}", access: .user, limit: .guildChange) { call in
-            try await perform(call) { .deleteInvite(code: $0) }
+        routes.add(.delete, "/invites/{code}", access: .user, limit: .guildChange) { request in
+            try await perform(request) { .deleteInvite(code: $0) }
         }
     }
 
     private func perform(
-        _ call: APIRequest, body: JSON = .null, _ operation: (String) -> GuildOperation
+        _ request: APIRequest, body: JSON = .null, _ operation: (String) -> GuildOperation
     ) async throws -> APIResponse {
-        let code = try call.text("code")
+        let code = try request.text("code")
         guard (1...32).contains(code.utf8.count), let guild = try await services.directory.guild(ofInvite: code) else {
             throw APIError.unknownInvite
         }
-        return try await services.perform(operation(code), on: guild, call, body: body)
+        return try await services.perform(operation(code), on: guild, request, body: body)
     }
 
     /// 10 letters and digits without those that look alike: 58 bits, so that invites cannot be found by trying.

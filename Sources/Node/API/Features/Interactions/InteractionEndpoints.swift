@@ -51,9 +51,10 @@ struct InteractionEndpoints: Sendable {
             "authorizing_integration_owners": [:],
         ]
         do {
-            let answer = try await post(ping, to: application)
-            guard answer.status == 200, (try? JSON.parse(answer.body))?["type"] == 1 else {
-                throw Self.refusal("It must answer a PING with 200 and {\"type\": 1}. Its status was \(answer.status).")
+            let response = try await post(ping, to: application)
+            guard response.status == 200, (try? JSON.parse(response.body))?["type"] == 1 else {
+                throw Self.refusal(
+                    "It must answer a PING with 200 and {\"type\": 1}. Its status was \(response.status).")
             }
             guard try await post(ping, to: application, signedBy: .generate()).status >= 400 else {
                 throw Self.refusal("It accepts a wrong signature.")

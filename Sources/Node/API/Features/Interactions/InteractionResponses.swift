@@ -16,20 +16,20 @@ public struct InteractionResponses: FollowUps {
 
     /// Adds the callback's route. Follow-ups come by the routes of webhooks.
     public func register(in routes: RouteTable) {
-        routes.add(.post, "/interactions/{interaction}/{token}/callback", access: .anyone) { call in
-            let (id, wantsResult) = (try call.id("interaction"), try call.query.flag("with_response") ?? false)
-            guard let token = InteractionToken(try call.text("token")),
+        routes.add(.post, "/interactions/{interaction}/{token}/callback", access: .anyone) { request in
+            let (id, wantsResult) = (try request.id("interaction"), try request.query.flag("with_response") ?? false)
+            guard let token = InteractionToken(try request.text("token")),
                 let interaction = try await interactions.find(tokenHash: token.hash), interaction.id == id
             else { throw APIError.unknownInteraction }
-            let result = try await takeCallback(rechecking(token, call, else: .unknownInteraction), of: interaction)
+            let result = try await takeCallback(rechecking(token, request, else: .unknownInteraction), of: interaction)
             return wantsResult ? .json(result) : .noContent
         }
     }
 
     /// A token ends when its bot leaves the guild, which may happen while the body arrives.
-    private func rechecking(_ token: InteractionToken, _ call: APIRequest, else refusal: APIError) -> APIRequest {
+    private func rechecking(_ token: InteractionToken, _ request: APIRequest, else refusal: APIError) -> APIRequest {
         let hash = token.hash
-        return call.rechecking {
+        return request.rechecking {
             guard try await interactions.find(tokenHash: hash) != nil else { throw refusal }
         }
     }
@@ -59,14 +59,14 @@ public struct InteractionResponses: FollowUps {
 
     // MARK: The callback
 
-    /// Takes the first answer from a call's body. After a refusal the bot may try again.
-    func takeCallback(_ call: APIRequest, of interaction: Interaction) async throws -> JSON {
+    /// Takes the first answer from a request's body. After a refusal the bot may try again.
+    func takeCallback(_ request: APIRequest, of interaction: Interaction) async throws -> JSON {
         guard try await interactions.move(interaction.id, from: .waiting, to: .answering) else {
             throw APIError.interactionAnswered
         }
         do {
             return try await services.withMessageBody(
-                of: call, in: interaction.channelID, author: interaction.applicationID, message: \.["data"]
+                of: request, in: interaction.channelID, author: interaction.applicationID, message: \.["data"]
             ) { body, files in
                 try await carryOut(InteractionResponse(body, to: interaction), files: files, of: interaction)
             }
@@ -110,26 +110,27 @@ public struct InteractionResponses: FollowUps {
 
     // MARK: Follow-ups
 
-    public func answer(_ action: WebhookMessageAction, _ call: APIRequest) async throws -> APIResponse? {
-        guard let token = InteractionToken(try call.text("token")) else { return nil }
-        let interaction = try await answered(token, of: call.id("webhook"))
-        let call = rechecking(token, call, else: .invalidWebhookToken)
+    public func respond(_ action: WebhookMessageAction, _ request: APIRequest) async throws -> APIResponse? {
+        guard let token = InteractionToken(try request.text("token")) else { return nil }
+        let interaction = try await answered(token, of: request.id("webhook"))
+        let request = rechecking(token, request, else: .invalidWebhookToken)
         let messages = messages(of: interaction)
         if action == .send {
             return try await services.withMessageBody(
-                of: call, in: interaction.channelID, author: interaction.applicationID
+                of: request, in: interaction.channelID, author: interaction.applicationID
             ) { body, files in
                 .json(try await followUp(body, files: files, messages))
             }
         }
-        guard let id = try call.text("message") == "@original" ? interaction.originalID : call.id("message") else {
+        guard let id = try request.text("message") == "@original" ? interaction.originalID : request.id("message")
+        else {
             throw APIError.unknownMessage
         }
         if action == .get { return .json(try await messages.find(id)) }
-        var answer = APIResponse.noContent
+        var response = APIResponse.noContent
         if action == .edit {
-            answer = try await services.withMessageBody(
-                of: call, in: interaction.channelID, author: interaction.applicationID
+            response = try await services.withMessageBody(
+                of: request, in: interaction.channelID, author: interaction.applicationID
             ) { body, files in
                 .json(try await messages.edit(id, body, files: files))
             }
@@ -137,7 +138,7 @@ public struct InteractionResponses: FollowUps {
             try await messages.delete(id)
         }
         if id == interaction.originalID { try await interactions.setLoading(false, of: interaction.id) }
-        return answer
+        return response
     }
 
     /// The first follow-up after a deferred answer fills that message, as on Discord.

@@ -36,50 +36,51 @@ public struct InteractionRoutes: Sendable {
         routes.add(.post, "/interactions", access: .person) { try await begin($0) }
     }
 
-    private func begin(_ call: APIRequest) async throws -> APIResponse {
+    private func begin(_ request: APIRequest) async throws -> APIResponse {
         var form: MultipartForm?
-        if call.contentType == "multipart/form-data" {
-            form = try await MultipartForm.read(call.request, limits: services.multipart(), spool: services.spool)
+        if request.contentType == "multipart/form-data" {
+            form = try await MultipartForm.read(request.http, limits: services.multipart(), spool: services.spool)
         }
-        let request = try InteractionRequest(form == nil ? await call.json() : form?.payload ?? .null)
+        let invocation = try InteractionRequest(form == nil ? await request.json() : form?.payload ?? .null)
         // Autocomplete is outside the channel's rate limit, so it must not store files.
-        let uploads = request.kind == .autocomplete ? [] : form?.files ?? []
-        var place = try await admit(call, to: request.channelID, withFiles: !uploads.isEmpty)
-        if request.kind != .autocomplete,
+        let uploads = invocation.kind == .autocomplete ? [] : form?.files ?? []
+        var place = try await admit(request, to: invocation.channelID, withFiles: !uploads.isEmpty)
+        if invocation.kind != .autocomplete,
             case .refused(let refusal) = await limits.admit(
-                bucket: .messageCreate, credential: call.credential, address: call.context.clientAddress,
-                major: request.channelID.rawValue, at: Double(Timestamp.now().milliseconds) / 1_000)
+                bucket: .messageCreate, credential: request.credential, address: request.context.clientAddress,
+                major: invocation.channelID.rawValue, at: Double(Timestamp.now().milliseconds) / 1_000)
         {
             return refusal
         }
-        guard let application = try await applications.find(request.applicationID) else {
+        guard let application = try await applications.find(invocation.applicationID) else {
             throw APIError.unknownApplication
         }
         if !uploads.isEmpty { try await services.attachments.checkQuota(of: place.userID, adding: uploads) }
-        let files = try await services.attachments.keep(uploads, describedBy: request.data, in: request.channelID)
+        let files = try await services.attachments.keep(uploads, describedBy: invocation.data, in: invocation.channelID)
         let token = InteractionToken()
         let interaction: Interaction
         let event: JSON
         do {
             // Storing the files has taken time.
-            if !files.isEmpty { place = try await admit(call, to: request.channelID, withFiles: true) }
-            (interaction, event) = try await compose(request, at: place, files: files, token: token)
+            if !files.isEmpty { place = try await admit(request, to: invocation.channelID, withFiles: true) }
+            (interaction, event) = try await compose(invocation, at: place, files: files, token: token)
         } catch {
-            await services.attachments.discard(files.map(\.attachment), in: request.channelID)
+            await services.attachments.discard(files.map(\.attachment), in: invocation.channelID)
             throw error
         }
         guard try await interactions.insert(interaction, tokenHash: token.hash) else { return .noContent }
         await answers.tell(.interactionCreate, of: interaction)
-        if try await !deliver(event, of: interaction, to: application, call.context) {
+        if try await !deliver(event, of: interaction, to: application, request.context) {
             try await answers.fail(interaction)
         }
         return .noContent
     }
 
     /// The channel as the caller has it now, if they may begin an interaction there.
-    private func admit(_ call: APIRequest, to channel: ChannelID, withFiles: Bool) async throws -> InteractionContext {
-        try await call.recheckAccess()
-        let place = try await InteractionContext(channel, for: call.caller.userID, services)
+    private func admit(_ request: APIRequest, to channel: ChannelID, withFiles: Bool) async throws -> InteractionContext
+    {
+        try await request.recheckAccess()
+        let place = try await InteractionContext(channel, for: request.caller.userID, services)
         guard place.access?.isSilenced != true, !withFiles || place.permissions.contains(.attachFiles) else {
             throw APIError.missingPermissions
         }
@@ -88,21 +89,21 @@ public struct InteractionRoutes: Sendable {
 
     /// Checks the request, and makes the interaction and the bot's INTERACTION_CREATE.
     private func compose(
-        _ request: InteractionRequest, at place: InteractionContext, files: [AttachmentStore.KeptFile],
+        _ invocation: InteractionRequest, at place: InteractionContext, files: [AttachmentStore.KeptFile],
         token: InteractionToken
     ) async throws -> (Interaction, JSON) {
         guard let account = try await services.directory.user(place.userID) else { throw APIError.unauthorized }
         let user = JSON.written { account.write(to: &$0) }
-        let surroundings = try await place.description(for: request.applicationID, user: user)
+        let surroundings = try await place.description(for: invocation.applicationID, user: user)
         var interaction = Interaction(
-            id: try services.owners.mintID(), kind: request.kind, applicationID: request.applicationID,
+            id: try services.owners.mintID(), kind: invocation.kind, applicationID: invocation.applicationID,
             userID: place.userID,
             channelID: place.channelID)
         interaction.guildID = place.guildID
-        interaction.nonce = request.nonce
+        interaction.nonce = invocation.nonce
         var input = InteractionInput(
             files: Dictionary(files.map { ($0.index, $0.attachment.id) }) { first, _ in first })
-        let (message, opener) = try await read(request, at: place, into: &input, &interaction)
+        let (message, opener) = try await read(invocation, at: place, into: &input, &interaction)
         if let stray = files.first(where: { file in !input.references.contains { $0.id == file.attachment.id } }) {
             throw APIError.invalidInput(["files", String(stray.index)], "No option or field names this file.")
         }
@@ -111,14 +112,14 @@ public struct InteractionRoutes: Sendable {
                 .overlaid(with: ["ephemeral": true])
         }
         let resolved = try await ReferenceResolver.resolve(
-            input.references, at: place, for: request.applicationID, files: attachments)
+            input.references, at: place, for: invocation.applicationID, files: attachments)
         interaction.isPrivate = interaction.commandID != nil && !place.mayWrite
         interaction.describe(input, by: user, resolved: resolved, opener: opener)
         let data = input.references.isEmpty ? input.data : input.data.overlaid(with: ["resolved": resolved])
         let details = JSON(members: [
-            "application_id": JSON(request.applicationID), "channel_id": JSON(place.channelID),
+            "application_id": JSON(invocation.applicationID), "channel_id": JSON(place.channelID),
             "token": .string(token.text),
-            "version": 1, "data": data, "message": message, "locale": .string(request.locale ?? account.locale),
+            "version": 1, "data": data, "message": message, "locale": .string(invocation.locale ?? account.locale),
             "entitlements": .array([]), "attachment_size_limit": JSON(services.multipart().fileBytes),
         ])
         let identity = interaction.metadata.keeping(["id", "type", "authorizing_integration_owners"])
@@ -127,33 +128,33 @@ public struct InteractionRoutes: Sendable {
 
     /// Checks the input against its command, message or modal. Returns the message and the interaction that it came from, if any.
     private func read(
-        _ request: InteractionRequest, at place: InteractionContext, into input: inout InteractionInput,
+        _ invocation: InteractionRequest, at place: InteractionContext, into input: inout InteractionInput,
         _ interaction: inout Interaction
     ) async throws -> (message: JSON?, opener: Interaction?) {
         let messages = answers.messages(of: interaction)
-        switch request.kind {
+        switch invocation.kind {
         case .command, .autocomplete:
-            let command = try await usableCommand(request.subjectID, of: request.applicationID, at: place)
-            try input.read(request.data, for: command, isAutocomplete: request.kind == .autocomplete)
+            let command = try await usableCommand(invocation.subjectID, of: invocation.applicationID, at: place)
+            try input.read(invocation.data, for: command, isAutocomplete: invocation.kind == .autocomplete)
             interaction.commandID = command.id
             interaction.focusedType = input.focusedType
             return (.none, nil)
         case .component:
-            let message = try await messages.find(request.subjectID)
-            try input.read(request.data, forMessage: message)
-            interaction.sourceID = request.subjectID
+            let message = try await messages.find(invocation.subjectID)
+            try input.read(invocation.data, forMessage: message)
+            interaction.sourceID = invocation.subjectID
             return (message, nil)
         case .modal:
-            guard let opener = try await interactions.find(withModal: request.subjectID), let modal = opener.modal,
+            guard let opener = try await interactions.find(withModal: invocation.subjectID), let modal = opener.modal,
                 (opener.userID, opener.applicationID, opener.channelID) == (
-                    place.userID, request.applicationID, place.channelID
+                    place.userID, invocation.applicationID, place.channelID
                 )
             else { throw APIError.unknownInteraction }
             // The person may have lost the command while its modal was open.
             if let id = opener.commandID {
-                interaction.commandID = try await usableCommand(id, of: request.applicationID, at: place).id
+                interaction.commandID = try await usableCommand(id, of: invocation.applicationID, at: place).id
             }
-            try input.read(request.data, forModal: modal)
+            try input.read(invocation.data, forModal: modal)
             interaction.sourceID = opener.sourceID
             guard let source = opener.sourceID else { return (.none, opener) }
             return (try await unlessHidden { try await messages.find(source) }, opener)
@@ -190,7 +191,7 @@ public struct InteractionRoutes: Sendable {
             head.headerFields[.contentType] = response.headers.first(name: "content-type")
             let callback = Request(head: head, body: RequestBody(buffer: ByteBuffer(bytes: response.body)))
             _ = try await answers.takeCallback(
-                APIRequest(request: callback, context: context, credential: nil), of: interaction)
+                APIRequest(http: callback, context: context, credential: nil), of: interaction)
             return true
         } catch {
             context.logger.info(

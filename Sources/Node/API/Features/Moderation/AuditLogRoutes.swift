@@ -19,9 +19,9 @@ public struct AuditLogRoutes: Sendable {
 
     /// Adds the route.
     public func register(in routes: RouteTable) {
-        routes.add(.get, "/guilds/{guild}/audit-logs", access: .user) { call in
-            let (guild, query) = (try call.id("guild"), call.query)
-            try await services.access(of: call.caller.userID, in: guild).require(.viewAuditLog)
+        routes.add(.get, "/guilds/{guild}/audit-logs", access: .user) { request in
+            let (guild, query) = (try request.id("guild"), request.query)
+            try await services.access(of: request.caller.userID, in: guild).require(.viewAuditLog)
             let entries = try await AuditLog(database).page(
                 of: guild, by: query.snowflake("user_id"), action: query.integer("action_type", in: 0...32_767),
                 before: query.snowflake("before"), after: query.snowflake("after"),

@@ -17,10 +17,10 @@ struct SafetyRoutes {
     func register(in routes: RouteTable) {
         for (method, path, operation) in Self.table {
             routes.add(method, "/guilds/{guild}/\(path)", access: .user, limit: method == .get ? nil : .guildChange) {
-                call in
-                let rule = path.hasSuffix("{rule}") ? try call.id("rule") : nil
+                request in
+                let rule = path.hasSuffix("{rule}") ? try request.id("rule") : nil
                 return try await services.perform(
-                    .safety(operation, rule: rule), on: call.id("guild"), call, body: call.json())
+                    .safety(operation, rule: rule), on: request.id("guild"), request, body: request.json())
             }
         }
     }

@@ -14,17 +14,19 @@ public struct PollRoutes: Sendable {
 
     public func register(in routes: RouteTable) {
         let path = "/channels/{channel}/polls/{message}"
-        routes.add(.put, path + "/answers/@me", access: .person, limit: .reaction) { call in
-            try await services.perform(.vote(call.id("message")), on: call.id("channel"), call, body: call.json())
+        routes.add(.put, path + "/answers/@me", access: .person, limit: .reaction) { request in
+            try await services.perform(
+                .vote(request.id("message")), on: request.id("channel"), request, body: request.json())
         }
-        routes.add(.get, path + "/answers/{answer}", access: .user) { call in
+        routes.add(.get, path + "/answers/{answer}", access: .user) { request in
             let operation = ChannelOperation.voters(
-                try call.id("message"), answer: Int(clamping: try call.id("answer").rawValue),
-                after: try call.query.snowflake("after"), limit: try call.query.integer("limit", in: 1...100) ?? 25)
-            return try await services.perform(operation, on: call.id("channel"), call)
+                try request.id("message"), answer: Int(clamping: try request.id("answer").rawValue),
+                after: try request.query.snowflake("after"),
+                limit: try request.query.integer("limit", in: 1...100) ?? 25)
+            return try await services.perform(operation, on: request.id("channel"), request)
         }
-        routes.add(.post, path + "/expire", access: .user, limit: .messageChange) { call in
-            try await services.perform(.closePoll(call.id("message")), on: call.id("channel"), call)
+        routes.add(.post, path + "/expire", access: .user, limit: .messageChange) { request in
+            try await services.perform(.closePoll(request.id("message")), on: request.id("channel"), request)
         }
     }
 

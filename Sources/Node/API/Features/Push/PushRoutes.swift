@@ -11,23 +11,23 @@ public struct PushRoutes: Sendable {
     /// Adds the routes.
     public func register(in routes: RouteTable) {
         let (path, subscriptions) = ("/users/@me/push", courier.subscriptions)
-        routes.add(.get, path, access: .person) { call in
-            let endpoint = try await subscriptions.find(of: login(call))?.endpoint
+        routes.add(.get, path, access: .person) { request in
+            let endpoint = try await subscriptions.find(of: login(request))?.endpoint
             let key = Base64URL.encode(try await courier.key().point)
             return .json(["public_key": .string(key), "endpoint": endpoint.map(JSON.string) ?? .null])
         }
-        routes.add(.put, path, access: .person) { call in
-            try await subscriptions.set(PushSubscription(call.json()), of: login(call), call.caller.userID)
+        routes.add(.put, path, access: .person) { request in
+            try await subscriptions.set(PushSubscription(request.json()), of: login(request), request.caller.userID)
             return .noContent
         }
-        routes.add(.delete, path, access: .person) { call in
-            try await subscriptions.remove(of: login(call))
+        routes.add(.delete, path, access: .person) { request in
+            try await subscriptions.remove(of: login(request))
             return .noContent
         }
         // It makes the server call out, so it has a strict limit.
-        routes.add(.post, path + "/test", access: .person, limit: .friendRequest) { call in
-            guard let device = try await subscriptions.find(of: login(call)) else { throw APIError.notFound }
-            switch try await courier.send(["type": "test"], topic: "test", to: device, of: login(call)) {
+        routes.add(.post, path + "/test", access: .person, limit: .friendRequest) { request in
+            guard let device = try await subscriptions.find(of: login(request)) else { throw APIError.notFound }
+            switch try await courier.send(["type": "test"], topic: "test", to: device, of: login(request)) {
             case .sent: return .noContent
             case .refused(let reason), .failed(let reason, _):
                 throw APIError.form(["endpoint"], code: "PUSH_FAILED", message: reason)
@@ -36,8 +36,8 @@ public struct PushRoutes: Sendable {
         }
     }
 
-    private func login(_ call: APIRequest) throws(APIError) -> LoginID {
-        guard let login = try call.caller.loginID else { throw .onlyPeople }
+    private func login(_ request: APIRequest) throws(APIError) -> LoginID {
+        guard let login = try request.caller.loginID else { throw .onlyPeople }
         return login
     }
 }

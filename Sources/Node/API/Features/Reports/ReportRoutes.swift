@@ -22,28 +22,28 @@ public struct ReportRoutes: Sendable {
 
     /// Adds the routes.
     public func register(in routes: RouteTable) {
-        routes.add(.post, "/channels/{channel}/messages/{message}/reports", access: .person) { call in
-            let reader = BodyReader(try await call.json())
-            return try await report(message(call), reader, call)
+        routes.add(.post, "/channels/{channel}/messages/{message}/reports", access: .person) { request in
+            let reader = BodyReader(try await request.json())
+            return try await report(message(request), reader, request)
         }
-        routes.add(.post, "/users/{user}/reports", access: .person) { call in
-            var reader = BodyReader(try await call.json())
+        routes.add(.post, "/users/{user}/reports", access: .person) { request in
+            var reader = BodyReader(try await request.json())
             let guild = reader.snowflake("guild_id").value
-            if let guild { _ = try await services.access(of: call.caller.userID, in: guild) }
-            guard let user = try await services.directory.user(call.id("user")) else { throw APIError.unknownUser }
-            return try await report(.init(user: user.id, username: user.username, guild: guild), reader, call)
+            if let guild { _ = try await services.access(of: request.caller.userID, in: guild) }
+            guard let user = try await services.directory.user(request.id("user")) else { throw APIError.unknownUser }
+            return try await report(.init(user: user.id, username: user.username, guild: guild), reader, request)
         }
         routes.add(.get, "/guilds/{guild}/reports", access: .user) { .json(try await desk.list(scope($0), $0)) }
-        routes.add(.patch, "/guilds/{guild}/reports/{report}", access: .user, limit: .guildChange) { call in
-            let body = try await call.json()
-            return .json(try await desk.update(in: scope(call), by: body, call))
+        routes.add(.patch, "/guilds/{guild}/reports/{report}", access: .user, limit: .guildChange) { request in
+            let body = try await request.json()
+            return .json(try await desk.update(in: scope(request), by: body, request))
         }
     }
 
     /// Reads the message as the reporter, so that nobody can report, or invent, a text that they cannot see.
-    private func message(_ call: APIRequest) async throws -> Reports.Subject {
-        let (channel, id) = (try call.id("channel"), try call.id("message"))
-        let message = try JSON.parse(await services.channelReply(.message(id), on: channel, call).body)
+    private func message(_ request: APIRequest) async throws -> Reports.Subject {
+        let (channel, id) = (try request.id("channel"), try request.id("message"))
+        let message = try JSON.parse(await services.channelReply(.message(id), on: channel, request).body)
         guard let author = message["author"], let user = author["id"]?.snowflakeValue else {
             throw APIError.unknownMessage
         }
@@ -56,11 +56,11 @@ public struct ReportRoutes: Sendable {
         return subject
     }
 
-    private func report(_ subject: Reports.Subject, _ reader: BodyReader, _ call: APIRequest) async throws
+    private func report(_ subject: Reports.Subject, _ reader: BodyReader, _ request: APIRequest) async throws
         -> APIResponse
     {
         var reader = reader
-        let reporter = try call.caller.userID
+        let reporter = try request.caller.userID
         let category: Category = reader.require("category", reader.word("category")) ?? .other
         let comment = reader.string("comment", length: 0...1_000).value ?? ""
         let wanted: Reports.Queue? = reader.word("queue").value
@@ -90,8 +90,8 @@ public struct ReportRoutes: Sendable {
     }
 
     /// Moderators see no report about themselves, and none from a channel that they cannot read.
-    private func scope(_ call: APIRequest) async throws -> Reports.Scope {
-        let (user, guild) = (try call.caller.userID, try call.id("guild"))
+    private func scope(_ request: APIRequest) async throws -> Reports.Scope {
+        let (user, guild) = (try request.caller.userID, try request.id("guild"))
         let access = try await services.access(of: user, in: guild, channels: .all)
         try access.require(.manageMessages)
         let readable = access.channels.filter { $0.value.contains(.readMessageHistory) }.map(\.key)

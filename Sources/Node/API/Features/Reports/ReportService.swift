@@ -13,12 +13,12 @@ struct ReportService: Sendable {
         self.services = services
     }
 
-    func list(_ scope: Reports.Scope, _ call: APIRequest) async throws -> JSON {
-        let (state, page) = (try call.query.word("state") ?? Reports.State.open, try ListPage(call.query))
+    func list(_ scope: Reports.Scope, _ request: APIRequest) async throws -> JSON {
+        let (state, page) = (try request.query.word("state") ?? Reports.State.open, try ListPage(request.query))
         return ["reports": .array(try await reports.list(scope, state, before: page.before, limit: page.limit))]
     }
 
-    func update(in scope: Reports.Scope, by body: JSON, _ call: APIRequest) async throws -> JSON {
+    func update(in scope: Reports.Scope, by body: JSON, _ request: APIRequest) async throws -> JSON {
         var reader = BodyReader(body)
         let state: Reports.State? = reader.word("state").value
         let note = reader.string("note", length: 0...1_000).value
@@ -26,8 +26,8 @@ struct ReportService: Sendable {
         try reader.finish()
         guard
             let report = try await reports.update(
-                call.id("report"), in: scope, state: state, note: note, escalates: escalates,
-                by: call.credential?.userID)
+                request.id("report"), in: scope, state: state, note: note, escalates: escalates,
+                by: request.credential?.userID)
         else { throw APIError.unknownReport }
         let (guild, isForServer) = (report["guild_id"]?.snowflakeValue, report["queue"]?.stringValue == "server")
         if isForServer { await announce(.server, guild) }

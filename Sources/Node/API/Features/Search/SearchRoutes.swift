@@ -18,22 +18,22 @@ public struct SearchRoutes: Sendable {
     }
 
     public func register(in routes: RouteTable) {
-        routes.add(.get, "/guilds/{guild}/messages/search", access: .person, limit: .search) { call in
-            let (guild, query) = (try call.id("guild"), try SearchQuery(call.query))
-            let asked = try call.query.filterIDs("channel_id")
-            let readable = try await services.access(of: call.caller.userID, in: guild, channels: .all).channels
+        routes.add(.get, "/guilds/{guild}/messages/search", access: .person, limit: .search) { request in
+            let (guild, query) = (try request.id("guild"), try SearchQuery(request.query))
+            let asked = try request.query.filterIDs("channel_id")
+            let readable = try await services.access(of: request.caller.userID, in: guild, channels: .all).channels
                 .filter { $0.value.contains(.readMessageHistory) && (asked.isEmpty || asked.contains($0.key)) }
-            return try await answer(query, in: Array(readable.keys), of: guild, call)
+            return try await respond(query, in: Array(readable.keys), of: guild, request)
         }
-        routes.add(.get, "/channels/{channel}/messages/search", access: .person, limit: .search) { call in
-            let (channel, query) = (try call.id("channel"), try SearchQuery(call.query))
+        routes.add(.get, "/channels/{channel}/messages/search", access: .person, limit: .search) { request in
+            let (channel, query) = (try request.id("channel"), try SearchQuery(request.query))
             // Whoever may read a page may search.
-            _ = try await services.channelReply(.history(.newest, limit: 1), on: channel, call)
-            return try await answer(query, in: [channel], of: nil, call)
+            _ = try await services.channelReply(.history(.newest, limit: 1), on: channel, request)
+            return try await respond(query, in: [channel], of: nil, request)
         }
     }
 
-    private func answer(_ query: SearchQuery, in channels: [ChannelID], of guild: GuildID?, _ call: APIRequest)
+    private func respond(_ query: SearchQuery, in channels: [ChannelID], of guild: GuildID?, _ request: APIRequest)
         async throws
         -> APIResponse
     {
@@ -46,7 +46,7 @@ public struct SearchRoutes: Sendable {
             return .json(notYet, status: 202)
         }
         let hits = try await search.find(query, in: channels, of: guild)
-        let messages = try await boundedMap(hits.page, concurrency: 16) { try await hit(at: $0, call) }.compactMap(
+        let messages = try await boundedMap(hits.page, concurrency: 16) { try await hit(at: $0, request) }.compactMap(
             \.self)
         let body: JSON = [
             "total_results": JSON(hits.total - hits.page.count + messages.count),
@@ -57,9 +57,9 @@ public struct SearchRoutes: Sendable {
     }
 
     /// Asks the channel, which knows how the message stands and whether the caller may still read it (I7).
-    private func hit(at place: Mentions.Place, _ call: APIRequest) async throws -> JSON? {
+    private func hit(at place: Mentions.Place, _ request: APIRequest) async throws -> JSON? {
         do {
-            let reply = try await services.channelReply(.message(place.messageID), on: place.channelID, call)
+            let reply = try await services.channelReply(.message(place.messageID), on: place.channelID, request)
             var message = try JSON.parse(reply.body).objectValue
             message?["hit"] = true
             return message.map(JSON.object)

@@ -10,7 +10,7 @@ struct AbsentRoutes {
     private static let sounds: JSON = ["items": []]
 
     /// Lists of a guild, with what one has to be allowed to there.
-    private static let ofGuild: [(path: String, needed: Permissions, answer: JSON)] = [
+    private static let ofGuild: [(path: String, needed: Permissions, response: JSON)] = [
         ("stickers", [], []), ("soundboard-sounds", [], sounds), ("scheduled-events", [], []),
         ("regions", [], []), ("templates", .manageGuild, []),
         ("integrations", .manageGuild, []),
@@ -18,24 +18,24 @@ struct AbsentRoutes {
     ]
 
     /// Lists that belong to nobody, or to the caller.
-    private static let general: [(path: String, access: Access, answer: JSON)] = [
+    private static let general: [(path: String, access: Access, response: JSON)] = [
         ("/voice/regions", .user, []), ("/sticker-packs", .user, ["sticker_packs": []]),
         ("/soundboard-default-sounds", .user, []), ("/users/@me/connections", .person, []),
     ]
 
     func register(in routes: RouteTable) {
-        for (path, access, answer) in Self.general { routes.add(.get, path, access: access) { _ in .json(answer) } }
-        for (path, needed, answer) in Self.ofGuild {
-            routes.add(.get, "/guilds/{guild}/\(path)", access: .user) { call in
-                try await require(needed, in: call.id("guild"), call)
-                return .json(answer)
+        for (path, access, response) in Self.general { routes.add(.get, path, access: access) { _ in .json(response) } }
+        for (path, needed, response) in Self.ofGuild {
+            routes.add(.get, "/guilds/{guild}/\(path)", access: .user) { request in
+                try await require(needed, in: request.id("guild"), request)
+                return .json(response)
             }
         }
     }
 
     /// Refuses strangers, and members who lack a permission in the guild as a whole.
-    private func require(_ needed: Permissions, in guild: GuildID, _ call: APIRequest) async throws {
-        let summary = try await services.guildReply(.summary(withCounts: false), on: guild, call).body
+    private func require(_ needed: Permissions, in guild: GuildID, _ request: APIRequest) async throws {
+        let summary = try await services.guildReply(.summary(withCounts: false), on: guild, request).body
         guard !needed.isEmpty else { return }
         let held = try JSON.parse(summary)["permissions"].flatMap { Permissions(json: $0) }
         guard held?.isSuperset(of: needed) == true else { throw APIError.missingPermissions }

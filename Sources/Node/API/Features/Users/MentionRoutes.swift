@@ -16,17 +16,17 @@ struct MentionRoutes {
     }
 
     /// The messages themselves come from their channels, which know who may read them and how they stand now.
-    private func list(_ call: APIRequest) async throws -> APIResponse {
-        let limit = try call.query.integer("limit", in: 1...100) ?? 25
-        let guild = try call.query.snowflake("guild_id")
-        var before = try call.query.snowflake("before")
-        let caller = try call.caller.userID
+    private func list(_ request: APIRequest) async throws -> APIResponse {
+        let limit = try request.query.integer("limit", in: 1...100) ?? 25
+        let guild = try request.query.snowflake("guild_id")
+        var before = try request.query.snowflake("before")
+        let caller = try request.caller.userID
         let budget = ByteBudget(Self.heldBytes)
         var messages: [Services.ListedMessage] = []
         for _ in 0..<Self.pages {
             let places = try await services.directory.mentions(of: caller, before: before, in: guild, limit: limit)
             let found = try await boundedMap(places, concurrency: 16) { place -> Services.ListedMessage? in
-                try await services.visibleMessage(place.messageID, in: place.channelID, call).map { body in
+                try await services.visibleMessage(place.messageID, in: place.channelID, request).map { body in
                     .init(channel: place.channelID, id: place.messageID, body: budget.take(body.count) ? body : nil)
                 }
             }
@@ -34,7 +34,7 @@ struct MentionRoutes {
             guard places.count == limit, messages.count < limit else { break }
             before = places.last?.messageID
         }
-        guard !budget.isSpent else { return services.stream(Array(messages.prefix(limit)), call) }
+        guard !budget.isSpent else { return services.stream(Array(messages.prefix(limit)), request) }
         return APIResponse.writing { writer in
             writer.beginArray()
             for body in messages.prefix(limit).compactMap(\.body) { writer.raw(body) }

@@ -7,15 +7,16 @@ struct ReadStateRoutes {
 
     func register(in routes: RouteTable) {
         let services = services
-        routes.add(.post, "/channels/{channel}/messages/{message}/ack", access: .person, limit: .acknowledge) { call in
+        routes.add(.post, "/channels/{channel}/messages/{message}/ack", access: .person, limit: .acknowledge) {
+            request in
             try await services.perform(
-                .acknowledge(call.id("channel"), call.id("message")), call, body: call.json())
+                .acknowledge(request.id("channel"), request.id("message")), request, body: request.json())
         }
-        routes.add(.post, "/read-states/ack-bulk", access: .person, limit: .acknowledge) { call in
-            try await services.perform(.acknowledgeMany, call, body: call.json())
+        routes.add(.post, "/read-states/ack-bulk", access: .person, limit: .acknowledge) { request in
+            try await services.perform(.acknowledgeMany, request, body: request.json())
         }
-        routes.add(.get, "/channels/{channel}/receipts", access: .person) { call in
-            try await services.perform(.receipts(call.id("channel")), call)
+        routes.add(.get, "/channels/{channel}/receipts", access: .person) { request in
+            try await services.perform(.receipts(request.id("channel")), request)
         }
     }
 }

@@ -10,33 +10,33 @@ struct VoiceRoutes {
         for (method, operation) in [(HTTPRequest.Method.get, VoiceOperation.state), (.patch, .updateState)] {
             routes.add(
                 method, "/guilds/{guild}/voice-states/{user}", access: .user, limit: method == .get ? nil : .guildChange
-            ) { call in
+            ) { request in
                 try await services.perform(
-                    .voice(operation, call.userID()), on: call.id("guild"), call, body: call.json())
+                    .voice(operation, request.userID()), on: request.id("guild"), request, body: request.json())
             }
         }
-        routes.add(.post, "/stage-instances", access: .user, limit: .guildChange) { call in
-            let body = try await call.json()
+        routes.add(.post, "/stage-instances", access: .user, limit: .guildChange) { request in
+            let body = try await request.json()
             var reader = BodyReader(body)
             guard let channel = reader.require("channel_id", reader.snowflake("channel_id")) else {
                 throw APIError.form(reader.errors)
             }
-            return try await services.performInGuild(of: channel, call, body: body, .voice(.openStage, channel))
+            return try await services.performInGuild(of: channel, request, body: body, .voice(.openStage, channel))
         }
         for (method, operation) in [
             (HTTPRequest.Method.get, VoiceOperation.stage), (.patch, .updateStage), (.delete, .closeStage),
         ] {
             routes.add(method, "/stage-instances/{channel}", access: .user, limit: method == .get ? nil : .guildChange)
-            { call in
-                let channel = try call.id("channel")
+            { request in
+                let channel = try request.id("channel")
                 return try await services.performInGuild(
-                    of: channel, call, body: call.json(), .voice(operation, channel))
+                    of: channel, request, body: request.json(), .voice(operation, channel))
             }
         }
         for (path, rings) in [("ring", true), ("stop-ringing", false)] {
             routes.add(.post, "/channels/{channel}/call/\(path)", access: .person, limit: rings ? .guildChange : nil) {
-                call in
-                try await services.perform(.setRinging(rings), on: call.id("channel"), call, body: call.json())
+                request in
+                try await services.perform(.setRinging(rings), on: request.id("channel"), request, body: request.json())
             }
         }
     }

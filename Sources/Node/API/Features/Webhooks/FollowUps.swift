@@ -8,5 +8,5 @@ public enum WebhookMessageAction: Sendable {
 /// Answers the requests of interactions, which share the paths of webhooks. The segment `webhook` is then an application's id.
 public protocol FollowUps: Sendable {
     /// Returns nil, without reading the body, if the segment `token` does not have the form of an interaction's.
-    func answer(_ action: WebhookMessageAction, _ call: APIRequest) async throws -> APIResponse?
+    func respond(_ action: WebhookMessageAction, _ request: APIRequest) async throws -> APIResponse?
 }

@@ -53,9 +53,9 @@ actor WebhookAvatars {
                 return try await send(nil)
             }
             do {
-                let answer = try await send(hash)
+                let response = try await send(hash)
                 await keep(hash, for: key)
-                return answer
+                return response
             } catch {
                 if (error as? APIError)?.isCertain != true { await keep(hash, for: key) }
                 throw error

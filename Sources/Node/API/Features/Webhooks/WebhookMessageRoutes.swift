@@ -23,10 +23,10 @@ public struct WebhookMessageRoutes: Sendable {
     public func register(in routes: RouteTable) {
         let path = "/webhooks/{webhook}/{token}"
         let message = path + "/messages/{message}"
-        routes.add(.post, path, access: .anyone, limit: .messageCreate) { try await answer(.send, $0) }
-        routes.add(.get, message, access: .anyone) { try await answer(.get, $0) }
-        routes.add(.patch, message, access: .anyone, limit: .messageChange) { try await answer(.edit, $0) }
-        routes.add(.delete, message, access: .anyone, limit: .messageChange) { try await answer(.delete, $0) }
+        routes.add(.post, path, access: .anyone, limit: .messageCreate) { try await respond(.send, $0) }
+        routes.add(.get, message, access: .anyone) { try await respond(.get, $0) }
+        routes.add(.patch, message, access: .anyone, limit: .messageChange) { try await respond(.edit, $0) }
+        routes.add(.delete, message, access: .anyone, limit: .messageChange) { try await respond(.delete, $0) }
         routes.add(.post, path + "/slack", access: .anyone, limit: .messageCreate) { try await slack($0) }
         routes.add(.post, path + "/github", access: .anyone, limit: .messageCreate) { try await gitHub($0) }
     }
@@ -42,60 +42,60 @@ public struct WebhookMessageRoutes: Sendable {
         }
     }
 
-    private func target(of call: APIRequest) async throws -> Target {
-        let webhook = try await webhooks.authenticate(call)
-        let thread = try call.query.snowflake("thread_id")
+    private func target(of request: APIRequest) async throws -> Target {
+        let webhook = try await webhooks.authenticate(request)
+        let thread = try request.query.snowflake("thread_id")
         if let thread, try await !webhooks.isThread(thread, of: webhook.channelID) { throw APIError.unknownChannel }
         return Target(
             webhook: webhook, channel: thread ?? webhook.channelID,
-            withComponents: try call.query.flag("with_components") ?? false)
+            withComponents: try request.query.flag("with_components") ?? false)
     }
 
-    private func answer(_ action: WebhookMessageAction, _ call: APIRequest) async throws -> APIResponse {
-        if let answer = try await followUps?.answer(action, call) { return answer }
-        let target = try await target(of: call)
+    private func respond(_ action: WebhookMessageAction, _ request: APIRequest) async throws -> APIResponse {
+        if let response = try await followUps?.respond(action, request) { return response }
+        let target = try await target(of: request)
         switch action {
         case .send:
-            let waits = try call.query.flag("wait") ?? false
-            let sent = try await services.withMessageBody(of: call, in: target.channel, author: target.webhook.id) {
+            let waits = try request.query.flag("wait") ?? false
+            let sent = try await services.withMessageBody(of: request, in: target.channel, author: target.webhook.id) {
                 body, files in
                 try await send(body, files: files, to: target)
             }
             return waits ? sent : .noContent
-        case .get: return try await perform(.message(call.id("message")), target)
+        case .get: return try await perform(.message(request.id("message")), target)
         case .edit:
-            let id = try call.id("message")
-            return try await services.withMessageBody(of: call, in: target.channel, author: target.webhook.id) {
+            let id = try request.id("message")
+            return try await services.withMessageBody(of: request, in: target.channel, author: target.webhook.id) {
                 body, files in
                 try await confirm(target)
                 return try await perform(.edit(id, attachments: files), target, body: target.read(body).body)
             }
-        case .delete: return try await perform(.delete(call.id("message")), target)
+        case .delete: return try await perform(.delete(request.id("message")), target)
         }
     }
 
     /// Slack's clients take anything but the text `ok` for a failure.
-    private func slack(_ call: APIRequest) async throws -> APIResponse {
-        let target = try await target(of: call)
-        let payload = try await Self.payload(of: call, limits: .request)
+    private func slack(_ request: APIRequest) async throws -> APIResponse {
+        let target = try await target(of: request)
+        let payload = try await Self.payload(of: request, limits: .request)
         _ = try await send(SlackPayload.message(payload, contentLimit: services.messageLength()), to: target)
         return APIResponse(
             status: 200, headers: [.contentType: "text/plain"], body: .init(byteBuffer: .init(string: "ok")))
     }
 
-    private func gitHub(_ call: APIRequest) async throws -> APIResponse {
-        let target = try await target(of: call)
-        guard let event = HTTPField.Name("X-GitHub-Event").flatMap({ call.request.headers[$0] }) else {
+    private func gitHub(_ request: APIRequest) async throws -> APIResponse {
+        let target = try await target(of: request)
+        guard let event = HTTPField.Name("X-GitHub-Event").flatMap({ request.http.headers[$0] }) else {
             throw APIError.form(["X-GitHub-Event"], code: "BASE_TYPE_REQUIRED", message: "This header is required")
         }
-        let payload = try await Self.payload(of: call, limits: Self.gitHubLimits)
+        let payload = try await Self.payload(of: request, limits: Self.gitHubLimits)
         if let body = try GitHubPayload.message(payload, event: event) { _ = try await send(body, to: target) }
         return .noContent
     }
 
     /// Both services send their JSON either as the body or in a form's field `payload`.
-    private static func payload(of call: APIRequest, limits: JSONLimits) async throws -> JSON {
-        let body = try await call.json(limits: limits)
+    private static func payload(of request: APIRequest, limits: JSONLimits) async throws -> JSON {
+        let body = try await request.json(limits: limits)
         guard let text = body["payload"]?.stringValue else { return body }
         return try JSON.parse(input: text.utf8, limits: limits)
     }

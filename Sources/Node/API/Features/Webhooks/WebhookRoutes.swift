@@ -20,81 +20,81 @@ public struct WebhookRoutes: Sendable {
 
     public func register(in routes: RouteTable) {
         routes.add(.post, "/channels/{channel}/webhooks", access: .user, limit: .guildChange) { try await create($0) }
-        routes.add(.get, "/channels/{channel}/webhooks", access: .user) { call in
-            let channel = try call.id("channel")
+        routes.add(.get, "/channels/{channel}/webhooks", access: .user) { request in
+            let channel = try request.id("channel")
             guard let guild = try await services.owners.guild(of: channel) else {
-                _ = try await services.channelReply(.get, on: channel, call)
-                return answer([])
+                _ = try await services.channelReply(.get, on: channel, request)
+                return respond([])
             }
-            try await requireManager(of: channel, in: guild, call)
-            return answer(try await webhooks.list(in: guild).filter { $0.channelID == channel })
+            try await requireManager(of: channel, in: guild, request)
+            return respond(try await webhooks.list(in: guild).filter { $0.channelID == channel })
         }
-        routes.add(.get, "/guilds/{guild}/webhooks", access: .user) { call in
-            let guild = try call.id("guild")
-            let access = try await services.access(of: call.caller.userID, in: guild, channels: .all)
+        routes.add(.get, "/guilds/{guild}/webhooks", access: .user) { request in
+            let guild = try request.id("guild")
+            let access = try await services.access(of: request.caller.userID, in: guild, channels: .all)
             try access.require(.manageWebhooks)
             // A token would let the caller write where they may not.
-            return answer(
+            return respond(
                 try await webhooks.list(in: guild).filter {
                     access.channels[$0.channelID]?.contains(.manageWebhooks) == true
                 })
         }
         for (path, access) in [("/webhooks/{webhook}", Access.user), ("/webhooks/{webhook}/{token}", .anyone)] {
-            routes.add(.get, path, access: access) { answer(try await find($0, toRead: true), to: $0) }
+            routes.add(.get, path, access: access) { respond(try await find($0, toRead: true), to: $0) }
             routes.add(.patch, path, access: access, limit: .guildChange) { try await update($0) }
             routes.add(.delete, path, access: access, limit: .guildChange) { try await delete($0) }
         }
     }
 
-    private func create(_ call: APIRequest) async throws -> APIResponse {
-        let channel = try call.id("channel")
+    private func create(_ request: APIRequest) async throws -> APIResponse {
+        let channel = try request.id("channel")
         guard let guild = try await services.owners.guild(of: channel) else { throw APIError.notInDirectMessage }
-        try await requireManager(of: channel, in: guild, call)
+        try await requireManager(of: channel, in: guild, request)
         let token = SecureRandom.text(byteCount: Self.tokenBytes)
-        return try await perform(.createWebhook(channel, token: token, origin: origin), on: guild, call)
+        return try await perform(.createWebhook(channel, token: token, origin: origin), on: guild, request)
     }
 
-    private func update(_ call: APIRequest) async throws -> APIResponse {
-        let webhook = try await find(call)
-        return try await perform(.updateWebhook(webhook.id, origin: origin), on: webhook.guildID, call)
+    private func update(_ request: APIRequest) async throws -> APIResponse {
+        let webhook = try await find(request)
+        return try await perform(.updateWebhook(webhook.id, origin: origin), on: webhook.guildID, request)
     }
 
-    private func delete(_ call: APIRequest) async throws -> APIResponse {
-        let webhook = try await find(call)
-        return try await services.perform(.integration(.deleteWebhook(webhook.id)), on: webhook.guildID, call)
+    private func delete(_ request: APIRequest) async throws -> APIResponse {
+        let webhook = try await find(request)
+        return try await services.perform(.integration(.deleteWebhook(webhook.id)), on: webhook.guildID, request)
     }
 
     /// The guild checks the permission when it makes the change. The route's own check only spares reading a stranger's picture.
-    private func perform(_ operation: IntegrationOperation, on guild: GuildID, _ call: APIRequest) async throws
+    private func perform(_ operation: IntegrationOperation, on guild: GuildID, _ request: APIRequest) async throws
         -> APIResponse
     {
-        let body = try await services.images.replaceImages(in: call.json(pictures: ["avatar"]), keys: ["avatar"])
-        return try await services.perform(.integration(operation), on: guild, call, body: body)
+        let body = try await services.images.replaceImages(in: request.json(pictures: ["avatar"]), keys: ["avatar"])
+        return try await services.perform(.integration(operation), on: guild, request, body: body)
     }
 
     // MARK: Access
 
     /// The webhook of the path, for the holder of its token or a manager of its channel. A bot may also read its own.
-    private func find(_ call: APIRequest, toRead: Bool = false) async throws -> Webhook {
-        guard let caller = call.credential else { return try await webhooks.authenticate(call) }
-        guard let webhook = try await webhooks.find(call.id("webhook")) else { throw APIError.unknownWebhook }
+    private func find(_ request: APIRequest, toRead: Bool = false) async throws -> Webhook {
+        guard let caller = request.credential else { return try await webhooks.authenticate(request) }
+        guard let webhook = try await webhooks.find(request.id("webhook")) else { throw APIError.unknownWebhook }
         if toRead, webhook.applicationID == caller.userID { return webhook }
-        try await requireManager(of: webhook.channelID, in: webhook.guildID, call)
+        try await requireManager(of: webhook.channelID, in: webhook.guildID, request)
         return webhook
     }
 
-    private func requireManager(of channel: ChannelID, in guild: GuildID, _ call: APIRequest) async throws {
-        try await services.access(of: call.caller.userID, in: guild, channels: .one(channel))
+    private func requireManager(of channel: ChannelID, in guild: GuildID, _ request: APIRequest) async throws {
+        try await services.access(of: request.caller.userID, in: guild, channels: .one(channel))
             .require(.manageWebhooks, in: channel)
     }
 
     // MARK: Responses
 
-    private func answer(_ webhook: Webhook, to call: APIRequest) -> APIResponse {
-        .writing { webhook.write(to: &$0, origin: origin, withCreator: call.credential != nil) }
+    private func respond(_ webhook: Webhook, to request: APIRequest) -> APIResponse {
+        .writing { webhook.write(to: &$0, origin: origin, withCreator: request.credential != nil) }
     }
 
-    private func answer(_ list: [Webhook]) -> APIResponse {
+    private func respond(_ list: [Webhook]) -> APIResponse {
         .writing { writer in
             writer.beginArray()
             for webhook in list { webhook.write(to: &writer, origin: origin, withCreator: true) }
@@ -105,9 +105,9 @@ public struct WebhookRoutes: Sendable {
 
 extension Webhooks {
     /// The webhook whose id and token stand in the path.
-    func authenticate(_ call: APIRequest) async throws -> Webhook {
-        guard let webhook = try await find(call.id("webhook")) else { throw APIError.unknownWebhook }
-        guard ConstantTime.equal(webhook.token.utf8, try call.text("token").utf8) else {
+    func authenticate(_ request: APIRequest) async throws -> Webhook {
+        guard let webhook = try await find(request.id("webhook")) else { throw APIError.unknownWebhook }
+        guard ConstantTime.equal(webhook.token.utf8, try request.text("token").utf8) else {
             throw APIError.invalidWebhookToken
         }
         return webhook

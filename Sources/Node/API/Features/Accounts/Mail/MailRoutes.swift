@@ -14,27 +14,27 @@ struct MailRoutes {
     }
 
     func register(in routes: RouteTable) {
-        routes.add(.post, "/auth/verify/resend", access: .person) { call in
-            guard let user = try await Users(system.database).find(call.caller.userID) else {
+        routes.add(.post, "/auth/verify/resend", access: .person) { request in
+            guard let user = try await Users(system.database).find(request.caller.userID) else {
                 throw APIError.unauthorized
             }
             try await mail.send(.verifyEmail, to: user)
             return .noContent
         }
-        routes.add(.post, "/auth/verify", access: .anyone, limit: .login) { call in
-            let token = try FormReader.only("token", of: await call.json())
+        routes.add(.post, "/auth/verify", access: .anyone, limit: .login) { request in
+            let token = try FormReader.only("token", of: await request.json())
             // It grants nothing, so it may be opened twice: by a mail scanner and by the person.
             let user = try await system.tickets.user(of: token, .verifyEmail, spending: false)
             if let email = user.email { try await system.methods.verify(email: email, of: user.id) }
             return .noContent
         }
-        routes.add(.post, "/auth/forgot", access: .anyone, limit: .login) { call in
-            let login = try FormReader.only("login", of: await call.json(limit: 4 << 10))
+        routes.add(.post, "/auth/forgot", access: .anyone, limit: .login) { request in
+            let login = try FormReader.only("login", of: await request.json(limit: 4 << 10))
             guard try mail.enqueue(.reset(login: login)) else { throw APIError.rateLimited(retryAfter: 60) }
             return .noContent
         }
-        routes.add(.post, "/auth/reset", access: .anyone, limit: .login) { call in
-            var form = FormReader(try await call.json())
+        routes.add(.post, "/auth/reset", access: .anyone, limit: .login) { request in
+            var form = FormReader(try await request.json())
             let (token, password) = (form.required("token"), form.required("password", RegistrationForm.readPassword))
             try form.check()
             let user = try await system.tickets.user(of: token, .resetPassword, spending: true)

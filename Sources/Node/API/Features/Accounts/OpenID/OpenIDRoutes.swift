@@ -12,40 +12,42 @@ struct OpenIDRoutes {
 
     func register(in routes: RouteTable) {
         let confirm = system.accounts.confirmation(in: routes)
-        routes.add(.post, "/auth/oidc/start", access: .anyone, limit: .login) { call in
-            try system.refuseForeignOrigin(call)
+        routes.add(.post, "/auth/oidc/start", access: .anyone, limit: .login) { request in
+            try system.refuseForeignOrigin(request)
             return try await start(.signIn())
         }
-        routes.add(.post, "/auth/oidc/finish", access: .anyone, limit: .login) { call in
-            try system.refuseForeignOrigin(call)
-            var answer = try await finish(call)
-            answer.headers.append(system.cookies.providerFlow(nil))
-            return answer
+        routes.add(.post, "/auth/oidc/finish", access: .anyone, limit: .login) { request in
+            try system.refuseForeignOrigin(request)
+            var response = try await finish(request)
+            response.headers.append(system.cookies.providerFlow(nil))
+            return response
         }
-        routes.add(.post, "/users/@me/oidc/link", access: .person) { call in
-            try await confirm(call, call.json())
+        routes.add(.post, "/users/@me/oidc/link", access: .person) { request in
+            try await confirm(request, request.json())
             return try await start(
-                .link(ticket: system.tickets.issue(.linkIdentity, to: call.caller.userID.description)))
+                .link(ticket: system.tickets.issue(.linkIdentity, to: request.caller.userID.description)))
         }
-        routes.add(.post, "/users/@me/oidc/unlink", access: .person) { call in
-            try await confirm(call, call.json())
-            guard try await system.methods.summary(of: call.caller.userID).hasPassword else { throw APIError.lastWayIn }
-            try await system.methods.unlink(call.caller.userID)
+        routes.add(.post, "/users/@me/oidc/unlink", access: .person) { request in
+            try await confirm(request, request.json())
+            guard try await system.methods.summary(of: request.caller.userID).hasPassword else {
+                throw APIError.lastWayIn
+            }
+            try await system.methods.unlink(request.caller.userID)
             return .noContent
         }
     }
 
     private func start(_ flow: OpenIDFlow) async throws -> APIResponse {
-        var answer = APIResponse.secret(["url": .string(try await ask { try await $0.authorizationURL(for: flow) })])
-        answer.headers.append(system.cookies.providerFlow(flow.cookie))
-        return answer
+        var response = APIResponse.secret(["url": .string(try await ask { try await $0.authorizationURL(for: flow) })])
+        response.headers.append(system.cookies.providerFlow(flow.cookie))
+        return response
     }
 
-    private func finish(_ call: APIRequest) async throws -> APIResponse {
-        var form = FormReader(try await call.json(limit: 16 << 10))
+    private func finish(_ request: APIRequest) async throws -> APIResponse {
+        var form = FormReader(try await request.json(limit: 16 << 10))
         let (code, state, returnsToken) = (form.required("code"), form.required("state"), form.flag("return_token"))
         try form.check()
-        guard let flow = SessionCookies.providerFlow(in: call.request.headers).map(OpenIDFlow.init),
+        guard let flow = SessionCookies.providerFlow(in: request.http.headers).map(OpenIDFlow.init),
             ConstantTime.equal(flow.state.utf8, state.utf8)
         else { throw APIError.badTicket }
         let (issuer, token) = try await ask {
@@ -54,7 +56,9 @@ struct OpenIDRoutes {
         let identity = ProviderIdentity(issuer: issuer, subject: token.subject)
         if let ticket = flow.linkTicket { return try await link(identity, ticket: ticket) }
         if let user = try await system.methods.user(with: identity) {
-            guard user.isDeleted else { return try await system.passFirstFactor(user, call, withTokens: returnsToken) }
+            guard user.isDeleted else {
+                return try await system.passFirstFactor(user, request, withTokens: returnsToken)
+            }
             // An older node deletes an account without its identities.
             try await system.methods.unlink(user.id)
         }
