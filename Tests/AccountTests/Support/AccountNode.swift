@@ -98,8 +98,8 @@ struct AccountNode: Sendable {
             authenticator: system.authenticator,
             limits: RateLimitGate(configuration: limits, limiter: LocalRateLimiter()))
         services.register(in: routes, storage: storage)
-        AccountRoutes(system: system, services: services).register(in: routes)
-        ApplicationRoutes(database: database, system: system, services: services).register(in: routes)
+        AccountFeature(system: system, services: services).register(in: routes)
+        ApplicationFeature(database: database, system: system, services: services).register(in: routes)
         responder = routes.makeResponder(configuration: .init(logger: TestDatabase.silence))
         try await system.refresh()
     }

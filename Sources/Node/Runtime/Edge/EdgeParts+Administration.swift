@@ -31,9 +31,9 @@ extension EdgeParts {
 
     /// Adds reports, push and the watch on the disk.
     func addAdministration() throws(CommandFailure) -> [Chore] {
-        ReportRoutes(store.database, services: services).register(in: routes)
+        ReportFeature(store.database, services: services).register(in: routes)
         let courier = WebPushClient(store.database, http: outgoing, contact: engine.address.origin)
-        PushRoutes(courier: courier).register(in: routes)
+        PushFeature(courier: courier).register(in: routes)
         let sender = PushSender(engine.realtime.pushQueue, courier: courier, services: services, logger: logger)
         let (reports, logger) = (Reports(store.database), logger)
         let purge: Chore = {

@@ -13,9 +13,9 @@ extension EdgeParts {
         )
         let limits = RateLimitGate(
             configuration: shared.current(\.rateLimits), limiter: RealtimeRateLimiter(realtime: engine.realtime))
-        ApplicationRoutes(database: database, system: accounts, services: services, outgoing: outgoing).register(
+        ApplicationFeature(database: database, system: accounts, services: services, outgoing: outgoing).register(
             in: routes)
-        InteractionRoutes(
+        InteractionFeature(
             database: database, services: services, outgoing: outgoing, limits: limits,
             publicOrigin: engine.address.origin
         )

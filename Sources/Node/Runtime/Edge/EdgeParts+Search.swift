@@ -12,7 +12,7 @@ extension EdgeParts {
         settings.waitingLimit = 256
         let database: Database
         do { database = try Database(configuration: settings, logger: logger) } catch { throw CommandFailure(error) }
-        SearchRoutes(services: services, database: database).register(in: routes)
+        SearchFeature(services: services, database: database).register(in: routes)
         ClaimRoutes(services: services, database: store.database).register(in: routes)
         let (node, realtime, logger) = (store.identity.node.rawValue, engine.realtime, logger)
         return [

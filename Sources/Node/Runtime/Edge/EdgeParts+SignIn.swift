@@ -5,7 +5,7 @@ extension EdgeParts {
     /// Adds the ways to sign in and to look after an account.
     func addSignIn() throws(CommandFailure) -> [Chore] {
         let mail = try mailServer().map { AccountMail(system: accounts, server: $0) }
-        AccountRoutes(
+        AccountFeature(
             system: accounts, services: services, gate: store.settings.registrationGate, provider: provider, mail: mail
         ).register(in: routes)
         guard let mail else { return [] }

@@ -5,10 +5,10 @@ extension EdgeParts {
     /// Adds webhooks and polls.
     func addWebhooks() throws(CommandFailure) -> [Chore] {
         let database = store.database
-        WebhookRoutes(services: services, database: database, publicOrigin: engine.address.origin).register(in: routes)
+        WebhookFeature(services: services, database: database, publicOrigin: engine.address.origin).register(in: routes)
         WebhookMessageRoutes(services: services, database: database, outgoing: outgoing, followUps: followUps).register(
             in: routes)
-        let polls = PollRoutes(services: services, database: database)
+        let polls = PollFeature(services: services, database: database)
         polls.register(in: routes)
         let closing: Chore = { [logger] in
             await Rounds.run(

@@ -2,7 +2,7 @@ import FluxCommands
 import FluxCore
 
 /// Messages (protocol 5.5).
-struct MessageRoutes {
+struct MessageFeature {
     let services: Services
 
     func register(in routes: RouteTable) {

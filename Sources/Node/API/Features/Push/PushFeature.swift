@@ -3,7 +3,7 @@ import FluxSecurity
 import FluxStore
 
 /// The push subscription of the calling login, for browsers and UnifiedPush apps alike (docs/api/push.md).
-public struct PushRoutes: Sendable {
+public struct PushFeature: Sendable {
     private let courier: WebPushClient
 
     public init(courier: WebPushClient) { self.courier = courier }

@@ -2,7 +2,7 @@ import FluxCore
 import FluxStore
 
 /// The audit log. The guild checks the permission, and the entries come straight from Postgres.
-public struct AuditLogRoutes: Sendable {
+public struct ModerationFeature: Sendable {
     private let services: Services
     private let database: Database
 

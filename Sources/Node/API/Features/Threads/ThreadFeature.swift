@@ -3,7 +3,7 @@ import FluxCore
 import HTTPTypes
 
 /// Starting and listing threads, and their members. A thread's other routes are those of a channel.
-struct ThreadRoutes {
+struct ThreadFeature {
     let services: Services
 
     func register(in routes: RouteTable) {

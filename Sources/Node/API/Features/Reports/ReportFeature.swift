@@ -2,7 +2,7 @@ import FluxCore
 import FluxStore
 
 /// Making a report, and a guild's queue of them (docs/api/reports.md).
-public struct ReportRoutes: Sendable {
+public struct ReportFeature: Sendable {
     private enum Category: String, CaseIterable {
         case spam, harassment, illegal, other
     }

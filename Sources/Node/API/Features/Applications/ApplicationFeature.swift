@@ -4,7 +4,7 @@ import FluxStore
 import HTTPTypes
 
 /// Applications, their bots, and how a bot comes into a guild (protocol 5.8).
-public struct ApplicationRoutes: Sendable {
+public struct ApplicationFeature: Sendable {
     private let applications: ApplicationService
     private let commands: ApplicationCommands
     private let endpoints: InteractionEndpoints

@@ -2,7 +2,7 @@ import FluxCommands
 import FluxCore
 
 /// Channels, their overwrites and typing (protocol 5.5).
-struct ChannelRoutes {
+struct ChannelFeature {
     let services: Services
 
     func register(in routes: RouteTable) {

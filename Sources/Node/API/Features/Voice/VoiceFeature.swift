@@ -3,7 +3,7 @@ import FluxCore
 import HTTPTypes
 
 /// Voice states, live stages and ringing (protocol 9.6).
-struct VoiceRoutes {
+struct VoiceFeature {
     let services: Services
 
     func register(in routes: RouteTable) {

@@ -2,7 +2,7 @@ import FluxCommands
 import FluxCore
 
 /// Members and the roles they have (protocol 5.4).
-struct MemberRoutes {
+struct MemberFeature {
     let services: Services
 
     func register(in routes: RouteTable) {

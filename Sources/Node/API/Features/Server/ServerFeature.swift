@@ -1,7 +1,7 @@
 import FluxCore
 
 /// Where the gateway is and how large files may be (protocol 5.7).
-struct GatewayRoutes {
+struct ServerFeature {
     let services: Services
 
     func register(in routes: RouteTable) {

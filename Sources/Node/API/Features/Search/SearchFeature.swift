@@ -3,7 +3,7 @@ import FluxCore
 import FluxStore
 
 /// Search in a guild or in one channel (protocol 5.11).
-public struct SearchRoutes: Sendable {
+public struct SearchFeature: Sendable {
     /// Steps of indexing that a search does itself, so that it finds a message that was sent just before.
     private static let stepLimit = 3
 

@@ -2,14 +2,14 @@ import FluxCommands
 import FluxCore
 
 /// Guilds and the list of their channels (protocol 5.4).
-struct GuildRoutes {
+struct GuildFeature {
     let services: Services
 
     func register(in routes: RouteTable) {
         let services = services
-        ThreadRoutes(services: services).register(in: routes)
+        ThreadFeature(services: services).register(in: routes)
         SafetyRoutes(services: services).register(in: routes)
-        VoiceRoutes(services: services).register(in: routes)
+        VoiceFeature(services: services).register(in: routes)
         routes.add(.post, "/guilds", access: .user, limit: .guildCreate) { request in
             let body = try await services.images.replaceImages(
                 in: request.json(pictures: ["icon"]), keys: ["icon"])

@@ -3,7 +3,7 @@ import FluxCore
 import FluxStore
 
 /// Votes, voters and the end of polls. A poll is made as a message.
-public struct PollRoutes: Sendable {
+public struct PollFeature: Sendable {
     private let services: Services
     private let polls: Polls
 

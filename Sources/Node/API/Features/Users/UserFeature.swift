@@ -2,7 +2,7 @@ import FluxCommands
 import FluxCore
 
 /// Users, profiles, settings and the guilds of a user (protocol 5.2).
-struct UserRoutes {
+struct UserFeature {
     let services: Services
 
     func register(in routes: RouteTable) {

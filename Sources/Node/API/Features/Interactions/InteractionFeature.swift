@@ -6,7 +6,7 @@ import Hummingbird
 import NIOCore
 
 /// `POST /interactions`: checks a person's use of a command, a component or a modal, and delivers it to the bot (protocol 8).
-public struct InteractionRoutes: Sendable {
+public struct InteractionFeature: Sendable {
     private let applications: Applications
     private let accounts: AdministeredUsers
     private let commands: ApplicationCommands

@@ -7,7 +7,7 @@ import HTTPTypes
 ///
 /// Routes that set cookies refuse requests that another site caused, so that nobody can log a browser in to an account of
 /// theirs. A refresh token in the body is for clients without a cookie jar: it is answered in the body and sets no cookie.
-public struct AccountRoutes: Sendable {
+public struct AccountFeature: Sendable {
     private let system: AccountSystem
     private let owners: any Owners
     private let directory: any Directory

@@ -4,7 +4,7 @@ import FluxSecurity
 import FluxStore
 
 /// Making, listing, changing and deleting webhooks (protocol 5.9).
-public struct WebhookRoutes: Sendable {
+public struct WebhookFeature: Sendable {
     private let services: Services
     private let webhooks: Webhooks
     private let origin: String
