@@ -26,7 +26,7 @@ import Testing
     }
 
     private static let empty: JSON = [:]
-    private static let ids = CommandReply.acceptsIDs
+    private static let ids = MessageOutline.accepted
     private static let thumb = Emoji(id: nil, name: "👍")
     private static let custom = Emoji(id: 12, name: "wave")
 

@@ -29,11 +29,3 @@ public struct CommandReply: Sendable, Equatable {
         return CommandReply(status: 201, body: writer.bytes)
     }
 }
-
-/// Lists of messages that are too large for one reply. The caller gets their ids, and asks for each message by itself.
-extension CommandReply {
-    /// The body of a command whose caller can do so. Older nodes send none, and get the whole list.
-    public static let acceptsIDs: JSON = ["ids": true]
-    /// The status of a reply that has an id in place of each message.
-    public static let idsStatus = 206
-}

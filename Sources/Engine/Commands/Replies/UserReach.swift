@@ -1,7 +1,7 @@
 import FluxCore
 
-/// Whether an event reaches a user at this moment.
-public struct UserReach: Sendable, Equatable {
+/// Whether an event reaches a user at this moment. The reply to `UserOperation.publish` and `reach`.
+public struct UserReach: TypedReply {
     /// A session that waits for its client counts, because it keeps its events for a RESUME.
     public let hasSessions: Bool
     /// Whether a session counts as online and has not called itself idle.
@@ -14,15 +14,11 @@ public struct UserReach: Sendable, Equatable {
         self.isActive = isActive
         self.wantsQuiet = wantsQuiet
     }
-}
 
-extension UserReach {
-    /// Reads the reply to `UserOperation.publish` or `reach`.
-    public init(_ reply: CommandReply) throws(JSONError) {
-        let json = try JSON.parse(reply.body)
-        hasSessions = json["sessions"]?.boolValue == true
-        isActive = json["active"]?.boolValue == true
-        wantsQuiet = json["quiet"]?.boolValue == true
+    public init(json: JSON) throws(MalformedReply) {
+        hasSessions = try json.required("sessions", \.boolValue)
+        isActive = try json.required("active", \.boolValue)
+        wantsQuiet = try json.required("quiet", \.boolValue)
     }
 
     package var reply: CommandReply {

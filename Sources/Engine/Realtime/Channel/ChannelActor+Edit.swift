@@ -239,8 +239,7 @@ extension ChannelActor {
     }
 
     func expunge(_ ids: [MessageID]) async throws -> CommandReply {
-        let count = try await remove(ids, by: nil)
-        return .ok { $0.json(JSON(count)) }
+        DeletedCount(count: try await remove(ids, by: nil)).reply
     }
 
     func bulkDelete(_ command: ChannelCommand) async throws -> CommandReply {

@@ -19,7 +19,7 @@ extension ChannelActor {
             // That channel's slot may be on its way to another owner, which says nothing of this one's.
             throw APIError.notCommitted
         }
-        guard let message = try? JSON.parse(reply.body) else { throw APIError.internalFailure }
+        guard let message = try? MessageReply(reply) else { throw APIError.internalFailure }
         let reference = MessageReference(
             kind: .forward, channelID: origin, messageID: wanted.messageID,
             guildID: services.channels.known(origin)?.guildID)
@@ -27,16 +27,17 @@ extension ChannelActor {
     }
 
     /// Returns the snapshot of a message that a forward shows. For a message that is itself a forward, that is the snapshot it carries.
-    private static func snapshot(of message: JSON) throws(APIError) -> JSON {
-        if let inner = message["message_snapshots"]?.arrayValue?.first { return inner }
-        let kind = message["type"]?.intValue.flatMap(MessageKind.init(rawValue:))
-        guard kind?.isSentByPeople == true, message["poll"] == nil else { throw ReferenceRefusal.notForwardable }
-        var copy = JSONObject()
-        for key in [
-            "type", "content", "embeds", "attachments", "timestamp", "edited_timestamp", "flags", "mentions",
-            "mention_roles", "components",
-        ] { copy[key] = message[key] }
-        return ["message": .object(copy)]
+    private static func snapshot(of message: MessageReply) throws(APIError) -> JSON {
+        if let inner = message.json.elements("message_snapshots").first { return inner }
+        guard message.kind?.isSentByPeople == true, message.json["poll"] == nil else {
+            throw ReferenceRefusal.notForwardable
+        }
+        return [
+            "message": message.json.keeping([
+                "type", "content", "embeds", "attachments", "timestamp", "edited_timestamp", "flags", "mentions",
+                "mention_roles", "components",
+            ])
+        ]
     }
 }
 

@@ -19,13 +19,15 @@ extension ChannelActor {
         } catch { throw APIError.notCommitted }
         let shown = legacy ? listed[...] : listed.prefix(limit)
         let messages = shown.map(\.message)
-        let isWhole = command.body == CommandReply.acceptsIDs ? try await services.renderer.fits(messages) : true
-        let bodies =
-            isWhole
-            ? try await services.renderer.render(messages, for: command.caller.userID)
-            : messages.map { JSON($0.id).encoded() }
+        let hasMore = listed.count > limit
+        if command.body == MessageOutline.accepted, try await !services.renderer.fits(messages) {
+            try requireHistory(of: command.caller)
+            return MessageOutline(messages.map(\.id), pinnedAt: legacy ? nil : shown.map(\.pinnedAt), hasMore: hasMore)
+                .reply
+        }
+        let bodies = try await services.renderer.render(messages, for: command.caller.userID)
         try requireHistory(of: command.caller)
-        let reply = CommandReply.ok { writer in
+        return .ok { writer in
             if !legacy {
                 writer.beginObject()
                 writer.key("items")
@@ -43,11 +45,10 @@ extension ChannelActor {
             }
             writer.endArray()
             if !legacy {
-                writer.field("has_more", listed.count > limit)
+                writer.field("has_more", hasMore)
                 writer.endObject()
             }
         }
-        return isWhole ? reply : CommandReply(status: CommandReply.idsStatus, body: reply.body)
     }
 
     func setPinned(_ pinned: Bool, _ id: MessageID, _ command: ChannelCommand) async throws -> CommandReply {

@@ -35,7 +35,7 @@ extension ChannelActor {
         await settle()
         // While Postgres is away, the newest page still comes from memory.
         if services.database.connectedCount > 0, (try? await holdsLease()) == false { throw SlotLoss.notBegun }
-        let acceptsIDs = command.body == CommandReply.acceptsIDs
+        let acceptsIDs = command.body == MessageOutline.accepted
         let listing: Messages.Listing
         if case .newest = page, let newest = state.tail.newest(limit) {
             listing = Messages.Listing(ids: newest.map(\.id), messages: newest)
@@ -47,8 +47,7 @@ extension ChannelActor {
             } catch { throw APIError.notCommitted }
         }
         guard let messages = listing.messages, acceptsIDs ? try await services.renderer.fits(messages) : true else {
-            return CommandReply(
-                status: CommandReply.idsStatus, body: JSON.array(listing.ids.map { JSON($0) }).encoded())
+            return MessageOutline(listing.ids).reply
         }
         try checkMayStillRead(command.caller, storedUpTo: messages.lazy.map(\.epoch).max() ?? 0)
         let plain = Set(messages.map(\.id).filter { state.tail[$0] != nil && !state.tail.hasReactions($0) })

@@ -56,7 +56,7 @@ extension UserActor {
         let reply = try await services.channel(channelID).perform(
             ChannelCommand(caller: command.caller, operation: .get))
         if openDirects.contains(channelID) {
-            let newest = try? JSON.parse(reply.body)["last_message_id"]?.snowflakeValue
+            let newest = try ChannelReply(reply).lastMessageID
             try await commit(
                 [.closeDirectMessage(channelID, userID: userID, newest: newest)],
                 record(of: command, answered: reply))

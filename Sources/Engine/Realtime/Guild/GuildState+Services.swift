@@ -3,7 +3,6 @@ import FluxCore
 
 /// The guild's services to features that keep their own data: permissions, events and audit entries.
 extension GuildState {
-    /// The reply that `MemberAccess` reads.
     mutating func showAccess(_ scope: ChannelScope, _ request: GuildRequest, _ actor: ActingMember) throws(APIError)
         -> GuildPlan
     {
@@ -17,34 +16,23 @@ extension GuildState {
         case .all: ids = Array(channels.keys) + threads.all.keys
         }
         let (userID, now) = (actor.userID, request.now)
-        return GuildPlan(
-            reply: .ok { writer in
-                writer.beginObject()
-                if let member = fullBody(of: userID) { writer.field("member", raw: member) }
-                writer.field("owner", actor.isOwner)
-                writer.field("silenced", silence(of: userID, at: now) != nil)
-                writer.field("locale", guild.preferredLocale)
-                writer.field("permissions", actor.permissions)
-                if let shown {
-                    writer.key("channel")
-                    shown.write(to: &writer)
-                }
-                writer.key("channels")
-                writer.beginObject()
-                // The threads of one channel give equal permissions to whoever sees them.
-                var inThreads: [ChannelID?: Permissions] = [:]
-                for id in ids {
-                    let thread = threads[id]
-                    if let thread, !sees(userID, thread) { continue }
-                    let held = thread.flatMap { inThreads[$0.parentID] } ?? permissions(of: userID, in: id, at: now)
-                    if let thread { inThreads[thread.parentID] = held }
-                    guard held.contains(.viewChannel) else { continue }
-                    writer.key(escaping: id.description)
-                    writer.permissions(held)
-                }
-                writer.endObject()
-                writer.endObject()
-            })
+        guard let member = fullBody(of: userID) else { throw .missingAccess }
+        var visible: [ChannelID: Permissions] = [:]
+        // The threads of one channel give equal permissions to whoever sees them.
+        var inThreads: [ChannelID?: Permissions] = [:]
+        for id in ids {
+            let thread = threads[id]
+            if let thread, !sees(userID, thread) { continue }
+            let held = thread.flatMap { inThreads[$0.parentID] } ?? permissions(of: userID, in: id, at: now)
+            if let thread { inThreads[thread.parentID] = held }
+            if held.contains(.viewChannel) { visible[id] = held }
+        }
+        let access = MemberAccess(
+            member: .written { $0.raw(member) }, isOwner: actor.isOwner,
+            isSilenced: silence(of: userID, at: now) != nil, locale: guild.preferredLocale,
+            permissions: actor.permissions, channels: visible,
+            channel: shown.map { channel in .written { channel.write(to: &$0) } })
+        return GuildPlan(reply: access.reply)
     }
 
     /// The members who hold permissions in a channel, or in the guild as a whole.

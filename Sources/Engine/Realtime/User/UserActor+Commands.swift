@@ -173,7 +173,7 @@ extension UserActor {
         do {
             let reply = try await services.channel(id).perform(
                 ChannelCommand(caller: Caller(userID: userID, isBot: user.isBot), operation: .get))
-            return (try? JSON.parse(reply.body))?["last_message_id"]?.snowflakeValue ?? Snowflake(0)
+            return try ChannelReply(reply).lastMessageID ?? Snowflake(0)
         } catch let error as APIError where error.status == 403 || error.status == 404 { return Snowflake(0) }
     }
 

@@ -13,21 +13,19 @@ extension Services {
         /// Nil if it has still to be fetched.
         var body: [UInt8]?
         /// In the new list of pins, the element is an object of this and the message.
-        var pinnedAt: JSON?
+        var pinnedAt: Timestamp?
     }
 
     /// Answers with a channel's history or pins.
     func list(_ operation: ChannelOperation, on channel: ChannelID, _ request: APIRequest) async throws -> APIResponse {
-        let reply = try await channelReply(operation, on: channel, request, body: CommandReply.acceptsIDs)
-        guard reply.status == CommandReply.idsStatus else { return APIResponse(reply) }
-        let outline = try JSON.parse(reply.body)
-        let messages = (outline.arrayValue ?? outline.elements("items")).compactMap { element in
-            (element["message"] ?? element).snowflakeValue.map {
-                ListedMessage(channel: channel, id: $0, pinnedAt: element["pinned_at"])
-            }
+        let reply = try await channelReply(operation, on: channel, request, body: MessageOutline.accepted)
+        guard reply.status == MessageOutline.status else { return APIResponse(reply) }
+        let outline = try MessageOutline(reply)
+        let messages = outline.ids.enumerated().map {
+            ListedMessage(channel: channel, id: $1, pinnedAt: outline.pinnedAt?[$0])
         }
-        guard let hasMore = outline["has_more"]?.boolValue else { return stream(messages, request) }
-        return stream(messages, opening: #"{"items":["#, closing: #"],"has_more":\#(hasMore)}"#, request)
+        guard outline.pinnedAt != nil else { return stream(messages, request) }
+        return stream(messages, opening: #"{"items":["#, closing: #"],"has_more":\#(outline.hasMore)}"#, request)
     }
 
     /// A message as the caller sees it; nil if it is gone, or hidden from them.

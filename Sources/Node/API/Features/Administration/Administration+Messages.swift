@@ -58,7 +58,7 @@ extension Administration {
                 let ids = Array(messages[start...].prefix(Self.batch.event))
                 let reply = try await services.owners.perform(
                     ChannelCommand(caller: .nobody, operation: .expungeMany(ids)), on: channel)
-                deleted += try JSON.parse(reply.body).intValue ?? 0
+                deleted += try DeletedCount(reply).count
             }
         } catch let error as APIError where error.status == 404 {
             // The channel was deleted meanwhile, and its messages go with it.

@@ -41,8 +41,8 @@ struct ChannelEventRoutes {
             do {
                 let operation = ChannelOperation.events(
                     after: wish.after, limit: budget.isSpent ? 1 : 500, epoch: wish.epoch)
-                let page = try await services.channelReply(operation, on: wish.channel, request).body
-                return (wish.channel, .success(budget.take(page.count) ? page : try Self.withoutEvents(page)))
+                let page = try await services.channelReply(operation, on: wish.channel, request)
+                return (wish.channel, .success(budget.take(page.body.count) ? page.body : try Self.withoutEvents(page)))
             } catch let error as APIError where error.status == 403 || error.status == 404 {
                 return (wish.channel, .failure(error))
             }
@@ -68,9 +68,9 @@ struct ChannelEventRoutes {
         }
     }
 
-    private static func withoutEvents(_ page: [UInt8]) throws -> [UInt8] {
-        let json = try JSON.parse(page)
-        return json.elements("events").isEmpty ? page : json.overlaid(with: ["events": [], "has_more": true]).encoded()
+    private static func withoutEvents(_ reply: CommandReply) throws -> [UInt8] {
+        let page = try EventPageReply(reply)
+        return page.isEmpty ? reply.body : page.json.overlaid(with: ["events": [], "has_more": true]).encoded()
     }
 
     /// Of several for one channel, the first counts.

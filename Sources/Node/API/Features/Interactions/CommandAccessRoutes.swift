@@ -41,7 +41,7 @@ struct CommandAccessRoutes: Sendable {
             let rules = offered.isEmpty ? [:] : try await commands.permissions(in: guild)
             return offered.filter { place.allows($0, rules: rules) }
         }
-        guard let partner = place.partnerID else { return [] }
+        guard let partner = place.channel.partnerID else { return [] }
         return try await commands.list(of: partner, in: nil).filter { place.allows($0, rules: [:]) }
     }
 

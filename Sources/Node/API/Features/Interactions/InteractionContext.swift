@@ -7,13 +7,12 @@ struct InteractionContext: Sendable {
     let userID: UserID
     let channelID: ChannelID
     let guildID: GuildID?
-    /// The channel object.
-    let channel: JSON
+    let channel: ChannelReply
     let permissions: Permissions
     /// Nil in a direct conversation.
     let access: MemberAccess?
-    /// The object whose command rules and age limit count: a thread's parent, or else the channel.
-    private var home: JSON
+    /// The channel whose command rules and age limit count: a thread's parent, or else the channel.
+    private var home: ChannelReply
 
     /// Throws 403/50001 unless the person may view the channel.
     init(_ channelID: ChannelID, for userID: UserID, _ services: Services) async throws {
@@ -24,7 +23,8 @@ struct InteractionContext: Sendable {
         guard let guildID else {
             access = nil
             permissions = .directMessage
-            channel = try await services.read(.get, in: channelID, as: Caller(userID: userID, isBot: false))
+            channel = try ChannelReply(
+                await services.read(.get, in: channelID, as: Caller(userID: userID, isBot: false)))
             home = channel
             return
         }
@@ -32,45 +32,37 @@ struct InteractionContext: Sendable {
         try access.require(.viewChannel, in: channelID)
         self.access = access
         permissions = access.channels[channelID] ?? []
-        channel = access.channel ?? .null
+        channel = try ChannelReply(json: access.channel ?? .null)
         home = channel
-        if kind?.isThread == true, let parent = channel["parent_id"]?.snowflakeValue {
-            home = try await services.access(of: userID, in: guildID, channels: .one(parent)).channel ?? channel
+        if let parent = channel.parentID {
+            let access = try await services.access(of: userID, in: guildID, channels: .one(parent))
+            home = try ChannelReply(json: access.channel ?? .null)
         }
-    }
-
-    private var kind: ChannelKind? { channel["type"]?.intValue.flatMap { ChannelKind(rawValue: $0) } }
-
-    /// The other user of a DM.
-    var partnerID: UserID? {
-        kind == .directMessage ? channel.elements("recipients").first?["id"]?.snowflakeValue : nil
     }
 
     /// Whether the person may write here, and so may make a bot write.
     var mayWrite: Bool {
-        permissions.contains(.sendMessages)
-            && (channel["thread_metadata"]?["locked"] != true || permissions.contains(.manageThreads))
+        permissions.contains(.sendMessages) && (!channel.isLocked || permissions.contains(.manageThreads))
     }
 
     /// Whether the person may use a command here, provided that its bot is here too.
     func allows(_ command: ApplicationCommand, rules: [Snowflake: CommandPermissions]) -> Bool {
         guard command.isOffered(inGuilds: guildID != nil), command.guildID ?? guildID == guildID,
-            command.definition.json["nsfw"] != true || home["nsfw"] == true,
+            command.definition.json["nsfw"] != true || home.isNSFW,
             command.definition.kind != .slash || mayWrite
         else { return false }
         guard let access else { return true }
-        return CommandUser(
-            id: userID, roles: access.roles, permissions: permissions, channel: home["id"]?.snowflakeValue
-        )
-        .mayUse(command, rules: rules)
+        return CommandUser(id: userID, roles: access.roles, permissions: permissions, channel: home.id)
+            .mayUse(command, rules: rules)
     }
 
     /// The members of INTERACTION_CREATE that say where it happened and who did it. Throws 403/50001 if the bot is not here.
     func description(for bot: ApplicationID, user: JSON) async throws -> JSON {
         guard let guildID, let access else {
-            guard partnerID == bot else { throw APIError.missingAccess }
+            guard channel.partnerID == bot else { throw APIError.missingAccess }
             return [
-                "channel": Self.granting(permissions, channel).overlaid(with: ["recipients": [user]]), "user": user,
+                "channel": Self.granting(permissions, channel.json).overlaid(with: ["recipients": [user]]),
+                "user": user,
                 "context": 1, "app_permissions": .string(String(permissions.rawValue)),
             ]
         }
@@ -79,7 +71,7 @@ struct InteractionContext: Sendable {
         return [
             "guild_id": JSON(guildID),
             "guild": ["id": JSON(guildID), "locale": .string(access.locale), "features": []],
-            "guild_locale": .string(access.locale), "channel": Self.granting(permissions, channel),
+            "guild_locale": .string(access.locale), "channel": Self.granting(permissions, channel.json),
             "member": Self.granting(permissions, access.member), "context": 0,
             "app_permissions": .string(String(held.rawValue)),
         ]
@@ -92,9 +84,9 @@ struct InteractionContext: Sendable {
 }
 
 extension Services {
-    /// A channel's answer to a read, parsed.
-    func read(_ operation: ChannelOperation, in channel: ChannelID, as caller: Caller) async throws -> JSON {
-        try JSON.parse(await owners.perform(ChannelCommand(caller: caller, operation: operation), on: channel).body)
+    /// A channel's answer to a read.
+    func read(_ operation: ChannelOperation, in channel: ChannelID, as caller: Caller) async throws -> CommandReply {
+        try await owners.perform(ChannelCommand(caller: caller, operation: operation), on: channel)
     }
 }
 

@@ -6,7 +6,7 @@ struct ReferenceResolver {
     private let place: InteractionContext
     private let botID: ApplicationID
     private let files: [JSON]
-    private var roles: [JSON]?
+    private var roles: [RoleID: JSON]?
     private var resolved = JSONObject()
 
     /// - Parameter files: the attachment objects of the uploads.
@@ -43,9 +43,9 @@ struct ReferenceResolver {
             if roles == nil, let guild = place.guildID {
                 let reply = try await services.owners.perform(
                     GuildCommand(caller: caller, operation: .listRoles), on: guild)
-                roles = try JSON.parse(reply.body).arrayValue
+                roles = try RoleListReply(reply).roles
             }
-            return put(roles?.first { $0["id"] == JSON(id) }, id, in: "roles")
+            return put(roles?[id], id, in: "roles")
         case .mentionable:
             if try await add(id, as: .role) { return true }
             return try await add(id, as: .user)
@@ -57,7 +57,7 @@ struct ReferenceResolver {
             else { return false }
             return put(InteractionContext.granting(held, channel), id, in: "channels")
         case .message:
-            var message = try await services.read(.message(id), in: place.channelID, as: caller)
+            var message = try MessageReply(await services.read(.message(id), in: place.channelID, as: caller)).json
             // The person hands the bot this message, but not the one that it quotes.
             if message["referenced_message"]?.objectValue != nil, let guild = place.guildID {
                 let bot = try await services.access(of: botID, in: guild, channels: .one(place.channelID))

@@ -85,13 +85,11 @@ public actor PushSender {
         let reach = try await services.reach(of: push.user)
         if reach.wantsQuiet { return .unwanted }
         if reach.isActive { return .held }
-        let payload = PushPayload.of(try await read(.message(push.message), push), in: try await read(.get, push))
+        let receiver = Caller(userID: push.user, isBot: false)
+        let message = try MessageReply(await services.read(.message(push.message), in: push.channel, as: receiver))
+        let channel = try ChannelReply(await services.read(.get, in: push.channel, as: receiver))
+        let payload = PushPayload.of(message.json, in: channel.json)
         return try await courier.send(payload, topic: "\(push.channel)", to: device, of: push.login)
-    }
-
-    private func read(_ operation: ChannelOperation, _ push: PushSchedule.Push) async throws -> JSON {
-        let command = ChannelCommand(caller: Caller(userID: push.user, isBot: false), operation: operation)
-        return try JSON.parse(await services.owners.perform(command, on: push.channel).body)
     }
 
     private func settle(_ push: PushSchedule.Push, _ outcome: WebPushClient.Outcome) {

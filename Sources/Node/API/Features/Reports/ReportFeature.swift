@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 import FluxStore
 
@@ -43,16 +44,10 @@ public struct ReportFeature: Sendable {
     /// Reads the message as the reporter, so that nobody can report, or invent, a text that they cannot see.
     private func message(_ request: APIRequest) async throws -> Reports.Subject {
         let (channel, id) = (try request.id("channel"), try request.id("message"))
-        let message = try JSON.parse(await services.channelReply(.message(id), on: channel, request).body)
-        guard let author = message["author"], let user = author["id"]?.snowflakeValue else {
-            throw APIError.unknownMessage
-        }
+        let message = try MessageReply(await services.channelReply(.message(id), on: channel, request))
         var subject = Reports.Subject(
-            user: user, username: author["username"]?.stringValue ?? "",
-            guild: try await services.owners.guild(of: channel))
-        var copy = JSONObject()
-        for key in Self.copied { copy[key] = message[key] }
-        subject.message = (channel, id, .object(copy))
+            user: message.authorID, username: message.authorName, guild: try await services.owners.guild(of: channel))
+        subject.message = (channel, id, message.json.keeping(Self.copied))
         return subject
     }
 

@@ -60,9 +60,7 @@ public struct SearchFeature: Sendable {
     private func hit(at place: Mentions.Place, _ request: APIRequest) async throws -> JSON? {
         do {
             let reply = try await services.channelReply(.message(place.messageID), on: place.channelID, request)
-            var message = try JSON.parse(reply.body).objectValue
-            message?["hit"] = true
-            return message.map(JSON.object)
+            return try MessageReply(reply).json.overlaid(with: ["hit": true])
         } catch let error as APIError where error.status == 403 || error.status == 404 {
             return .none
         }

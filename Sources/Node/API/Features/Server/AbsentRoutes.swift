@@ -35,9 +35,9 @@ struct AbsentRoutes {
 
     /// Refuses strangers, and members who lack a permission in the guild as a whole.
     private func require(_ needed: Permissions, in guild: GuildID, _ request: APIRequest) async throws {
-        let summary = try await services.guildReply(.summary(withCounts: false), on: guild, request).body
-        guard !needed.isEmpty else { return }
-        let held = try JSON.parse(summary)["permissions"].flatMap { Permissions(json: $0) }
-        guard held?.isSuperset(of: needed) == true else { throw APIError.missingPermissions }
+        let summary = try await services.guildReply(.summary(withCounts: false), on: guild, request)
+        guard try GuildSummaryReply(summary).permissions.isSuperset(of: needed) else {
+            throw APIError.missingPermissions
+        }
     }
 }

@@ -13,12 +13,10 @@ struct ThreadFeature {
         }
         routes.add(.post, path + "/messages/{message}/threads", access: .user, limit: .guildChange) { request in
             let (id, body) = (try request.id("message"), try await request.json())
-            let message = try JSON.parse(
-                await services.channelReply(.message(id), on: request.id("channel"), request).body)
+            let message = try MessageReply(
+                await services.channelReply(.message(id), on: request.id("channel"), request))
             // The flag outlives the thread, because the id of a deleted channel cannot be used again.
-            guard (message["flags"]?.intValue ?? 0) & ThreadDetails.starterFlag == 0 else {
-                throw APIError.threadExists
-            }
+            guard message.flags & ThreadDetails.starterFlag == 0 else { throw APIError.threadExists }
             return try await perform(.start, target: id, request, body: body)
         }
         routes.add(.get, "/guilds/{guild}/threads/active", access: .user) { request in

@@ -110,9 +110,9 @@ struct UserFeature {
         }
         let withGuilds = try request.query.flag("with_mutual_guilds") ?? false
         let withFriends = try request.query.flag("with_mutual_friends") ?? false
-        var member: [UInt8]?
+        var member: MemberReply?
         let guild = try request.query.snowflake("guild_id")
-        if let guild { member = try await services.guildReply(.member(id), on: guild, request).body }
+        if let guild { member = try MemberReply(await services.guildReply(.member(id), on: guild, request)) }
         return APIResponse.writing { writer in
             writer.beginObject()
             writer.key("user")
@@ -147,13 +147,12 @@ struct UserFeature {
             }
             writer.field("mutual_friends_count", profile.mutualFriends.count)
             if let guild, let member {
-                writer.field("guild_member", raw: member)
+                writer.field("guild_member", member.json)
                 writer.key("guild_member_profile")
                 writer.beginObject()
                 writer.field("guild_id", guild)
-                let shown = try? JSON.parse(member)
-                writer.field("bio", shown?["bio"]?.stringValue ?? "")
-                writer.field("banner", shown?["banner"]?.stringValue)
+                writer.field("bio", member.bio)
+                writer.field("banner", member.banner)
                 writer.endObject()
             }
             writer.endObject()
