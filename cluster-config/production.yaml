@@ -4,7 +4,7 @@
 #   first node    flux node run --config /etc/flux/node.yaml
 #   every other   flux node join FIRST:7400 --token-file TOKEN_FILE --config /etc/flux/node.yaml
 #
-# Keys that are not here have the defaults of single.yaml; docs/operating/cluster.md and docs/operating/operations.md say the rest.
+# Keys that are not here have the defaults of single.yaml; see docs/operating/cluster.md.
 
 name: chat-1
 # A load balancer in front ends TLS and takes only nodes whose /readyz answers 200, on this same port.

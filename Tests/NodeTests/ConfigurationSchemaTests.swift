@@ -53,12 +53,13 @@ struct ConfigurationSchemaTests {
         }
     }
 
-    @Test("docs/operating/operations.md holds the tables that `flux config print --table` and `flux metrics` print")
+    @Test("The docs hold the tables that `flux config print --table` and `flux metrics` print")
     func documented() throws {
-        let text = try String(
-            contentsOf: Self.root.appendingPathComponent("docs/operating/operations.md"), encoding: .utf8)
-        #expect(text.contains(ConfigurationPrinter.table()))
-        #expect(text.contains(MetricCatalog.table()))
+        func page(_ path: String) throws -> String {
+            try String(contentsOf: Self.root.appendingPathComponent(path), encoding: .utf8)
+        }
+        #expect(try page("docs/operating/configuration.md").contains(ConfigurationPrinter.table()))
+        #expect(try page("docs/operating/metrics.md").contains(MetricCatalog.table()))
     }
 
     @Test("The effective configuration reads back as what it shows")
