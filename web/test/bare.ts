@@ -1,4 +1,4 @@
-import { settle } from "../src/core/page/settled";
+import { settle } from "../src/core/page/first-paint";
 import { client } from "../src/core/start";
 
 // Tests of the machinery speak to it from the page: `page.evaluate("client.store.me.get()")`.

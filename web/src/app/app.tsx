@@ -1,28 +1,28 @@
 import { useEffect, useRef, useState } from "react";
 import { appWords } from "words/app";
 import { isVoice } from "../core/model/types";
-import { settle, settled } from "../core/page/settled";
-import { type Place, placeAt } from "../core/places";
+import { settle, settled } from "../core/page/first-paint";
+import { type Place, placeAt } from "../core/routes";
 import { client } from "../core/start";
 import { Account } from "../features/account/account";
 import { Slot } from "../features/slots/slots";
-import { address, go } from "../ui/address";
-import { Brand } from "../ui/mark";
+import { lazily, Part } from "../ui/boundary";
+import { Opened } from "../ui/dialog-host";
+import { Brand } from "../ui/logo";
 import { isTouch } from "../ui/media";
-import { Opened } from "../ui/over";
-import { lazily, Part } from "../ui/part";
+import { address, go } from "../ui/router";
+import { useWords } from "../ui/strings";
 import { title } from "../ui/title";
 import { Toasts } from "../ui/toast";
 import { useValue } from "../ui/value";
-import { useWords } from "../ui/words";
-import { Frame } from "./frame";
-import { useKeys } from "./keys";
+import { homeAddress, lastRoom } from "./last-visited";
+import { Frame } from "./layout";
 import { Mounted } from "./mounts";
 import { Overlays } from "./overlays";
-import { homeAddress, lastRoom } from "./visited";
+import { useKeys } from "./shortcuts";
 
-const Invitation = lazily(() => import("./later").then((later) => later.Invitation));
-const Tips = lazily(() => settled.then(() => import("../ui/tips")).then((view) => view.Tips));
+const Invitation = lazily(() => import("./lazy").then((later) => later.Invitation));
+const Tips = lazily(() => settled.then(() => import("../ui/tooltips")).then((view) => view.Tips));
 const SettingsRoom = lazily(() => import("./settings").then((settings) => settings.SettingsRoom));
 
 /** The whole client: the door, or the room that the address names, and what lies over it. */

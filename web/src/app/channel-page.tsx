@@ -3,28 +3,28 @@ import { useEffect } from "react";
 import { appWords } from "words/app";
 import { type Channel, ChannelType, type Id } from "../core/model/types";
 import { show } from "../core/overlays";
-import { settle } from "../core/page/settled";
-import { addressOf } from "../core/places";
+import { settle } from "../core/page/first-paint";
+import { addressOf } from "../core/routes";
 import { client } from "../core/start";
 import { iconOf } from "../features/channels/kind";
 import { ChannelView } from "../features/messages/channel-view";
 import { PinsButton } from "../features/pins/pins-button";
 import { Slot } from "../features/slots/slots";
+import { lazily, Part } from "../ui/boundary";
 import { Tool } from "../ui/button";
 import { Icon } from "../ui/icon";
 import { Link } from "../ui/link";
-import { lazily, Part } from "../ui/part";
+import { useWords } from "../ui/strings";
 import { useTitle } from "../ui/title";
 import { tip } from "../ui/tooltip";
 import { useValue } from "../ui/value";
-import { useWords } from "../ui/words";
-import { Strips } from "./strips";
+import { Strips } from "./banners";
 
-const DirectTitle = lazily(() => import("./later").then((later) => later.DirectTitle));
-const FindThread = lazily(() => import("./later").then((later) => later.FindThread));
-const ThreadNote = lazily(() => import("./later").then((later) => later.ThreadNote));
-const FirstSteps = lazily(() => import("./later").then((later) => later.FirstSteps));
-const InviteLink = lazily(() => import("./later").then((later) => later.InviteLink));
+const DirectTitle = lazily(() => import("./lazy").then((later) => later.DirectTitle));
+const FindThread = lazily(() => import("./lazy").then((later) => later.FindThread));
+const ThreadNote = lazily(() => import("./lazy").then((later) => later.ThreadNote));
+const FirstSteps = lazily(() => import("./lazy").then((later) => later.FirstSteps));
+const InviteLink = lazily(() => import("./lazy").then((later) => later.InviteLink));
 
 interface ChannelPageProps {
   guild: Id | null;

@@ -1,14 +1,14 @@
 import { createRoot } from "react-dom/client";
 import { client } from "../core/start";
-import { refuseStrayDrops } from "../features/composer/anywhere";
-import { brief } from "../features/markdown/brief";
+import { refuseStrayDrops } from "../features/composer/global-input";
+import { brief } from "../features/markdown/excerpt";
 import { namesIn } from "../features/markdown/names";
-import { go } from "../ui/address";
-import { leaveKeysToInputMethod } from "../ui/input-method";
-import { keepSeenHeight } from "../ui/seen-height";
-import { liveWithTranslation } from "../ui/translated";
+import { liveWithTranslation } from "../ui/browser-translation";
+import { leaveKeysToInputMethod } from "../ui/ime";
+import { go } from "../ui/router";
+import { keepSeenHeight } from "../ui/viewport-height";
 import { App } from "./app";
-import { keepLook } from "./look";
+import { keepLook } from "./appearance";
 import { mountFeatures } from "./mounts";
 import "./style.css";
 

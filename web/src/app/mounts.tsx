@@ -1,8 +1,8 @@
 import type { ReactElement } from "react";
-import { settled } from "../core/page/settled";
+import { settled } from "../core/page/first-paint";
 import { Derived } from "../core/reactive";
 import { client } from "../core/start";
-import { lazily } from "../ui/part";
+import { lazily } from "../ui/boundary";
 
 /** Lets the features fill their slots, once somebody is logged in and the first screen is drawn. */
 export async function mountFeatures(): Promise<void> {

@@ -1,11 +1,11 @@
 import { appWords } from "words/app";
 import { hide, overlay } from "../core/overlays";
-import { lazily, Part } from "../ui/part";
+import { lazily, Part } from "../ui/boundary";
+import { useWords } from "../ui/strings";
 import { toast } from "../ui/toast";
 import { useValue } from "../ui/value";
-import { useWords } from "../ui/words";
 
-const Wanted = lazily(() => import("./later").then((later) => later.Wanted));
+const Wanted = lazily(() => import("./lazy").then((later) => later.Wanted));
 
 /** Shows what features ask for over the page (core/overlays.ts). */
 export function Overlays() {

@@ -1,10 +1,10 @@
 import type { Id } from "../core/model/types";
-import type { Place } from "../core/places";
+import type { Place } from "../core/routes";
 import { AddBot } from "../features/bots/add-bot";
 import { Bots } from "../features/bots/bots";
 import { GuildSettings } from "../features/guild-settings/guild-settings";
-import { KeyList } from "../features/jump/keys";
-import { MemberTools } from "../features/members/tools";
+import { KeyList } from "../features/jump/shortcut-list";
+import { MemberTools } from "../features/members/moderation";
 import { Settings } from "../features/settings/settings";
 
 interface SettingsRoomProps {

@@ -2,7 +2,7 @@ import type { Api } from "./api/api";
 import type { Payload } from "./gateway/payloads";
 import type { Histories } from "./history/histories";
 import type { Id } from "./model/types";
-import type { Notices } from "./notices/notices";
+import type { Notices } from "./notifications/notifications";
 import type { Drafts } from "./outbox/drafts";
 import type { Outbox } from "./outbox/outbox";
 import type { Queries } from "./query/queries";

@@ -1,5 +1,5 @@
+import { foreseen, type Happening } from "./actions";
 import { ApiError } from "./api/api";
-import { foreseen, type Happening } from "./deeds";
 import type { Channel, Id, Role } from "./model/types";
 import { client } from "./start";
 

@@ -1,30 +1,30 @@
-import { AccessKeeper, type Grant, type Login } from "./account/access";
+import { AccessKeeper, type Grant, type Login } from "./account/token-refresher";
 import { type Api, ApiError } from "./api/api";
 import { call, HttpApi, json } from "./api/http";
 import { uploader } from "./api/upload";
 import type { Client, Limits, Phase, WhichMembers } from "./client";
 import { serverNow } from "./clock";
 import { Database } from "./database/database";
-import { FollowUps } from "./follow-ups";
+import { announce } from "./event-bus";
 import { Gateway } from "./gateway/gateway";
 import type { Payload } from "./gateway/payloads";
-import { announce } from "./hear";
 import { ChannelHistories } from "./history/channel-histories";
-import { DatabaseHistoryKeep } from "./history/history-keep";
-import { now } from "./language/times";
+import { DatabaseHistoryKeep } from "./history/history-storage";
+import { now } from "./i18n/times";
 import type { Id, Message } from "./model/types";
-import { LocalNotices } from "./notices/local-notices";
-import { Courier } from "./outbox/courier";
-import { DatabaseDraftKeep } from "./outbox/draft-keep";
-import { DatabaseKeep } from "./outbox/keep";
+import { LocalNotices } from "./notifications/local-notifications";
+import { DatabaseDraftKeep } from "./outbox/draft-storage";
+import { Courier } from "./outbox/job-sender";
+import { DatabaseKeep } from "./outbox/job-storage";
 import { LocalDrafts } from "./outbox/local-drafts";
 import { LocalOutbox, type News } from "./outbox/local-outbox";
-import type { Companions } from "./page/companions";
-import { settle, settled } from "./page/settled";
+import type { Companions } from "./page/background-services";
+import { settle, settled } from "./page/first-paint";
 import { queries } from "./query/shared";
 import { Cell, Derived, together } from "./reactive";
+import { FollowUps } from "./side-effects";
 import { apply } from "./store/events";
-import { Memory } from "./store/memory";
+import { Memory } from "./store/memory-store";
 import { MissingMembers } from "./store/missing-members";
 import { snapshot, snapshotKey } from "./store/snapshot";
 import type { WirePresence } from "./store/wire";
@@ -140,7 +140,7 @@ export class FluxClient implements Client {
 
   async #accompany(): Promise<void> {
     try {
-      const { Companions } = await import("./page/companions");
+      const { Companions } = await import("./page/background-services");
       this.#companions = new Companions({
         store: this.store,
         notices: this.notices,

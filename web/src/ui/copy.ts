@@ -1,5 +1,5 @@
 import { copyWords } from "words/copy";
-import { words } from "../core/language/words";
+import { words } from "../core/i18n/strings";
 import { toast } from "./toast";
 
 /** Puts a text into the clipboard and says so. Browsers give it away on HTTPS and localhost only; elsewhere the old way does it. */

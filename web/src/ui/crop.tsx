@@ -3,7 +3,7 @@ import { cropWords } from "words/crop";
 import { Button } from "./button";
 import { areaOf, type Crop, moved, whole, zoomed } from "./crop-area";
 import { Dialog } from "./dialog";
-import { useWords } from "./words";
+import { useWords } from "./strings";
 
 interface CropperProps {
   file: File;

@@ -2,9 +2,9 @@ import { type FormEvent, type ReactNode, useEffect, useId, useLayoutEffect, useR
 import { uiWords } from "words/ui";
 import { useBack } from "./back";
 import { Button, Tool } from "./button";
-import { useFocusReturn } from "./float";
+import { useFocusReturn } from "./popover";
+import { useWords } from "./strings";
 import { ToastsHere } from "./toast";
-import { useWords } from "./words";
 
 interface ModalProps {
   /** By Escape, or a press beside it. */

@@ -2,7 +2,7 @@ import type { InputHTMLAttributes, ReactNode, Ref, SelectHTMLAttributes, Textare
 import { useId, useState } from "react";
 import { uiWords } from "words/ui";
 import { Tool } from "./button";
-import { useWords } from "./words";
+import { useWords } from "./strings";
 
 interface Around {
   label: string;

@@ -1,5 +1,5 @@
 import type { AnchorHTMLAttributes, MouseEvent, ReactNode, Ref } from "react";
-import { go } from "./address";
+import { go } from "./router";
 
 interface LinkProps extends Omit<AnchorHTMLAttributes<HTMLAnchorElement>, "href"> {
   /** An address within the app; core/places.ts writes them. */

@@ -1,8 +1,8 @@
 import { type KeyboardEvent, type ReactNode, useRef, useState } from "react";
 import { Tool } from "./button";
-import { type Anchor, Float } from "./float";
 import { Icon, type IconName } from "./icon";
-import type { Side } from "./place";
+import type { Side } from "./placement";
+import { type Anchor, Float } from "./popover";
 
 export interface MenuItem {
   label: string;

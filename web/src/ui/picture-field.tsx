@@ -2,8 +2,8 @@ import { type ReactNode, useRef, useState } from "react";
 import { pictureWords } from "words/picture";
 import { Button } from "./button";
 import { Cropper } from "./crop";
+import { useWords } from "./strings";
 import { toast } from "./toast";
-import { useWords } from "./words";
 
 /** The largest size that the server accepts for a picture that is not cropped here. */
 const largest = 8 << 20;

@@ -1,11 +1,11 @@
 import { useLayoutEffect, useRef } from "react";
 import { uiWords } from "words/ui";
-import { reason } from "../core/language/reasons";
-import { words } from "../core/language/words";
+import { reason } from "../core/i18n/error-messages";
+import { words } from "../core/i18n/strings";
 import { Cell } from "../core/reactive";
 import { Icon } from "./icon";
+import { useWords } from "./strings";
 import { useValue } from "./value";
-import { useWords } from "./words";
 
 interface Toast {
   readonly key: number;

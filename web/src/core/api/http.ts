@@ -1,6 +1,6 @@
 import { learnTime } from "../clock";
 import { type Api, ApiError } from "./api";
-import { refusal } from "./refusal";
+import { refusal } from "./parse-error";
 
 /** The access cookie's life, as far as requests have to know of it. */
 export interface Access {

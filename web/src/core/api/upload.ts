@@ -1,6 +1,6 @@
 import { ApiError } from "./api";
 import type { Access } from "./http";
-import { refusal } from "./refusal";
+import { refusal } from "./parse-error";
 
 /** Sends a form, telling how many bytes have gone out. Fails as `Api` does; when given up, with the signal's reason. */
 export type Upload = <T>(

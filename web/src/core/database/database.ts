@@ -1,4 +1,4 @@
-import { Notes } from "./notes";
+import { Notes } from "./journal";
 
 /**
  * The layout of a person's database in this browser. A change here needs a new `version`, with a step in `upgrade`, because the database

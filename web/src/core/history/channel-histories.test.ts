@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { apply } from "../store/events";
-import { Memory } from "../store/memory";
+import { Memory } from "../store/memory-store";
 import { FakeChannel, settled } from "../test/channel";
 import type { Logged } from "./block";
 import { ChannelHistories } from "./channel-histories";

@@ -3,14 +3,14 @@ import { isAfter } from "../model/ids";
 import type { Id, Message } from "../model/types";
 import { Derived, together, type Value } from "../reactive";
 import { markRead } from "../store/events";
-import type { Memory } from "../store/memory";
+import type { Memory } from "../store/memory-store";
 import { type Block, changed, emptyBlock, messageOf, mostMessages, replaced, withNewer, withOlder } from "./block";
 import { ChannelHistory } from "./channel-history";
 import { Ephemeral } from "./ephemeral";
 import type { Histories, Timeline } from "./histories";
-import { forgetfulHistoryKeep, type HistoryKeep } from "./history-keep";
+import { forgetfulHistoryKeep, type HistoryKeep } from "./history-storage";
 import { isWhole, type LogAnswer, loggedEvent, type Place } from "./log";
-import { Reading } from "./reading";
+import { Reading } from "./read-acks";
 
 export interface HistoryWorld {
   readonly api: Api;

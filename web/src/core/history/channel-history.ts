@@ -2,7 +2,7 @@ import type { Id, Message } from "../model/types";
 import { Cell } from "../reactive";
 import { type Block, changed, isReaction, type Logged, messageOf, replaced, without } from "./block";
 import type { Timeline } from "./histories";
-import type { KeptHistory } from "./history-keep";
+import type { KeptHistory } from "./history-storage";
 import { follows, type LogAnswer, type Place } from "./log";
 
 /** `isLog`: the log told it afterwards, which leaves out numbers that were never committed. */

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import type { Id } from "../model/types";
-import type { DraftKeep } from "./draft-keep";
+import type { DraftKeep } from "./draft-storage";
 import { LocalDrafts } from "./local-drafts";
 import type { Draft } from "./outbox";
 

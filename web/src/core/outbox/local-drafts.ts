@@ -1,6 +1,6 @@
 import type { Id } from "../model/types";
 import { Table } from "../store/table";
-import { type DraftKeep, forgetfulDraftKeep } from "./draft-keep";
+import { type DraftKeep, forgetfulDraftKeep } from "./draft-storage";
 import type { Drafts } from "./drafts";
 import type { Draft } from "./outbox";
 

@@ -3,8 +3,8 @@ import test from "node:test";
 import { ApiError, unreadableFile } from "../api/api";
 import type { Message } from "../model/types";
 import { settled } from "../test/channel";
-import type { Courier, Outcome } from "./courier";
-import { MemoryKeep } from "./keep";
+import type { Courier, Outcome } from "./job-sender";
+import { MemoryKeep } from "./job-storage";
 import { LocalOutbox, type News } from "./local-outbox";
 import { due, type Job } from "./queue";
 

@@ -3,10 +3,10 @@ import { isSameEmoji } from "../history/block";
 import type { Place } from "../history/log";
 import type { Emoji, Id, Message } from "../model/types";
 import { Cell, together } from "../reactive";
-import type { Courier, Outcome } from "./courier";
-import { type Keep, MemoryKeep } from "./keep";
+import { overlay } from "./apply-pending";
+import type { Courier, Outcome } from "./job-sender";
+import { type Keep, MemoryKeep } from "./job-storage";
 import type { Complaint, Draft, Outbox, Pending } from "./outbox";
-import { overlay } from "./overlay";
 import { afterFailure, type Deed, due, errorOf, inOrder, isDoubtful, type Job, laneOf, newKey, wakeAt } from "./queue";
 
 export interface OutboxWorld {

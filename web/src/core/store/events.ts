@@ -21,7 +21,7 @@ import {
 } from "../model/types";
 import { together } from "../reactive";
 import { liveTablesOf } from "./live-tables";
-import type { Memory } from "./memory";
+import type { Memory } from "./memory-store";
 import { calls } from "./mentions";
 import type { Table } from "./table";
 import type { GuildCreate, Ready, WirePresence } from "./wire";

@@ -1,5 +1,5 @@
 import type { Id } from "../model/types";
-import type { Memory } from "./memory";
+import type { Memory } from "./memory-store";
 
 const pause = 50;
 /** So many people one question names. */

@@ -1,4 +1,4 @@
-import { now } from "../language/times";
+import { now } from "../i18n/times";
 import type { NoticeChoice } from "../model/types";
 
 /** Whether a mute is in force. A view that reads it is drawn again within 30 seconds of its end. */

@@ -1,6 +1,6 @@
 import type { Id, User } from "../model/types";
 import { liveTablesOf } from "./live-tables";
-import type { Memory } from "./memory";
+import type { Memory } from "./memory-store";
 import type { GuildCreate, Ready } from "./wire";
 
 /** Where it lies. Another number, when what the store reads from READY changes: then the old one is not read. */

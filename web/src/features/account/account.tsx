@@ -1,19 +1,19 @@
 import { type FormEvent, type MouseEvent, useState } from "react";
 import { accountWords } from "words/account";
-import { loadMethods } from "../../core/account/methods";
+import { loadMethods } from "../../core/account/auth-methods";
 import { ApiError } from "../../core/api/api";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import { client } from "../../core/start";
-import { address } from "../../ui/address";
+import { lazily, Part } from "../../ui/boundary";
 import { Button } from "../../ui/button";
 import { Field } from "../../ui/field";
+import { Stroked } from "../../ui/highlighted";
 import { Link } from "../../ui/link";
-import { lazily, Part } from "../../ui/part";
 import { useQuery } from "../../ui/query";
-import { Stroked } from "../../ui/stroked";
+import { address } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { useTitle } from "../../ui/title";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { userNameFrom } from "./name";
 
 export const Step = lazily(() => import("./steps").then((steps) => steps.Step));

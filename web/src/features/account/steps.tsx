@@ -1,18 +1,18 @@
 import { useEffect, useState } from "react";
 import { accountWords } from "words/account";
 import { stepWords } from "words/step";
-import type { Methods } from "../../core/account/methods";
+import type { Methods } from "../../core/account/auth-methods";
 import { ApiError } from "../../core/api/api";
-import { addressOf, placeAt } from "../../core/places";
+import { addressOf, placeAt } from "../../core/routes";
 import { client } from "../../core/start";
-import { address, go } from "../../ui/address";
 import { Button } from "../../ui/button";
 import { Link } from "../../ui/link";
+import { address, go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { userNameFrom } from "./name";
-import { complaint, Outcome, Question } from "./question";
+import { complaint, Outcome, Question } from "./step-form";
 
 /** Keeps the wanted address while the tab is at the provider. */
 const wantedKey = "flux-wanted";

@@ -1,21 +1,21 @@
 import { useState } from "react";
 import { adminWords } from "words/admin";
 import { client } from "../../core/start";
-import { go } from "../../ui/address";
-import { AskButton } from "../../ui/ask-button";
 import { Button } from "../../ui/button";
+import { AskButton } from "../../ui/confirm-button";
 import { Ask } from "../../ui/dialog";
+import { open } from "../../ui/dialog-host";
 import { Switch } from "../../ui/field";
 import { Link } from "../../ui/link";
-import { open } from "../../ui/over";
+import { go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { sizeText } from "../files/size";
 import { drawPassword, factsOf } from "./account";
 import { Facts, List, Loaded, Prompt, QuotaRow, Row, when } from "./parts";
 import { type Profile, ProfileDialog } from "./profile-dialog";
 import { change } from "./requests";
-import type { Notice } from "./standing";
+import type { Notice } from "./server-status";
 
 interface Details extends Profile {
   notices?: Notice[];

@@ -1,11 +1,11 @@
 import { adminWords } from "words/admin";
-import { words } from "../../core/language/words";
+import { words } from "../../core/i18n/strings";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { copy } from "../../ui/copy";
 import { Dialog } from "../../ui/dialog";
+import { open } from "../../ui/dialog-host";
 import { Field } from "../../ui/field";
-import { open } from "../../ui/over";
 import { when } from "./parts";
 
 /** An account as administrators see it in lists. */

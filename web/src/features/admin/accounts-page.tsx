@@ -2,7 +2,7 @@ import { useState } from "react";
 import { adminWords } from "words/admin";
 import { Field, Select } from "../../ui/field";
 import { Link } from "../../ui/link";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 import { type Account, drawPassword, factsOf } from "./account";
 import { Paged, Prompt, Row } from "./parts";
 import { useSettled } from "./requests";

@@ -3,7 +3,7 @@ import { adminWords } from "words/admin";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Field } from "../../ui/field";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 import { Duration, List, Loaded, Row, when } from "./parts";
 import { change, withQuery } from "./requests";
 

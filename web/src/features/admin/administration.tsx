@@ -1,8 +1,8 @@
 import { adminWords } from "words/admin";
 import { Link } from "../../ui/link";
-import { Pages } from "../../ui/pages";
+import { Pages } from "../../ui/settings-layout";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { AccountPage } from "./account-page";
 import { AccountsPage } from "./accounts-page";
 import { AddressesPage } from "./addresses-page";
@@ -12,8 +12,8 @@ import { MessagesPage } from "./messages-page";
 import { OnlinePage } from "./online-page";
 import { OverviewPage } from "./overview-page";
 import { ReportsPage } from "./reports-page";
+import { standing } from "./server-status";
 import { SettingsPage } from "./settings-page";
-import { standing } from "./standing";
 
 /** The pages of the server's administrators, at `/admin/PAGE/ID`. */
 export function Administration({ address, home }: { address: string; home: string }) {

@@ -1,10 +1,10 @@
 import { useState } from "react";
 import { adminWords } from "words/admin";
 import { client } from "../../core/start";
-import { AskButton } from "../../ui/ask-button";
+import { AskButton } from "../../ui/confirm-button";
 import { Field } from "../../ui/field";
 import { Link } from "../../ui/link";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 import { sizeText } from "../files/size";
 import { List, Loaded, QuotaRow, Row, when } from "./parts";
 import { QuarantineButton, QuarantineList, type StoredFile } from "./quarantine";

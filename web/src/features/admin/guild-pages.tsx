@@ -1,12 +1,12 @@
 import { useState } from "react";
 import { adminWords } from "words/admin";
-import type { WordsOf } from "../../core/language/words";
+import type { WordsOf } from "../../core/i18n/strings";
 import { client } from "../../core/start";
-import { go } from "../../ui/address";
-import { AskButton } from "../../ui/ask-button";
+import { AskButton } from "../../ui/confirm-button";
 import { Field } from "../../ui/field";
 import { Link } from "../../ui/link";
-import { useWords } from "../../ui/words";
+import { go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { sizeText } from "../files/size";
 import { Facts, Loaded, Paged, Prompt, Row, when } from "./parts";
 import { change, useSettled } from "./requests";

@@ -1,10 +1,10 @@
 import { useEffect, useState } from "react";
 import { adminWords } from "words/admin";
 import { client } from "../../core/start";
-import { AskButton } from "../../ui/ask-button";
 import { Button } from "../../ui/button";
+import { AskButton } from "../../ui/confirm-button";
 import { Field, Switch } from "../../ui/field";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 import { Loaded } from "./parts";
 import { amount, change, useSettled, withQuery } from "./requests";
 

@@ -1,20 +1,20 @@
 import { adminEntryWords } from "words/adminEntry";
 import { adminReasonsWords } from "words/adminReasons";
-import { hear } from "../../core/hear";
-import { explain } from "../../core/language/reasons";
-import { words } from "../../core/language/words";
+import { hear } from "../../core/event-bus";
+import { explain } from "../../core/i18n/error-messages";
+import { words } from "../../core/i18n/strings";
 import { client } from "../../core/start";
-import { go } from "../../ui/address";
+import { lazily } from "../../ui/boundary";
 import { Button } from "../../ui/button";
-import { open } from "../../ui/over";
-import { lazily } from "../../ui/part";
+import { open } from "../../ui/dialog-host";
+import { go } from "../../ui/router";
 import { mount, offer } from "../slots/slots";
-import { moderates, type Standing, standing } from "./standing";
-import { AnnouncementStrip, NoticeStrip, ReportsStrip } from "./strips";
+import { AnnouncementStrip, NoticeStrip, ReportsStrip } from "./banners";
+import { moderates, type Standing, standing } from "./server-status";
 
-const Administration = lazily(() => import("./later").then((all) => all.Administration));
-const ReportDialog = lazily(() => import("./later").then((all) => all.ReportDialog));
-const ReportsPage = lazily(() => import("./later").then((all) => all.ReportsPage));
+const Administration = lazily(() => import("./lazy").then((all) => all.Administration));
+const ReportDialog = lazily(() => import("./lazy").then((all) => all.ReportDialog));
+const ReportsPage = lazily(() => import("./lazy").then((all) => all.ReportsPage));
 
 const isOther = (user: string) => user !== client.store.me.get()?.id;
 

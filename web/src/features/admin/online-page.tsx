@@ -1,6 +1,6 @@
 import { adminWords } from "words/admin";
 import { Link } from "../../ui/link";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 import type { Account } from "./account";
 import { Paged, Row } from "./parts";
 import { useAnswer } from "./requests";

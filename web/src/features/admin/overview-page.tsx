@@ -1,14 +1,14 @@
 import { useState } from "react";
 import { adminWords } from "words/admin";
-import { language } from "../../core/language/words";
+import { language } from "../../core/i18n/strings";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { TextField } from "../../ui/field";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 import { sizeText } from "../files/size";
 import { Duration, Loaded, Row, when } from "./parts";
 import { change } from "./requests";
-import type { Order } from "./standing";
+import type { Order } from "./server-status";
 
 const figures = [
   "people",

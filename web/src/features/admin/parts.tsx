@@ -1,12 +1,12 @@
 import { type ReactNode, useState } from "react";
 import { adminWords } from "words/admin";
-import { reason } from "../../core/language/reasons";
-import { dateAndTime } from "../../core/language/times";
+import { reason } from "../../core/i18n/error-messages";
+import { dateAndTime } from "../../core/i18n/times";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
+import { open } from "../../ui/dialog-host";
 import { Field, Select } from "../../ui/field";
-import { open } from "../../ui/over";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 import { sizeText } from "../files/size";
 import { amount, change, megabyte, useAnswer, withQuery } from "./requests";
 

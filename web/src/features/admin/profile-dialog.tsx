@@ -4,7 +4,7 @@ import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field, Switch, TextField } from "../../ui/field";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 import type { Account } from "./account";
 import { change } from "./requests";
 

@@ -1,7 +1,7 @@
 import { adminWords } from "words/admin";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 import { Paged, Prompt, Row, when } from "./parts";
 import { change } from "./requests";
 

@@ -4,8 +4,8 @@ import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Choices, Switch, TextField } from "../../ui/field";
+import { useWords } from "../../ui/strings";
 import { toast } from "../../ui/toast";
-import { useWords } from "../../ui/words";
 import { change } from "./requests";
 
 const categories = ["spam", "harassment", "illegal", "other"] as const;

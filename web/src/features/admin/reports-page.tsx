@@ -3,16 +3,16 @@ import { adminWords } from "words/admin";
 import { ApiError } from "../../core/api/api";
 import { show } from "../../core/overlays";
 import { client } from "../../core/start";
-import { AskButton } from "../../ui/ask-button";
 import { Button } from "../../ui/button";
+import { AskButton } from "../../ui/confirm-button";
 import { Link } from "../../ui/link";
+import { useWords } from "../../ui/strings";
 import { Tabs } from "../../ui/tabs";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { Facts, Paged, Prompt, when } from "./parts";
 import type { Category } from "./report-dialog";
 import { change } from "./requests";
-import { queuePath } from "./standing";
+import { queuePath } from "./server-status";
 
 const states = ["open", "resolved", "dismissed"] as const;
 

@@ -1,8 +1,8 @@
 import { useEffect, useState } from "react";
 import { adminWords } from "words/admin";
 import { ApiError } from "../../core/api/api";
-import { reason } from "../../core/language/reasons";
-import { words } from "../../core/language/words";
+import { reason } from "../../core/i18n/error-messages";
+import { words } from "../../core/i18n/strings";
 import { client } from "../../core/start";
 import { useQuery } from "../../ui/query";
 import { toast } from "../../ui/toast";

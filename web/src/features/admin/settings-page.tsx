@@ -1,10 +1,10 @@
 import { adminWords } from "words/admin";
 import { client } from "../../core/start";
 import { Choices, Select } from "../../ui/field";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 import { List, Loaded, Prompt, Row, when } from "./parts";
 import { change } from "./requests";
-import type { Order } from "./standing";
+import type { Order } from "./server-status";
 
 const registration = "auth.registration";
 const levels = ["trace", "debug", "info", "notice", "warning", "error", "critical"];

@@ -1,22 +1,22 @@
 import { useState } from "react";
 import { botWords } from "words/bot";
 import { permissionWords } from "words/permission";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import { permissionGroups } from "../../core/model/permission-groups";
 import { Permission } from "../../core/model/permissions";
 import type { Id, User } from "../../core/model/types";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
-import { go } from "../../ui/address";
+import { Face } from "../../ui/avatar";
 import { Button } from "../../ui/button";
-import { Face } from "../../ui/face";
 import { Link } from "../../ui/link";
 import { useQuery } from "../../ui/query";
+import { go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { useTitle } from "../../ui/title";
 import { attempt } from "../../ui/toast";
-import { useWords } from "../../ui/words";
 import { type Application, putInto } from "./applications";
-import { ChooseGuild, useRunGuilds } from "./choose-guild";
+import { ChooseGuild, useRunGuilds } from "./guild-select";
 
 interface AddBotProps {
   application: Id;

@@ -1,11 +1,11 @@
 import { type FormEvent, useState } from "react";
 import { botWords } from "words/bot";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Field } from "../../ui/field";
+import { useWords } from "../../ui/strings";
 import { toast } from "../../ui/toast";
-import { useWords } from "../../ui/words";
 import { type Application, refreshApplications } from "./applications";
 
 /** The address at which a bot takes its interactions by HTTP, and the key that it checks them with. */

@@ -1,19 +1,19 @@
 import { channelListWords } from "words/channelList";
-import { announce } from "../../core/hear";
+import { announce } from "../../core/event-bus";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id, isVoice } from "../../core/model/types";
 import { show } from "../../core/overlays";
-import { channelAddress } from "../../core/places";
-import { readList, remembered } from "../../core/remembered";
+import { readList, remembered } from "../../core/persisted";
+import { channelAddress } from "../../core/routes";
 import { client } from "../../core/start";
 import { isMuting } from "../../core/store/muting";
 import { Button, Tool } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
-import { useOrder } from "../../ui/order";
 import { contextMenu } from "../../ui/press";
+import { useOrder } from "../../ui/sortable";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { Slot } from "../slots/slots";
 import { iconOf } from "./kind";
 
@@ -31,10 +31,10 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
   const isHere = useValue(() => !client.store.guilds.get(guild)?.unavailable, [guild]);
   const item = useOrder({
     move: (id, spot, other) =>
-      import("./arrange").then(({ arrangeChannels, moved }) => arrangeChannels(guild, moved(list, id, spot, other))),
+      import("./reorder").then(({ arrangeChannels, moved }) => arrangeChannels(guild, moved(list, id, spot, other))),
     takes: (id, other) => isCategory(list, id) && !isCategory(list, other),
     step: (id, by) =>
-      import("./arrange").then(({ arrangeChannels, stepped }) => arrangeChannels(guild, stepped(list, id, by))),
+      import("./reorder").then(({ arrangeChannels, stepped }) => arrangeChannels(guild, stepped(list, id, by))),
   });
   const groups = grouped(list);
 

@@ -1,24 +1,24 @@
 import { channelWords } from "words/channel";
-import { markRead, saveChannelSettings } from "../../core/deeds";
+import { markRead, saveChannelSettings } from "../../core/actions";
 import { deleteChannel } from "../../core/deletions";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id } from "../../core/model/types";
 import { show } from "../../core/overlays";
-import { addressOf, channelAddress } from "../../core/places";
+import { addressOf, channelAddress } from "../../core/routes";
 import { client } from "../../core/start";
 import { isMuting } from "../../core/store/muting";
-import { go } from "../../ui/address";
 import { copy } from "../../ui/copy";
 import { Ask } from "../../ui/dialog";
-import type { Anchor } from "../../ui/float";
+import { open } from "../../ui/dialog-host";
 import { Menu } from "../../ui/menu";
-import { open } from "../../ui/over";
+import type { Anchor } from "../../ui/popover";
+import { go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { useOffered } from "../slots/slots";
-import { arrangeChannels } from "./arrange";
 import { stepped } from "./order";
+import { arrangeChannels } from "./reorder";
 
 interface ChannelMenuProps {
   id: Id;

@@ -1,15 +1,15 @@
 import { useState } from "react";
 import { channelWords } from "words/channel";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id } from "../../core/model/types";
-import { channelAddress } from "../../core/places";
+import { channelAddress } from "../../core/routes";
 import { client } from "../../core/start";
-import { go } from "../../ui/address";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Choices, Field, Switch } from "../../ui/field";
-import { useWords } from "../../ui/words";
+import { go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 
 type Kind = "text" | "voice" | "stage";
 

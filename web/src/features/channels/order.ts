@@ -1,5 +1,5 @@
 import { type Channel, ChannelType, type Id } from "../../core/model/types";
-import { reordered, type Spot } from "../../ui/order";
+import { reordered, type Spot } from "../../ui/sortable";
 
 /** A channel's new place, as `PATCH /guilds/{guild}/channels` takes it. */
 export interface Move {

@@ -1,17 +1,17 @@
 import { useEffect, useState } from "react";
 import { claimWords } from "words/claim";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
-import { AskButton } from "../../ui/ask-button";
+import { Face } from "../../ui/avatar";
 import { Button } from "../../ui/button";
+import { AskButton } from "../../ui/confirm-button";
 import { Dialog } from "../../ui/dialog";
-import { Face } from "../../ui/face";
 import { Field } from "../../ui/field";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { type Author, authorsOf, type Claim, claimsOf } from "./authors";
 
 const nameOf = (author: Author) => author.user.global_name || author.name;

@@ -1,7 +1,7 @@
 import { claimWords } from "words/claim";
-import { words } from "../../core/language/words";
-import { open } from "../../ui/over";
-import { lazily } from "../../ui/part";
+import { words } from "../../core/i18n/strings";
+import { lazily } from "../../ui/boundary";
+import { open } from "../../ui/dialog-host";
 import { offer } from "../slots/slots";
 import { authorsOf } from "./authors";
 

@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from "react";
 import { commandWords } from "words/command";
 import { Button, Tool } from "../../ui/button";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 import { dataOf, type Entry } from "./entries";
 import { InputField, SuggestingField, useForm } from "./form";
 import { filesOf, inputOfOption, optionsOf } from "./inputs";

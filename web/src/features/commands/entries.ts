@@ -1,4 +1,4 @@
-import { language } from "../../core/language/words";
+import { language } from "../../core/i18n/strings";
 import { builtIns } from "../../core/outbox/built-in";
 import { type Command, CommandType, type Named, type Option, OptionType } from "./types";
 

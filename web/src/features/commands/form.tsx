@@ -1,8 +1,8 @@
 import { useEffect, useId, useRef, useState } from "react";
 import { commandWords } from "words/command";
 import { Field, Switch, TextField } from "../../ui/field";
-import { useWords } from "../../ui/words";
-import { Combo } from "./combo";
+import { useWords } from "../../ui/strings";
+import { Combo } from "./combobox";
 import { choiceOf, type Input, problemOf, type Values } from "./inputs";
 import type { Outcome } from "./interact";
 import { type InputProps, MenuField } from "./menu-field";

@@ -1,5 +1,5 @@
 import { commandWords } from "words/command";
-import { words } from "../../core/language/words";
+import { words } from "../../core/i18n/strings";
 import { descriptionOf, nameOf } from "./entries";
 import { type Choice, type Component, ComponentType, type NamedValue, type Option, OptionType } from "./types";
 

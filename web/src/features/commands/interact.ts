@@ -1,8 +1,8 @@
 import { commandWords } from "words/command";
 import { ApiError } from "../../core/api/api";
-import { hear } from "../../core/hear";
-import { reason } from "../../core/language/reasons";
-import { words } from "../../core/language/words";
+import { hear } from "../../core/event-bus";
+import { reason } from "../../core/i18n/error-messages";
+import { words } from "../../core/i18n/strings";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { locale } from "./entries";

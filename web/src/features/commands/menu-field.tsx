@@ -4,9 +4,9 @@ import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Tool } from "../../ui/button";
 import { Icon } from "../../ui/icon";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
-import { Combo } from "./combo";
+import { Combo } from "./combobox";
 import type { Input, Source, Value } from "./inputs";
 import type { Choice } from "./types";
 

@@ -1,13 +1,13 @@
 import { commandWords } from "words/command";
 import { isEphemeral } from "../../core/history/ephemeral";
-import { words } from "../../core/language/words";
+import { words } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
-import { placeAt } from "../../core/places";
+import { placeAt } from "../../core/routes";
 import { client } from "../../core/start";
-import { address } from "../../ui/address";
+import { lazily } from "../../ui/boundary";
 import { Button } from "../../ui/button";
-import { lazily } from "../../ui/part";
+import { address } from "../../ui/router";
 import { useValue } from "../../ui/value";
 import { mount, offer, type Slots } from "../slots/slots";
 import { nameOf } from "./entries";

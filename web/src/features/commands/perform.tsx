@@ -1,5 +1,5 @@
-import { open } from "../../ui/over";
-import { lazily } from "../../ui/part";
+import { lazily } from "../../ui/boundary";
+import { open } from "../../ui/dialog-host";
 import { toast } from "../../ui/toast";
 import { interact, type Use } from "./interact";
 import type { Target } from "./types";

@@ -1,8 +1,8 @@
 import { useEffect, useId, useLayoutEffect, useState } from "react";
 import { commandWords } from "words/command";
-import { Face } from "../../ui/face";
+import { Face } from "../../ui/avatar";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import type { Slots } from "../slots/slots";
 import { CommandForm } from "./command-form";
 import { dataOf, type Match, offered } from "./entries";

@@ -1,15 +1,15 @@
 import { useState } from "react";
 import { commandWords } from "words/command";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import { ChannelType, type Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Tool } from "../../ui/button";
-import { Unsaved, useEdit } from "../../ui/edit";
 import { Select, Switch } from "../../ui/field";
+import { Unsaved, useEdit } from "../../ui/form-edits";
 import { useQuery } from "../../ui/query";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { nameOf } from "./entries";
 import { labelOf, MenuField } from "./menu-field";
 import { CommandType, type Index } from "./types";

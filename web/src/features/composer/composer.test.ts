@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { random } from "../../../test/random";
+import { askedAt, fitting, taken } from "./autocomplete";
 import { enterSends, filesPasted, isCharacter, lengthOf, marked, marksFor } from "./keys";
-import { askedAt, fitting, taken } from "./suggest";
 import { fromWire, type Known, toWire } from "./wire";
 
 const known: Known = {

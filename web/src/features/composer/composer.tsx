@@ -1,32 +1,32 @@
 import { type KeyboardEvent, memo, type Ref, useEffect, useImperativeHandle, useMemo, useRef, useState } from "react";
 import { composerWords } from "words/composer";
-import { hear } from "../../core/hear";
+import { hear } from "../../core/event-bus";
 import { isEphemeral } from "../../core/history/ephemeral";
 import { Permission } from "../../core/model/permissions";
 import { type Id, MessageType } from "../../core/model/types";
 import { corrected, expand, reactionIn } from "../../core/outbox/built-in";
 import type { Draft, DraftFile } from "../../core/outbox/outbox";
 import { client } from "../../core/start";
+import { lazily, Part } from "../../ui/boundary";
 import { Button, Tool } from "../../ui/button";
 import { Icon } from "../../ui/icon";
-import { lazily, Part } from "../../ui/part";
+import { useWords } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
-import { EmojiFloat } from "../emoji/float";
 import { withNames } from "../emoji/load";
+import { EmojiFloat } from "../emoji/popover";
 import { sizeText } from "../files/size";
 import { Slot } from "../slots/slots";
-import { useInputAnywhere } from "./anywhere";
-import { whyBarred } from "./barred";
+import { useInputAnywhere } from "./global-input";
 import { lengthOf } from "./keys";
-import { nameableIn } from "./known";
+import { nameableIn } from "./mentionables";
 import { sentOf } from "./options";
+import { whyBarred } from "./restrictions";
 import { TextBox, type TextBoxHandle } from "./text-box";
 import { useTelling } from "./typing";
 import { fromWire, toWire } from "./wire";
 
-const Chosen = lazily(() => import("../files/chosen").then((view) => view.Chosen));
+const Chosen = lazily(() => import("../files/draft-files").then((view) => view.Chosen));
 
 interface ComposerProps {
   channel: Id;

@@ -1,13 +1,13 @@
 import { composerWords } from "words/composer";
-import { words } from "../../core/language/words";
+import { words } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import type { Id, User } from "../../core/model/types";
 import { client } from "../../core/start";
 import { customEmoji, shownEntry } from "../emoji/choices";
+import { tone } from "../emoji/frequent";
 import { book } from "../emoji/load";
-import { tone } from "../emoji/often";
-import type { Nameable } from "./known";
-import { type Asked, type Choice, fitting } from "./suggest";
+import { type Asked, type Choice, fitting } from "./autocomplete";
+import type { Nameable } from "./mentionables";
 
 /** An option in the list above the field. `sent` is how it will be sent. */
 export interface Option extends Choice {

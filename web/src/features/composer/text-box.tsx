@@ -13,16 +13,16 @@ import { composerWords } from "words/composer";
 import type { Id } from "../../core/model/types";
 import type { Derived } from "../../core/reactive";
 import { client } from "../../core/start";
-import { Face } from "../../ui/face";
+import { Face } from "../../ui/avatar";
 import { isTouch } from "../../ui/media";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { Glyph } from "../emoji/glyph";
 import { hasEmojiName, loadBook } from "../emoji/load";
+import { askedAt, taken } from "./autocomplete";
 import { enterSends, marked, marksFor } from "./keys";
-import type { Nameable } from "./known";
+import type { Nameable } from "./mentionables";
 import { type Option, optionsFor } from "./options";
-import { askedAt, taken } from "./suggest";
 import { fromWire } from "./wire";
 
 export interface TextBoxHandle {

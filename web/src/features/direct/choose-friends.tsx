@@ -1,16 +1,16 @@
 import { useState } from "react";
 import { groupWords } from "words/group";
 import { type Channel, type Id, RelationshipType } from "../../core/model/types";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
+import { Face } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
-import { Face } from "../../ui/face";
 import { Field } from "../../ui/field";
 import { Link } from "../../ui/link";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
-import { mostPeople, setRecipient, startGroup } from "./group-deeds";
+import { mostPeople, setRecipient, startGroup } from "./group-actions";
 
 /** Chooses friends to add to a group, or for a new one. */
 export function ChooseFriends({ group, onClose }: { group?: Channel; onClose(): void }) {

@@ -2,16 +2,16 @@ import { useEffect, useState } from "react";
 import { groupWords } from "words/group";
 import type { Channel, Id, User } from "../../core/model/types";
 import { client } from "../../core/start";
+import { Face } from "../../ui/avatar";
 import { Button, Tool } from "../../ui/button";
 import { Ask, Dialog } from "../../ui/dialog";
-import { Face } from "../../ui/face";
+import { open } from "../../ui/dialog-host";
 import { Field } from "../../ui/field";
-import { open } from "../../ui/over";
 import { PictureField } from "../../ui/picture-field";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
-import { changeGroup, setRecipient } from "./group-deeds";
-import { Group } from "./group-face";
+import { changeGroup, setRecipient } from "./group-actions";
+import { Group } from "./group-avatar";
 
 /** A group's name, picture and people. */
 export function GroupDialog({ id, onClose }: { id: Id; onClose(): void }) {

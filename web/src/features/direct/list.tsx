@@ -2,19 +2,19 @@ import { directWords } from "words/direct";
 import { groupWords } from "words/group";
 import { type Channel, ChannelType, type Id } from "../../core/model/types";
 import { show } from "../../core/overlays";
-import { addressOf, channelAddress } from "../../core/places";
+import { addressOf, channelAddress } from "../../core/routes";
 import { client } from "../../core/start";
 import { isMuting } from "../../core/store/muting";
+import { Face } from "../../ui/avatar";
 import { Tool } from "../../ui/button";
-import { Face } from "../../ui/face";
+import { open as openDialog } from "../../ui/dialog-host";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
-import { open as openDialog } from "../../ui/over";
 import { contextMenu } from "../../ui/press";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { ChooseFriends } from "./choose-friends";
-import { Group } from "./group-face";
+import { Group } from "./group-avatar";
 
 const friendsAddress = addressOf({ at: "friends" });
 

@@ -1,17 +1,17 @@
 import { directWords } from "words/direct";
 import { groupWords } from "words/group";
-import { markRead } from "../../core/deeds";
+import { markRead } from "../../core/actions";
 import { ChannelType, type Id } from "../../core/model/types";
-import { addressOf, channelAddress } from "../../core/places";
+import { addressOf, channelAddress } from "../../core/routes";
 import { client } from "../../core/start";
-import { address, go } from "../../ui/address";
 import { Ask } from "../../ui/dialog";
-import type { Anchor } from "../../ui/float";
+import { open } from "../../ui/dialog-host";
 import { Menu } from "../../ui/menu";
-import { open } from "../../ui/over";
+import type { Anchor } from "../../ui/popover";
+import { address, go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { useOffered } from "../slots/slots";
 import { groupItems } from "./tools";
 

@@ -1,9 +1,9 @@
 import { type Channel, ChannelType } from "../../core/model/types";
 import { show } from "../../core/overlays";
 import { client } from "../../core/start";
-import { Face } from "../../ui/face";
+import { Face } from "../../ui/avatar";
 import { useValue } from "../../ui/value";
-import { Group } from "./group-face";
+import { Group } from "./group-avatar";
 import { MenuTool, openGroup } from "./tools";
 
 /** Who a conversation is with, above its messages. */

@@ -1,16 +1,16 @@
 import { directWords } from "words/direct";
 import { groupWords } from "words/group";
-import { words } from "../../core/language/words";
+import { words } from "../../core/i18n/strings";
 import type { Channel, Id } from "../../core/model/types";
 import { show } from "../../core/overlays";
 import { client } from "../../core/start";
+import { lazily } from "../../ui/boundary";
 import { Tool } from "../../ui/button";
+import { open } from "../../ui/dialog-host";
 import type { MenuItems } from "../../ui/menu";
-import { open } from "../../ui/over";
-import { lazily } from "../../ui/part";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 import { ChooseFriends } from "./choose-friends";
-import { mostPeople } from "./group-deeds";
+import { mostPeople } from "./group-actions";
 
 const GroupDialog = lazily(() => import("./group").then((room) => room.GroupDialog));
 

@@ -1,8 +1,8 @@
-import { language } from "../../core/language/words";
+import { language } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
-import type { Book, Entry } from "./book";
+import type { Book, Entry } from "./emoji-index";
 import { folded, toned } from "./forms";
 
 /** An emoji as the picker shows it. `emoji`: the character, or `name:id` for one that a community has made. */

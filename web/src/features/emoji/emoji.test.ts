@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import lines from "emoji-names";
-import { Book } from "./book";
+import { Book } from "./emoji-index";
 import { toned } from "./forms";
-import { counted, ranked } from "./often";
+import { counted, ranked } from "./frequent";
 
 const book = new Book(lines);
 const chars = (question: string) => book.search(question).map(({ char }) => char);

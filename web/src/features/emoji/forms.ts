@@ -1,4 +1,4 @@
-import type { Entry } from "./book";
+import type { Entry } from "./emoji-index";
 
 /** Words in small letters without accents: whoever types "gruss" or "gruß" finds both. */
 export function folded(text: string): readonly string[] {

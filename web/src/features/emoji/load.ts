@@ -1,5 +1,5 @@
 import { Cell } from "../../core/reactive";
-import type { Book } from "./book";
+import type { Book } from "./emoji-index";
 
 /** The names of all emoji, once they are loaded. */
 export const book = new Cell<Book | undefined>(undefined);

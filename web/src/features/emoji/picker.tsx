@@ -2,13 +2,13 @@ import { type KeyboardEvent, useEffect, useId, useRef, useState } from "react";
 import { emojiPickerWords } from "words/emojiPicker";
 import type { Id } from "../../core/model/types";
 import { Button } from "../../ui/button";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { customEmoji, type Shown, search, shownEntry, usedBefore } from "./choices";
 import { tones } from "./forms";
+import { chooseTone, tone as chosenTone, often, used } from "./frequent";
 import { Glyph } from "./glyph";
 import { loadBook, book as loadedBook } from "./load";
-import { chooseTone, tone as chosenTone, often, used } from "./often";
 
 interface EmojiPickerProps {
   /** The character, or `name:id` for one that a community has made. */

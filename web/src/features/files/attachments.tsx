@@ -1,11 +1,11 @@
 import { useState } from "react";
 import { fileWords } from "words/file";
 import type { Attachment } from "../../core/model/types";
+import { lazily, Part } from "../../ui/boundary";
+import { open } from "../../ui/dialog-host";
 import { Icon } from "../../ui/icon";
-import { open } from "../../ui/over";
-import { lazily, Part } from "../../ui/part";
+import { useWords } from "../../ui/strings";
 import { tip } from "../../ui/tooltip";
-import { useWords } from "../../ui/words";
 import { boxFor, isCovered, kindOf } from "./kind";
 import { pathOf } from "./path";
 import { sizeText } from "./size";

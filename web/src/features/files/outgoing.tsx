@@ -1,8 +1,8 @@
 import { uploadWords } from "words/upload";
 import type { OutgoingFile } from "../../core/outbox/outbox";
 import { Icon } from "../../ui/icon";
-import { useWords } from "../../ui/words";
-import { Preview } from "./chosen";
+import { useWords } from "../../ui/strings";
+import { Preview } from "./draft-files";
 import { sizeText } from "./size";
 
 /** The files of a message that is on its way, and how far they are. */

@@ -1,4 +1,4 @@
-import { language } from "../../core/language/words";
+import { language } from "../../core/i18n/strings";
 
 /** "48 KB", "1.2 MB" */
 export function sizeText(bytes: number): string {

@@ -2,10 +2,10 @@ import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useR
 import { fileViewerWords } from "words/fileViewer";
 import type { Attachment } from "../../core/model/types";
 import { Tool } from "../../ui/button";
-import { useFocusReturn } from "../../ui/float";
 import { Icon } from "../../ui/icon";
+import { useFocusReturn } from "../../ui/popover";
+import { useWords } from "../../ui/strings";
 import { tip } from "../../ui/tooltip";
-import { useWords } from "../../ui/words";
 import { Blur } from "./blur";
 import { boxFor } from "./kind";
 import { moved, whole, type Zoom, zoomed } from "./zoom";

@@ -1,14 +1,14 @@
 import { useState } from "react";
 import { friendWords } from "words/friend";
 import { ApiError } from "../../core/api/api";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { copy } from "../../ui/copy";
 import { Field } from "../../ui/field";
-import { Said } from "../../ui/said";
+import { Said } from "../../ui/live-region";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 
 /** Asks somebody by name, whom one shares nothing with yet. */
 export function AddFriend() {

@@ -1,22 +1,22 @@
 import { useState } from "react";
 import { friendWords } from "words/friend";
 import { type Relationship, RelationshipType } from "../../core/model/types";
-import { befriend, directWith, unrelate } from "../../core/people";
-import { addressOf } from "../../core/places";
+import { befriend, directWith, unrelate } from "../../core/relationships";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
-import { go } from "../../ui/address";
+import { Face } from "../../ui/avatar";
 import { Tool } from "../../ui/button";
-import { Face } from "../../ui/face";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { MenuButton } from "../../ui/menu";
+import { go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { Tabs } from "../../ui/tabs";
 import { useTitle } from "../../ui/title";
 import { attempt } from "../../ui/toast";
 import { tip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
-import { personMenu } from "../faces/person";
+import { personMenu } from "../avatars/user-handlers";
 import { AddFriend } from "./add-friend";
 
 const tabs = ["online", "all", "pending", "blocked", "add"] as const;

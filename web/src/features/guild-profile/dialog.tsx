@@ -3,14 +3,14 @@ import { guildProfileWords } from "words/guildProfile";
 import { Permission } from "../../core/model/permissions";
 import type { Id, Member } from "../../core/model/types";
 import { client } from "../../core/start";
+import { Face } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
-import { Face } from "../../ui/face";
 import { Field } from "../../ui/field";
 import { PictureField } from "../../ui/picture-field";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 
 /** Edits the name and the picture that a person has in one community. */
 export function ProfileDialog({ guild, onClose }: { guild: Id; onClose(): void }) {

@@ -1,7 +1,7 @@
 import { guildProfileWords } from "words/guildProfile";
-import { words } from "../../core/language/words";
-import { open } from "../../ui/over";
-import { lazily } from "../../ui/part";
+import { words } from "../../core/i18n/strings";
+import { lazily } from "../../ui/boundary";
+import { open } from "../../ui/dialog-host";
 import { offer } from "../slots/slots";
 
 const ProfileDialog = lazily(async () => (await import("./dialog")).ProfileDialog);

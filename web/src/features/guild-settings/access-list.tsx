@@ -7,9 +7,9 @@ import type { Guild, Id, Overwrite } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Icon } from "../../ui/icon";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
-import { type Answer, answered, answerOf, replaced } from "./access";
+import { type Answer, answered, answerOf, replaced } from "./overwrites";
 import { useRoles } from "./roles-page";
 
 interface AccessListProps {

@@ -1,13 +1,13 @@
 import { useState } from "react";
 import { guildSettingsWords } from "words/guildSettings";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import type { Guild, User } from "../../core/model/types";
 import { client } from "../../core/start";
+import { Face } from "../../ui/avatar";
 import { Button } from "../../ui/button";
-import { Face } from "../../ui/face";
 import { useQuery } from "../../ui/query";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
-import { useWords } from "../../ui/words";
 
 interface Ban {
   reason: string | null;

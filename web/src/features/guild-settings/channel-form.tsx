@@ -1,21 +1,21 @@
 import { useState } from "react";
 import { guildSettingsWords } from "words/guildSettings";
 import { deleteChannel } from "../../core/deletions";
-import { duration } from "../../core/language/times";
+import { duration } from "../../core/i18n/times";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Guild, isVoice } from "../../core/model/types";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
-import { go } from "../../ui/address";
-import { AskButton } from "../../ui/ask-button";
-import { Unsaved, useEdit } from "../../ui/edit";
+import { AskButton } from "../../ui/confirm-button";
 import { Field, Select, Switch, TextField } from "../../ui/field";
+import { Unsaved, useEdit } from "../../ui/form-edits";
 import { Link } from "../../ui/link";
+import { go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
-import { closed, isPrivate } from "./access";
 import { AccessList } from "./access-list";
+import { closed, isPrivate } from "./overwrites";
 import { save } from "./saving";
 
 /** The choices for slow mode, in seconds. */

@@ -1,13 +1,13 @@
 import { guildSettingsWords } from "words/guildSettings";
 import { type Channel, ChannelType, type Guild, type Id } from "../../core/model/types";
 import { show } from "../../core/overlays";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Icon, type IconName } from "../../ui/icon";
 import { Link } from "../../ui/link";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { ChannelForm } from "./channel-form";
 
 export function ChannelsPage({ guild, item }: { guild: Guild; item: Id | undefined }) {

@@ -1,6 +1,6 @@
 import type { CSSProperties } from "react";
 import { guildSettingsWords } from "words/guildSettings";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 
 interface ColorFieldProps {
   value: number;

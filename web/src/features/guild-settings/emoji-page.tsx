@@ -1,12 +1,12 @@
 import { useState } from "react";
 import { guildSettingsWords } from "words/guildSettings";
-import { foreseen } from "../../core/deeds";
+import { foreseen } from "../../core/actions";
 import type { Emoji, Guild, Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Tool } from "../../ui/button";
 import { PictureField } from "../../ui/picture-field";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
-import { useWords } from "../../ui/words";
 
 type OwnEmoji = Emoji & { id: Id };
 

@@ -1,15 +1,15 @@
 import { guildSettingsWords } from "words/guildSettings";
-import { reason } from "../../core/language/reasons";
-import { ago } from "../../core/language/times";
+import { reason } from "../../core/i18n/error-messages";
+import { ago } from "../../core/i18n/times";
 import type { Guild, Invite } from "../../core/model/types";
 import { show } from "../../core/overlays";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button, Tool } from "../../ui/button";
 import { copy } from "../../ui/copy";
 import { useQuery } from "../../ui/query";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
-import { useWords } from "../../ui/words";
 
 /** The links that lead into the community, with who made them and how often they were used. */
 export function InvitesPage({ guild }: { guild: Guild }) {

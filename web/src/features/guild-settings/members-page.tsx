@@ -1,18 +1,18 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { guildSettingsWords } from "words/guildSettings";
 import { serverNow } from "../../core/clock";
-import { longDate } from "../../core/language/times";
+import { longDate } from "../../core/i18n/times";
 import { isTimedOut } from "../../core/model/permissions";
 import type { Guild, Id, Member } from "../../core/model/types";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
 import { Select } from "../../ui/field";
 import { Link } from "../../ui/link";
-import { Rows } from "../../ui/rows";
+import { Rows } from "../../ui/sized-list";
+import { useWords } from "../../ui/strings";
 import { tinted } from "../../ui/tint";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
-import { MemberFace } from "../faces/member-face";
+import { MemberFace } from "../avatars/member-avatar";
 import { useRoles } from "./roles-page";
 
 interface MembersPageProps {

@@ -2,12 +2,12 @@ import { useState } from "react";
 import { guildSettingsWords } from "words/guildSettings";
 import { ChannelType, type Guild } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Unsaved, useEdit } from "../../ui/edit";
-import { Crest } from "../../ui/face";
+import { Crest } from "../../ui/avatar";
 import { Field, Select, TextField } from "../../ui/field";
+import { Unsaved, useEdit } from "../../ui/form-edits";
 import { PictureField } from "../../ui/picture-field";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { saveGuild } from "./saving";
 
 /** The community's name, pictures and greeting. */

@@ -1,21 +1,21 @@
 import { guildSettingsWords } from "words/guildSettings";
-import { foreseen } from "../../core/deeds";
-import { words as wordsOf } from "../../core/language/words";
+import { foreseen } from "../../core/actions";
+import { words as wordsOf } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import { rankOf } from "../../core/model/rank";
 import type { Guild, Id, Role } from "../../core/model/types";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
-import { go } from "../../ui/address";
 import { Button } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { MenuButton } from "../../ui/menu";
-import { reordered, type Spot, useOrder } from "../../ui/order";
+import { go } from "../../ui/router";
+import { reordered, type Spot, useOrder } from "../../ui/sortable";
+import { useWords } from "../../ui/strings";
 import { tinted } from "../../ui/tint";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { RoleForm } from "./role-form";
 
 /** The place of the person's own highest role: what stands below it they may change. */

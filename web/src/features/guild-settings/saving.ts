@@ -1,5 +1,5 @@
-import { foreseen } from "../../core/deeds";
-import { reason } from "../../core/language/reasons";
+import { foreseen } from "../../core/actions";
+import { reason } from "../../core/i18n/error-messages";
 import type { Guild } from "../../core/model/types";
 import { client } from "../../core/start";
 import { toast } from "../../ui/toast";

@@ -3,8 +3,8 @@ import type { Id } from "../../core/model/types";
 import { hide, overlay, show } from "../../core/overlays";
 import { client } from "../../core/start";
 import { Tool } from "../../ui/button";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 
 /** The community's name above its channels, and what one can do with it. `isPage`: nothing else is on the screen. */
 export function GuildHeader({ guild, isPage }: { guild: Id; isPage: boolean }) {

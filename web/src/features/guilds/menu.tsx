@@ -1,20 +1,20 @@
 import { guildWords } from "words/guild";
-import { markRead, saveGuildSettings } from "../../core/deeds";
+import { markRead, saveGuildSettings } from "../../core/actions";
 import { Permission } from "../../core/model/permissions";
 import type { Guild, Id } from "../../core/model/types";
 import { show } from "../../core/overlays";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
 import { isMuting } from "../../core/store/muting";
-import { go } from "../../ui/address";
 import { Ask } from "../../ui/dialog";
-import type { Anchor } from "../../ui/float";
+import { open } from "../../ui/dialog-host";
 import { Menu } from "../../ui/menu";
-import { open } from "../../ui/over";
-import type { Side } from "../../ui/place";
+import type { Side } from "../../ui/placement";
+import type { Anchor } from "../../ui/popover";
+import { go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { useOffered } from "../slots/slots";
 import { stepped } from "./order";
 

@@ -1,15 +1,15 @@
 import { useState } from "react";
 import { guildWords } from "words/guild";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import type { Guild } from "../../core/model/types";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
-import { go } from "../../ui/address";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field } from "../../ui/field";
-import { Way } from "../../ui/way";
-import { useWords } from "../../ui/words";
+import { Way } from "../../ui/option-card";
+import { go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { inviteIn } from "./invite-link";
 
 /** Make a community, or join one by its invitation. */

@@ -1,8 +1,8 @@
 import { railWords } from "words/rail";
-import { saveSettings } from "../../core/deeds";
-import { words } from "../../core/language/words";
+import { saveSettings } from "../../core/actions";
+import { words } from "../../core/i18n/strings";
 import type { Id } from "../../core/model/types";
-import { reordered } from "../../ui/order";
+import { reordered } from "../../ui/sortable";
 import { attempt } from "../../ui/toast";
 
 /** Moves a guild by one place; undefined when there is none. */

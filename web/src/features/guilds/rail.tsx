@@ -1,16 +1,16 @@
 import { railWords } from "words/rail";
 import type { Id } from "../../core/model/types";
 import { show } from "../../core/overlays";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
-import { Crest } from "../../ui/face";
+import { Crest } from "../../ui/avatar";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
-import { reordered, useOrder } from "../../ui/order";
 import { contextMenu } from "../../ui/press";
+import { reordered, useOrder } from "../../ui/sortable";
+import { useWords } from "../../ui/strings";
 import { tip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 
 /** The communities one is in, and the way to direct messages. `open`: the guild on the page, null for direct messages. */
 export function Rail({ open }: { open: Id | null | undefined }) {

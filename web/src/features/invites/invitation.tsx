@@ -1,19 +1,19 @@
 import { useEffect, useRef } from "react";
 import { inviteWords } from "words/invite";
 import { ApiError } from "../../core/api/api";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import type { Invite } from "../../core/model/types";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
-import { go } from "../../ui/address";
+import { Crest } from "../../ui/avatar";
 import { Button } from "../../ui/button";
-import { Crest } from "../../ui/face";
 import { Link } from "../../ui/link";
 import { useQuery } from "../../ui/query";
+import { go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { useTitle } from "../../ui/title";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 
 /**
  * A preview of an invitation's destination, before joining. Somebody without an account sees it above the registration form. `joins`: joins

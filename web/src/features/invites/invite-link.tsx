@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from "react";
 import { inviteLinkWords } from "words/inviteLink";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import type { Id, Invite } from "../../core/model/types";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { copy } from "../../ui/copy";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 
 export interface Validity {
   /** Seconds; 0: it does not end. */

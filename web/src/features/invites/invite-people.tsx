@@ -1,15 +1,15 @@
 import { useState } from "react";
 import { inviteWords } from "words/invite";
-import { duration } from "../../core/language/times";
+import { duration } from "../../core/i18n/times";
 import { type Id, RelationshipType, type User } from "../../core/model/types";
 import { client } from "../../core/start";
+import { Face } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
-import { Face } from "../../ui/face";
 import { Select } from "../../ui/field";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { InviteLink, usual } from "./invite-link";
 
 const ages = ["1800", "3600", "86400", "604800", "0"] as const;

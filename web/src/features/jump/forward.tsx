@@ -2,20 +2,20 @@ import { type KeyboardEvent, useState } from "react";
 import { jumpWords } from "words/jump";
 import { Permission } from "../../core/model/permissions";
 import type { Id, Message } from "../../core/model/types";
-import { directWith } from "../../core/people";
-import { channelAddress } from "../../core/places";
+import { directWith } from "../../core/relationships";
+import { channelAddress } from "../../core/routes";
 import { client } from "../../core/start";
-import { go } from "../../ui/address";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field } from "../../ui/field";
+import { go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { attempt, toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
-import { brief } from "../markdown/brief";
+import { brief } from "../markdown/excerpt";
 import { namesIn } from "../markdown/names";
-import { Sign } from "./jump";
-import { type Target, targets } from "./places";
+import { Sign } from "./quick-switcher";
+import { type Target, targets } from "./targets";
 
 /** As many as one sends a thing to without being a nuisance. */
 const most = 5;

@@ -1,4 +1,4 @@
-import { characters } from "../../core/language/characters";
+import { characters } from "../../core/i18n/graphemes";
 import type { Block } from "./tokens";
 
 /** One emoji, its skin tone and what joins it to the next one. */

@@ -1,9 +1,9 @@
 import { markdownWords } from "words/markdown";
-import { ago, clock, clockWithSeconds, dateAndTime, fullDate, longDate, shortDate } from "../../core/language/times";
-import { words } from "../../core/language/words";
+import { words } from "../../core/i18n/strings";
+import { ago, clock, clockWithSeconds, dateAndTime, fullDate, longDate, shortDate } from "../../core/i18n/times";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
-import type { Names } from "./brief";
+import type { Names } from "./excerpt";
 
 /** Returns the display names for mentions in their context: read within a `useValue`. */
 export function namesIn(guild: Id | undefined): Names {

@@ -1,16 +1,16 @@
 import { useCallback, useEffect, useState } from "react";
 import { memberWords } from "words/member";
-import { hear } from "../../core/hear";
+import { hear } from "../../core/event-bus";
 import type { Guild, Id, Member } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Tool } from "../../ui/button";
 import { Icon } from "../../ui/icon";
-import { Rows } from "../../ui/rows";
+import { Rows } from "../../ui/sized-list";
+import { useWords } from "../../ui/strings";
 import { tinted } from "../../ui/tint";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
-import { MemberFace } from "../faces/member-face";
-import { personButton } from "../faces/person";
+import { MemberFace } from "../avatars/member-avatar";
+import { personButton } from "../avatars/user-handlers";
 import { byName, grouped, type Line, viewersOf } from "./groups";
 import { askedOf, askOn } from "./offline";
 

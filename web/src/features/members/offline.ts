@@ -1,4 +1,4 @@
-import { hear } from "../../core/hear";
+import { hear } from "../../core/event-bus";
 import type { Id, Member } from "../../core/model/types";
 import { Cell } from "../../core/reactive";
 import { client } from "../../core/start";

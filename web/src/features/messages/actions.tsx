@@ -1,26 +1,26 @@
 import { useState } from "react";
 import { messageMenuWords } from "words/messageMenu";
-import { words } from "../../core/language/words";
+import { words } from "../../core/i18n/strings";
 import type { Message } from "../../core/model/types";
 import { show } from "../../core/overlays";
-import { channelAddress } from "../../core/places";
+import { channelAddress } from "../../core/routes";
 import { client } from "../../core/start";
 import { Tool } from "../../ui/button";
 import { copy } from "../../ui/copy";
 import { Ask } from "../../ui/dialog";
-import type { Anchor } from "../../ui/float";
+import { open } from "../../ui/dialog-host";
 import { isTouch } from "../../ui/media";
 import { Menu, type MenuItems } from "../../ui/menu";
-import { open } from "../../ui/over";
+import type { Anchor } from "../../ui/popover";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
-import { useWords } from "../../ui/words";
-import { EmojiFloat } from "../emoji/float";
+import { EmojiFloat } from "../emoji/popover";
 import { useOffered } from "../slots/slots";
-import { useHasBar, useShift } from "./bar";
-import { QuickReactions } from "./quick";
-import { isSpoken, isText, useRights } from "./rights";
-import { type Room, useRoom } from "./room";
-import { ToDay } from "./to-day";
+import { type Room, useRoom } from "./channel-context";
+import { ToDay } from "./jump-to-date";
+import { isSpoken, isText, useRights } from "./permissions";
+import { QuickReactions } from "./quick-reactions";
+import { useHasBar, useShift } from "./toolbar";
 
 interface ActionsProps {
   message: Message;

@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from "react";
 import { messageWords } from "words/message";
 import { serverNow } from "../../core/clock";
-import { words } from "../../core/language/words";
+import { words } from "../../core/i18n/strings";
 import type { Id, Message } from "../../core/model/types";
 import { textOf } from "../../core/model/types";
-import { brief } from "../markdown/brief";
+import { brief } from "../markdown/excerpt";
 import { namesIn } from "../markdown/names";
-import { authorName, isBlocked } from "./person";
+import { authorName, isBlocked } from "./author";
 
 /** In a busy channel a screen reader says the last one of what came within this time. */
 const pause = 600;

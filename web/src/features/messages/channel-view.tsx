@@ -1,37 +1,37 @@
 import { type KeyboardEvent, type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { messageWords } from "words/message";
-import { hear } from "../../core/hear";
+import { hear } from "../../core/event-bus";
 import { isEphemeral } from "../../core/history/ephemeral";
-import { reason } from "../../core/language/reasons";
-import { clock } from "../../core/language/times";
+import { reason } from "../../core/i18n/error-messages";
+import { clock } from "../../core/i18n/times";
 import { timeOf } from "../../core/model/ids";
 import { type Id, type Message, MessageType, type Receipt } from "../../core/model/types";
 import { show } from "../../core/overlays";
-import { settle, settled } from "../../core/page/settled";
+import { settle, settled } from "../../core/page/first-paint";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { useEachFrame } from "../../ui/frames";
 import { Icon } from "../../ui/icon";
 import { List } from "../../ui/list/list";
+import { useWords } from "../../ui/strings";
+import { useEachFrame } from "../../ui/throttled-value";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { answerTo, Composer } from "../composer/composer";
-import { Slow } from "../composer/slow";
+import { Slow } from "../composer/slow-mode";
 import type { TextBoxHandle } from "../composer/text-box";
-import { EmojiFloat } from "../emoji/float";
+import { EmojiFloat } from "../emoji/popover";
 import { Slot } from "../slots/slots";
 import { Announcer } from "./announcer";
+import { blockedPeople } from "./author";
+import { type Room, RoomContext } from "./channel-context";
+import { Visit } from "./channel-session";
 import { Day } from "./day";
 import { MessageView } from "./message";
 import { PendingView, takeBack } from "./pending";
-import { blockedPeople } from "./person";
-import { firstAfter } from "./reading";
-import { isText, useRights } from "./rights";
-import { type Room, RoomContext } from "./room";
+import { isText, useRights } from "./permissions";
+import { receiptsAt, Seen } from "./read-receipts";
+import { firstAfter } from "./read-tracker";
 import { joint, type Row } from "./rows";
-import { receiptsAt, Seen } from "./seen";
 import { Typing } from "./typing";
-import { Visit } from "./visit";
 
 interface ChannelViewProps {
   channel: Id;
@@ -105,7 +105,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
     // A task that a frame plans runs after that frame is painted.
     requestAnimationFrame(() => setTimeout(settle));
     // The code for message actions loads once messages show: when it is needed, the network may be gone.
-    settled.then(() => import("./later")).catch(() => {});
+    settled.then(() => import("./lazy")).catch(() => {});
   }, [opened]);
   useEffect(
     () =>

@@ -1,11 +1,11 @@
 import { useRef } from "react";
 import { messageWords } from "words/message";
-import { day } from "../../core/language/times";
+import { day } from "../../core/i18n/times";
 import { idAt } from "../../core/model/ids";
 import type { Id } from "../../core/model/types";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
-import { useRoom } from "./room";
+import { useRoom } from "./channel-context";
 
 /** The line where a day begins. A press asks for another day, and leads there. */
 export function Day({ time }: { time: number }) {

@@ -3,12 +3,12 @@ import { messageWords } from "words/message";
 import type { Id, Message } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { useWords } from "../../ui/words";
-import { nameableIn } from "../composer/known";
+import { useWords } from "../../ui/strings";
+import { nameableIn } from "../composer/mentionables";
 import { TextBox, type TextBoxHandle } from "../composer/text-box";
 import { fromWire, toWire } from "../composer/wire";
 import { withNames } from "../emoji/load";
-import { useRoom } from "./room";
+import { useRoom } from "./channel-context";
 
 /** The text in the fields of messages that are being edited: a message that scrolls out of the page keeps its text. */
 const unsaved = new Map<Id, string>();
@@ -33,7 +33,7 @@ export function EditField({ message, text: start }: { message: Message; text: st
     close();
     if (content === message.content) return;
     if (content === "" && message.attachments.length === 0) {
-      import("./later").then(({ askToRemove }) => askToRemove(message));
+      import("./lazy").then(({ askToRemove }) => askToRemove(message));
     } else {
       client.outbox.forget(message.id);
       client.outbox.edit(message, content);

@@ -1,12 +1,12 @@
 import { messageWords } from "words/message";
-import { dateAndTime } from "../../core/language/times";
+import { dateAndTime } from "../../core/i18n/times";
 import type { Embed } from "../../core/model/types";
 import { client } from "../../core/start";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { pathOf } from "../files/path";
 import { Markdown } from "../markdown/markdown";
-import { useRoom } from "./room";
+import { useRoom } from "./channel-context";
 
 /** The cards that bots add to their messages. */
 export function Embeds({ embeds }: { embeds: readonly Embed[] }) {

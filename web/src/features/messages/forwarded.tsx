@@ -1,6 +1,6 @@
 import { messageWords } from "words/message";
 import type { Message } from "../../core/model/types";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 import { Attachments } from "../files/attachments";
 import { Markdown } from "../markdown/markdown";
 import { Embeds } from "./embeds";

@@ -1,33 +1,33 @@
 import { memo, type ReactNode, useId, useState } from "react";
 import { messageWords } from "words/message";
 import { isEphemeral } from "../../core/history/ephemeral";
-import { clock, fullDate } from "../../core/language/times";
-import { words } from "../../core/language/words";
+import { words } from "../../core/i18n/strings";
+import { clock, fullDate } from "../../core/i18n/times";
 import { type Id, isByWebhook, type Message, MessageType } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Face } from "../../ui/face";
+import { Face } from "../../ui/avatar";
+import { lazily, Part } from "../../ui/boundary";
 import { Icon } from "../../ui/icon";
-import { lazily, Part } from "../../ui/part";
+import { useWords } from "../../ui/strings";
 import { tinted } from "../../ui/tint";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
-import { personButton } from "../faces/person";
+import { personButton } from "../avatars/user-handlers";
 import { Attachments } from "../files/attachments";
 import { Markdown } from "../markdown/markdown";
 import { Slot } from "../slots/slots";
-import { Answered } from "./answered";
+import { authorFace, authorName, isBlocked } from "./author";
+import { useRoom } from "./channel-context";
+import { usePress } from "./context-menu";
 import { EditField } from "./edit";
 import { Embeds } from "./embeds";
 import { Forwarded } from "./forwarded";
-import { authorFace, authorName, isBlocked } from "./person";
-import { usePress } from "./press";
+import { isSpoken } from "./permissions";
 import { Reactions } from "./reactions";
-import { isSpoken } from "./rights";
-import { useRoom } from "./room";
+import { Answered } from "./reply-preview";
 import { SystemLine } from "./system";
 
-const Actions = lazily(() => import("./later").then((later) => later.Actions));
-const Complaint = lazily(() => import("./later").then((later) => later.Complaint));
+const Actions = lazily(() => import("./lazy").then((later) => later.Actions));
+const Complaint = lazily(() => import("./lazy").then((later) => later.Complaint));
 
 interface MessageViewProps {
   message: Message;

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import type { Message } from "../../core/model/types";
 import type { Pending } from "../../core/outbox/outbox";
-import { firstAfter, lineAfter, Reading } from "./reading";
+import { firstAfter, lineAfter, Reading } from "./read-tracker";
 import { joint, messagesBefore, type Row, Rows } from "./rows";
 
 const message = (id: string, author: string, minute: number, more: Partial<Message> = {}): Message => ({

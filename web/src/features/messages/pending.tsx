@@ -1,23 +1,23 @@
 import { memo, useId } from "react";
 import { messageWords } from "words/message";
-import { reason } from "../../core/language/reasons";
-import { clock, clockWithSeconds } from "../../core/language/times";
+import { reason } from "../../core/i18n/error-messages";
+import { clock, clockWithSeconds } from "../../core/i18n/times";
 import type { Id, Message } from "../../core/model/types";
 import { silentPrefix } from "../../core/outbox/built-in";
 import type { Draft, Pending } from "../../core/outbox/outbox";
 import { client } from "../../core/start";
-import { lazily, Part } from "../../ui/part";
+import { lazily, Part } from "../../ui/boundary";
+import { useWords } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
-import { MemberFace } from "../faces/member-face";
-import { brief } from "../markdown/brief";
+import { MemberFace } from "../avatars/member-avatar";
+import { brief } from "../markdown/excerpt";
 import { Markdown } from "../markdown/markdown";
 import { namesIn } from "../markdown/names";
+import { useRoom } from "./channel-context";
 import { Forwarded } from "./forwarded";
-import { useRoom } from "./room";
 
-const Outgoing = lazily(() => import("./later").then((later) => later.Outgoing));
+const Outgoing = lazily(() => import("./lazy").then((later) => later.Outgoing));
 
 /** A message on its way to the server. It stays until it is there or taken back, whatever happens. */
 export const PendingView = memo(function PendingView({ pending, goesOn }: { pending: Pending; goesOn: boolean }) {

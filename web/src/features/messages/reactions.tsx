@@ -2,16 +2,16 @@ import { useState } from "react";
 import { messageWords } from "words/message";
 import type { Emoji, Id, Message, Reaction, User } from "../../core/model/types";
 import { client } from "../../core/start";
-import { open } from "../../ui/over";
-import { lazily, Part } from "../../ui/part";
+import { lazily, Part } from "../../ui/boundary";
+import { open } from "../../ui/dialog-host";
 import { longPress } from "../../ui/press";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { Glyph } from "../emoji/glyph";
-import { useRoom } from "./room";
+import { useRoom } from "./channel-context";
 
 export const keyOf = ({ id, name }: Emoji) => (id ? `${name}:${id}` : name);
-const Reactors = lazily(() => import("./later").then((later) => later.Reactors));
+const Reactors = lazily(() => import("./lazy").then((later) => later.Reactors));
 
 /** So many names fit into a tip. */
 const mostNames = 5;

@@ -1,10 +1,10 @@
 import { messageWords } from "words/message";
 import type { Id, Message } from "../../core/model/types";
 import { Dialog } from "../../ui/dialog";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
+import { MemberFace } from "../avatars/member-avatar";
 import { Glyph } from "../emoji/glyph";
-import { MemberFace } from "../faces/member-face";
 import { keyOf, nameOf, reactors } from "./reactions";
 
 /** All reactions of a message, with the people they are from. */

@@ -1,5 +1,5 @@
 import { isEphemeral } from "../../core/history/ephemeral";
-import { daysBetween } from "../../core/language/times";
+import { daysBetween } from "../../core/i18n/times";
 import { type Message, MessageType } from "../../core/model/types";
 import type { Pending } from "../../core/outbox/outbox";
 

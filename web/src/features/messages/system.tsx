@@ -1,13 +1,13 @@
 import { messageWords } from "words/message";
-import { clock, fullDate } from "../../core/language/times";
-import { words } from "../../core/language/words";
+import { words } from "../../core/i18n/strings";
+import { clock, fullDate } from "../../core/i18n/times";
 import { type Id, type Message, MessageType } from "../../core/model/types";
 import { Icon } from "../../ui/icon";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { Slot } from "../slots/slots";
-import { authorName } from "./person";
-import { useRoom } from "./room";
+import { authorName } from "./author";
+import { useRoom } from "./channel-context";
 
 /** A line for a channel event that nobody wrote, such as a join or a pin. */
 export function SystemLine({ message, id }: { message: Message; id: string }) {

@@ -1,8 +1,8 @@
 import { messageWords } from "words/message";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 
 /** Who writes at this moment. */
 export function Typing({ channel, guild }: { channel: Id; guild: Id | undefined }) {

@@ -1,16 +1,16 @@
 import { useState } from "react";
 import { notificationWords } from "words/notification";
+import { saveChannelSettings, saveGuildSettings } from "../../core/actions";
 import { serverNow } from "../../core/clock";
-import { saveChannelSettings, saveGuildSettings } from "../../core/deeds";
-import { dateAndTime, duration } from "../../core/language/times";
+import { dateAndTime, duration } from "../../core/i18n/times";
 import type { GuildSettings, Id, NoticeChoice } from "../../core/model/types";
 import { client } from "../../core/start";
 import { isMuting } from "../../core/store/muting";
 import { Dialog } from "../../ui/dialog";
 import { Choices, Select, Switch } from "../../ui/field";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 
 interface NotificationsProps {
   guild: Id | undefined;

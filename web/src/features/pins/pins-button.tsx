@@ -1,9 +1,9 @@
 import { useState } from "react";
 import { pinWords } from "words/pin";
 import type { Id } from "../../core/model/types";
+import { lazily, Part } from "../../ui/boundary";
 import { Tool } from "../../ui/button";
-import { lazily, Part } from "../../ui/part";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 
 const Pins = lazily(() => import("./pins").then((room) => room.Pins));
 

@@ -1,19 +1,19 @@
 import { pinWords } from "words/pin";
-import { reason } from "../../core/language/reasons";
-import { shortDate } from "../../core/language/times";
+import { reason } from "../../core/i18n/error-messages";
+import { shortDate } from "../../core/i18n/times";
 import type { Id, Message } from "../../core/model/types";
 import { textOf } from "../../core/model/types";
-import { channelAddress } from "../../core/places";
+import { channelAddress } from "../../core/routes";
 import { client } from "../../core/start";
-import { Face } from "../../ui/face";
-import { Float } from "../../ui/float";
+import { Face } from "../../ui/avatar";
 import { Link } from "../../ui/link";
+import { Float } from "../../ui/popover";
 import { useQuery } from "../../ui/query";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { Attachments } from "../files/attachments";
 import { Markdown } from "../markdown/markdown";
-import { authorFace, authorName } from "../messages/person";
+import { authorFace, authorName } from "../messages/author";
 
 interface Page {
   items: { pinned_at: string; message: Message }[];

@@ -1,15 +1,15 @@
 import { pollWords } from "words/poll";
 import { pollReasonsWords } from "words/pollReasons";
-import { explain } from "../../core/language/reasons";
+import { explain } from "../../core/i18n/error-messages";
 import { Permission } from "../../core/model/permissions";
 import type { Id, Message } from "../../core/model/types";
 import { client } from "../../core/start";
+import { lazily } from "../../ui/boundary";
 import { Tool } from "../../ui/button";
-import { open } from "../../ui/over";
-import { lazily } from "../../ui/part";
-import { useWords } from "../../ui/words";
+import { open } from "../../ui/dialog-host";
+import { useWords } from "../../ui/strings";
 import { mount } from "../slots/slots";
-import { followVotes } from "./heard";
+import { followVotes } from "./live-votes";
 
 const NewPoll = lazily(async () => (await import("./new-poll")).NewPoll);
 const PollView = lazily(async () => (await import("./poll")).PollView);

@@ -1,14 +1,14 @@
 import { useState } from "react";
 import { pollWords } from "words/poll";
-import { reason } from "../../core/language/reasons";
-import { duration as lasting } from "../../core/language/times";
+import { reason } from "../../core/i18n/error-messages";
+import { duration as lasting } from "../../core/i18n/times";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field, Select, Switch } from "../../ui/field";
+import { useWords } from "../../ui/strings";
 import { toast } from "../../ui/toast";
-import { useWords } from "../../ui/words";
 
 const answerNumbers = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 const durations = [1, 4, 8, 24, 72, 168, 336];

@@ -1,17 +1,17 @@
 import { useRef, useState } from "react";
 import { pollWords } from "words/poll";
-import { ago, now } from "../../core/language/times";
+import { ago, now } from "../../core/i18n/times";
 import type { Id, Message } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Ask } from "../../ui/dialog";
+import { open } from "../../ui/dialog-host";
 import { Icon } from "../../ui/icon";
-import { open } from "../../ui/over";
 import { useQuery } from "../../ui/query";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { Glyph } from "../emoji/glyph";
-import { heard } from "./heard";
+import { heard } from "./live-votes";
 import { pressed, tally } from "./tally";
 import { Voters } from "./voters";
 

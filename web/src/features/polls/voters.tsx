@@ -1,13 +1,13 @@
 import { useId, useState } from "react";
 import { pollWords } from "words/poll";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import type { Id, User } from "../../core/model/types";
 import { client } from "../../core/start";
+import { Face } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
-import { Face } from "../../ui/face";
 import { useQuery } from "../../ui/query";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 
 const limit = 25;
 

@@ -1,20 +1,20 @@
 import type { ReactNode } from "react";
 import { profileWords } from "words/profile";
-import { longDate } from "../../core/language/times";
+import { longDate } from "../../core/i18n/times";
 import { timeOf } from "../../core/model/ids";
 import type { Id } from "../../core/model/types";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
-import { type Anchor, Float } from "../../ui/float";
 import { Link } from "../../ui/link";
+import { type Anchor, Float } from "../../ui/popover";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
-import { MemberFace } from "../faces/member-face";
+import { MemberFace } from "../avatars/member-avatar";
 import { Markdown } from "../markdown/markdown";
 import { Slot } from "../slots/slots";
 import { Banner } from "./banner";
 import { useProfile } from "./profile";
-import { Relation } from "./relation";
+import { Relation } from "./relationship";
 import { RolesOf } from "./roles";
 
 interface PersonCardProps {

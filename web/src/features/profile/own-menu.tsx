@@ -1,11 +1,11 @@
 import { meWords } from "words/me";
-import { saveSettings } from "../../core/deeds";
+import { saveSettings } from "../../core/actions";
 import { show } from "../../core/overlays";
-import { addressOf } from "../../core/places";
-import { go } from "../../ui/address";
+import { addressOf } from "../../core/routes";
 import { Menu } from "../../ui/menu";
+import { go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
-import { useWords } from "../../ui/words";
 import { useOffered } from "../slots/slots";
 
 const choices = ["online", "idle", "dnd", "invisible"] as const;

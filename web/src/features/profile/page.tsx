@@ -1,24 +1,24 @@
 import { useState } from "react";
 import { profileWords } from "words/profile";
-import { longDate } from "../../core/language/times";
+import { longDate } from "../../core/i18n/times";
 import { timeOf } from "../../core/model/ids";
 import type { Id } from "../../core/model/types";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
-import { Crest, Face } from "../../ui/face";
+import { Crest, Face } from "../../ui/avatar";
 import { TextField } from "../../ui/field";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { useQuery } from "../../ui/query";
+import { useWords } from "../../ui/strings";
 import { useTitle } from "../../ui/title";
 import { attempt } from "../../ui/toast";
 import { tip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { Markdown } from "../markdown/markdown";
 import { Banner } from "./banner";
 import { useProfile } from "./profile";
-import { Relation } from "./relation";
+import { Relation } from "./relationship";
 
 /** Everything that one may know of somebody, on a page with an address. */
 export function PersonPage({ user: id, back }: { user: Id; back: string }) {

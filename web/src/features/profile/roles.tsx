@@ -2,8 +2,8 @@ import type { CSSProperties } from "react";
 import { profileWords } from "words/profile";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 
 /** The roles that somebody has in a community, the highest first. */
 export function RolesOf({ user, guild }: { user: Id; guild: Id }) {

@@ -1,17 +1,17 @@
 import { useState } from "react";
 import { profileWords } from "words/profile";
+import { saveSettings } from "../../core/actions";
 import { serverNow } from "../../core/clock";
-import { saveSettings } from "../../core/deeds";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field, Select } from "../../ui/field";
 import { Icon } from "../../ui/icon";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
-import { useWords } from "../../ui/words";
-import { EmojiFloat } from "../emoji/float";
 import { Glyph } from "../emoji/glyph";
-import { type End, endOf, ends } from "./ends";
+import { EmojiFloat } from "../emoji/popover";
+import { type End, endOf, ends } from "./expiry";
 
 /** Says in a few words what one is up to, until it ends. */
 export function StatusDialog({ onClose }: { onClose(): void }) {

@@ -1,4 +1,4 @@
-import { hear } from "../../core/hear";
+import { hear } from "../../core/event-bus";
 import { mount } from "../slots/slots";
 import { PushSection } from "./section";
 import { closeNotifications, forget, hasPush, renew } from "./subscription";

@@ -1,13 +1,13 @@
 import { useState } from "react";
 import { pushWords } from "words/push";
 import { ApiError } from "../../core/api/api";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Switch } from "../../ui/field";
 import { useQuery } from "../../ui/query";
+import { useWords } from "../../ui/strings";
 import { attempt, toast } from "../../ui/toast";
-import { useWords } from "../../ui/words";
 import { askServer, hasPush, subscribe, unsubscribe } from "./subscription";
 
 /** Switches push on or off for this browser. */

@@ -1,13 +1,13 @@
 import { useEffect, useRef } from "react";
 import { searchWords } from "words/search";
-import { dateAndTime } from "../../core/language/times";
+import { dateAndTime } from "../../core/i18n/times";
 import type { Id, Message } from "../../core/model/types";
-import { channelAddress } from "../../core/places";
+import { channelAddress } from "../../core/routes";
 import { client } from "../../core/start";
-import { Face } from "../../ui/face";
+import { Face } from "../../ui/avatar";
 import { Link } from "../../ui/link";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { Attachments } from "../files/attachments";
 import { Markdown } from "../markdown/markdown";
 import { termsOf } from "./query";

@@ -1,9 +1,9 @@
 import { useEffect, useRef } from "react";
 import { searchWords } from "words/search";
+import { lazily } from "../../ui/boundary";
 import { Icon } from "../../ui/icon";
-import { lazily } from "../../ui/part";
+import { useWords } from "../../ui/strings";
 import { tip } from "../../ui/tooltip";
-import { useWords } from "../../ui/words";
 import { mount, panel } from "../slots/slots";
 import type { Scope } from "./choices";
 

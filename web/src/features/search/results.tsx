@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from "react";
 import { searchWords } from "words/search";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import type { Message } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 import { idsOf, type Scope } from "./choices";
 import { Hit } from "./hit";
 import { parametersOf, UnknownValue } from "./query";

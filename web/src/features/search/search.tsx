@@ -3,7 +3,7 @@ import { searchWords } from "words/search";
 import { client } from "../../core/start";
 import { Tool } from "../../ui/button";
 import { useQuery } from "../../ui/query";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 import { choicesOf, type Scope } from "./choices";
 import { filters, termsOf } from "./query";
 import { Results } from "./results";

@@ -3,18 +3,18 @@ import { securityWords } from "words/security";
 import { settingsWords } from "words/settings";
 import { ApiError } from "../../core/api/api";
 import type { OwnUser } from "../../core/model/types";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
-import { useEdit } from "../../ui/edit";
 import { Field } from "../../ui/field";
+import { useEdit } from "../../ui/form-edits";
 import { Link } from "../../ui/link";
+import { useWords } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
+import { complaints, WithPassword } from "./password-dialog";
 import { sendVerification, useMethods, useSecurity } from "./security";
-import { complaints, WithPassword } from "./with-password";
 
 /** The page for the login credentials: user name, e-mail address, password. */
 export function AccountPage() {

@@ -1,11 +1,11 @@
 import { settingsWords } from "words/settings";
-import { reason } from "../../core/language/reasons";
-import { ago } from "../../core/language/times";
+import { reason } from "../../core/i18n/error-messages";
+import { ago } from "../../core/i18n/times";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { useQuery } from "../../ui/query";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
-import { useWords } from "../../ui/words";
 import { deviceOf } from "./device";
 
 interface Login {

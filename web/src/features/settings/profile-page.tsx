@@ -1,19 +1,19 @@
 import { settingsWords } from "words/settings";
-import { foreseen } from "../../core/deeds";
-import { reason } from "../../core/language/reasons";
+import { foreseen } from "../../core/actions";
+import { reason } from "../../core/i18n/error-messages";
 import type { OwnUser } from "../../core/model/types";
 import { show } from "../../core/overlays";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
+import { Face } from "../../ui/avatar";
 import { Button } from "../../ui/button";
-import { Unsaved, useEdit } from "../../ui/edit";
-import { Face } from "../../ui/face";
 import { Field, TextField } from "../../ui/field";
+import { Unsaved, useEdit } from "../../ui/form-edits";
 import { Link } from "../../ui/link";
 import { PictureField } from "../../ui/picture-field";
+import { useWords } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 
 const longest = 190;
 

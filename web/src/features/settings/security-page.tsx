@@ -1,14 +1,14 @@
 import { useState } from "react";
 import { securityWords } from "words/security";
 import { settingsWords } from "words/settings";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
+import { WithPassword } from "./password-dialog";
 import { type Security, sendVerification, useMethods, useSecurity } from "./security";
-import { TwoStep } from "./two-step";
-import { WithPassword } from "./with-password";
+import { TwoStep } from "./two-factor";
 
 /** The second factor, and the other ways in that this server offers. */
 export function SecurityPage() {

@@ -1,6 +1,6 @@
 import { securityWords } from "words/security";
-import { loadMethods } from "../../core/account/methods";
-import { words } from "../../core/language/words";
+import { loadMethods } from "../../core/account/auth-methods";
+import { words } from "../../core/i18n/strings";
 import { client } from "../../core/start";
 import { useQuery } from "../../ui/query";
 import { attempt, toast } from "../../ui/toast";

@@ -1,16 +1,16 @@
 import type { ReactNode } from "react";
 import { securityWords } from "words/security";
 import { settingsWords } from "words/settings";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { Pages } from "../../ui/pages";
+import { Pages } from "../../ui/settings-layout";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
-import { useWords } from "../../ui/words";
 import { useOffered } from "../slots/slots";
 import { AccountPage } from "./account-page";
-import { AppearancePage, LanguagePage, NotificationsPage, PrivacyPage } from "./choice-pages";
 import { LoginsPage } from "./logins-page";
+import { AppearancePage, LanguagePage, NotificationsPage, PrivacyPage } from "./preference-pages";
 import { ProfilePage } from "./profile-page";
 import { SecurityPage } from "./security-page";
 

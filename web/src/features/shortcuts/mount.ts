@@ -1,8 +1,8 @@
-import { announce } from "../../core/hear";
+import { announce } from "../../core/event-bus";
 import { ChannelType, type Id } from "../../core/model/types";
-import { addressOf, channelAddress, placeAt } from "../../core/places";
+import { addressOf, channelAddress, placeAt } from "../../core/routes";
 import { client } from "../../core/start";
-import { address, go } from "../../ui/address";
+import { address, go } from "../../ui/router";
 import { nameOf, nextAfter } from "./keys";
 
 interface Here {

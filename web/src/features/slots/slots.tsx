@@ -2,9 +2,9 @@ import type { ComponentType, ReactNode } from "react";
 import type { Channel, Id, Message } from "../../core/model/types";
 import { Cell } from "../../core/reactive";
 import { Table } from "../../core/store/table";
+import { Part } from "../../ui/boundary";
 import type { MenuItems } from "../../ui/menu";
-import type { Page } from "../../ui/pages";
-import { Part } from "../../ui/part";
+import type { Page } from "../../ui/settings-layout";
 import { useValue } from "../../ui/value";
 
 interface InChannel {

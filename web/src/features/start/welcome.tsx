@@ -1,14 +1,14 @@
 import { welcomeWords } from "words/welcome";
 import { show } from "../../core/overlays";
-import { addressOf } from "../../core/places";
+import { addressOf } from "../../core/routes";
 import { client } from "../../core/start";
-import { go } from "../../ui/address";
 import { Link } from "../../ui/link";
 import { sideBySide, useMedia } from "../../ui/media";
+import { Way } from "../../ui/option-card";
+import { go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { useTitle } from "../../ui/title";
 import { useValue } from "../../ui/value";
-import { Way } from "../../ui/way";
-import { useWords } from "../../ui/words";
 
 /** The screen for somebody who is in no community yet: three ways to begin. */
 export function Welcome() {

@@ -1,14 +1,14 @@
 import { threadWords } from "words/thread";
-import { ago } from "../../core/language/times";
+import { ago } from "../../core/i18n/times";
 import { timeOf } from "../../core/model/ids";
 import { type Channel, ChannelType, type Message } from "../../core/model/types";
-import { channelAddress } from "../../core/places";
+import { channelAddress } from "../../core/routes";
 import { client } from "../../core/start";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
-import { threadAt } from "./deeds";
+import { threadAt } from "./actions";
 
 /** A link to a thread, with its size and the time of its last message. */
 export function ThreadLink({ thread, onClick }: { thread: Channel; onClick?: () => void }) {

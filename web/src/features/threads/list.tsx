@@ -1,22 +1,22 @@
 import { useState } from "react";
 import { threadWords } from "words/thread";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import { compareIds } from "../../core/model/ids";
 import { type Channel, ChannelType, type Id, type Message } from "../../core/model/types";
-import { channelAddress } from "../../core/places";
+import { channelAddress } from "../../core/routes";
 import { client } from "../../core/start";
-import { go } from "../../ui/address";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field, Switch } from "../../ui/field";
 import { useQuery } from "../../ui/query";
+import { go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { Tabs } from "../../ui/tabs";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
-import { brief } from "../markdown/brief";
+import { brief } from "../markdown/excerpt";
 import { namesIn } from "../markdown/names";
-import { learnThread, rightsIn } from "./deeds";
+import { learnThread, rightsIn } from "./actions";
 import { ThreadLink } from "./link";
 
 interface InChannel {

@@ -1,23 +1,23 @@
 import { useState } from "react";
 import { threadWords } from "words/thread";
-import { duration } from "../../core/language/times";
+import { duration } from "../../core/i18n/times";
 import type { Channel, Id } from "../../core/model/types";
-import { channelAddress } from "../../core/places";
+import { channelAddress } from "../../core/routes";
 import { client } from "../../core/start";
-import { address, go } from "../../ui/address";
 import { Button } from "../../ui/button";
 import { copy } from "../../ui/copy";
 import { Ask, Dialog } from "../../ui/dialog";
+import { open } from "../../ui/dialog-host";
 import { Field, Select } from "../../ui/field";
-import type { Anchor } from "../../ui/float";
 import { Menu } from "../../ui/menu";
-import { open } from "../../ui/over";
+import type { Anchor } from "../../ui/popover";
+import { address, go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { useOffered } from "../slots/slots";
-import { changeThread, rightsIn, setMember } from "./deeds";
-import { ThreadPeople } from "./people";
+import { changeThread, rightsIn, setMember } from "./actions";
+import { ThreadPeople } from "./members";
 
 /** The menu of a thread. */
 export function ThreadMenu({ id, at, onClose }: { id: Id; at: Anchor; onClose(): void }) {

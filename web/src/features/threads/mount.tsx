@@ -1,17 +1,17 @@
 import { threadWords } from "words/thread";
 import { threadReasonsWords } from "words/threadReasons";
-import { hear } from "../../core/hear";
-import { explain } from "../../core/language/reasons";
-import { words } from "../../core/language/words";
+import { hear } from "../../core/event-bus";
+import { explain } from "../../core/i18n/error-messages";
+import { words } from "../../core/i18n/strings";
 import { type Channel, type Id, isThread } from "../../core/model/types";
 import { show } from "../../core/overlays";
 import { client } from "../../core/start";
+import { lazily } from "../../ui/boundary";
 import { Tool } from "../../ui/button";
-import { open } from "../../ui/over";
-import { lazily } from "../../ui/part";
-import { useWords } from "../../ui/words";
+import { open } from "../../ui/dialog-host";
+import { useWords } from "../../ui/strings";
 import { mount, offer } from "../slots/slots";
-import { holdsThreads, rightsIn, threadAt } from "./deeds";
+import { holdsThreads, rightsIn, threadAt } from "./actions";
 import { ThreadBelow } from "./link";
 
 const NewThread = lazily(() => import("./list").then((list) => list.NewThread));

@@ -2,16 +2,16 @@ import type { ReactElement } from "react";
 import { useEffect, useState } from "react";
 import { threadWords } from "words/thread";
 import { type Channel, type Id, type Message, MessageType } from "../../core/model/types";
-import { channelAddress } from "../../core/places";
+import { channelAddress } from "../../core/routes";
 import { client } from "../../core/start";
-import { Face } from "../../ui/face";
+import { Face } from "../../ui/avatar";
 import { Link } from "../../ui/link";
 import { useQuery } from "../../ui/query";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { Attachments } from "../files/attachments";
 import { Markdown } from "../markdown/markdown";
-import { learnThread } from "./deeds";
+import { learnThread } from "./actions";
 
 /** Asks for a channel that the store lacks, because it may be an archived thread. Shows its child if it is none. */
 export function FindThread({ id, children }: { id: Id; children: ReactElement }) {

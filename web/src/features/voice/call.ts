@@ -1,23 +1,23 @@
 import { voiceWords } from "words/voice";
+import { hear } from "../../core/event-bus";
 import { Op } from "../../core/gateway/payloads";
-import { hear } from "../../core/hear";
-import { words } from "../../core/language/words";
+import { words } from "../../core/i18n/strings";
 import type { Channel, Id, VoiceState } from "../../core/model/types";
-import { channelAddress } from "../../core/places";
 import { Cell, Derived, sameList, together } from "../../core/reactive";
+import { channelAddress } from "../../core/routes";
 import { client } from "../../core/start";
 import { Table } from "../../core/store/table";
-import { address, go } from "../../ui/address";
+import { address, go } from "../../ui/router";
 import { attempt, toast } from "../../ui/toast";
-import { follow } from "./follow";
-import { type Quality, VoiceLink } from "./link";
+import { camera, flags, microphone, screen, stopVideo } from "./local-media";
 import { type Deed, Membership, type Place, type Signal } from "./membership";
 import type { Wishes } from "./peer";
 import { Playback, type Sound } from "./playback";
 import { choices, choose, volumes } from "./preferences";
-import { camera, flags, microphone, screen, stopVideo } from "./sending";
 import { myId, peopleIn, seat } from "./state";
 import { type TrackKey, wantedTracks } from "./tracks";
+import { type Quality, VoiceLink } from "./voice-connection";
+import { follow } from "./watch";
 
 // The shell around `Membership`: it performs the deeds, and joins the link to devices and views.
 

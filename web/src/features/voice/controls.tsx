@@ -1,11 +1,11 @@
 import { voiceWords } from "words/voice";
 import { Button, Tool } from "../../ui/button";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { leave, playback } from "./call";
 import { icons } from "./icons";
+import { flags, isPushed, microphone, rights, screen, shareScreen, stopScreen, wantsCamera } from "./local-media";
 import { choices, toggleDeaf, toggleMute } from "./preferences";
-import { flags, isPushed, microphone, rights, screen, shareScreen, stopScreen, wantsCamera } from "./sending";
 import { ownState } from "./state";
 
 /** The switches of a call. `isBrief` leaves out camera and screen while they are off. */

@@ -1,19 +1,19 @@
 import { useEffect } from "react";
 import { voiceWords } from "words/voice";
-import { foreseen } from "../../core/deeds";
+import { foreseen } from "../../core/actions";
 import type { Channel } from "../../core/model/types";
-import { chime } from "../../core/notices/sound";
-import { channelAddress } from "../../core/places";
+import { chime } from "../../core/notifications/sound";
+import { channelAddress } from "../../core/routes";
 import { client } from "../../core/start";
-import { go } from "../../ui/address";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
+import { go } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { join } from "./call";
 import { icons } from "./icons";
-import { VoiceFace } from "./marks";
+import { VoiceFace } from "./indicators";
 import { incomingCall, myId, peopleIn } from "./state";
 
 export function IncomingCall() {

@@ -1,9 +1,9 @@
 import { voiceWords } from "words/voice";
-import { words } from "../../core/language/words";
+import { words } from "../../core/i18n/strings";
 import type { Id, VoiceState } from "../../core/model/types";
 import { client } from "../../core/start";
 import { attempt } from "../../ui/toast";
-import { wantsFloor } from "./sending";
+import { wantsFloor } from "./local-media";
 import { myId } from "./state";
 
 /** Mutes, deafens, moves or disconnects a member. */

@@ -1,17 +1,17 @@
 import { voiceEntryWords } from "words/voiceEntry";
-import { hear } from "../../core/hear";
-import { words } from "../../core/language/words";
+import { hear } from "../../core/event-bus";
+import { words } from "../../core/i18n/strings";
 import { type Channel, type Id, isVoice } from "../../core/model/types";
 import { client } from "../../core/start";
+import { lazily, Part } from "../../ui/boundary";
 import { Tool } from "../../ui/button";
-import { lazily, Part } from "../../ui/part";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
-import { useWords } from "../../ui/words";
 import { mount, offer } from "../slots/slots";
 import { icons } from "./icons";
 import { incomingCall, peopleIn, seat } from "./state";
 
-const later = () => import("./later");
+const later = () => import("./lazy");
 const IncomingCall = lazily(async () => (await later()).IncomingCall);
 const Panel = lazily(async () => (await later()).Panel);
 const PhonePanel = lazily(async () => (await later()).PhonePanel);

@@ -1,16 +1,16 @@
 import { voiceWords } from "words/voice";
-import { addressOf as pageAddress } from "../../core/places";
+import { addressOf as pageAddress } from "../../core/routes";
 import { client } from "../../core/start";
-import { address } from "../../ui/address";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { sideBySide, useMedia } from "../../ui/media";
+import { address } from "../../ui/router";
+import { useWords } from "../../ui/strings";
 import { tip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { addressOf } from "./call";
 import { Controls, Hindrance, TalkButton } from "./controls";
-import { QualityMark } from "./marks";
+import { QualityMark } from "./indicators";
 import { myId, seat } from "./state";
 
 function useIsElsewhere(): boolean {

@@ -1,5 +1,5 @@
-import { remembered } from "../../core/remembered";
-import { readChoices, readVolumes, usualChoices, type VoiceChoices } from "./choices";
+import { remembered } from "../../core/persisted";
+import { readChoices, readVolumes, usualChoices, type VoiceChoices } from "./settings";
 
 export const choices = remembered<VoiceChoices>("voice", usualChoices, readChoices);
 

@@ -2,13 +2,13 @@ import { useEffect, useRef, useState } from "react";
 import { voiceWords } from "words/voice";
 import { Button } from "../../ui/button";
 import { Field, Select, Switch } from "../../ui/field";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { Capture } from "./capture";
-import { cameraOf, microphoneOf } from "./choices";
 import { icons } from "./icons";
 import { Meter, meterInterval } from "./meter";
 import { choices, choose } from "./preferences";
+import { cameraOf, microphoneOf } from "./settings";
 import { Video } from "./video";
 
 /** Devices, their tests, and how the microphone opens. Changes also reach a call that is under way. */

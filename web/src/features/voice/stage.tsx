@@ -5,15 +5,15 @@ import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button, Tool } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
+import { open } from "../../ui/dialog-host";
 import { Field } from "../../ui/field";
-import { open } from "../../ui/over";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { icons } from "./icons";
 import { audienceOf } from "./layout";
 import { changeFloor } from "./moderation";
-import { Person } from "./people";
+import { Person } from "./participants";
 import { ownState, peopleIn } from "./state";
 
 const moderator = Permission.manageChannels | Permission.muteMembers | Permission.moveMembers;

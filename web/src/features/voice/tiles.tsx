@@ -1,13 +1,13 @@
 import { useLayoutEffect, useRef } from "react";
 import { voiceWords } from "words/voice";
 import type { VoiceState } from "../../core/model/types";
+import { useWords } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { received } from "./call";
+import { useName, useSpeaking, VoiceFace } from "./indicators";
 import { tilesOf, tileWidth } from "./layout";
-import { useName, useSpeaking, VoiceFace } from "./marks";
-import { Person } from "./people";
-import { camera, screen } from "./sending";
+import { camera, screen } from "./local-media";
+import { Person } from "./participants";
 import { myId, seat } from "./state";
 import type { TrackKey } from "./tracks";
 import { Video } from "./video";

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { random } from "../../../test/random";
 import type { VoiceState } from "../../core/model/types";
-import { readChoices, readVolumes, usualChoices } from "./choices";
 import { audienceOf, featured, tileWidth } from "./layout";
+import { readChoices, readVolumes, usualChoices } from "./settings";
 import { assigned, kindOf, layersOf, partsOf, type Section, wantedTracks } from "./tracks";
 
 const person = (user_id: string, flags: Partial<VoiceState> = {}) => ({ user_id, ...flags }) as VoiceState;

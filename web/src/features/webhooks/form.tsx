@@ -1,15 +1,15 @@
 import { useState } from "react";
 import { webhookWords } from "words/webhook";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import { Permission } from "../../core/model/permissions";
 import { ChannelType, type Id } from "../../core/model/types";
 import { client } from "../../core/start";
+import { Face } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
-import { Face } from "../../ui/face";
 import { Field, Select } from "../../ui/field";
 import { PictureField } from "../../ui/picture-field";
-import { useWords } from "../../ui/words";
+import { useWords } from "../../ui/strings";
 import { faceOf, type Webhook } from "./webhook";
 
 const homes: readonly number[] = [ChannelType.text, ChannelType.news, ChannelType.voice];

@@ -1,9 +1,9 @@
 import { webhookReasonsWords } from "words/webhookReasons";
-import { hear } from "../../core/hear";
-import { explain } from "../../core/language/reasons";
+import { hear } from "../../core/event-bus";
+import { explain } from "../../core/i18n/error-messages";
 import { Permission } from "../../core/model/permissions";
 import { client } from "../../core/start";
-import { lazily } from "../../ui/part";
+import { lazily } from "../../ui/boundary";
 import { offer } from "../slots/slots";
 
 const WebhooksPage = lazily(async () => (await import("./page")).WebhooksPage);

@@ -1,16 +1,16 @@
 import { webhookWords } from "words/webhook";
-import { reason } from "../../core/language/reasons";
+import { reason } from "../../core/i18n/error-messages";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
+import { Face } from "../../ui/avatar";
 import { Button, Tool } from "../../ui/button";
 import { copy } from "../../ui/copy";
 import { Ask } from "../../ui/dialog";
-import { Face } from "../../ui/face";
-import { open } from "../../ui/over";
+import { open } from "../../ui/dialog-host";
 import { useQuery } from "../../ui/query";
+import { useWords } from "../../ui/strings";
 import { attempt } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useWords } from "../../ui/words";
 import { WebhookForm } from "./form";
 import { faceOf, type Webhook } from "./webhook";
 

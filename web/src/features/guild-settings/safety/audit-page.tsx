@@ -3,18 +3,18 @@ import { actionWords } from "words/action";
 import { fieldWords } from "words/field";
 import { permissionWords } from "words/permission";
 import { safetyWords } from "words/safety";
-import { reason } from "../../../core/language/reasons";
-import { dateAndTime } from "../../../core/language/times";
+import { reason } from "../../../core/i18n/error-messages";
+import { dateAndTime } from "../../../core/i18n/times";
 import { timeOf } from "../../../core/model/ids";
 import { Permission } from "../../../core/model/permissions";
 import type { Id, User } from "../../../core/model/types";
 import { client } from "../../../core/start";
+import { Face } from "../../../ui/avatar";
 import { Button } from "../../../ui/button";
-import { Face } from "../../../ui/face";
 import { Select } from "../../../ui/field";
 import { Icon } from "../../../ui/icon";
 import { useQuery } from "../../../ui/query";
-import { useWords } from "../../../ui/words";
+import { useWords } from "../../../ui/strings";
 
 interface Entry {
   id: Id;

@@ -1,7 +1,7 @@
 import { safetyWords } from "words/safety";
-import { duration } from "../../../core/language/times";
+import { duration } from "../../../core/i18n/times";
 import { Select } from "../../../ui/field";
-import { useWords } from "../../../ui/words";
+import { useWords } from "../../../ui/strings";
 
 interface DurationProps {
   label: string;

@@ -1,13 +1,13 @@
 import { safetyWords } from "words/safety";
-import { reason } from "../../../core/language/reasons";
+import { reason } from "../../../core/i18n/error-messages";
 import type { Id } from "../../../core/model/types";
 import { client } from "../../../core/start";
-import { AskButton } from "../../../ui/ask-button";
 import { Button, Tool } from "../../../ui/button";
-import { open } from "../../../ui/over";
+import { AskButton } from "../../../ui/confirm-button";
+import { open } from "../../../ui/dialog-host";
 import { useQuery } from "../../../ui/query";
+import { useWords } from "../../../ui/strings";
 import { attempt } from "../../../ui/toast";
-import { useWords } from "../../../ui/words";
 import type { Rule } from "./rule";
 import { RuleDialog } from "./rule-dialog";
 

@@ -2,15 +2,15 @@ import { useState } from "react";
 import { fieldWords } from "words/field";
 import { safetyWords } from "words/safety";
 import { ApiError } from "../../../core/api/api";
-import { reason } from "../../../core/language/reasons";
+import { reason } from "../../../core/i18n/error-messages";
 import { Permission } from "../../../core/model/permissions";
 import { ChannelType, type Id } from "../../../core/model/types";
 import { client } from "../../../core/start";
 import { Button } from "../../../ui/button";
 import { Dialog } from "../../../ui/dialog";
 import { Field, Select, Switch, TextField } from "../../../ui/field";
+import { useWords } from "../../../ui/strings";
 import { useValue } from "../../../ui/value";
-import { useWords } from "../../../ui/words";
 import { DurationSelect } from "./duration-select";
 import { bodyOf, formOf, type List, lines, type Rule } from "./rule";
 

@@ -1,14 +1,14 @@
 import { fieldWords } from "words/field";
 import { safetyWords } from "words/safety";
-import { reason } from "../../../core/language/reasons";
-import { dateAndTime } from "../../../core/language/times";
+import { reason } from "../../../core/i18n/error-messages";
+import { dateAndTime } from "../../../core/i18n/times";
 import type { Id } from "../../../core/model/types";
 import { client } from "../../../core/start";
-import { Unsaved, useEdit } from "../../../ui/edit";
 import { Field, Switch } from "../../../ui/field";
+import { Unsaved, useEdit } from "../../../ui/form-edits";
 import { useQuery } from "../../../ui/query";
+import { useWords } from "../../../ui/strings";
 import { attempt } from "../../../ui/toast";
-import { useWords } from "../../../ui/words";
 import { DurationSelect } from "./duration-select";
 
 interface Safety {

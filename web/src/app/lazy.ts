@@ -1,0 +1,14 @@
+/**
+ * Code that the first channel does not need, in one file that loads when any of it is first used. Many small files would slow the first
+ * load: the code that each shares with it would need a file of its own.
+ */
+export { DirectList } from "../features/direct/list";
+export { DirectTitle } from "../features/direct/title";
+export { Friends } from "../features/friends/friends";
+export { Invitation } from "../features/invites/invitation";
+export { InviteLink } from "../features/invites/invite-link";
+export { PersonPage } from "../features/profile/page";
+export { FirstSteps } from "../features/start/getting-started";
+export { Welcome } from "../features/start/welcome";
+export { FindThread, ThreadNote } from "../features/threads/page";
+export { Wanted } from "./active-overlay";

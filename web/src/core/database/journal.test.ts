@@ -1,0 +1,51 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import type { Change } from "./database";
+import { Notes } from "./journal";
+
+/** As much of `localStorage` as notes need: its names are its own properties there, too. */
+function storage(): Storage {
+  const methods = {
+    getItem: (name: string) => (kept as unknown as Record<string, string>)[name] ?? null,
+    setItem: (name: string, text: string) => Object.assign(kept, { [name]: text }),
+    removeItem: (name: string) => Reflect.deleteProperty(kept, name),
+  };
+  const kept = Object.create(methods) as Storage;
+  return kept;
+}
+
+const draft = (key: string, content: string): Change => ({ shelf: "drafts", put: { key, content } });
+
+test("what the database did not take in before the page closed is left for the next one", () => {
+  Object.assign(globalThis, { localStorage: storage() });
+  const notes = new Notes("ada");
+  notes.take([draft("1", "taken")])();
+  const early = notes.take([draft("2", "half")]);
+  notes.take([draft("2", "half a")]);
+  early();
+  notes.take([{ shelf: "jobs", delete: "3" }]);
+  notes.take([{ shelf: "channels", put: { key: "4" } }]);
+  assert.deepEqual(new Notes("ada").left(), [draft("2", "half a"), { shelf: "jobs", delete: "3" }]);
+  assert.deepEqual(new Notes("lin").left(), []);
+});
+
+test("a message whose files cannot be noted is not noted; the text of a draft is", () => {
+  Object.assign(globalThis, { localStorage: storage() });
+  const notes = new Notes("ada");
+  const file: Change = { shelf: "files", put: { key: "5", bytes: new ArrayBuffer(9) } };
+  notes.take([file, { shelf: "jobs", put: { key: "6" } }]);
+  notes.take([file, draft("7", "with a picture")]);
+  assert.deepEqual(notes.left(), [draft("7", "with a picture")]);
+});
+
+test("where nothing can be kept, nothing fails", () => {
+  Object.defineProperty(globalThis, "localStorage", {
+    configurable: true,
+    get() {
+      throw new Error("closed");
+    },
+  });
+  const notes = new Notes("ada");
+  notes.take([draft("1", "text")])();
+  assert.deepEqual(notes.left(), []);
+});

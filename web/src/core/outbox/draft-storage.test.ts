@@ -1,0 +1,22 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import type { Change, Database } from "../database/database";
+import { DatabaseDraftKeep } from "./draft-storage";
+
+test("a draft that is sent while its file is being read does not come back", async () => {
+  const kept = new Map<string, unknown>();
+  const write = async (changes: readonly Change[]) => {
+    for (const change of changes) {
+      if ("put" in change) kept.set(change.put.key, change.put);
+      else kept.delete(change.delete);
+    }
+  };
+  const keep = new DatabaseDraftKeep({ write } as unknown as Database);
+  const file = Object.assign(new Blob(["snowshoes"]), { name: "list.txt" }) as File;
+  const early = keep.put("1", { content: "with a list", files: [{ file }] });
+  await keep.put("1", undefined);
+  await early;
+  assert.equal(kept.size, 0);
+  await keep.put("1", { content: "again", files: [{ file }] });
+  assert.equal(kept.size, 2, "the draft, and the bytes of its file");
+});

@@ -1,0 +1,46 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import { addressOf, channelAddress, type Place, placeAt } from "./routes";
+
+test("each place has an address that leads back to it", () => {
+  const places: Place[] = [
+    { at: "home" },
+    { at: "login" },
+    { at: "register" },
+    { at: "friends" },
+    { at: "invite", code: "garden q7/x?" },
+    { at: "channel", guild: null },
+    { at: "channel", guild: null, channel: "12" },
+    { at: "channel", guild: "1", channel: "2", message: "3" },
+    { at: "settings" },
+    { at: "settings", page: "bots", item: "7" },
+    { at: "guild-settings", guild: "1", page: "roles", item: "5" },
+    { at: "person", user: "9" },
+    { at: "add-bot", application: "4", permissions: "2048" },
+    { at: "add-bot", application: "4", permissions: "0", guild: "1" },
+  ];
+  for (const place of places) assert.deepEqual(placeAt(addressOf(place)), place, addressOf(place));
+});
+
+test("addresses are the ones that people know", () => {
+  assert.equal(channelAddress({ id: "2", guild_id: "1" }, "3"), "/channels/1/2/3");
+  assert.equal(channelAddress({ id: "2" }), "/channels/@me/2");
+  assert.deepEqual(placeAt("/channels/1/2/?from=mail#x"), { at: "channel", guild: "1", channel: "2" });
+  assert.deepEqual(placeAt("/oauth2/authorize?client_id=5&scope=bot&permissions=8"), {
+    at: "add-bot",
+    application: "5",
+    permissions: "8",
+  });
+});
+
+test("what is no address leads nowhere", () => {
+  const wrong = ["/x", "/channels", "/channels/you/2", "/channels/1/b", "/channels/1/2/3/4", "/invite", "/invite/a/b"];
+  const more = [
+    "/oauth2/authorize",
+    "/oauth2/authorize?client_id=1&permissions=-1",
+    "/guilds/1/settings",
+    "/people/%zz",
+    "/login/1",
+  ];
+  for (const address of [...wrong, ...more]) assert.deepEqual(placeAt(address), { at: "nowhere" }, address);
+});

@@ -1,0 +1,192 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import { Permission } from "../model/permissions";
+import type { Channel, Member, Message, Role, User } from "../model/types";
+import { apply } from "./events";
+import { Memory } from "./memory-store";
+import { snapshot } from "./snapshot";
+import type { GuildCreate, Ready } from "./wire";
+
+const person = (id: string, username: string): User => ({ id, username, global_name: null, avatar: null });
+const me = { ...person("1", "me"), email: null, locale: "en", bio: "" };
+const ada = person("2", "ada");
+const role = (id: string, permissions: bigint, more: Partial<Role> = {}): Role => ({
+  ...{ id, name: id, permissions: String(permissions), color: 0, position: 1 },
+  ...{ hoist: false, managed: false, mentionable: false, ...more },
+});
+const member = (user: User, roles: string[] = []): Member => ({
+  ...{ user, roles, nick: null, joined_at: "2026-01-01T00:00:00.000000+00:00" },
+});
+const channel = (id: string, more: Partial<Channel> = {}): Channel => ({
+  ...{ id, type: 0, guild_id: "5", name: id, position: 0, permission_overwrites: [], last_seq: 0, epoch: 1, ...more },
+});
+const seen = Permission.viewChannel | Permission.sendMessages;
+
+const guild = {
+  ...{ id: "5", name: "Club", icon: null, banner: null, description: null, owner_id: "2", system_channel_id: null },
+  ...{ features: [], emojis: [], presences: [], voice_states: [], member_count: 2 },
+  roles: [role("5", seen), role("7", 0n, { color: 255, position: 3 }), role("8", 0n, { color: 9, position: 2 })],
+  members: [member(me, ["7", "8"]), member(ada)],
+  channels: [
+    channel("20", { type: 4, position: 1 }),
+    channel("10", { position: 2, parent_id: "20" }),
+    channel("11", { position: 1, parent_id: "20" }),
+    channel("12", { type: 2, parent_id: "20" }),
+    channel("13", { position: 9 }),
+    channel("14", { permission_overwrites: [{ id: "5", type: 0, allow: "0", deny: String(Permission.viewChannel) }] }),
+  ],
+} satisfies GuildCreate;
+
+const ready: Ready = {
+  resume_gateway_url: "wss://chat.example/",
+  ...{ user: me, guilds: [guild], users: [ada], presences: [], user_settings: {}, relationships: [] },
+  private_channels: [{ id: "30", type: 1, recipients: [ada], last_message_id: "300", last_seq: 1, epoch: 1 }],
+  read_state: { entries: [{ id: "30", last_message_id: "300", mention_count: 0 }] },
+  user_guild_settings: { entries: [] },
+};
+
+let lastId = 2n * 10n ** 18n;
+function message(channel_id: string, more: Partial<Message> = {}): Message {
+  lastId += 1n;
+  const lists = { mentions: [], mention_roles: [], attachments: [], embeds: [] };
+  const plain = { content: "", timestamp: "", edited_timestamp: null, pinned: false, mention_everyone: false };
+  return { id: String(lastId), channel_id, author: ada, type: 0, flags: 0, ...lists, ...plain, ...more };
+}
+
+function world(): Memory {
+  const store = new Memory();
+  apply(store, "READY", ready);
+  return store;
+}
+
+test("channels stand as the list shows them, and hidden ones do not", () => {
+  const store = world();
+  const ids = () => store.channelsOf("5").map(({ id }) => id);
+  assert.deepEqual(ids(), ["13", "20", "11", "10", "12"]);
+  apply(store, "CHANNEL_DELETE", channel("13"));
+  apply(store, "CHANNEL_CREATE", channel("15", { position: 0 }));
+  assert.deepEqual(ids(), ["15", "20", "11", "10", "12"]);
+  apply(store, "GUILD_ROLE_UPDATE", { guild_id: "5", role: role("5", 0n) });
+  assert.deepEqual(ids(), []);
+});
+
+test("names and colours come from the guild, then from everywhere", () => {
+  const store = world();
+  assert.deepEqual([store.nameOf("1", "5"), store.colorOf("1", "5")], ["me", 255]);
+  apply(store, "GUILD_ROLE_DELETE", { guild_id: "5", role_id: "7" });
+  apply(store, "GUILD_MEMBER_UPDATE", { guild_id: "5", ...member(me, ["8"]), nick: "Mimi" });
+  assert.deepEqual([store.nameOf("1", "5"), store.nameOf("1"), store.colorOf("1", "5")], ["Mimi", "me", 9]);
+});
+
+test("every count has its message", () => {
+  const store = world();
+  const guildCalls = () => store.unread({ guild: "5" });
+  assert.deepEqual([guildCalls(), store.unread("direct")], Array(2).fill({ unread: false, mentions: 0 }));
+
+  const first = message("10", { mentions: [me] });
+  apply(store, "MESSAGE_CREATE", first);
+  apply(store, "MESSAGE_CREATE", message("14", { mentions: [me] }));
+  assert.deepEqual(guildCalls(), { unread: true, mentions: 1 }, "what cannot be seen does not count");
+  apply(store, "MESSAGE_DELETE", { id: first.id, channel_id: "10" });
+  assert.equal(guildCalls().mentions, 0);
+
+  apply(store, "MESSAGE_CREATE", message("30"));
+  assert.deepEqual(store.unread("direct"), { unread: true, mentions: 1 });
+  assert.equal(store.unread("direct"), store.unread({ channel: "30" }), "equal ones are one object");
+  apply(store, "MESSAGE_CREATE", message("30", { author: me }));
+  assert.deepEqual(store.unread("direct"), { unread: false, mentions: 0 }, "who writes has read");
+
+  store.guildSettings.put("5", { guild_id: "5", muted: true });
+  apply(store, "MESSAGE_CREATE", message("11"));
+  assert.equal(guildCalls().unread, false);
+  apply(store, "MESSAGE_CREATE", message("11", { mention_everyone: true }));
+  assert.deepEqual(guildCalls(), { unread: false, mentions: 1 });
+  apply(store, "GUILD_DELETE", { id: "5" });
+  assert.deepEqual(guildCalls(), { unread: false, mentions: 0 });
+});
+
+test("what was written before one joined does not wait", () => {
+  const store = world();
+  const old = channel("16", { last_message_id: "1000" });
+  apply(store, "CHANNEL_CREATE", old);
+  assert.equal(store.unread({ channel: "16" }).unread, false);
+});
+
+test("a guild that cannot be reached keeps its name, and comes back whole", () => {
+  const store = world();
+  apply(store, "GUILD_DELETE", { id: "5", unavailable: true });
+  assert.deepEqual([store.guilds.get("5")?.name, store.guilds.get("5")?.unavailable], ["Club", true]);
+  apply(store, "GUILD_CREATE", { ...guild, unavailable: false });
+  assert.equal(store.guilds.get("5")?.unavailable, undefined);
+  apply(store, "READY", { ...ready, guilds: [{ id: "5", unavailable: true }] });
+  assert.equal(store.guilds.get("5")?.unavailable, true);
+});
+
+test("what is kept for the next start brings the same about", () => {
+  const store = world();
+  apply(store, "MESSAGE_CREATE", message("10", { mentions: [me], seq: 4, epoch: 2 }));
+  const again = new Memory();
+  apply(again, "READY", JSON.parse(JSON.stringify(snapshot(store))));
+  assert.deepEqual(snapshot(again), snapshot(store));
+  assert.equal(again.origin.get(), "https://chat.example");
+  assert.deepEqual(again.unread({ guild: "5" }), { unread: true, mentions: 1 });
+  assert.deepEqual(again.heads.get("10")?.seq, 4);
+});
+
+const details = { archived: false, locked: false, auto_archive_duration: 60, archive_timestamp: "" };
+const thread = (id: string, more: Partial<Channel> = {}) =>
+  channel(id, { type: 11, parent_id: "10", message_count: 0, thread_metadata: details, ...more });
+
+test("a thread calls only those who joined it, survives a snapshot, and goes with its channel", () => {
+  const store = world();
+  apply(store, "THREAD_CREATE", thread("40"));
+  apply(store, "MESSAGE_CREATE", message("40"));
+  assert.equal(store.unread({ guild: "5" }).unread, false);
+  apply(store, "THREAD_MEMBERS_UPDATE", { id: "40", added_members: [{ user_id: "1" }] });
+  apply(store, "THREAD_UPDATE", { id: "40", name: "ropes" });
+  const next = new Memory();
+  apply(next, "READY", snapshot(store));
+  assert.deepEqual([next.unread({ guild: "5" }).unread, next.threadSizes.get("40")], [true, 1]);
+  assert.equal(next.channelsOf("5").length, world().channelsOf("5").length);
+  apply(next, "THREAD_LIST_SYNC", {
+    guild_id: "5",
+    channel_ids: ["10"],
+    threads: [thread("41")],
+    members: [{ id: "41" }],
+  });
+  assert.deepEqual(
+    next.followedThreads("10").map(({ id }) => id),
+    ["41"],
+  );
+  apply(next, "CHANNEL_DELETE", channel("10"));
+  assert.equal(next.channels.get("41"), undefined);
+});
+
+test("a thread has its channel's permissions, and its own for sending", () => {
+  const store = world();
+  const maySend = () => Boolean(store.permissions({ channel: "40" }) & Permission.sendMessages);
+  apply(store, "THREAD_CREATE", thread("40"));
+  assert.equal(maySend(), false);
+  apply(store, "GUILD_ROLE_UPDATE", { guild_id: "5", role: role("7", Permission.sendInThreads) });
+  assert.equal(maySend(), true);
+  apply(store, "THREAD_UPDATE", thread("40", { thread_metadata: { ...details, locked: true } }));
+  assert.equal(maySend(), false);
+  apply(store, "THREAD_CREATE", thread("41", { parent_id: "14" }));
+  assert.equal(store.permissions({ channel: "41" }), 0n);
+});
+
+test("a category's mute reaches its threads until it ends, and a live table is saved and emptied", () => {
+  const store = world();
+  const mute = (end_time: string) =>
+    apply(store, "USER_GUILD_SETTINGS_UPDATE", {
+      guild_id: "5",
+      channel_overrides: [{ channel_id: "20", muted: true, mute_config: { end_time } }],
+    });
+  mute("2001-01-01T00:00:00Z");
+  assert.equal(store.isMuted(thread("40")), false);
+  mute("2999-01-01T00:00:00Z");
+  apply(store, "READY", snapshot(store));
+  assert.deepEqual([store.isMuted(thread("40")), store.isMuted(channel("13"))], [true, false]);
+  apply(store, "READY", ready);
+  assert.equal(store.guildSettings.size, 0);
+});

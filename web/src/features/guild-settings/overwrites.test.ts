@@ -1,0 +1,33 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import { Permission } from "../../core/model/permissions";
+import type { Overwrite } from "../../core/model/types";
+import { answered, answerOf, closed, isPrivate } from "./overwrites";
+
+const empty: Overwrite = { id: "5", type: 0, allow: "0", deny: "0" };
+
+test("each permission is allowed, forbidden or left to the roles", () => {
+  const { sendMessages, viewChannel } = Permission;
+  const denied = answered(answered(empty, sendMessages, "deny"), viewChannel, "allow");
+  assert.deepEqual([answerOf(denied, sendMessages), answerOf(denied, viewChannel)], ["deny", "allow"]);
+  const turned = answered(denied, sendMessages, "allow");
+  assert.deepEqual([turned.allow, turned.deny], [String(sendMessages | viewChannel), "0"]);
+  assert.deepEqual(answered(answered(turned, sendMessages, "follow"), viewChannel, "follow"), empty);
+});
+
+test("whoever closes a channel stays in it, and what else it says stays as well", () => {
+  const list = [answered(empty, Permission.attachFiles, "deny")];
+  const shut = closed(list, "1", "me", true);
+  assert.ok(isPrivate(shut, "1"));
+  assert.deepEqual(
+    shut.map(({ id, type }) => [id, type]),
+    [
+      ["5", 0],
+      ["1", 0],
+      ["me", 1],
+    ],
+  );
+  assert.equal(answerOf(shut[2] ?? empty, Permission.viewChannel), "allow");
+  assert.ok(!isPrivate(closed(shut, "1", "me", false), "1"));
+  assert.deepEqual(shut[0], list[0]);
+});

@@ -1,0 +1,81 @@
+import { weightOf } from "../../core/frecency";
+import { type Channel, ChannelType, type Guild, RelationshipType, type User } from "../../core/model/types";
+import { client } from "../../core/start";
+import { type Match, match } from "./match";
+
+/** Something that one can jump to. */
+export type Target = { key: string; name: string; near: string; match: Match } & (
+  | { kind: "channel"; channel: Channel }
+  | { kind: "guild"; guild: Guild }
+  | { kind: "person"; user: User }
+);
+
+const most = 12;
+const none: Match = { score: 0, marks: [] };
+
+type Found = { target: Target; rank: number };
+type Fit = Match & { readonly name?: string };
+
+/**
+ * Returns the targets that match the typed text, ranked by fit and by use. Without text, those that call for attention come first, then the
+ * most used.
+ * @param isWanted - Leaves others out, and then also shows what was never used.
+ */
+export function targets(typed: string, now: number, isWanted?: (target: Target) => boolean): Target[] {
+  const { store } = client;
+  const found: Found[] = [];
+  const add = (target: Target, names: readonly (string | null | undefined)[], extra = 0) => {
+    const use = weightOf(target.key, now);
+    const fit: Fit | undefined = typed ? bestOf(typed, names) : none;
+    if (!fit || (isWanted ? !isWanted(target) : !typed && use + extra === 0)) return;
+    // Only what stands in the name that shows can be marked there.
+    const shown = fit.name === undefined || fit.name === target.name ? fit : { ...fit, marks: [] };
+    found.push({ target: { ...target, match: shown }, rank: fit.score + 0.3 * (1 - 1 / (1 + use)) + extra });
+  };
+
+  for (const guild of store.guilds.values()) {
+    add({ kind: "guild", key: guild.id, name: guild.name, near: "", match: none, guild }, [guild.name]);
+    for (const channel of store.channelsOf(guild.id).flatMap((one) => [one, ...store.threadsOf(one.id)])) {
+      if (channel.type === ChannelType.category) continue;
+      const calls = store.unread({ channel: channel.id }).mentions > 0;
+      const name = channel.name ?? "";
+      const names = [name, `${name} ${guild.name}`];
+      add({ kind: "channel", key: channel.id, name, near: guild.name, match: none, channel }, names, calls ? 0.2 : 0);
+    }
+  }
+  const talksWith = new Set<string>();
+  for (const channel of store.directChannels()) {
+    const peer = channel.type === ChannelType.direct ? channel.recipients?.[0] : undefined;
+    if (peer) talksWith.add(peer.id);
+    const name = store.titleOf(channel);
+    const names = [name, ...(channel.recipients ?? []).map(({ username }) => username)];
+    const calls = store.unread({ channel: channel.id }).mentions > 0;
+    const near = peer ? `@${peer.username}` : "";
+    add({ kind: "channel", key: channel.id, name, near, match: none, channel }, names, calls ? 0.3 : 0.05);
+  }
+  if (typed) {
+    const me = store.me.get()?.id;
+    for (const user of store.users.values()) {
+      if (user.id === me || talksWith.has(user.id)) continue;
+      const relationship = store.relationships.get(user.id);
+      if (relationship?.type === RelationshipType.blocked) continue;
+      const name = relationship?.nickname || user.global_name || user.username;
+      const extra = relationship?.type === RelationshipType.friend ? 0.1 : -0.1;
+      const target = { kind: "person" as const, key: user.id, name, near: `@${user.username}`, match: none, user };
+      add(target, [name, user.username], extra);
+    }
+  }
+  return found
+    .sort((a, b) => b.rank - a.rank)
+    .slice(0, most)
+    .map(({ target }) => target);
+}
+
+function bestOf(typed: string, names: readonly (string | null | undefined)[]): Fit | undefined {
+  let best: Fit | undefined;
+  for (const name of names) {
+    const fit = name ? match(typed, name) : undefined;
+    if (fit && name && (!best || fit.score > best.score)) best = { ...fit, name };
+  }
+  return best;
+}

@@ -1,0 +1,39 @@
+import { messageWords } from "words/message";
+import { clock, dateAndTime, daysBetween, now } from "../../core/i18n/times";
+import { isAfter } from "../../core/model/ids";
+import { ChannelType, type Id, type Message, type Receipt } from "../../core/model/types";
+import { client } from "../../core/start";
+import { Face } from "../../ui/avatar";
+import { useWords } from "../../ui/strings";
+import { useValue } from "../../ui/value";
+
+/** Up to which message each of the others has read a conversation: only at one's own messages does it tell something. To be read in a view. */
+export function receiptsAt(channel: Id, messages: readonly Message[]): ReadonlyMap<Id, readonly Receipt[]> {
+  const found = new Map<Id, Receipt[]>();
+  const type = client.store.channels.get(channel)?.type;
+  if (type !== ChannelType.direct && type !== ChannelType.group) return found;
+  const me = client.store.me.get()?.id;
+  for (const receipt of client.store.receipts(channel).values()) {
+    const last = messages.findLast(({ id }) => !isAfter(id, receipt.message_id));
+    if (last?.author.id === me && last) found.set(last.id, [...(found.get(last.id) ?? []), receipt]);
+  }
+  return found;
+}
+
+/** Who has read up to here. */
+export function Seen({ receipts }: { receipts: readonly Receipt[] }) {
+  const words = useWords(messageWords);
+  const people = useValue(() => receipts.flatMap(({ user_id: id }) => client.store.users.get(id) ?? []), [receipts]);
+  const time = Math.max(...receipts.map(({ timestamp }) => Date.parse(timestamp)));
+  const text = useValue(() => (daysBetween(time, now.get()) === 0 ? clock(time) : dateAndTime(time)), [time]);
+  return (
+    <p className="seen">
+      {people.map((user) => (
+        <Face key={user.id} user={user} size="tiny" />
+      ))}
+      <span>
+        {people.length > 1 ? words.seenBy(people.map(({ id }) => client.store.nameOf(id))) : words.seen(text)}
+      </span>
+    </p>
+  );
+}

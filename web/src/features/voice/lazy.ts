@@ -1,0 +1,7 @@
+// Everything of voice that loads when somebody first needs it, in one file.
+export { join } from "./call";
+export { IncomingCall } from "./incoming";
+export { Panel, PhonePanel } from "./panel";
+export { Talking } from "./participants";
+export { Room } from "./room";
+export { VoicePage } from "./settings-page";

@@ -1,0 +1,80 @@
+import { useEffect } from "react";
+import { editWords } from "words/edit";
+import { Cell } from "../core/reactive";
+import { Button } from "./button";
+import { useWords } from "./strings";
+import { useValue } from "./value";
+
+/** Unsaved edits, by the name of their form. They are kept while the person looks at another page. */
+const edits = new Cell<Readonly<Record<string, object>>>({});
+
+export interface Edit<T extends object> {
+  /** The saved values with the changes over them. */
+  readonly value: T;
+  /** How many of them differ. */
+  readonly count: number;
+  change(part: Partial<T>): void;
+  undo(): void;
+  /** Only what differs: what a PATCH takes. */
+  readonly changes: Partial<T>;
+}
+
+/** Changes to something that is saved with a button. `name` says what it is, so that changes wait for it alone. */
+export function useEdit<T extends object>(name: string, saved: T): Edit<T> {
+  const edited = useValue(() => edits.get()[name], [name]) as Partial<T> | undefined;
+  const changes = differing(edited ?? {}, saved);
+  const put = (part: Partial<T> | undefined) =>
+    edits.update((all) => {
+      const { [name]: _, ...rest } = all;
+      return part ? { ...rest, [name]: part } : rest;
+    });
+  return {
+    value: { ...saved, ...edited },
+    count: Object.keys(changes).length,
+    changes,
+    change: (part) => put({ ...(edits.get()[name] as Partial<T> | undefined), ...part }),
+    undo: () => put(undefined),
+  };
+}
+
+/** Without what has come back to what is saved. */
+export function differing<T extends object>(edited: Partial<T>, saved: T): Partial<T> {
+  const kept = Object.entries(edited).filter(([key, value]) => !isSame(value, saved[key as keyof T]));
+  return Object.fromEntries(kept) as Partial<T>;
+}
+
+function isSame(a: unknown, b: unknown): boolean {
+  return Object.is(a, b) || JSON.stringify(a) === JSON.stringify(b);
+}
+
+interface UnsavedProps {
+  edit: Edit<object>;
+  /** Answers whether it worked; then the changes are forgotten. */
+  onSave: () => Promise<boolean>;
+}
+
+/** Shows at the foot of a form while it has changes, and saves them. */
+export function Unsaved({ edit, onSave }: UnsavedProps) {
+  const words = useWords(editWords);
+  const isChanged = edit.count > 0;
+  useEffect(() => {
+    if (!isChanged) return;
+    // The browser asks before it closes a page on which something waits.
+    const ask = (event: BeforeUnloadEvent) => event.preventDefault();
+    addEventListener("beforeunload", ask);
+    return () => removeEventListener("beforeunload", ask);
+  }, [isChanged]);
+  if (!isChanged) return null;
+  const save = async () => {
+    if (await onSave()) edit.undo();
+  };
+  return (
+    <section className="unsaved" aria-label={words.unsaved(edit.count)}>
+      <b>{words.unsaved(edit.count)}</b>
+      <Button kind="plain" onClick={edit.undo}>
+        {words.undo}
+      </Button>
+      <Button onClick={save}>{words.save}</Button>
+    </section>
+  );
+}
