@@ -2,7 +2,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import { createRoot } from "react-dom/client";
 import "../src/app/style.css";
-import { List } from "../src/ui/list/list";
+import { VirtualList } from "../src/ui/list/list";
 
 interface Row {
   readonly key: string;
@@ -91,7 +91,7 @@ function Channel() {
       {wishes.has("plain") ? (
         <Plain rows={rows} />
       ) : (
-        <List label="Messages" rows={rows} keyOf={keyOf} hasEnd render={draw} />
+        <VirtualList label="Messages" rows={rows} keyOf={keyOf} hasEnd render={draw} />
       )}
     </main>
   );

@@ -12,7 +12,7 @@ const forUi = /^core\/(reactive|i18n|query)\b/;
 function mayImport(from: string, to: string): boolean {
   const [place, room = ""] = from.split("/");
   if (/^(react|react-dom)\b/.test(to)) return place !== "core" && place !== "worker";
-  if (to.startsWith("words/")) return place !== "worker";
+  if (to.startsWith("strings/")) return place !== "worker";
   if (to === "emoji-names") return room === "emoji";
   if (to === "qrcode-generator") return room === "settings";
   if (/^(test\/|node:)/.test(to)) return from.endsWith(".test.ts");

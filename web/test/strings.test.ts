@@ -42,7 +42,7 @@ test("every section of the catalogue is used", () => {
   const code = files.map((file) => readFileSync(`src/${file}`, "utf8")).join("\n");
   const sections = new Set([...english.keys()].map((key) => key.split(".")[0]));
   assert.deepEqual(
-    [...sections].filter((name) => !code.includes(`from "words/${name}"`)),
+    [...sections].filter((name) => !code.includes(`from "strings/${name}"`)),
     [],
   );
 });

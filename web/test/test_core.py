@@ -50,7 +50,7 @@ def test_a_conversation_survives_its_nodes(cluster, people):
         person.page.evaluate(f"client.histories.open('{channel}')")
     settle(lin, f"{contents(channel)}?.join() === 'one'")
     lin.until(lambda: lin.page.evaluate("client.store.unread('direct')"), {"unread": True, "mentions": 1})
-    lin.page.evaluate(f"client.histories.seen('{channel}', client.histories.get('{channel}').messages[0].id)")
+    lin.page.evaluate(f"client.histories.markRead('{channel}', client.histories.get('{channel}').messages[0].id)")
     settle(ada, f"client.store.receipts('{channel}').size === 1")
 
     # The node of one is killed while both write; the balancer leads to another.
@@ -87,7 +87,7 @@ def test_a_line_that_breaks_and_stands_loses_nothing(server, people):
     write = f"(text) => client.outbox.send('{channel}', {{ content: text, files: [] }})"
 
     ada.line.cut()
-    settle(ada, "client.line.get().state !== 'open'")
+    settle(ada, "client.connection.get().state !== 'open'")
     ada.page.evaluate(write, "while it was cut")
     assert ada.page.evaluate(f"client.outbox.pending('{channel}')[0].state") == "waits"
     ada.line.mend()
@@ -103,7 +103,7 @@ def test_a_line_that_breaks_and_stands_loses_nothing(server, people):
     ada.page.evaluate(write, "while it stood")
     lin.call("POST", f"/channels/{channel}/messages", {"content": "meanwhile"})
     ada.page.evaluate(look, False)
-    settle(ada, "client.line.get().state !== 'open'")
+    settle(ada, "client.connection.get().state !== 'open'")
     ada.line.flow()
     settle(ada, f"{contents(channel)}.length === 3")
     settle(ada, f"client.outbox.pending('{channel}').length === 0")
@@ -151,7 +151,7 @@ def test_two_tabs_are_one_person(server, people):
     settle(ada, f"client.store.channelsOf('{guild}').length > 0")
     channel = ada.page.evaluate(f"client.store.channelsOf('{guild}')[0].id")
     other = ada.tab()
-    other.wait_for_function("client.line.get().state === 'open'")
+    other.wait_for_function("client.connection.get().state === 'open'")
     for page in (ada.page, other):
         page.evaluate(f"client.histories.open('{channel}')")
     # Both have to renew their access at once, and the refresh token is good for one of them.

@@ -99,7 +99,7 @@ def test_tabs_without_locks_make_one_sound(server, people):
     lin.register()
     tabs = [lin.page, lin.tab(), lin.tab()]
     for tab in tabs:
-        tab.wait_for_function("client.isTold.get()")
+        tab.wait_for_function("client.isSynced.get()")
     channel = ada.call("POST", "/users/@me/channels", {"recipient_id": lin.call("GET", "/users/@me")["id"]})["id"]
     ada.call("POST", f"/channels/{channel}/messages", {"content": "Hello"})
     lin.until(lambda: any(tab.evaluate("tones") for tab in tabs), True)

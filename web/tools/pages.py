@@ -12,16 +12,16 @@ from pathlib import Path
 # The script that a browser may have to load before somebody reads their first channel, in kB.
 BUDGET = 130
 dist = Path(".cache/dist")
-kept = Path(".cache/packed")
-kept.mkdir(exist_ok=True)
+cache = Path(".cache/packed")
+cache.mkdir(exist_ok=True)
 
 
 def pack(path: Path) -> tuple[int, int]:
     """Put the file's packed forms beside it, and return their sizes. What was packed before is not packed again."""
-    known = kept / hashlib.sha256(path.read_bytes()).hexdigest()
+    cached = cache / hashlib.sha256(path.read_bytes()).hexdigest()
     forms = []
     for suffix, command in {".gz": ["zopfli", "--i5", "-c"], ".br": ["brotli", "-c", "-q", "11"]}.items():
-        form = known.with_suffix(suffix)
+        form = cached.with_suffix(suffix)
         if not form.exists():
             packed = subprocess.run([*command, path], check=True, capture_output=True).stdout
             form.write_bytes(packed)

@@ -1,7 +1,7 @@
 """Turns locales/ into what the client imports and loads.
 
-node_modules/words/NAME has one section of the English catalogue with its types, so that a feature's texts load with its code.
-.cache/words/ has each translation as one file, and words/languages has their addresses.
+node_modules/strings/NAME has one section of the English catalogue with its types, so that a feature's texts load with its code.
+.cache/strings/ has each translation as one file, and strings/languages has their addresses.
 """
 
 import hashlib
@@ -13,8 +13,8 @@ from pathlib import Path
 Catalogue = dict[str, "str | Catalogue"]
 
 root = Path(__file__).parent.parent
-modules = root / "node_modules/words"
-assets = root / ".cache/words"
+modules = root / "node_modules/strings"
+assets = root / ".cache/strings"
 
 
 def compact(value: object) -> str:
@@ -55,8 +55,8 @@ catalogues = {path.stem: json.loads(path.read_bytes()) for path in sorted(root.g
 for name, section in catalogues.pop("en").items():
     write_module(
         name,
-        f"export const {name}Words = {compact({'name': name, 'en': section})};",
-        f'export const {name}Words: import("../../src/core/i18n/strings").Table<{type_of(section)}>;',
+        f"export const {name}Strings = {compact({'name': name, 'en': section})};",
+        f'export const {name}Strings: import("../../src/core/i18n/strings").StringTable<{type_of(section)}>;',
     )
 
 addresses = {}

@@ -1,5 +1,5 @@
 import { isThread } from "../core/model/types";
-import { hide, type Overlay, overlay } from "../core/overlays";
+import { hideOverlay, type Overlay, overlay } from "../core/overlays";
 import { client } from "../core/start";
 import { ChannelMenu } from "../features/channels/menu";
 import { NewChannel } from "../features/channels/new-channel";
@@ -9,58 +9,58 @@ import { GuildMenu } from "../features/guilds/menu";
 import { NewGuild } from "../features/guilds/new-guild";
 import { InvitePeople } from "../features/invites/invite-people";
 import { Forward } from "../features/jump/forward";
-import { Jump } from "../features/jump/quick-switcher";
-import { Keys } from "../features/jump/shortcut-list";
-import { MemberTools, useMemberItems } from "../features/members/moderation";
-import { PersonCard } from "../features/profile/card";
-import { PersonMenu } from "../features/profile/relationship";
+import { QuickSwitcher } from "../features/jump/quick-switcher";
+import { ShortcutsDialog } from "../features/jump/shortcut-list";
+import { ModerationMenu, useMemberItems } from "../features/members/moderation";
+import { UserCard } from "../features/profile/card";
+import { UserMenu } from "../features/profile/relationship";
 import { StatusDialog } from "../features/profile/status";
 import { ThreadMenu } from "../features/threads/menu";
 import { useValue } from "../ui/value";
 
 /** Shows the overlay that a feature has asked for. */
-export function Wanted() {
-  const wanted = useValue(() => overlay.get(), []);
-  switch (wanted?.what) {
+export function ActiveOverlay() {
+  const active = useValue(() => overlay.get(), []);
+  switch (active?.type) {
     case "guild-menu":
-      return <GuildMenu {...wanted} onClose={hide} />;
+      return <GuildMenu {...active} onClose={hideOverlay} />;
     case "channel-menu":
-      if (isThread(client.store.channels.peek(wanted.id))) return <ThreadMenu {...wanted} onClose={hide} />;
-      return <ChannelMenu {...wanted} onClose={hide} />;
+      if (isThread(client.store.channels.peek(active.id))) return <ThreadMenu {...active} onClose={hideOverlay} />;
+      return <ChannelMenu {...active} onClose={hideOverlay} />;
     case "conversation-menu":
-      return <ConversationMenu {...wanted} onClose={hide} />;
+      return <ConversationMenu {...active} onClose={hideOverlay} />;
     case "new-guild":
-      return <NewGuild {...wanted} onClose={hide} />;
+      return <NewGuild {...active} onClose={hideOverlay} />;
     case "new-channel":
-      return <NewChannel {...wanted} onClose={hide} />;
+      return <NewChannel {...active} onClose={hideOverlay} />;
     case "invite":
-      return <InvitePeople {...wanted} onClose={hide} />;
+      return <InvitePeople {...active} onClose={hideOverlay} />;
     case "person":
       return (
-        <PersonCard
-          {...wanted}
-          key={wanted.user}
-          tools={wanted.guild && <MemberTools guild={wanted.guild} user={wanted.user} />}
-          onClose={hide}
+        <UserCard
+          {...active}
+          key={active.user}
+          tools={active.guild && <ModerationMenu guild={active.guild} user={active.user} />}
+          onClose={hideOverlay}
         />
       );
     case "person-menu":
-      return <MenuOfPerson {...wanted} key={wanted.user} />;
+      return <UserMenuOverlay {...active} key={active.user} />;
     case "topic":
-      return <Topic {...wanted} onClose={hide} />;
+      return <Topic {...active} onClose={hideOverlay} />;
     case "forward":
-      return <Forward {...wanted} onClose={hide} />;
+      return <Forward {...active} onClose={hideOverlay} />;
     case "status":
-      return <StatusDialog onClose={hide} />;
+      return <StatusDialog onClose={hideOverlay} />;
     case "jump":
-      return <Jump onClose={hide} />;
+      return <QuickSwitcher onClose={hideOverlay} />;
     case "keys":
-      return <Keys onClose={hide} />;
+      return <ShortcutsDialog onClose={hideOverlay} />;
     default:
       return null;
   }
 }
 
-function MenuOfPerson({ user, guild, at }: Extract<Overlay, { user: string }>) {
-  return <PersonMenu user={user} guild={guild} at={at} tools={useMemberItems(guild ?? "", user)} onClose={hide} />;
+function UserMenuOverlay({ user, guild, at }: Extract<Overlay, { user: string }>) {
+  return <UserMenu user={user} guild={guild} at={at} tools={useMemberItems(guild ?? "", user)} onClose={hideOverlay} />;
 }

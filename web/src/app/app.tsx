@@ -1,101 +1,106 @@
 import { useEffect, useRef, useState } from "react";
-import { appWords } from "words/app";
+import { appStrings } from "strings/app";
 import { isVoice } from "../core/model/types";
-import { settle, settled } from "../core/page/first-paint";
-import { type Place, placeAt } from "../core/routes";
+import { firstPaint, markFirstPaint } from "../core/page/first-paint";
+import { parseRoute, type Route } from "../core/routes";
 import { client } from "../core/start";
-import { Account } from "../features/account/account";
+import { AuthForm } from "../features/account/account";
 import { Slot } from "../features/slots/slots";
-import { lazily, Part } from "../ui/boundary";
-import { Opened } from "../ui/dialog-host";
-import { Brand } from "../ui/logo";
+import { Boundary, lazy } from "../ui/boundary";
+import { DialogHost } from "../ui/dialog-host";
+import { Logo } from "../ui/logo";
 import { isTouch } from "../ui/media";
-import { address, go } from "../ui/router";
-import { useWords } from "../ui/strings";
+import { currentPath, navigate } from "../ui/router";
+import { useStrings } from "../ui/strings";
 import { title } from "../ui/title";
 import { Toasts } from "../ui/toast";
 import { useValue } from "../ui/value";
-import { homeAddress, lastRoom } from "./last-visited";
-import { Frame } from "./layout";
+import { homePath, lastVisitedPath } from "./last-visited";
+import { Layout } from "./layout";
 import { Mounted } from "./mounts";
 import { Overlays } from "./overlays";
-import { useKeys } from "./shortcuts";
+import { useGlobalShortcuts } from "./shortcuts";
 
-const Invitation = lazily(() => import("./lazy").then((later) => later.Invitation));
-const Tips = lazily(() => settled.then(() => import("../ui/tooltips")).then((view) => view.Tips));
-const SettingsRoom = lazily(() => import("./settings").then((settings) => settings.SettingsRoom));
+const Invitation = lazy(() => import("./lazy").then((module) => module.Invitation));
+const Tooltips = lazy(() => firstPaint.then(() => import("../ui/tooltips")).then((view) => view.Tooltips));
+const SettingsScreen = lazy(() => import("./settings").then((settings) => settings.SettingsScreen));
 
-/** The whole client: the door, or the room that the address names, and what lies over it. */
+/** The root component: the auth screen or the current route, with overlays, dialogs and toasts. */
 export function App() {
   const phase = useValue(() => client.phase.get(), []);
-  const place = useValue(() => placeAt(address.get()), []);
+  const route = useValue(() => parseRoute(currentPath.get()), []);
   const name = useValue(() => title.get(), []);
-  useEffect(() => client.notices.setTitle(name), [name]);
-  useArrival(place);
-  useKeys();
+  useEffect(() => client.notifications.setTitle(name), [name]);
+  useFocusOnNavigate(route);
+  useGlobalShortcuts();
   useEffect(() => {
     // A channel says so itself, when its messages are there.
-    const isChannel = place.at === "channel" ? place.guild || place.channel : place.at === "home" && homeAddress();
-    if (phase === "out" || (phase === "in" && !isChannel)) settle();
-  }, [phase, place]);
-  const cameIn = useRef(false);
-  if (phase === "out") cameIn.current = true;
+    const isChannel = route.at === "channel" ? route.guild || route.channel : route.at === "home" && homePath();
+    if (phase === "out" || (phase === "in" && !isChannel)) markFirstPaint();
+  }, [phase, route]);
+  const justLoggedIn = useRef(false);
+  if (phase === "out") justLoggedIn.current = true;
   return (
     <>
-      <Part of={address.get()} waiting={<Starting />}>
+      <Boundary of={currentPath.get()} fallback={<SplashScreen />}>
         {phase === "starting" ? (
-          <Starting />
+          <SplashScreen />
         ) : phase === "out" ? (
-          <Door place={place} />
+          <AuthScreen route={route} />
         ) : (
-          <Inside place={place} cameIn={cameIn.current} />
+          <AuthenticatedApp route={route} justLoggedIn={justLoggedIn.current} />
         )}
-      </Part>
+      </Boundary>
       {phase === "in" && <Overlays />}
       {phase === "in" && <Slot name="over" props={{}} />}
-      <Opened />
-      <Part onBroken={() => {}}>
-        <Tips />
-      </Part>
+      <DialogHost />
+      <Boundary onError={() => {}}>
+        <Tooltips />
+      </Boundary>
       <Toasts />
     </>
   );
 }
 
-function Starting() {
-  const words = useWords(appWords);
-  const line = useValue(() => client.line.get().state, []);
+function SplashScreen() {
+  const t = useStrings(appStrings);
+  const connection = useValue(() => client.connection.get().state, []);
   const [isLate, setLate] = useState(false);
   useEffect(() => {
     const timer = setTimeout(setLate, 8000, true);
     return () => clearTimeout(timer);
   }, []);
-  const trouble = line === "offline" ? words.offline : line === "away" || (isLate && line !== "open") ? words.away : "";
+  const problem =
+    connection === "offline"
+      ? t.offline
+      : connection === "reconnecting" || (isLate && connection !== "open")
+        ? t.away
+        : "";
   return (
-    <main className="door starting" aria-busy={!trouble} aria-label={words.starting}>
-      <Brand />
-      {trouble && <p role="alert">{`${trouble} ${words.retrying}`}</p>}
+    <main className="door starting" aria-busy={!problem} aria-label={t.starting}>
+      <Logo />
+      {problem && <p role="alert">{`${problem} ${t.retrying}`}</p>}
     </main>
   );
 }
 
-/** Before one is logged in. The address stays, so that the wanted place opens afterwards. */
-function Door({ place }: { place: Place }) {
-  const code = place.at === "invite" ? place.code : undefined;
-  const isForm = place.at === "login" || place.at === "register";
+/** The URL stays the same while logged out, so that its route opens after the log-in. */
+function AuthScreen({ route }: { route: Route }) {
+  const code = route.at === "invite" ? route.code : undefined;
+  const isForm = route.at === "login" || route.at === "register";
   return (
     <main className="door">
-      <Brand />
+      <Logo />
       <div className="card">
         {code && (
-          <Part of={code}>
+          <Boundary of={code}>
             <Invitation code={code} />
-          </Part>
+          </Boundary>
         )}
-        <Account
-          key={isForm ? place.at : ""}
+        <AuthForm
+          key={isForm ? route.at : ""}
           start={
-            place.at === "login" || !(code || place.at === "home" || place.at === "register") ? "login" : "register"
+            route.at === "login" || !(code || route.at === "home" || route.at === "register") ? "login" : "register"
           }
           stay={!isForm}
           {...(code ? { invite: code } : {})}
@@ -105,19 +110,19 @@ function Door({ place }: { place: Place }) {
   );
 }
 
-/** `cameIn`: through the door, since the page was opened. */
-function Inside({ place, cameIn }: { place: Place; cameIn: boolean }) {
-  const isDone = place.at === "home" || place.at === "login" || place.at === "register";
-  const home = useValue(() => (isDone ? homeAddress() : undefined), [isDone]);
+/** `justLoggedIn`: the log-in happened in this page load. */
+function AuthenticatedApp({ route, justLoggedIn }: { route: Route; justLoggedIn: boolean }) {
+  const isDone = route.at === "home" || route.at === "login" || route.at === "register";
+  const home = useValue(() => (isDone ? homePath() : undefined), [isDone]);
   useEffect(() => {
-    if (home) go(home, true);
+    if (home) navigate(home, true);
   }, [home]);
-  switch (place.at) {
+  switch (route.at) {
     case "invite":
       return (
         <main className="door">
           <div className="card">
-            <Invitation code={place.code} joins={cameIn} />
+            <Invitation code={route.code} joins={justLoggedIn} />
           </div>
         </main>
       );
@@ -126,35 +131,34 @@ function Inside({ place, cameIn }: { place: Place; cameIn: boolean }) {
     case "add-bot":
       return (
         <Mounted>
-          <SettingsRoom place={place} home={lastRoom()} />
+          <SettingsScreen route={route} home={lastVisitedPath()} />
         </Mounted>
       );
     case "nowhere":
       return (
         <Mounted>
-          <Slot name="screen" props={{ address: address.get(), home: lastRoom() }}>
-            <Frame place={place} />
+          <Slot name="screen" props={{ address: currentPath.get(), home: lastVisitedPath() }}>
+            <Layout route={route} />
           </Slot>
         </Mounted>
       );
     default:
-      return <Frame place={place} />;
+      return <Layout route={route} />;
   }
 }
 
 /**
- * After a step to another screen the keyboard and the screen reader go on there, unless the screen has put the focus somewhere itself: in
- * the message field, or else at the heading. On a touch screen the field would bring up the keyboard, and in a voice channel
- * it would take the key for push to talk.
+ * After a navigation the focus moves to the composer or the heading, unless the new screen has placed it. The composer is skipped on a
+ * touch screen, where it would open the keyboard, and in a voice channel, where it would take the push-to-talk key.
  */
-function useArrival(place: Place): void {
-  const screen = place.at === "channel" ? `${place.guild} ${place.channel}` : address.get();
-  const channel = place.at === "channel" ? client.store.channels.peek(place.channel ?? "") : undefined;
+function useFocusOnNavigate(route: Route): void {
+  const screen = route.at === "channel" ? `${route.guild} ${route.channel}` : currentPath.get();
+  const channel = route.at === "channel" ? client.store.channels.peek(route.channel ?? "") : undefined;
   const isCall = channel !== undefined && isVoice(channel);
-  const former = useRef(screen);
+  const previous = useRef(screen);
   useEffect(() => {
-    if (former.current === screen) return;
-    former.current = screen;
+    if (previous.current === screen) return;
+    previous.current = screen;
     const main = document.querySelector("main");
     const active = document.activeElement;
     if (!main || (active !== main && main.contains(active)) || document.querySelector("dialog:modal")) return;

@@ -1,11 +1,11 @@
 import { type Language, language, languages, loadLanguage, preferredLanguage } from "../core/i18n/strings";
 import type { Settings } from "../core/model/types";
-import { remembered } from "../core/persisted";
-import { Derived } from "../core/reactive";
+import { persisted } from "../core/persisted";
+import { Computed } from "../core/reactive";
 import { client } from "../core/start";
 
-/** How the page looks, as far as the person has chosen. */
-interface Look {
+/** The user's appearance settings. They are stored in localStorage, so the field names must stay. */
+interface Appearance {
   readonly theme: NonNullable<Settings["client_theme"]>;
   readonly language: Language | null;
   readonly isCompact: boolean;
@@ -13,12 +13,12 @@ interface Look {
   readonly isMirrored: boolean;
 }
 
-const usual: Look = { theme: "system", language: null, isCompact: false, isStill: false, isMirrored: false };
+const defaults: Appearance = { theme: "system", language: null, isCompact: false, isStill: false, isMirrored: false };
 
-/** The look of the last visit: it holds until the settings have come, and at the door. */
-const last = remembered<Look>("look", usual, (stored) => ({ ...usual, ...(stored as Partial<Look>) }));
+/** The last visit's appearance applies while logged out, and until the settings have loaded. */
+const last = persisted<Appearance>("look", defaults, (stored) => ({ ...defaults, ...(stored as Partial<Appearance>) }));
 
-const chosen = new Derived((): Look => {
+const chosen = new Computed((): Appearance => {
   if (client.phase.get() !== "in") return last.get();
   const settings = client.store.settings.get();
   return {
@@ -30,42 +30,41 @@ const chosen = new Derived((): Look => {
   };
 });
 
-/** Goes over to a language when its words are there; without a line to get them it stays with the present one. */
-async function speak(wanted: Language): Promise<void> {
-  spoken = wanted;
-  const isThere = await loadLanguage(wanted).then(
+/** Switches the language once its catalogue has loaded. The current language stays if that fails. */
+async function switchLanguage(wanted: Language): Promise<void> {
+  requestedLanguage = wanted;
+  const isLoaded = await loadLanguage(wanted).then(
     () => true,
     () => false,
   );
   // Somebody may have chosen another one meanwhile.
-  if (!isThere || spoken !== wanted) return;
+  if (!isLoaded || requestedLanguage !== wanted) return;
   language.set(wanted);
   document.documentElement.lang = wanted;
 }
 
-let spoken: Language | undefined;
+let requestedLanguage: Language | undefined;
 
-/**
- * Keeps the page's attributes as the person wants them; tokens.css and look.css read them. Ends when the first words are there.
- */
-export function keepLook(): Promise<void> {
+/** Keeps the attributes of `<html>` in sync with the settings, for the stylesheets. Resolves when the first catalogue has loaded. */
+export function syncAppearance(): Promise<void> {
   const dark = matchMedia("(prefers-color-scheme: dark)");
   const contrast = matchMedia("(prefers-contrast: more)");
-  const dress = () => {
-    const look = chosen.get();
+  const apply = () => {
+    const appearance = chosen.get();
     const { dataset } = document.documentElement;
-    const isDark = look.theme === "dark" || (look.theme !== "light" && dark.matches);
+    const isDark = appearance.theme === "dark" || (appearance.theme !== "light" && dark.matches);
     dataset.theme = isDark ? "dark" : "light";
-    dataset.contrast = look.theme === "contrast" || (look.theme === "system" && contrast.matches) ? "more" : "";
-    dataset.density = look.isCompact ? "compact" : "";
-    dataset.motion = look.isStill ? "less" : "";
-    document.dir = look.isMirrored ? "rtl" : "ltr";
-    if (client.phase.get() === "in") last.set(look);
-    return speak(look.language ?? preferredLanguage());
+    dataset.contrast =
+      appearance.theme === "contrast" || (appearance.theme === "system" && contrast.matches) ? "more" : "";
+    dataset.density = appearance.isCompact ? "compact" : "";
+    dataset.motion = appearance.isStill ? "less" : "";
+    document.dir = appearance.isMirrored ? "rtl" : "ltr";
+    if (client.phase.get() === "in") last.set(appearance);
+    return switchLanguage(appearance.language ?? preferredLanguage());
   };
-  const first = dress();
-  chosen.watch(dress);
-  dark.addEventListener("change", dress);
-  contrast.addEventListener("change", dress);
+  const first = apply();
+  chosen.subscribe(apply);
+  dark.addEventListener("change", apply);
+  contrast.addEventListener("change", apply);
   return first;
 }

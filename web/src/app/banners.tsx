@@ -1,57 +1,57 @@
 import { useState } from "react";
-import { appWords } from "words/app";
+import { appStrings } from "strings/app";
 import { client } from "../core/start";
 import { Slot } from "../features/slots/slots";
 import { Button } from "../ui/button";
-import { Said } from "../ui/live-region";
-import { useWords } from "../ui/strings";
+import { LiveRegion } from "../ui/live-region";
+import { useStrings } from "../ui/strings";
 import { useValue } from "../ui/value";
 
-/** Lines above the messages that say how things stand: no connection, a newer version, a browser that keeps nothing. */
-export function Strips() {
-  const words = useWords(appWords);
-  const line = useValue(() => client.line.get().state, []);
+/** Status banners above the messages: no connection, an update, no storage. */
+export function Banners() {
+  const t = useStrings(appStrings);
+  const connection = useValue(() => client.connection.get().state, []);
   const upgrade = useValue(() => client.upgrade.get(), []);
-  const remembers = useValue(() => client.remembers.get(), []);
-  const [isFine, setFine] = useState(false);
+  const remembers = useValue(() => client.hasStorage.get(), []);
+  const [isDismissed, setDismissed] = useState(false);
   return (
-    <Said>
-      {line === "offline" && (
+    <LiveRegion>
+      {connection === "offline" && (
         <p className="strip">
-          <b>{words.offline}</b> {words.offlineHint}
+          <b>{t.offline}</b> {t.offlineHint}
         </p>
       )}
-      {line === "away" && (
+      {connection === "reconnecting" && (
         <div className="strip">
           <p>
-            <b>{words.away}</b> {words.awayHint}
+            <b>{t.away}</b> {t.awayHint}
           </p>
           <Button kind="quiet" onClick={() => client.wake()}>
-            {words.now}
+            {t.now}
           </Button>
         </div>
       )}
       {upgrade && (
         <div className="strip">
           <p>
-            <b>{words.newer}</b> {words.newerHint}
+            <b>{t.newer}</b> {t.newerHint}
           </p>
           <Button kind="quiet" onClick={upgrade}>
-            {words.update}
+            {t.update}
           </Button>
         </div>
       )}
-      {!remembers && !isFine && (
+      {!remembers && !isDismissed && (
         <div className="strip">
           <p>
-            <b>{words.forgets}</b> {words.forgetsHint}
+            <b>{t.forgets}</b> {t.forgetsHint}
           </p>
-          <Button kind="quiet" onClick={() => setFine(true)}>
-            {words.fine}
+          <Button kind="quiet" onClick={() => setDismissed(true)}>
+            {t.fine}
           </Button>
         </div>
       )}
       <Slot name="strip" props={{}} />
-    </Said>
+    </LiveRegion>
   );
 }

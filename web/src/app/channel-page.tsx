@@ -1,30 +1,30 @@
 import type { ReactNode } from "react";
 import { useEffect } from "react";
-import { appWords } from "words/app";
+import { appStrings } from "strings/app";
 import { type Channel, ChannelType, type Id } from "../core/model/types";
-import { show } from "../core/overlays";
-import { settle } from "../core/page/first-paint";
-import { addressOf } from "../core/routes";
+import { showOverlay } from "../core/overlays";
+import { markFirstPaint } from "../core/page/first-paint";
+import { routePath } from "../core/routes";
 import { client } from "../core/start";
 import { iconOf } from "../features/channels/kind";
 import { ChannelView } from "../features/messages/channel-view";
 import { PinsButton } from "../features/pins/pins-button";
 import { Slot } from "../features/slots/slots";
-import { lazily, Part } from "../ui/boundary";
-import { Tool } from "../ui/button";
+import { Boundary, lazy } from "../ui/boundary";
+import { IconButton } from "../ui/button";
 import { Icon } from "../ui/icon";
 import { Link } from "../ui/link";
-import { useWords } from "../ui/strings";
+import { useStrings } from "../ui/strings";
 import { useTitle } from "../ui/title";
-import { tip } from "../ui/tooltip";
+import { tooltip } from "../ui/tooltip";
 import { useValue } from "../ui/value";
-import { Strips } from "./banners";
+import { Banners } from "./banners";
 
-const DirectTitle = lazily(() => import("./lazy").then((later) => later.DirectTitle));
-const FindThread = lazily(() => import("./lazy").then((later) => later.FindThread));
-const ThreadNote = lazily(() => import("./lazy").then((later) => later.ThreadNote));
-const FirstSteps = lazily(() => import("./lazy").then((later) => later.FirstSteps));
-const InviteLink = lazily(() => import("./lazy").then((later) => later.InviteLink));
+const DirectTitle = lazy(() => import("./lazy").then((module) => module.DirectTitle));
+const FindThread = lazy(() => import("./lazy").then((module) => module.FindThread));
+const ThreadNote = lazy(() => import("./lazy").then((module) => module.ThreadNote));
+const GettingStarted = lazy(() => import("./lazy").then((module) => module.GettingStarted));
+const InviteLink = lazy(() => import("./lazy").then((module) => module.InviteLink));
 
 interface ChannelPageProps {
   guild: Id | null;
@@ -35,57 +35,57 @@ interface ChannelPageProps {
 
 /** A channel with its header. */
 export function ChannelPage({ guild, channel: id, message, members }: ChannelPageProps) {
-  const words = useWords(appWords);
+  const t = useStrings(appStrings);
   const channel = useValue(() => client.store.channels.get(id), [id]);
   const name = useValue(() => titleOf(channel), [channel]);
   useTitle(name);
-  const back = addressOf({ at: "channel", guild });
-  const isThere = channel && (channel.guild_id ?? null) === guild && channel.type !== ChannelType.category;
+  const back = routePath({ at: "channel", guild });
+  const exists = channel && (channel.guild_id ?? null) === guild && channel.type !== ChannelType.category;
   if (guild && !channel)
     return (
       <FindThread key={id} id={id}>
-        <NoChannel back={back} />
+        <ChannelNotFound back={back} />
       </FindThread>
     );
-  if (!isThere) return <NoChannel back={back} />;
+  if (!exists) return <ChannelNotFound back={back} />;
   return (
     <>
       <header>
-        <Link className="tool only-phone" to={back} {...tip(words.back)}>
+        <Link className="tool only-phone" to={back} {...tooltip(t.back)}>
           <Icon name="back" />
         </Link>
         {guild ? (
           <GuildTitle channel={channel} />
         ) : (
-          <Part waiting={<h1>{name}</h1>}>
+          <Boundary fallback={<h1>{name}</h1>}>
             <DirectTitle channel={channel} />
-          </Part>
+          </Boundary>
         )}
         <Slot name="header" props={{ channel: id, guild: channel.guild_id }} />
         <PinsButton channel={id} />
         {members && (
-          <Tool
+          <IconButton
             icon="members"
-            label={words.members}
+            label={t.members}
             shortcut="Ctrl+U"
             aria-pressed={members.isOpen}
             onClick={members.toggle}
           />
         )}
-        <Tool
+        <IconButton
           icon="jump"
           className="jump-button"
-          label={words.jump}
+          label={t.jump}
           shortcut="Ctrl+K"
-          onClick={() => show({ what: "jump" })}
+          onClick={() => showOverlay({ type: "jump" })}
         />
         <Slot name="search" props={{ channel: id, guild: channel.guild_id }}>
           <span className="find" />
         </Slot>
       </header>
-      <Strips />
+      <Banners />
       <Slot name="room" props={{ channel }} />
-      <ChannelView channel={id} message={message} beginning={<Beginning channel={channel} />} />
+      <ChannelView channel={id} message={message} beginning={<EmptyChannel channel={channel} />} />
     </>
   );
 }
@@ -96,7 +96,11 @@ function GuildTitle({ channel }: { channel: Channel }) {
       <Icon name={iconOf(channel)} />
       <h1 dir="auto">
         {channel.topic ? (
-          <button type="button" aria-haspopup="dialog" onClick={() => show({ what: "topic", channel: channel.id })}>
+          <button
+            type="button"
+            aria-haspopup="dialog"
+            onClick={() => showOverlay({ type: "topic", channel: channel.id })}
+          >
             {channel.name}
           </button>
         ) : (
@@ -105,9 +109,9 @@ function GuildTitle({ channel }: { channel: Channel }) {
       </h1>
       <p dir="auto" title={channel.topic || undefined}>
         {channel.thread_metadata ? (
-          <Part>
+          <Boundary>
             <ThreadNote thread={channel} />
-          </Part>
+          </Boundary>
         ) : (
           channel.topic
         )}
@@ -117,29 +121,29 @@ function GuildTitle({ channel }: { channel: Channel }) {
 }
 
 /** The placeholder for a channel without messages. It shows the next steps to somebody who is alone in a new community. */
-function Beginning({ channel }: { channel: Channel }): ReactNode {
+function EmptyChannel({ channel }: { channel: Channel }): ReactNode {
   const guild = channel.guild_id;
   const isAlone = useValue(() => {
     const found = guild ? client.store.guilds.get(guild) : undefined;
     return found !== undefined && found.owner_id === client.store.me.get()?.id && (found.member_count ?? 1) <= 1;
   }, [guild]);
   return guild && isAlone && !channel.thread_metadata ? (
-    <Part>
-      <FirstSteps guild={guild} link={<InviteLink guild={guild} channel={channel.id} />} />
-    </Part>
+    <Boundary>
+      <GettingStarted guild={guild} link={<InviteLink guild={guild} channel={channel.id} />} />
+    </Boundary>
   ) : null;
 }
 
-function NoChannel({ back }: { back: string }) {
-  const words = useWords(appWords);
-  useTitle(words.noChannel);
-  useEffect(() => settle(), []);
+function ChannelNotFound({ back }: { back: string }) {
+  const t = useStrings(appStrings);
+  useTitle(t.noChannel);
+  useEffect(() => markFirstPaint(), []);
   return (
     <section className="start">
-      <h1>{words.noChannel}</h1>
-      <p>{words.noChannelHint}</p>
+      <h1>{t.noChannel}</h1>
+      <p>{t.noChannelHint}</p>
       <Link className="button plain" to={back}>
-        {words.home}
+        {t.home}
       </Link>
     </section>
   );

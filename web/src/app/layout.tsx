@@ -1,52 +1,54 @@
 import { useEffect, useState } from "react";
-import { appWords } from "words/app";
-import { hear } from "../core/event-bus";
+import { appStrings } from "strings/app";
+import { subscribe } from "../core/event-bus";
 import type { Id } from "../core/model/types";
-import { settled } from "../core/page/first-paint";
-import { remembered } from "../core/persisted";
-import { addressOf, type Place } from "../core/routes";
+import { firstPaint } from "../core/page/first-paint";
+import { persisted } from "../core/persisted";
+import { type Route, routePath } from "../core/routes";
 import { client } from "../core/start";
 import { ChannelList } from "../features/channels/list";
 import { GuildHeader } from "../features/guilds/header";
-import { Rail } from "../features/guilds/rail";
-import { Me } from "../features/profile/user-panel";
+import { GuildRail } from "../features/guilds/rail";
+import { UserPanel } from "../features/profile/user-panel";
 import { panel, Slot } from "../features/slots/slots";
-import { useBack } from "../ui/back";
-import { lazily, Part } from "../ui/boundary";
+import { useCloseOnBack } from "../ui/back";
+import { Boundary, lazy } from "../ui/boundary";
 import { Link } from "../ui/link";
-import { sideBySide, useMedia } from "../ui/media";
-import { go } from "../ui/router";
-import { useWords } from "../ui/strings";
+import { useMediaQuery, wideScreen } from "../ui/media";
+import { navigate } from "../ui/router";
+import { useStrings } from "../ui/strings";
 import { useTitle } from "../ui/title";
 import { useValue } from "../ui/value";
-import { Strips } from "./banners";
+import { Banners } from "./banners";
 import { ChannelPage } from "./channel-page";
-import { channelOf, remember } from "./last-visited";
+import { defaultChannel, rememberRoute } from "./last-visited";
 
-const DirectList = lazily(() => import("./lazy").then((later) => later.DirectList));
-const Welcome = lazily(() => import("./lazy").then((later) => later.Welcome));
-const Friends = lazily(() => import("./lazy").then((later) => later.Friends));
-const PersonPage = lazily(() => import("./lazy").then((later) => later.PersonPage));
-const Members = lazily(() => settled.then(() => import("../features/members/members")).then((room) => room.Members));
+const DirectList = lazy(() => import("./lazy").then((module) => module.DirectList));
+const Welcome = lazy(() => import("./lazy").then((module) => module.Welcome));
+const Friends = lazy(() => import("./lazy").then((module) => module.Friends));
+const UserPage = lazy(() => import("./lazy").then((module) => module.UserPage));
+const MemberList = lazy(() =>
+  firstPaint.then(() => import("../features/members/members")).then((module) => module.MemberList),
+);
 
-/** Whether the members stand beside the messages, where there is room for both. */
-const besides = remembered("members", true, (stored) => (typeof stored === "boolean" ? stored : undefined));
+/** Whether the member list is shown on wide screens. */
+const showMemberList = persisted("members", true, (stored) => (typeof stored === "boolean" ? stored : undefined));
 
 /** The list of conversations. */
-const direct = addressOf({ at: "channel", guild: null });
+const direct = routePath({ at: "channel", guild: null });
 
-/** Communities, channels, the page and its people, side by side; on a phone the lists and the page take turns. */
-export function Frame({ place }: { place: Place }) {
-  const words = useWords(appWords);
-  const guild = place.at === "channel" ? place.guild : place.at === "nowhere" ? undefined : null;
-  const channel = place.at === "channel" ? place.channel : undefined;
+/** The guild rail, the sidebar, the page and the member list. A phone shows either the lists or the page. */
+export function Layout({ route }: { route: Route }) {
+  const t = useStrings(appStrings);
+  const guild = route.at === "channel" ? route.guild : route.at === "nowhere" ? undefined : null;
+  const channel = route.at === "channel" ? route.channel : undefined;
   const isMember = useValue(() => !guild || Boolean(client.store.guilds.get(guild)), [guild]);
-  const isWide = useMedia(sideBySide);
-  const hasRoom = useMedia("(min-width: 1101px)");
-  const isBeside = useValue(() => besides.get(), []);
-  const [isOver, setOver] = useState(false);
+  const isWide = useMediaQuery(wideScreen);
+  const hasRoom = useMediaQuery("(min-width: 1101px)");
+  const isDocked = useValue(() => showMemberList.get(), []);
+  const [isOverlaid, setOverlaid] = useState(false);
   const aside = useValue(() => panel.get(), []);
-  const showsMembers = !aside && Boolean(guild && channel && isMember) && (hasRoom ? isBeside : isOver);
+  const showsMembers = !aside && Boolean(guild && channel && isMember) && (hasRoom ? isDocked : isOverlaid);
   const isEmpty = useValue(
     () =>
       client.store.guilds.size === 0 &&
@@ -54,29 +56,32 @@ export function Frame({ place }: { place: Place }) {
       client.store.relationships.size === 0,
     [],
   );
-  const isChannel = place.at === "channel" && channel !== undefined && isMember;
-  const showsList = place.at === "channel" && !channel && !isEmpty;
+  const isChannel = route.at === "channel" && channel !== undefined && isMember;
+  const showsList = route.at === "channel" && !channel && !isEmpty;
 
-  useEffect(() => remember(place), [place]);
+  useEffect(() => rememberRoute(route), [route]);
   // Where both stand side by side, a community opens with a channel.
-  const first = useValue(() => (guild && !channel && isWide ? channelOf(guild) : undefined), [guild, channel, isWide]);
+  const first = useValue(
+    () => (guild && !channel && isWide ? defaultChannel(guild) : undefined),
+    [guild, channel, isWide],
+  );
   useEffect(() => {
-    if (guild && first) go(addressOf({ at: "channel", guild, channel: first }), true);
+    if (guild && first) navigate(routePath({ at: "channel", guild, channel: first }), true);
   }, [guild, first]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: what lay over the page goes with it
-  useEffect(() => setOver(false), [channel]);
+  useEffect(() => setOverlaid(false), [channel]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a panel belongs to its guild
   useEffect(() => () => panel.set(null), [guild]);
 
-  useEffect(() => hear({ MENTION_PRESSED: () => setOver(false) }), []);
-  useBack(() => setOver(false), showsMembers && !hasRoom);
-  useBack(() => panel.set(null), Boolean(aside) && !hasRoom);
+  useEffect(() => subscribe({ MENTION_PRESSED: () => setOverlaid(false) }), []);
+  useCloseOnBack(() => setOverlaid(false), showsMembers && !hasRoom);
+  useCloseOnBack(() => panel.set(null), Boolean(aside) && !hasRoom);
 
   const toggle = () => {
     panel.set(null);
-    if (hasRoom) besides.set(!showsMembers);
-    else setOver(!showsMembers);
+    if (hasRoom) showMemberList.set(!showsMembers);
+    else setOverlaid(!showsMembers);
   };
   return (
     <div
@@ -86,43 +91,43 @@ export function Frame({ place }: { place: Place }) {
       data-people={showsMembers ? "" : undefined}
     >
       <a className="skip" href="#page">
-        {words.skip}
+        {t.skip}
       </a>
-      <Rail open={guild} />
-      <Side guild={guild} channel={channel} isFriends={place.at === "friends"} isPage={showsList && !isWide} />
+      <GuildRail open={guild} />
+      <Sidebar guild={guild} channel={channel} isFriends={route.at === "friends"} isPage={showsList && !isWide} />
       <main className="page" id="page" tabIndex={-1}>
-        <Part of={`${guild} ${channel} ${place.at}`} waiting={<div className="page-waits" aria-busy="true" />}>
+        <Boundary of={`${guild} ${channel} ${route.at}`} fallback={<div className="page-waits" aria-busy="true" />}>
           {/* In a channel they stand below its name. */}
-          {!isChannel && <Strips />}
+          {!isChannel && <Banners />}
           {isChannel ? (
             <ChannelPage
-              guild={place.guild}
+              guild={route.guild}
               channel={channel}
-              message={place.message}
+              message={route.message}
               members={guild ? { isOpen: showsMembers, toggle } : undefined}
             />
-          ) : place.at === "friends" || (guild === null && place.at === "channel" && !isEmpty) ? (
+          ) : route.at === "friends" || (guild === null && route.at === "channel" && !isEmpty) ? (
             <Friends back={direct} />
-          ) : place.at === "person" ? (
-            <PersonPage user={place.user} back={direct} />
+          ) : route.at === "person" ? (
+            <UserPage user={route.user} back={direct} />
           ) : isEmpty && guild === null ? (
             <Welcome />
           ) : (
-            <Nothing guild={guild} />
+            <NotFound guild={guild} />
           )}
-        </Part>
+        </Boundary>
       </main>
-      {aside && <Part>{aside}</Part>}
+      {aside && <Boundary>{aside}</Boundary>}
       {showsMembers && guild && (
-        <Part of={guild}>
-          <Members guild={guild} channel={channel} {...(hasRoom ? {} : { onClose: () => setOver(false) })} />
-        </Part>
+        <Boundary of={guild}>
+          <MemberList guild={guild} channel={channel} {...(hasRoom ? {} : { onClose: () => setOverlaid(false) })} />
+        </Boundary>
       )}
     </div>
   );
 }
 
-interface SideProps {
+interface SidebarProps {
   guild: Id | null | undefined;
   channel: Id | undefined;
   isFriends: boolean;
@@ -130,12 +135,12 @@ interface SideProps {
   isPage: boolean;
 }
 
-function Side({ guild, channel, isFriends, isPage }: SideProps) {
-  const words = useWords(appWords);
+function Sidebar({ guild, channel, isFriends, isPage }: SidebarProps) {
+  const t = useStrings(appStrings);
   const name = useValue(() => (guild ? client.store.guilds.get(guild)?.name : undefined), [guild]);
   return (
-    <section className="side" role={isPage ? "main" : undefined} aria-label={name ?? words.messages}>
-      <Part of={guild ?? ""}>
+    <section className="side" role={isPage ? "main" : undefined} aria-label={name ?? t.messages}>
+      <Boundary of={guild ?? ""}>
         {guild && name !== undefined ? (
           <>
             <GuildHeader guild={guild} isPage={isPage} />
@@ -144,26 +149,25 @@ function Side({ guild, channel, isFriends, isPage }: SideProps) {
         ) : (
           <DirectList open={isFriends ? "friends" : channel} isPage={isPage} />
         )}
-      </Part>
+      </Boundary>
       <Slot name="side" props={{}} />
-      <Me />
+      <UserPanel />
     </section>
   );
 }
 
-/** An address that leads to nothing that is there for the person. */
-function Nothing({ guild }: { guild: Id | null | undefined }) {
-  const words = useWords(appWords);
+function NotFound({ guild }: { guild: Id | null | undefined }) {
+  const t = useStrings(appStrings);
   const isMember = useValue(() => Boolean(guild && client.store.guilds.get(guild)), [guild]);
-  const title = isMember ? words.choose : guild ? words.noGuild : words.nowhere;
+  const title = isMember ? t.choose : guild ? t.noGuild : t.nowhere;
   useTitle(title);
   return (
     <section className="start">
       <h1>{title}</h1>
-      {!isMember && <p>{guild ? words.noGuildHint : words.nowhereHint}</p>}
+      {!isMember && <p>{guild ? t.noGuildHint : t.nowhereHint}</p>}
       {!isMember && (
         <Link className="button plain" to="/">
-          {words.home}
+          {t.home}
         </Link>
       )}
     </section>

@@ -1,21 +1,21 @@
 import type { ReactElement } from "react";
-import { settled } from "../core/page/first-paint";
-import { Derived } from "../core/reactive";
+import { firstPaint } from "../core/page/first-paint";
+import { Computed } from "../core/reactive";
 import { client } from "../core/start";
-import { lazily } from "../ui/boundary";
+import { lazy } from "../ui/boundary";
 
 /** Lets the features fill their slots, once somebody is logged in and the first screen is drawn. */
 export async function mountFeatures(): Promise<void> {
-  await settled;
-  // A load that failed is tried again when the line changes.
-  const line = new Derived(() => client.phase.get() === "in" && client.line.get().state);
-  const load = () => line.get() && import("mounts").catch(console.warn);
-  line.watch(load);
+  await firstPaint;
+  // A failed load is retried when the connection changes.
+  const connection = new Computed(() => client.phase.get() === "in" && client.connection.get().state);
+  const load = () => connection.get() && import("mounts").catch(console.warn);
+  connection.subscribe(load);
   load();
 }
 
 /** Shows its children when the slots are filled: for screens that would be wrong before. */
-export const Mounted = lazily(async () => {
+export const Mounted = lazy(async () => {
   await import("mounts");
   return ({ children }: { children: ReactElement }) => children;
 });

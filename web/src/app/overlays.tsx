@@ -1,27 +1,27 @@
-import { appWords } from "words/app";
-import { hide, overlay } from "../core/overlays";
-import { lazily, Part } from "../ui/boundary";
-import { useWords } from "../ui/strings";
+import { appStrings } from "strings/app";
+import { hideOverlay, overlay } from "../core/overlays";
+import { Boundary, lazy } from "../ui/boundary";
+import { useStrings } from "../ui/strings";
 import { toast } from "../ui/toast";
 import { useValue } from "../ui/value";
 
-const Wanted = lazily(() => import("./lazy").then((later) => later.Wanted));
+const ActiveOverlay = lazy(() => import("./lazy").then((module) => module.ActiveOverlay));
 
 /** Shows what features ask for over the page (core/overlays.ts). */
 export function Overlays() {
-  const wanted = useValue(() => overlay.get(), []);
-  const words = useWords(appWords);
-  const give = () => {
-    hide();
-    toast(words.notShown);
+  const active = useValue(() => overlay.get(), []);
+  const t = useStrings(appStrings);
+  const onError = () => {
+    hideOverlay();
+    toast(t.notShown);
   };
   return (
-    <Part of={wanted?.what ?? ""} onBroken={give}>
-      {wanted && (
-        <section aria-label={words.over}>
-          <Wanted />
+    <Boundary of={active?.type ?? ""} onError={onError}>
+      {active && (
+        <section aria-label={t.over}>
+          <ActiveOverlay />
         </section>
       )}
-    </Part>
+    </Boundary>
   );
 }

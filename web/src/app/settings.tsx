@@ -1,33 +1,33 @@
 import type { Id } from "../core/model/types";
-import type { Place } from "../core/routes";
+import type { Route } from "../core/routes";
 import { AddBot } from "../features/bots/add-bot";
 import { Bots } from "../features/bots/bots";
 import { GuildSettings } from "../features/guild-settings/guild-settings";
-import { KeyList } from "../features/jump/shortcut-list";
-import { MemberTools } from "../features/members/moderation";
+import { ShortcutList } from "../features/jump/shortcut-list";
+import { ModerationMenu } from "../features/members/moderation";
 import { Settings } from "../features/settings/settings";
 
-interface SettingsRoomProps {
-  place: Extract<Place, { at: "settings" | "guild-settings" | "add-bot" }>;
+interface SettingsScreenProps {
+  route: Extract<Route, { at: "settings" | "guild-settings" | "add-bot" }>;
   /** Where one goes back to. */
   home: string;
 }
 
-/** Everything that is settled seldom, in one file (see later.ts). */
-export function SettingsRoom({ place, home }: SettingsRoomProps) {
-  switch (place.at) {
+/** All settings screens, in one chunk (see lazy.ts). */
+export function SettingsScreen({ route, home }: SettingsScreenProps) {
+  switch (route.at) {
     case "settings":
-      return <Settings page={place.page} home={home} keys={<KeyList />} bots={<Bots item={place.item} />} />;
+      return <Settings page={route.page} home={home} keys={<ShortcutList />} bots={<Bots item={route.item} />} />;
     case "guild-settings": {
-      const { guild, page, item } = place;
-      const tools = (user: Id) => <MemberTools guild={guild} user={user} />;
+      const { guild, page, item } = route;
+      const tools = (user: Id) => <ModerationMenu guild={guild} user={user} />;
       return <GuildSettings guild={guild} page={page} item={item} home={home} tools={tools} />;
     }
     case "add-bot":
       return (
         <main className="door">
           <div className="card">
-            <AddBot application={place.application} permissions={place.permissions} guild={place.guild} />
+            <AddBot application={route.application} permissions={route.permissions} guild={route.guild} />
           </div>
         </main>
       );

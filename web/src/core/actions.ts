@@ -1,56 +1,57 @@
-import type { Channel, GuildSettings, Id, NoticeChoice, Settings } from "./model/types";
-import { together } from "./reactive";
+import type { Channel, GuildSettings, Id, NotificationSettings, Settings } from "./model/types";
+import { batch } from "./reactive";
 import { client } from "./start";
 
-/** An event as the gateway tells it: its name, and what it says. */
-export type Happening = readonly [name: string, data: unknown];
+/** A gateway event's name and data. */
+export type GatewayEvent = readonly [name: string, data: unknown];
 
-/**
- * Shows what a deed will lead to while the server is asked for it. When it refuses, `undo` is what happens.
- */
-export async function foreseen(
-  next: readonly Happening[],
-  undo: readonly Happening[],
-  ask: () => Promise<unknown>,
+/** Applies the `next` events at once and sends the request. If it fails, applies the `undo` events and rethrows. */
+export async function optimistic(
+  next: readonly GatewayEvent[],
+  undo: readonly GatewayEvent[],
+  request: () => Promise<unknown>,
 ): Promise<void> {
-  foreseeAll(next);
+  applyAll(next);
   try {
-    await ask();
+    await request();
   } catch (error) {
-    foreseeAll(undo);
+    applyAll(undo);
     throw error;
   }
 }
 
-function foreseeAll(happenings: readonly Happening[]): void {
-  together(() => {
-    for (const [name, data] of happenings) client.foresee(name, data);
+function applyAll(events: readonly GatewayEvent[]): void {
+  batch(() => {
+    for (const [name, data] of events) client.applyOptimistic(name, data);
   });
 }
 
 /** Changes settings of the person, on all their devices. */
 export function saveSettings(change: Settings): Promise<void> {
   const now = client.store.settings.get();
-  const former = Object.fromEntries(Object.keys(change).map((key) => [key, now[key]]));
-  return foreseen([["USER_SETTINGS_UPDATE", change]], [["USER_SETTINGS_UPDATE", former]], () =>
+  const previous = Object.fromEntries(Object.keys(change).map((key) => [key, now[key]]));
+  return optimistic([["USER_SETTINGS_UPDATE", change]], [["USER_SETTINGS_UPDATE", previous]], () =>
     client.api.patch("/users/@me/settings", change),
   );
 }
 
 /** Changes what the person wants to hear of a guild, or with "" of direct messages. */
 export function saveGuildSettings(guild: Id, change: Partial<GuildSettings>): Promise<void> {
-  const former = client.store.guildSettings.peek(guild) ?? { guild_id: guild };
+  const previous = client.store.guildSettings.peek(guild) ?? { guild_id: guild };
   const event = "USER_GUILD_SETTINGS_UPDATE";
-  return foreseen([[event, { ...former, ...change }]], [[event, former]], () =>
+  return optimistic([[event, { ...previous, ...change }]], [[event, previous]], () =>
     client.api.patch(`/users/@me/guilds/${guild || "@me"}/settings`, change),
   );
 }
 
 /** Changes what the person wants to hear of a channel. Entries that say nothing are dropped, because their number is limited. */
-export function saveChannelSettings({ id, guild_id: guild = "" }: Channel, change: NoticeChoice): Promise<void> {
+export function saveChannelSettings(
+  { id, guild_id: guild = "" }: Channel,
+  change: NotificationSettings,
+): Promise<void> {
   const all = client.store.guildSettings.peek(guild)?.channel_overrides ?? [];
-  const former = all.find(({ channel_id }) => channel_id === id);
-  const next = [...all.filter((one) => one !== former), { ...former, channel_id: id, ...change }];
+  const previous = all.find(({ channel_id }) => channel_id === id);
+  const next = [...all.filter((one) => one !== previous), { ...previous, channel_id: id, ...change }];
   return saveGuildSettings(guild, {
     channel_overrides: next.filter((one) => one.muted || (one.message_notifications ?? 3) !== 3),
   });

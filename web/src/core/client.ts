@@ -2,18 +2,21 @@ import type { Api } from "./api/api";
 import type { Payload } from "./gateway/payloads";
 import type { Histories } from "./history/histories";
 import type { Id } from "./model/types";
-import type { Notices } from "./notifications/notifications";
+import type { Notifications } from "./notifications/notifications";
 import type { Drafts } from "./outbox/drafts";
 import type { Outbox } from "./outbox/outbox";
 import type { Queries } from "./query/queries";
 import type { Value } from "./reactive";
 import type { Store } from "./store/store";
 
-/** Where the person stands: not yet known, at the door, or in. */
+/** The authentication state: not yet known, logged out, or logged in. */
 export type Phase = "starting" | "out" | "in";
 
-/** The line to the server. `away`: it has failed and is tried again at `retryAt` (milliseconds since 1970). */
-export type Line = { state: "connecting" | "open" } | { state: "offline" } | { state: "away"; retryAt: number };
+/** The gateway connection's status. `retryAt` is in milliseconds since 1970. */
+export type ConnectionStatus =
+  | { state: "connecting" | "open" }
+  | { state: "offline" }
+  | { state: "reconnecting"; retryAt: number };
 
 /** The server's limits: bytes of a file, files of a message, characters of its text. */
 export interface Limits {
@@ -22,17 +25,17 @@ export interface Limits {
   readonly text: number;
 }
 
-/** These people, those whose name begins so, those online, or all. Only the guild that was last asked for `online` sends presences. */
-export type WhichMembers = { users: readonly Id[] } | { query: string } | { online: true } | "all";
+/** Members by id, by name prefix, those online, or all. Only the guild last queried with `online` sends presences. */
+export type MemberFilter = { users: readonly Id[] } | { query: string } | { online: true } | "all";
 
 /** The state and actions available to every feature. Made once, in core/start.ts, and imported from there as `client`. */
 export interface Client {
   readonly phase: Value<Phase>;
-  readonly line: Value<Line>;
-  /** Whether the server has said how things stand. Until then the store holds what the last visit has left. */
-  readonly isTold: Value<boolean>;
+  readonly connection: Value<ConnectionStatus>;
+  /** Whether READY has arrived. Until then the store holds the last visit's snapshot. */
+  readonly isSynced: Value<boolean>;
 
-  /** Everything the gateway tells: users, guilds, channels, members, presences, friends, read states, typing, settings. */
+  /** The gateway's state: users, guilds, channels, members, presences, friends, read states, typing, settings. */
   readonly store: Store;
   /** The messages of the channels that were opened. */
   readonly histories: Histories;
@@ -43,28 +46,25 @@ export interface Client {
   readonly queries: Queries;
   /** Calls to the REST API; they fail with an `ApiError`. */
   readonly api: Api;
-  readonly notices: Notices;
+  readonly notifications: Notifications;
   readonly limits: Value<Limits>;
 
-  /** Whether this browser keeps drafts, unsent messages and the last channels for the next visit; not so in some private windows. */
-  readonly remembers: Value<boolean>;
+  /** Whether IndexedDB works. Some private windows lack it, and lose drafts and unsent messages on close. */
+  readonly hasStorage: Value<boolean>;
   /** Goes over to a newer version of the page, when one is there. The present one works on until then. */
   readonly upgrade: Value<(() => void) | null>;
 
   register(account: { username: string; password: string; global_name?: string; invite?: string }): Promise<void>;
   logIn(account: { login: string; password: string }): Promise<{ ticket?: string }>;
-  /** Posts a step that needs no login. An answer that grants one logs in. */
-  begin<T>(path: string, body: object): Promise<T>;
+  /** Posts to a route that needs no log-in. A response with a user starts the session. */
+  postAuth<T>(path: string, body: object): Promise<T>;
   logOut(): Promise<void>;
-  /**
-   * Takes in an event (docs/api/protocol.md, "Events") before the gateway tells it, so that what somebody does shows at once. When the server
-   * refuses the deed, whoever foresaw it tells the opposite: `foresee("CHANNEL_UPDATE", changed)`, then `foresee("CHANNEL_UPDATE", former)`.
-   */
-  foresee(event: string, data: unknown): void;
-  /** Sends a payload on the gateway, if the line is open. */
-  tell(payload: Payload): void;
-  /** Tries the line at once: the page woke, became visible, or the person asked. */
+  /** Applies a gateway event locally, before the server sends it. `optimistic` (core/actions.ts) adds the rollback. */
+  applyOptimistic(event: string, data: unknown): void;
+  /** Sends a gateway payload, if connected. */
+  send(payload: Payload): void;
+  /** Tests the connection or reconnects at once, as after a sleep. */
   wake(): void;
   /** Brings members of a large guild into `store.members`. */
-  loadMembers(guild: Id, which: WhichMembers): Promise<void>;
+  loadMembers(guild: Id, which: MemberFilter): Promise<void>;
 }

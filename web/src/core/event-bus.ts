@@ -4,17 +4,17 @@ export type Handlers = Readonly<Record<string, (d: never) => unknown>>;
 const listeners = new Set<Handlers>();
 
 /**
- * Calls the handlers for each later event, after the store has taken it, until the returned function is called. READY means that events
- * may have been missed. The client has events of its own. LOGGED_OUT: forget everything about the person. CHANNEL_PRESSED: they
- * pressed a channel in the list. MENTION_PRESSED: they want to mention this user. SHORTCUT: they pressed the keys for this action.
+ * Calls the handlers for each later event, after the store has applied it. Returns the unsubscribe function. READY means that events may
+ * have been missed. The client emits four of its own: LOGGED_OUT, CHANNEL_PRESSED (a channel), MENTION_PRESSED (a user id) and SHORTCUT (an
+ * action).
  */
-export function hear(handlers: Handlers): () => void {
+export function subscribe(handlers: Handlers): () => void {
   listeners.add(handlers);
   return () => listeners.delete(handlers);
 }
 
-/** Passes an event to all listeners. One that throws does not stop the others, or the gateway. */
-export function announce(t: string, d?: unknown): void {
+/** Calls all listeners. One that throws stops neither the others nor the gateway. */
+export function emit(t: string, d?: unknown): void {
   for (const handlers of listeners) {
     try {
       handlers[t]?.(d as never);

@@ -1,152 +1,153 @@
-import { AccessKeeper, type Grant, type Login } from "./account/token-refresher";
+import { type AuthResponse, type Login, TokenRefresher } from "./account/token-refresher";
 import { type Api, ApiError } from "./api/api";
-import { call, HttpApi, json } from "./api/http";
-import { uploader } from "./api/upload";
-import type { Client, Limits, Phase, WhichMembers } from "./client";
+import { fetchJson, HttpApi, jsonRequest } from "./api/http";
+import { createUploader } from "./api/upload";
+import type { Client, Limits, MemberFilter, Phase } from "./client";
 import { serverNow } from "./clock";
 import { Database } from "./database/database";
-import { announce } from "./event-bus";
+import { emit } from "./event-bus";
 import { Gateway } from "./gateway/gateway";
 import type { Payload } from "./gateway/payloads";
 import { ChannelHistories } from "./history/channel-histories";
-import { DatabaseHistoryKeep } from "./history/history-storage";
+import { DatabaseHistoryStorage } from "./history/history-storage";
 import { now } from "./i18n/times";
 import type { Id, Message } from "./model/types";
-import { LocalNotices } from "./notifications/local-notifications";
-import { DatabaseDraftKeep } from "./outbox/draft-storage";
-import { Courier } from "./outbox/job-sender";
-import { DatabaseKeep } from "./outbox/job-storage";
+import { LocalNotifications } from "./notifications/local-notifications";
+import { DatabaseDraftStorage } from "./outbox/draft-storage";
+import { JobSender } from "./outbox/job-sender";
+import { DatabaseJobStorage } from "./outbox/job-storage";
 import { LocalDrafts } from "./outbox/local-drafts";
-import { LocalOutbox, type News } from "./outbox/local-outbox";
-import type { Companions } from "./page/background-services";
-import { settle, settled } from "./page/first-paint";
+import { LocalOutbox, type OutboxBroadcast } from "./outbox/local-outbox";
+import type { BackgroundServices } from "./page/background-services";
+import { firstPaint, markFirstPaint } from "./page/first-paint";
 import { queries } from "./query/shared";
-import { Cell, Derived, together } from "./reactive";
-import { FollowUps } from "./side-effects";
-import { apply } from "./store/events";
-import { Memory } from "./store/memory-store";
+import { batch, Cell, Computed } from "./reactive";
+import { SideEffects } from "./side-effects";
+import { applyEvent } from "./store/events";
+import { MemoryStore } from "./store/memory-store";
 import { MissingMembers } from "./store/missing-members";
 import { snapshot, snapshotKey } from "./store/snapshot";
 import type { WirePresence } from "./store/wire";
 
-const regularly = 10_000;
-const soon = 2000;
-const rarely = 30_000;
-/** The length of a message on nodes of earlier builds, which do not tell it. */
-const usualLength = 2000;
+const maintenanceIntervalMs = 10_000;
+const snapshotDelayMs = 2000;
+const snapshotIntervalMs = 30_000;
+/** The message length limit of older nodes, which do not report it. */
+const defaultMessageLength = 2000;
 const loginKey = "flux.login";
 
 /** Joins the parts of core: what one of them tells goes to the others from here. */
 export class FluxClient implements Client {
   readonly phase = new Cell<Phase>("starting");
-  readonly isTold = new Cell(false);
-  readonly limits = new Cell<Limits>({ fileSize: 25 << 20, files: 10, text: usualLength });
-  readonly remembers = new Cell(true);
+  readonly isSynced = new Cell(false);
+  readonly limits = new Cell<Limits>({ fileSize: 25 << 20, files: 10, text: defaultMessageLength });
+  readonly hasStorage = new Cell(true);
   readonly upgrade = new Cell<(() => void) | null>(null);
   readonly queries = queries;
-  readonly store = new Memory();
-  readonly notices = new LocalNotices();
-  #companions: Companions | undefined;
-  readonly #accompanied = settled.then(() => this.#accompany());
+  readonly store = new MemoryStore();
+  readonly notifications = new LocalNotifications();
+  #background: BackgroundServices | undefined;
+  readonly #backgroundLoaded = firstPaint.then(() => this.#loadBackground());
 
-  readonly #access = new AccessKeeper({
+  readonly #auth = new TokenRefresher({
     now: Date.now,
-    refresh: () => call<Grant>(fetchNow, "/auth/refresh", { method: "POST", ...json({}) }),
+    refresh: () => fetchJson<AuthResponse>(globalFetch, "/auth/refresh", { method: "POST", ...jsonRequest({}) }),
     read: readLogin,
     write: writeLogin,
-    alone: (task) => alone("refresh", task),
+    withLock: (task) => withLock("refresh", task),
   });
-  readonly api: Api = new HttpApi(this.#access);
+  readonly api: Api = new HttpApi(this.#auth);
 
   readonly #gateway = new Gateway({
-    access: this.#access,
+    auth: this.#auth,
     dispatch: (t, d) => this.#dispatch(t, d),
-    ended: () => this.#leave(),
+    onLoggedOut: () => this.#endSession(),
   });
-  readonly line = this.#gateway.line;
+  readonly connection = this.#gateway.status;
 
   readonly outbox: LocalOutbox = new LocalOutbox({
-    courier: new Courier({
+    sender: new JobSender({
       api: this.api,
-      upload: uploader(this.#access),
+      upload: createUploader(this.#auth),
       me: () => this.store.me.get(),
-      send: (message) => this.#gateway.send(message),
+      send: (message) => this.#gateway.sendMessage(message),
     }),
     isOpen: () => this.#gateway.isOpen,
     head: (channel) => this.store.heads.peek(channel) ?? { epoch: 0, seq: 0 },
     fileLimit: () => this.limits.get().fileSize,
-    settled: ({ t, d }) => this.histories.know(t, d),
-    alone: (task) => alone("outbox", task),
-    tell: (news) => this.#others?.postMessage(news),
+    onDone: ({ t, d }) => this.histories.applyConfirmed(t, d),
+    withLock: (task) => withLock("outbox", task),
+    broadcast: (message) => this.#otherTabs?.postMessage(message),
   });
-  readonly drafts = new LocalDrafts((draft) => this.#others?.postMessage({ draft }));
+  readonly drafts = new LocalDrafts((draft) => this.#otherTabs?.postMessage({ draft }));
 
   readonly histories: ChannelHistories = new ChannelHistories({
     api: this.api,
     store: this.store,
     overlay: (channel, messages) => this.outbox.overlay(channel, messages),
-    loaded: (channel, messages) => {
-      this.#followUps.meet(channel, messages);
+    onLoaded: (channel, messages) => {
+      this.#sideEffects.loadAuthors(channel, messages);
       for (const message of messages) this.#echo(message);
     },
-    opened: (channel) => {
-      void this.#followUps.readReceipts(channel);
+    onOpened: (channel) => {
+      void this.#sideEffects.loadReceipts(channel);
       // A new session knows no members of a large guild.
-      this.#followUps.meet(channel, this.histories.get(channel)?.messages ?? []);
+      this.#sideEffects.loadAuthors(channel, this.histories.get(channel)?.messages ?? []);
     },
   });
-  readonly #missing = new MissingMembers(this.store, (guild, users) => this.#gateway.members(guild, { users }));
-  readonly #followUps = new FollowUps(this.api, this.store, this.#missing);
+  readonly #missingMembers = new MissingMembers(this.store, (guild, users) =>
+    this.#gateway.requestMembers(guild, { users }),
+  );
+  readonly #sideEffects = new SideEffects(this.api, this.store, this.#missingMembers);
 
   #database: Database | undefined;
-  /** Other tabs of the same person. */
-  #others: BroadcastChannel | undefined;
-  /** When the store was kept for the next start, and the timer for the next time. */
-  #saved = 0;
-  #saving: ReturnType<typeof setTimeout> | undefined;
+  #otherTabs: BroadcastChannel | undefined;
+  /** When the last snapshot was saved. */
+  #savedAt = 0;
+  #saveTimer: ReturnType<typeof setTimeout> | undefined;
   /** Ends when it is known what earlier visits have left. */
   #opened: Promise<void> = Promise.resolve();
 
   /** Finds out who is logged in, and begins. */
   async start(): Promise<void> {
-    this.#gateway.attend();
-    this.notices.start();
+    this.#gateway.watchPage();
+    this.notifications.start();
     // A tab in the background draws nothing, and still has to notify.
-    setTimeout(settle, document.hidden ? 0 : 2 * soon);
+    setTimeout(markFirstPaint, document.hidden ? 0 : 2 * snapshotDelayMs);
     document.addEventListener("visibilitychange", () => {
       if (document.hidden) this.#save();
     });
     addEventListener("pagehide", () => this.#save());
     setInterval(() => {
       this.histories.save();
-      this.store.look(serverNow());
-      if (this.#gateway.isOpen) void this.histories.repair();
-    }, regularly);
+      this.store.expireTimeouts(serverNow());
+      if (this.#gateway.isOpen) void this.histories.retryFailed();
+    }, maintenanceIntervalMs);
     addEventListener("storage", ({ key }) => {
-      if (key === loginKey) this.#heardLogin(readLogin());
+      if (key === loginKey) this.#onLoginChanged(readLogin());
     });
-    const calls = new Derived(() => this.#calls());
-    calls.watch(() => this.notices.count(calls.get()));
+    const mentions = new Computed(() => this.#mentionCount());
+    mentions.subscribe(() => this.notifications.setBadge(mentions.get()));
     if (!readLogin()) {
       try {
-        await this.#access.fresh();
+        await this.#auth.ensureFresh();
       } catch {
         this.phase.set("out");
         return;
       }
     }
-    this.#enter();
+    this.#startSession();
   }
 
-  async #accompany(): Promise<void> {
+  async #loadBackground(): Promise<void> {
     try {
-      const { Companions } = await import("./page/background-services");
-      this.#companions = new Companions({
+      const { BackgroundServices } = await import("./page/background-services");
+      this.#background = new BackgroundServices({
         store: this.store,
-        notices: this.notices,
+        notifications: this.notifications,
         upgrade: this.upgrade,
-        attended: (present) => this.#gateway.attended(present),
-        woken: () => this.wake(),
+        onActivity: (isActive) => this.#gateway.setActive(isActive),
+        onWake: () => this.wake(),
       });
     } catch {
       // The line broke while it loaded: everything else works, and the next visit has it.
@@ -159,11 +160,11 @@ export class FluxClient implements Client {
     global_name?: string;
     invite?: string;
   }): Promise<void> {
-    await this.begin("/auth/register", account);
+    await this.postAuth("/auth/register", account);
   }
 
   logIn(account: { login: string; password: string }): Promise<{ ticket?: string }> {
-    return this.begin("/auth/login", account);
+    return this.postAuth("/auth/login", account);
   }
 
   async logOut(): Promise<void> {
@@ -176,37 +177,40 @@ export class FluxClient implements Client {
     // Others may sit here next. What was written and not sent stays for its author.
     await this.#database?.clear(["channels", "state"]).catch(() => {});
     await globalThis.caches?.delete("pictures").catch(() => {});
-    this.#leave();
+    this.#endSession();
   }
 
-  foresee(event: string, data: unknown): void {
-    apply(this.store, event, data);
-    this.histories.ephemeral.take(event, data as Message);
+  applyOptimistic(event: string, data: unknown): void {
+    applyEvent(this.store, event, data);
+    this.histories.ephemeral.handleEvent(event, data as Message);
   }
 
-  tell(payload: Payload): void {
-    this.#gateway.tell(payload);
+  send(payload: Payload): void {
+    this.#gateway.send(payload);
   }
 
   wake(): void {
     this.#gateway.wake();
   }
 
-  loadMembers(guild: Id, which: WhichMembers): Promise<void> {
-    return this.#gateway.members(guild, which);
+  loadMembers(guild: Id, which: MemberFilter): Promise<void> {
+    return this.#gateway.requestMembers(guild, which);
   }
 
-  async begin<T>(path: string, body: object): Promise<T> {
-    const answer = await call<Grant | undefined>(fetchNow, path, { method: "POST", ...json(body) });
-    if (answer?.user) {
-      this.#access.granted(answer);
-      this.#enter();
+  async postAuth<T>(path: string, body: object): Promise<T> {
+    const response = await fetchJson<AuthResponse | undefined>(globalFetch, path, {
+      method: "POST",
+      ...jsonRequest(body),
+    });
+    if (response?.user) {
+      this.#auth.store(response);
+      this.#startSession();
     }
-    return answer as T;
+    return response as T;
   }
 
-  /** Somebody is logged in. What their last visit has left shows at once, and the server's word replaces it. */
-  #enter(): void {
+  /** Connects, and shows the stored snapshot until READY replaces it. */
+  #startSession(): void {
     const user = readLogin()?.user;
     if (user === undefined) return;
     this.#gateway.start();
@@ -214,25 +218,25 @@ export class FluxClient implements Client {
   }
 
   async #open(user: Id): Promise<void> {
-    this.#others = new BroadcastChannel(`flux ${user}`);
-    this.#others.onmessage = ({ data }: MessageEvent<News & { draft?: Id }>) =>
-      data.draft ? this.drafts.heard(data.draft) : this.outbox.heard(data);
+    this.#otherTabs = new BroadcastChannel(`flux ${user}`);
+    this.#otherTabs.onmessage = ({ data }: MessageEvent<OutboxBroadcast & { draft?: Id }>) =>
+      data.draft ? this.drafts.onBroadcast(data.draft) : this.outbox.onBroadcast(data);
     try {
       const database = await Database.open(`flux ${user}`);
       this.#database = database;
-      const histories = new DatabaseHistoryKeep(database);
-      this.histories.enter(histories);
-      const [kept] = await Promise.all([
+      const histories = new DatabaseHistoryStorage(database);
+      this.histories.setStorage(histories);
+      const [saved] = await Promise.all([
         database.get<{ ready: unknown }>("state", snapshotKey),
-        this.drafts.open(new DatabaseDraftKeep(database)),
-        this.outbox.open(new DatabaseKeep(database)),
+        this.drafts.open(new DatabaseDraftStorage(database)),
+        this.outbox.open(new DatabaseJobStorage(database)),
       ]);
-      void histories.tidy().catch(() => {});
-      if (!kept || this.store.me.get()) return;
-      apply(this.store, "READY", kept.ready);
+      void histories.prune().catch(() => {});
+      if (!saved || this.store.me.get()) return;
+      applyEvent(this.store, "READY", saved.ready);
       this.phase.set("in");
     } catch {
-      this.remembers.set(false);
+      this.hasStorage.set(false);
     }
   }
 
@@ -245,29 +249,29 @@ export class FluxClient implements Client {
   }
 
   #saveStore(): void {
-    clearTimeout(this.#saving);
-    this.#saving = undefined;
-    this.#saved = Date.now();
+    clearTimeout(this.#saveTimer);
+    this.#saveTimer = undefined;
+    this.#savedAt = Date.now();
     const ready = snapshot(this.store);
     if (ready) this.#database?.write([{ shelf: "state", put: { key: snapshotKey, ready } }]).catch(() => {});
   }
 
-  /** The login is over. What was written and not sent stays, and waits for its author. */
-  #leave(): void {
+  /** Clears all state. Drafts and unsent messages stay in the user's database. */
+  #endSession(): void {
     writeLogin(undefined);
     this.#gateway.stop();
-    this.#others?.close();
+    this.#otherTabs?.close();
     this.#database = undefined;
-    together(() => {
+    batch(() => {
       this.phase.set("out");
-      this.isTold.set(false);
+      this.isSynced.set(false);
       this.outbox.close();
       this.drafts.close();
       this.histories.clear();
-      this.#missing.clear();
+      this.#missingMembers.clear();
       this.store.clear();
       queries.clear();
-      announce("LOGGED_OUT");
+      emit("LOGGED_OUT");
     });
   }
 
@@ -276,107 +280,109 @@ export class FluxClient implements Client {
     if (nonce !== undefined && author.id === this.store.me.get()?.id) this.outbox.echoed(String(nonce));
   }
 
-  /** How large files may be is the operator's choice, and may be another after an upgrade. */
-  async #askLimits(): Promise<void> {
-    const { limits } = await this.api.get<Gate>("/gateway").catch((): Gate => ({}));
+  /** The limits are configurable, so each READY fetches them again. */
+  async #fetchLimits(): Promise<void> {
+    const { limits } = await this.api.get<GatewayInfo>("/gateway").catch((): GatewayInfo => ({}));
     // The response has also told the server's time.
     now.set(serverNow());
     if (!limits) return;
     this.limits.set({
       fileSize: limits.attachment_size,
       files: limits.attachments,
-      text: limits.message_length ?? usualLength,
+      text: limits.message_length ?? defaultMessageLength,
     });
   }
 
-  /** Another tab has logged in, or out. */
-  #heardLogin(login: Login | undefined): void {
+  #onLoginChanged(login: Login | undefined): void {
     const { phase } = this;
     const user = this.store.me.get()?.id;
-    if (!login && phase.get() === "in") this.#leave();
-    else if (login && phase.get() === "out") this.#enter();
+    if (!login && phase.get() === "in") this.#endSession();
+    else if (login && phase.get() === "out") this.#startSession();
     else if (login && user && login.user !== user) location.reload();
   }
 
   #dispatch(t: string, d: unknown): void {
-    apply(this.store, t, d);
-    this.histories.take(t, d);
-    announce(t, d);
+    applyEvent(this.store, t, d);
+    this.histories.handleEvent(t, d);
+    emit(t, d);
     // State that changes all the time is not worth a save of everything.
     if (!/^(MESSAGE|TYPING|PRESENCE|READ_|VOICE)/.test(t)) {
-      this.#saving ??= setTimeout(() => this.#saveStore(), Math.max(soon, this.#saved + rarely - Date.now()));
+      this.#saveTimer ??= setTimeout(
+        () => this.#saveStore(),
+        Math.max(snapshotDelayMs, this.#savedAt + snapshotIntervalMs - Date.now()),
+      );
     }
     switch (t) {
       case "READY":
-        this.isTold.set(true);
+        this.isSynced.set(true);
         // The field shows with its draft, unless the disk is too slow for that.
-        void Promise.race([this.#opened, new Promise((late) => setTimeout(late, soon))]).then(() => {
+        void Promise.race([this.#opened, new Promise((late) => setTimeout(late, snapshotDelayMs))]).then(() => {
           if (this.store.me.get()) this.phase.set("in");
         });
-        this.#missing.clear();
-        void this.#askLimits();
-        this.#companions?.look();
-        void this.histories.renewed().then(() => this.histories.repair());
+        this.#missingMembers.clear();
+        void this.#fetchLimits();
+        this.#background?.checkForUpdate();
+        void this.histories.resync().then(() => this.histories.retryFailed());
         this.outbox.connected();
         return;
       case "RESUMED":
-        this.#companions?.look();
-        void this.histories.repair();
+        this.#background?.checkForUpdate();
+        void this.histories.retryFailed();
         this.histories.flush();
         this.outbox.connected();
         return;
       case "MESSAGE_CREATE": {
         // A message that comes before the first screen is drawn still notifies.
-        void this.#accompanied.then(() => this.#companions?.hear(d as Message));
+        void this.#backgroundLoaded.then(() => this.#background?.onMessage(d as Message));
         this.#echo(d as Message);
         return;
       }
       case "MESSAGE_DELETE":
       case "MESSAGE_DELETE_BULK": {
         const { channel_id, id, ids = [id] } = d as { channel_id: Id; id: Id; ids?: Id[] };
-        void this.#followUps.findLast(channel_id, ids);
+        void this.#sideEffects.refreshLastMessage(channel_id, ids);
         return;
       }
       case "PRESENCE_UPDATE": {
         // Somebody who comes online in a large guild may not be known yet.
         const { guild_id, user, status } = d as WirePresence;
-        if (guild_id && status !== "offline") this.#missing.need(guild_id, [user.id]);
+        if (guild_id && status !== "offline") this.#missingMembers.need(guild_id, [user.id]);
         return;
       }
       case "TYPING_START": {
         const { channel_id, user_id } = d as { channel_id: Id; user_id: Id };
-        this.#followUps.typing(channel_id, user_id);
+        this.#sideEffects.typing(channel_id, user_id);
         return;
       }
     }
   }
 
-  #calls(): number {
+  #mentionCount(): number {
     const guilds = this.store.guildOrder.get().map((guild) => this.store.unread({ guild }).mentions);
     return guilds.reduce((sum, mentions) => sum + mentions, this.store.unread("direct").mentions);
   }
 }
 
 /** The part of the `GET /gateway` response that is used here. */
-interface Gate {
+interface GatewayInfo {
   limits?: { attachment_size: number; attachments: number; message_length?: number };
 }
 
-const fetchNow: typeof fetch = (...request) => fetch(...request);
+const globalFetch: typeof fetch = (...request) => fetch(...request);
 
-/** Who is logged in where the browser stores nothing. */
-let loginHere: Login | undefined;
+/** The fallback for a browser without `localStorage`. */
+let loginInMemory: Login | undefined;
 
 function readLogin(): Login | undefined {
   try {
     return JSON.parse(localStorage.getItem(loginKey) ?? "null") ?? undefined;
   } catch {
-    return loginHere;
+    return loginInMemory;
   }
 }
 
 function writeLogin(login: Login | undefined): void {
-  loginHere = login;
+  loginInMemory = login;
   try {
     if (login) localStorage.setItem(loginKey, JSON.stringify(login));
     else localStorage.removeItem(loginKey);
@@ -385,8 +391,8 @@ function writeLogin(login: Login | undefined): void {
   }
 }
 
-/** Runs the task in one tab at a time; on plain HTTP browsers cannot see to that, and every tab runs its own. */
-async function alone<T>(name: string, task: () => Promise<T>): Promise<T> {
+/** Runs the task in one tab at a time. Plain HTTP has no Web Locks, so there every tab runs its own. */
+async function withLock<T>(name: string, task: () => Promise<T>): Promise<T> {
   const { locks } = navigator as { locks?: LockManager };
   return locks ? locks.request(`flux ${name}`, task) : task();
 }

@@ -1,41 +1,38 @@
 import type { Id, Message } from "./model/types";
 import { Cell } from "./reactive";
 
-/** An element that was pressed, or the point where. */
-export type Spot = Element | { x: number; y: number };
+/** The clicked element or point. */
+export type OverlayAnchor = Element | { x: number; y: number };
 
-/**
- * An overlay that any part of the app can show over the page. A feature says what it wants to see and need not know who shows it:
- * `show({ what: "person", user, guild, at: event.currentTarget })`.
- */
+/** An overlay that any feature can open without importing it: `showOverlay({ type: "person", user, guild, at })`. */
 export type Overlay =
   /** The card or the menu of a person, beside what was pressed. */
-  | { what: "person" | "person-menu"; user: Id; guild?: Id | undefined; at: Spot }
+  | { type: "person" | "person-menu"; user: Id; guild?: Id | undefined; at: OverlayAnchor }
   /** The menu of a community, a channel or a conversation. */
-  | { what: "guild-menu" | "channel-menu" | "conversation-menu"; id: Id; at: Spot; side?: "beside" | "end" }
+  | { type: "guild-menu" | "channel-menu" | "conversation-menu"; id: Id; at: OverlayAnchor; side?: "beside" | "end" }
   /** A link to invite people with. */
-  | { what: "invite"; guild: Id; channel?: Id }
+  | { type: "invite"; guild: Id; channel?: Id }
   /** Make a channel, or a category. */
-  | { what: "new-channel"; guild: Id; parent?: Id; kind?: "category" }
+  | { type: "new-channel"; guild: Id; parent?: Id; kind?: "category" }
   /** Make a guild, or join one. */
-  | { what: "new-guild"; step?: "make" | "join" }
+  | { type: "new-guild"; step?: "make" | "join" }
   /** The whole topic of a channel. */
-  | { what: "topic"; channel: Id }
+  | { type: "topic"; channel: Id }
   /** Pass a message on. */
-  | { what: "forward"; message: Message }
+  | { type: "forward"; message: Message }
   /** The person's status, which everybody can see. */
-  | { what: "status" }
+  | { type: "status" }
   /** Jump to a channel, a person, a guild. */
-  | { what: "jump" }
+  | { type: "jump" }
   /** The keys that do something. */
-  | { what: "keys" };
+  | { type: "keys" };
 
 export const overlay = new Cell<Overlay | null>(null);
 
-export function show(wanted: Overlay): void {
-  overlay.set(wanted);
+export function showOverlay(next: Overlay): void {
+  overlay.set(next);
 }
 
-export function hide(): void {
+export function hideOverlay(): void {
   overlay.set(null);
 }

@@ -1,11 +1,10 @@
 import { Cell } from "./reactive";
 
 /**
- * A small value that this browser remembers between visits, and shares with its other tabs. Where the browser keeps nothing, as in some private
- * windows, it lasts as long as the page. `read` takes what was stored, by this version or another one, and answers undefined to what it
- * cannot use.
+ * A cell that is saved in `localStorage` and shared between tabs; without storage it lasts as long as the page. `read` validates the stored
+ * value, which any version may have written, and returns undefined to reject it.
  */
-export function remembered<T>(key: string, initial: T, read: (stored: unknown) => T | undefined): Cell<T> {
+export function persisted<T>(key: string, initial: T, read: (stored: unknown) => T | undefined): Cell<T> {
   const name = `flux-${key}`;
   const parse = (text: string | null | undefined): T => {
     try {
@@ -14,12 +13,12 @@ export function remembered<T>(key: string, initial: T, read: (stored: unknown) =
       return initial;
     }
   };
-  const cell = new Cell(parse(attempted(() => localStorage.getItem(name))));
+  const cell = new Cell(parse(orUndefined(() => localStorage.getItem(name))));
   let stored = cell.get();
-  cell.watch(() => {
+  cell.subscribe(() => {
     if (cell.get() === stored) return;
     stored = cell.get();
-    attempted(() => localStorage.setItem(name, JSON.stringify(stored)));
+    orUndefined(() => localStorage.setItem(name, JSON.stringify(stored)));
   });
   globalThis.addEventListener?.("storage", (event: StorageEvent) => {
     if (event.key !== name) return;
@@ -29,7 +28,7 @@ export function remembered<T>(key: string, initial: T, read: (stored: unknown) =
   return cell;
 }
 
-function attempted<T>(run: () => T): T | undefined {
+function orUndefined<T>(run: () => T): T | undefined {
   try {
     return run();
   } catch {
@@ -37,15 +36,13 @@ function attempted<T>(run: () => T): T | undefined {
   }
 }
 
-/** Reads an object whose values are all texts. */
-export function readTexts(stored: unknown): Readonly<Record<string, string>> | undefined {
+export function parseStringRecord(stored: unknown): Readonly<Record<string, string>> | undefined {
   if (typeof stored !== "object" || stored === null) return undefined;
   return Object.fromEntries(
     Object.entries(stored).filter((entry): entry is [string, string] => typeof entry[1] === "string"),
   );
 }
 
-/** Reads a list of texts. */
-export function readList(stored: unknown): readonly string[] | undefined {
+export function parseStringList(stored: unknown): readonly string[] | undefined {
   return Array.isArray(stored) ? stored.filter((one): one is string => typeof one === "string") : undefined;
 }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { Cell, Derived, sameList, together } from "./reactive";
+import { batch, Cell, Computed, shallowEqual } from "./reactive";
 import { Table } from "./store/table";
 
 test("a computed value follows what it reads, and only that", () => {
@@ -8,12 +8,12 @@ test("a computed value follows what it reads, and only that", () => {
   const a = new Cell(1);
   const b = new Cell(10);
   let runs = 0;
-  const shown = new Derived(() => {
+  const shown = new Computed(() => {
     runs += 1;
     return which.get() === "a" ? a.get() : b.get();
   });
   let told = 0;
-  const end = shown.watch(() => {
+  const end = shown.subscribe(() => {
     told += 1;
     shown.get();
   });
@@ -31,16 +31,16 @@ test("a computed value follows what it reads, and only that", () => {
 
 test("watchers hear once of many changes, and a table tells the key's watchers alone", () => {
   const people = new Table<string>();
-  const names = new Derived(() => [...people.values()], sameList);
+  const names = new Computed(() => [...people.values()], shallowEqual);
   let all = 0;
   let one = 0;
-  names.watch(() => {
+  names.subscribe(() => {
     all += 1;
   });
-  new Derived(() => people.get("2")).watch(() => {
+  new Computed(() => people.get("2")).subscribe(() => {
     one += 1;
   });
-  together(() => {
+  batch(() => {
     people.put("1", "ada");
     people.put("3", "tom");
   });

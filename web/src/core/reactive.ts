@@ -1,14 +1,11 @@
 /**
- * Values that tell when they change, without React.
- *
- * A `Cell` holds a value. A `Derived` computes one from others and remembers it: whatever its function reads is what it depends on.
- * Views read both through `useValue` (ui/value.ts). A value is equal to the former one, or it is a new object: nothing here is
- * changed in place.
+ * Signals, independent of React. A `Cell` holds a value. A `Computed` memoizes a function, and depends on whatever that reads. Components
+ * read both through `useValue` (ui/value.ts). Values are immutable: a change makes a new object.
  */
 export interface Value<T> {
   get(): T;
-  /** Calls the listener after each change, until the returned function is called. */
-  watch(listener: () => void): () => void;
+  /** Calls the listener after each change. Returns the unsubscribe function. */
+  subscribe(listener: () => void): () => void;
 }
 
 interface Source extends Value<unknown> {
@@ -19,31 +16,31 @@ interface Source extends Value<unknown> {
 /** Grows with every change of any cell: while it stands still, nothing that was computed is out of date. */
 let clock = 0;
 /** The sources that the running computation has read so far. */
-let reading: Map<Source, number> | undefined;
+let dependencies: Map<Source, number> | undefined;
 
 let depth = 0;
-const due = new Set<() => void>();
+const pendingListeners = new Set<() => void>();
 
-/** Runs the function, and tells watchers once at its end, however much it changed. */
-export function together<T>(change: () => T): T {
+/** Runs the function, and notifies each subscriber once at its end. */
+export function batch<T>(change: () => T): T {
   depth += 1;
   try {
     return change();
   } finally {
     depth -= 1;
-    if (depth === 0) tell();
+    if (depth === 0) flush();
   }
 }
 
-function tell(): void {
-  while (due.size > 0) {
-    const listeners = [...due];
-    due.clear();
+function flush(): void {
+  while (pendingListeners.size > 0) {
+    const listeners = [...pendingListeners];
+    pendingListeners.clear();
     for (const listener of listeners) listener();
   }
 }
 
-class Watchers {
+class Listeners {
   readonly #listeners = new Set<() => void>();
 
   get isEmpty(): boolean {
@@ -58,16 +55,16 @@ class Watchers {
     this.#listeners.delete(listener);
   }
 
-  /** Each hears of it when the outermost `together` ends. */
-  stir(): void {
-    for (const listener of this.#listeners) due.add(listener);
+  /** The listeners run when the outermost `batch` ends. */
+  notify(): void {
+    for (const listener of this.#listeners) pendingListeners.add(listener);
   }
 }
 
 export class Cell<T> implements Source {
   #value: T;
   #version = 0;
-  readonly #watchers = new Watchers();
+  readonly #subscribers = new Listeners();
 
   constructor(value: T) {
     this.#value = value;
@@ -77,13 +74,12 @@ export class Cell<T> implements Source {
     return this.#version;
   }
 
-  /** Whether somebody would hear of a change. */
-  get isWatched(): boolean {
-    return !this.#watchers.isEmpty;
+  get hasSubscribers(): boolean {
+    return !this.#subscribers.isEmpty;
   }
 
   get(): T {
-    reading?.set(this, this.#version);
+    dependencies?.set(this, this.#version);
     return this.#value;
   }
 
@@ -92,35 +88,35 @@ export class Cell<T> implements Source {
     this.#value = value;
     this.#version += 1;
     clock += 1;
-    together(() => this.#watchers.stir());
+    batch(() => this.#subscribers.notify());
   }
 
   update(change: (value: T) => T): void {
     this.set(change(this.#value));
   }
 
-  watch(listener: () => void): () => void {
-    this.#watchers.add(listener);
-    return () => this.#watchers.delete(listener);
+  subscribe(listener: () => void): () => void {
+    this.#subscribers.add(listener);
+    return () => this.#subscribers.delete(listener);
   }
 }
 
-export class Derived<T> implements Source {
+export class Computed<T> implements Source {
   readonly #compute: () => T;
-  readonly #same: (a: T, b: T) => boolean;
+  readonly #equals: (a: T, b: T) => boolean;
   #value: { of: T } | undefined;
   #version = 0;
   #checked = -1;
   #sources = new Map<Source, number>();
-  /** How to stop watching each source; filled only while somebody watches this value. */
-  readonly #ends = new Map<Source, () => void>();
-  readonly #watchers = new Watchers();
-  readonly #stir = () => together(() => this.#watchers.stir());
+  /** The subscriptions to the sources. They exist only while this value has subscribers. */
+  readonly #unsubscribes = new Map<Source, () => void>();
+  readonly #subscribers = new Listeners();
+  readonly #notify = () => batch(() => this.#subscribers.notify());
 
-  /** `same` tells whether a new value is as good as the former one, which then stays. */
-  constructor(compute: () => T, same: (a: T, b: T) => boolean = Object.is) {
+  /** The previous value is kept when `equals` holds for a new one. */
+  constructor(compute: () => T, equals: (a: T, b: T) => boolean = Object.is) {
     this.#compute = compute;
-    this.#same = same;
+    this.#equals = equals;
   }
 
   version(): number {
@@ -130,22 +126,22 @@ export class Derived<T> implements Source {
 
   get(): T {
     const value = this.#refresh();
-    reading?.set(this, this.#version);
+    dependencies?.set(this, this.#version);
     return value;
   }
 
-  watch(listener: () => void): () => void {
-    const first = this.#watchers.isEmpty;
-    this.#watchers.add(listener);
+  subscribe(listener: () => void): () => void {
+    const first = this.#subscribers.isEmpty;
+    this.#subscribers.add(listener);
     if (first) {
       this.#refresh();
-      this.#follow();
+      this.#resubscribe();
     }
     return () => {
-      this.#watchers.delete(listener);
-      if (!this.#watchers.isEmpty) return;
-      for (const end of this.#ends.values()) end();
-      this.#ends.clear();
+      this.#subscribers.delete(listener);
+      if (!this.#subscribers.isEmpty) return;
+      for (const unsubscribe of this.#unsubscribes.values()) unsubscribe();
+      this.#unsubscribes.clear();
     };
   }
 
@@ -154,22 +150,22 @@ export class Derived<T> implements Source {
       this.#checked = clock;
       return this.#value.of;
     }
-    const outer = reading;
+    const outer = dependencies;
     const sources = new Map<Source, number>();
-    reading = sources;
+    dependencies = sources;
     let value: T;
     try {
       value = this.#compute();
     } finally {
-      reading = outer;
+      dependencies = outer;
     }
     this.#sources = sources;
     this.#checked = clock;
-    if (!this.#value || !this.#same(this.#value.of, value)) {
+    if (!this.#value || !this.#equals(this.#value.of, value)) {
       this.#value = { of: value };
       this.#version += 1;
     }
-    if (!this.#watchers.isEmpty) this.#follow();
+    if (!this.#subscribers.isEmpty) this.#resubscribe();
     return this.#value.of;
   }
 
@@ -178,19 +174,18 @@ export class Derived<T> implements Source {
     return true;
   }
 
-  #follow(): void {
-    for (const [source, end] of this.#ends) {
+  #resubscribe(): void {
+    for (const [source, unsubscribe] of this.#unsubscribes) {
       if (this.#sources.has(source)) continue;
-      end();
-      this.#ends.delete(source);
+      unsubscribe();
+      this.#unsubscribes.delete(source);
     }
     for (const source of this.#sources.keys()) {
-      if (!this.#ends.has(source)) this.#ends.set(source, source.watch(this.#stir));
+      if (!this.#unsubscribes.has(source)) this.#unsubscribes.set(source, source.subscribe(this.#notify));
     }
   }
 }
 
-/** Whether two lists hold the same values in the same order. */
-export function sameList<T>(a: readonly T[], b: readonly T[]): boolean {
+export function shallowEqual<T>(a: readonly T[], b: readonly T[]): boolean {
   return a === b || (a.length === b.length && a.every((value, index) => Object.is(value, b[index])));
 }

@@ -1,45 +1,45 @@
-import { foreseen } from "./actions";
+import { optimistic } from "./actions";
 import { type Channel, ChannelType, type Id, type Relationship, RelationshipType, type User } from "./model/types";
 import { client } from "./start";
 
-/** The conversation with somebody; the server makes it when there is none. */
-export async function directWith(user: Id): Promise<Id> {
+/** Returns the direct channel with a user, creating it if needed. */
+export async function openDirectChannel(user: Id): Promise<Id> {
   const known = client.store
     .directChannels()
     .find(({ type, recipients }) => type === ChannelType.direct && recipients?.[0]?.id === user);
   if (known) return known.id;
   const channel = await client.api.post<Channel>("/users/@me/channels", { recipient_id: user });
-  client.foresee("CHANNEL_CREATE", channel);
+  client.applyOptimistic("CHANNEL_CREATE", channel);
   return channel.id;
 }
 
-/** Asks somebody to be a friend, or says yes to their request. */
-export function befriend(user: User): Promise<void> {
-  const asked = client.store.relationships.peek(user.id)?.type === RelationshipType.incoming;
-  return relate(user, asked ? RelationshipType.friend : RelationshipType.outgoing, () =>
+/** Sends a friend request, or accepts theirs. */
+export function addFriend(user: User): Promise<void> {
+  const isIncoming = client.store.relationships.peek(user.id)?.type === RelationshipType.incoming;
+  return setRelationship(user, isIncoming ? RelationshipType.friend : RelationshipType.outgoing, () =>
     client.api.put(`/users/@me/relationships/${user.id}`, {}),
   );
 }
 
-/** Nothing of them reaches the person any more, and nothing of the person them. */
-export function block(user: User): Promise<void> {
-  return relate(user, RelationshipType.blocked, () =>
+/** A block stops messages and requests in both directions. */
+export function blockUser(user: User): Promise<void> {
+  return setRelationship(user, RelationshipType.blocked, () =>
     client.api.put(`/users/@me/relationships/${user.id}`, { type: RelationshipType.blocked }),
   );
 }
 
-/** Ends what there is between the two: a friendship, a request of either one, a block. */
-export async function unrelate(user: User): Promise<void> {
-  const former = client.store.relationships.peek(user.id);
-  if (!former) return;
-  await foreseen([["RELATIONSHIP_REMOVE", former]], [["RELATIONSHIP_ADD", former]], () =>
+/** Removes a friendship, a request in either direction, or a block. */
+export async function removeRelationship(user: User): Promise<void> {
+  const previous = client.store.relationships.peek(user.id);
+  if (!previous) return;
+  await optimistic([["RELATIONSHIP_REMOVE", previous]], [["RELATIONSHIP_ADD", previous]], () =>
     client.api.delete(`/users/@me/relationships/${user.id}`),
   );
 }
 
-function relate(user: User, type: number, ask: () => Promise<unknown>): Promise<void> {
-  const former = client.store.relationships.peek(user.id);
-  const next: Relationship = { id: user.id, type, nickname: former?.nickname ?? null, user };
-  const undo = former ? (["RELATIONSHIP_ADD", former] as const) : (["RELATIONSHIP_REMOVE", next] as const);
-  return foreseen([["RELATIONSHIP_ADD", next]], [undo], ask);
+function setRelationship(user: User, type: number, request: () => Promise<unknown>): Promise<void> {
+  const previous = client.store.relationships.peek(user.id);
+  const next: Relationship = { id: user.id, type, nickname: previous?.nickname ?? null, user };
+  const undo = previous ? (["RELATIONSHIP_ADD", previous] as const) : (["RELATIONSHIP_REMOVE", next] as const);
+  return optimistic([["RELATIONSHIP_ADD", next]], [undo], request);
 }

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { addressOf, channelAddress, type Place, placeAt } from "./routes";
+import { channelPath, parseRoute, type Route, routePath } from "./routes";
 
 test("each place has an address that leads back to it", () => {
-  const places: Place[] = [
+  const places: Route[] = [
     { at: "home" },
     { at: "login" },
     { at: "register" },
@@ -19,14 +19,14 @@ test("each place has an address that leads back to it", () => {
     { at: "add-bot", application: "4", permissions: "2048" },
     { at: "add-bot", application: "4", permissions: "0", guild: "1" },
   ];
-  for (const place of places) assert.deepEqual(placeAt(addressOf(place)), place, addressOf(place));
+  for (const place of places) assert.deepEqual(parseRoute(routePath(place)), place, routePath(place));
 });
 
 test("addresses are the ones that people know", () => {
-  assert.equal(channelAddress({ id: "2", guild_id: "1" }, "3"), "/channels/1/2/3");
-  assert.equal(channelAddress({ id: "2" }), "/channels/@me/2");
-  assert.deepEqual(placeAt("/channels/1/2/?from=mail#x"), { at: "channel", guild: "1", channel: "2" });
-  assert.deepEqual(placeAt("/oauth2/authorize?client_id=5&scope=bot&permissions=8"), {
+  assert.equal(channelPath({ id: "2", guild_id: "1" }, "3"), "/channels/1/2/3");
+  assert.equal(channelPath({ id: "2" }), "/channels/@me/2");
+  assert.deepEqual(parseRoute("/channels/1/2/?from=mail#x"), { at: "channel", guild: "1", channel: "2" });
+  assert.deepEqual(parseRoute("/oauth2/authorize?client_id=5&scope=bot&permissions=8"), {
     at: "add-bot",
     application: "5",
     permissions: "8",
@@ -42,5 +42,5 @@ test("what is no address leads nowhere", () => {
     "/people/%zz",
     "/login/1",
   ];
-  for (const address of [...wrong, ...more]) assert.deepEqual(placeAt(address), { at: "nowhere" }, address);
+  for (const address of [...wrong, ...more]) assert.deepEqual(parseRoute(address), { at: "nowhere" }, address);
 });

@@ -1,58 +1,58 @@
 import type { Api } from "./api/api";
 import type { Id, Message, Receipt } from "./model/types";
 import { isByWebhook } from "./model/types";
-import { together } from "./reactive";
-import { learn, putReceipt, stopTyping } from "./store/events";
-import type { Memory } from "./store/memory-store";
+import { batch } from "./reactive";
+import { putReceipt, putUser, stopTyping } from "./store/events";
+import type { MemoryStore } from "./store/memory-store";
 import type { MissingMembers } from "./store/missing-members";
 
-const typingTime = 10_000;
+const typingTimeoutMs = 10_000;
 
-/** The extra actions and requests that an event or newly loaded messages call for. */
-export class FollowUps {
+/** The requests and timers that follow from an event or from newly loaded messages. */
+export class SideEffects {
   readonly #api: Api;
-  readonly #store: Memory;
+  readonly #store: MemoryStore;
   readonly #missing: MissingMembers;
   /** When each who writes counts as having stopped. */
   readonly #typing = new Map<string, ReturnType<typeof setTimeout>>();
 
-  constructor(api: Api, store: Memory, missing: MissingMembers) {
+  constructor(api: Api, store: MemoryStore, missing: MissingMembers) {
     this.#api = api;
     this.#store = store;
     this.#missing = missing;
   }
 
-  /** People come with their messages; who they are in the guild has to be asked for in a large one. */
-  meet(channel: Id, messages: readonly Message[]): void {
+  /** Adds the authors to the store, and requests their member records in a large guild. */
+  loadAuthors(channel: Id, messages: readonly Message[]): void {
     const people = messages.filter((message) => !isByWebhook(message)).map(({ author }) => author);
-    together(() => {
+    batch(() => {
       for (const user of [...people, ...messages.flatMap(({ mentions }) => mentions)]) {
         // Messages kept from an earlier visit may carry an old name.
-        if (!this.#store.users.peek(user.id)) learn(this.#store, user);
+        if (!this.#store.users.peek(user.id)) putUser(this.#store, user);
       }
     });
     const guild = this.#store.channels.peek(channel)?.guild_id;
     if (guild) this.#missing.need(guild, new Set(people.map(({ id }) => id)));
   }
 
-  /** How far the others of a direct message have read; what comes later, events tell. */
-  async readReceipts(channel: Id): Promise<void> {
+  /** Fetches a direct channel's read receipts. Events keep them current. */
+  async loadReceipts(channel: Id): Promise<void> {
     const place = this.#store.channels.peek(channel);
     if (!place || place.guild_id) return;
     const receipts = await this.#api.get<Receipt[]>(`/channels/${channel}/receipts`).catch(() => []);
-    together(() => {
+    batch(() => {
       for (const receipt of receipts) putReceipt(this.#store, channel, receipt);
     });
   }
 
-  /** The last message of a channel is gone. What is unread has to be there, so it is looked up which one is the last. */
-  async findLast(channel: Id, gone: readonly Id[]): Promise<void> {
+  /** Fetches an unread channel's last message id after that message was deleted. */
+  async refreshLastMessage(channel: Id, deleted: readonly Id[]): Promise<void> {
     const head = this.#store.heads.peek(channel);
-    if (!head?.last || !gone.includes(head.last) || !this.#store.unread({ channel }).unread) return;
+    if (!head?.last || !deleted.includes(head.last) || !this.#store.unread({ channel }).unread) return;
     const page = await this.#api.get<Message[]>(`/channels/${channel}/messages`, { limit: 1 }).catch(() => undefined);
     if (!page) return;
     const last = page[0]?.id ?? null;
-    this.#store.heads.change(channel, (now) => (now.last === head.last ? { ...now, last } : undefined));
+    this.#store.heads.update(channel, (now) => (now.last === head.last ? { ...now, last } : undefined));
   }
 
   /** Somebody writes; each word of it counts for some seconds. */
@@ -63,6 +63,6 @@ export class FollowUps {
       this.#typing.delete(key);
       stopTyping(this.#store, channel, user);
     };
-    this.#typing.set(key, setTimeout(end, typingTime));
+    this.#typing.set(key, setTimeout(end, typingTimeoutMs));
   }
 }

@@ -1,11 +1,11 @@
 import { useState } from "react";
-import { uiWords } from "words/ui";
-import { characters } from "../core/i18n/graphemes";
-import { useWords } from "./strings";
+import { uiStrings } from "strings/ui";
+import { graphemes } from "../core/i18n/graphemes";
+import { useStrings } from "./strings";
 
-export type Size = "tiny" | "little" | "normal" | "big" | "huge";
+export type AvatarSize = "tiny" | "little" | "normal" | "big" | "huge";
 
-interface Person {
+interface AvatarUser {
   id: string;
   username: string;
   global_name?: string | null;
@@ -13,49 +13,49 @@ interface Person {
   avatar_guild?: string;
 }
 
-interface FaceProps {
-  user: Person;
+interface AvatarProps {
+  user: AvatarUser;
   /** 18, 28, 36, 72 or 112 pixels. */
-  size?: Size;
+  size?: AvatarSize;
   /** Shows a dot, and says it to screen readers. Offline shows nothing. */
   status?: "online" | "idle" | "dnd" | "offline" | undefined;
 }
 
-/** A person's picture, or their letter on a colour that is always theirs. The name stands beside it in text. */
-export function Face({ user, size = "normal", status }: FaceProps) {
-  const words = useWords(uiWords);
+/** A user's picture, or their initial on a colour derived from their id. It is decorative: the name is shown beside it. */
+export function Avatar({ user, size = "normal", status }: AvatarProps) {
+  const t = useStrings(uiStrings);
   const name = user.global_name || user.username;
   const folder = user.avatar_guild ? `/guilds/${user.avatar_guild}/users/${user.id}/avatars` : `/avatars/${user.id}`;
   return (
     <span className={`face ${size} hue${hueOf(user.id)}`}>
       <span aria-hidden="true">{firstLetter(name)}</span>
-      {user.avatar && <Picture url={`${folder}/${user.avatar}.webp?size=${pixels[size]}`} />}
+      {user.avatar && <OptionalImage url={`${folder}/${user.avatar}.webp?size=${pixels[size]}`} />}
       {status && status !== "offline" && <i className={status} />}
-      {status && <span className="hidden">{`${words[status]} `}</span>}
+      {status && <span className="hidden">{`${t[status]} `}</span>}
     </span>
   );
 }
 
 /** A community's picture, or the first letters of its name. */
-export function Crest({
+export function GuildIcon({
   guild,
   size = "normal",
 }: {
   guild: { id: string; name: string; icon?: string | null };
-  size?: Size;
+  size?: AvatarSize;
 }) {
   return (
     <span className={`crest ${size}`} aria-hidden="true">
       {initials(guild.name)}
-      {guild.icon && <Picture url={`/icons/${guild.id}/${guild.icon}.webp?size=${pixels[size]}`} />}
+      {guild.icon && <OptionalImage url={`/icons/${guild.id}/${guild.icon}.webp?size=${pixels[size]}`} />}
     </span>
   );
 }
 
 const pixels = { tiny: 64, little: 64, normal: 128, big: 256, huge: 256 };
 
-/** A picture that gives way to what lies below it when it cannot be loaded. */
-export function Picture({ url }: { url: string }) {
+/** An image that removes itself if it fails to load, revealing what is behind it. */
+export function OptionalImage({ url }: { url: string }) {
   const [broken, setBroken] = useState<string>();
   if (broken === url) return null;
   return <img src={url} alt="" draggable={false} decoding="async" onError={() => setBroken(url)} />;
@@ -67,7 +67,7 @@ function hueOf(id: string): number {
 }
 
 function firstLetter(name: string): string {
-  const [first = ""] = /^\w\w/.test(name) ? name : characters(name.trim());
+  const [first = ""] = /^\w\w/.test(name) ? name : graphemes(name.trim());
   return first.toUpperCase();
 }
 

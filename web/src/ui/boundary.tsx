@@ -1,59 +1,59 @@
 import { Component, type ComponentType, type ReactNode, Suspense, use } from "react";
-import { uiWords } from "words/ui";
-import { words } from "../core/i18n/strings";
+import { uiStrings } from "strings/ui";
+import { getStrings } from "../core/i18n/strings";
 import { Button } from "./button";
 
-interface PartProps {
-  /** Shows while the part is being loaded. */
-  waiting?: ReactNode;
-  /** The part's subject: when that changes, a part that failed is tried anew. */
+interface BoundaryProps {
+  /** The Suspense fallback. */
+  fallback?: ReactNode;
+  /** The reset key: a failed boundary retries when it changes. */
   of?: string;
-  /** A callback that runs in place of the message: for a part that has no room of its own. */
-  onBroken?: () => void;
+  /** Replaces the error message, for content without space of its own. */
+  onError?: () => void;
   children: ReactNode;
 }
 
-/** Grows whenever somebody wants a part that failed once more: code that could not be loaded is then asked for again. */
-let tries = 0;
+/** Counts retries, so that `lazy` requests a failed chunk again. */
+let retries = 0;
 
-/** The parts on the page, which are drawn anew when code arrives: left to itself, React shows a placeholder for 300 ms at least. */
-const parts = new Set<Part>();
+/** Mounted boundaries are re-rendered when a chunk arrives, because React would hold a fallback for at least 300 ms. */
+const boundaries = new Set<Boundary>();
 
-/** A piece of the page that may fail on its own: it then says so and offers another try, and the rest goes on. */
-export class Part extends Component<PartProps, { error: unknown; of: string | undefined }> {
+/** An error boundary with Suspense. On an error it shows a message and a retry button. */
+export class Boundary extends Component<BoundaryProps, { error: unknown; of: string | undefined }> {
   override state = { error: undefined as unknown, of: this.props.of };
 
   static getDerivedStateFromError(error: unknown) {
     return { error: error ?? new Error("unknown") };
   }
 
-  static getDerivedStateFromProps(props: PartProps, state: { error: unknown; of: string | undefined }) {
+  static getDerivedStateFromProps(props: BoundaryProps, state: { error: unknown; of: string | undefined }) {
     if (props.of === state.of) return null;
-    if (state.error) tries += 1;
+    if (state.error) retries += 1;
     return { error: undefined, of: props.of };
   }
 
   override componentDidMount() {
-    parts.add(this);
+    boundaries.add(this);
   }
 
   override componentWillUnmount() {
-    parts.delete(this);
+    boundaries.delete(this);
   }
 
   override componentDidCatch(error: unknown) {
     console.error(error);
-    this.props.onBroken?.();
+    this.props.onError?.();
   }
 
   override render() {
     if (this.state.error === undefined) {
-      return <Suspense fallback={this.props.waiting ?? null}>{this.props.children}</Suspense>;
+      return <Suspense fallback={this.props.fallback ?? null}>{this.props.children}</Suspense>;
     }
-    if (this.props.onBroken) return null;
-    const { broken, brokenHint, again } = words(uiWords);
+    if (this.props.onError) return null;
+    const { broken, brokenHint, again } = getStrings(uiStrings);
     const retry = () => {
-      tries += 1;
+      retries += 1;
       this.setState({ error: undefined });
     };
     return (
@@ -68,46 +68,46 @@ export class Part extends Component<PartProps, { error: unknown; of: string | un
   }
 }
 
-/** A component whose code is loaded when it is first shown, within a `Part`: `lazily(() => import("./big").then((big) => big.Big))`. */
-export function lazily<P extends object>(load: () => Promise<ComponentType<P>>): ComponentType<P> {
+/** Like `React.lazy`, for use inside a `Boundary`. It takes any export, and retries a failed load. */
+export function lazy<P extends object>(load: () => Promise<ComponentType<P>>): ComponentType<P> {
   let loaded: ComponentType<P> | undefined;
-  let asked: { promise: Promise<ComponentType<P>>; try: number; failed: boolean } | undefined;
-  const ask = () => {
+  let loading: { promise: Promise<ComponentType<P>>; try: number; failed: boolean } | undefined;
+  const startLoading = () => {
     // While the page is loaded anew there is nothing to say: it goes on waiting.
     const promise = load().catch(async (error) => {
       if (await reloadOnce()) return new Promise<never>(() => {});
       throw error;
     });
-    const question = { promise, try: tries, failed: false };
-    question.promise.then(
+    const attempt = { promise, try: retries, failed: false };
+    attempt.promise.then(
       (view) => {
         loaded = view;
-        for (const part of parts) part.forceUpdate();
+        for (const boundary of boundaries) boundary.forceUpdate();
       },
       () => {
-        question.failed = true;
+        attempt.failed = true;
       },
     );
-    return question;
+    return attempt;
   };
-  return function Lazily(props: P) {
-    if (!loaded && (!asked || (asked.failed && asked.try !== tries))) asked = ask();
-    const View = loaded ?? use((asked ?? ask()).promise);
+  return function Lazy(props: P) {
+    if (!loaded && (!loading || (loading.failed && loading.try !== retries))) loading = startLoading();
+    const View = loaded ?? use((loading ?? startLoading()).promise);
     return <View {...props} />;
   };
 }
 
 /**
- * After an upgrade the server may have dropped the files of the version that is open here: the page is loaded anew, at the address that the
- * person wanted to go to. Not again within a minute, so that a file that is missing for good makes no loop. Answers whether it is done.
+ * Reloads the page, because an upgrade may have removed this version's chunks. At most once a minute, so that a missing file causes no
+ * loop. Returns whether it reloads.
  */
 async function reloadOnce(): Promise<boolean> {
   // Of a server that does not answer nothing would be left but the browser's own complaint.
-  const answers = await fetch("/", { cache: "no-store" }).then(
+  const isReachable = await fetch("/", { cache: "no-store" }).then(
     ({ ok }) => ok,
     () => false,
   );
-  if (!answers) return false;
+  if (!isReachable) return false;
   const key = "flux-reloaded";
   try {
     if (Date.now() - Number(sessionStorage.getItem(key)) < 60_000) return false;

@@ -1,7 +1,7 @@
 import type { ButtonHTMLAttributes, MouseEvent, ReactNode, Ref } from "react";
 import { useState } from "react";
 import { Icon, type IconName } from "./icon";
-import { tip } from "./tooltip";
+import { tooltip } from "./tooltip";
 
 type Native = Omit<ButtonHTMLAttributes<HTMLButtonElement>, "onClick" | "type">;
 
@@ -19,24 +19,24 @@ interface ButtonProps extends Native {
 }
 
 export function Button({ kind = "main", icon, submit, busy, onClick, children, className, ...rest }: ButtonProps) {
-  const [runs, press] = useRunning(onClick);
-  const waits = busy || runs;
+  const [isPending, press] = usePendingClick(onClick);
+  const isBusy = busy || isPending;
   return (
     <button
       {...rest}
       type={submit ? "submit" : "button"}
       className={`button ${kind} ${className ?? ""}`}
-      aria-busy={waits || undefined}
-      aria-disabled={waits || undefined}
-      onClick={waits ? (event) => event.preventDefault() : press}
+      aria-busy={isBusy || undefined}
+      aria-disabled={isBusy || undefined}
+      onClick={isBusy ? (event) => event.preventDefault() : press}
     >
-      {icon && !waits && <Icon name={icon} />}
+      {icon && !isBusy && <Icon name={icon} />}
       {children}
     </button>
   );
 }
 
-interface ToolProps extends Native {
+interface IconButtonProps extends Native {
   icon: IconName;
   /** The button's purpose: the name for screen readers, and the tip under the pointer. */
   label: string;
@@ -47,17 +47,16 @@ interface ToolProps extends Native {
   ref?: Ref<HTMLButtonElement>;
 }
 
-/** A button that is only an icon. */
-export function Tool({ icon, label, shortcut, className, onClick, children, ...rest }: ToolProps) {
-  const [runs, press] = useRunning(onClick);
+export function IconButton({ icon, label, shortcut, className, onClick, children, ...rest }: IconButtonProps) {
+  const [isPending, press] = usePendingClick(onClick);
   return (
     <button
       {...rest}
-      {...tip(label, shortcut)}
+      {...tooltip(label, shortcut)}
       type="button"
       className={`tool ${className ?? ""}`}
-      aria-busy={runs || undefined}
-      onClick={runs ? undefined : press}
+      aria-busy={isPending || undefined}
+      onClick={isPending ? undefined : press}
     >
       <Icon name={icon} />
       {children}
@@ -65,14 +64,14 @@ export function Tool({ icon, label, shortcut, className, onClick, children, ...r
   );
 }
 
-function useRunning(run: ((event: MouseEvent<HTMLButtonElement>) => unknown) | undefined) {
-  const [runs, setRuns] = useState(false);
+function usePendingClick(run: ((event: MouseEvent<HTMLButtonElement>) => unknown) | undefined) {
+  const [isPending, setPending] = useState(false);
   const press = (event: MouseEvent<HTMLButtonElement>) => {
     const result = run?.(event);
     if (!(result instanceof Promise)) return;
-    setRuns(true);
-    const end = () => setRuns(false);
+    setPending(true);
+    const end = () => setPending(false);
     result.then(end, end);
   };
-  return [runs, press] as const;
+  return [isPending, press] as const;
 }

@@ -1,32 +1,46 @@
 import type { ReactNode } from "react";
 import { Button } from "./button";
-import { Ask } from "./dialog";
-import { open } from "./dialog-host";
+import { ConfirmDialog } from "./dialog";
+import { openDialog } from "./dialog-host";
 import type { IconName } from "./icon";
 
-interface AskButtonProps {
+interface ConfirmButtonProps {
   icon: IconName;
   /** The button's label. */
   label: string;
   title: string;
   /** The action's name in the question; defaults to the label. */
-  answer?: string;
-  hard?: boolean;
-  onAnswer: () => unknown;
+  confirmLabel?: string;
+  danger?: boolean;
+  onConfirm: () => unknown;
   /** The explanation of the action's effect. */
   children: ReactNode;
 }
 
-/** A button whose deed cannot be undone: it asks first. */
-export function AskButton({ icon, label, title, answer = label, hard, onAnswer, children }: AskButtonProps) {
-  const ask = () =>
-    open((close) => (
-      <Ask title={title} answer={answer} onAnswer={onAnswer} onClose={close} {...(hard ? { hard } : {})}>
+/** A button that asks for confirmation before an irreversible action. */
+export function ConfirmButton({
+  icon,
+  label,
+  title,
+  confirmLabel = label,
+  danger,
+  onConfirm,
+  children,
+}: ConfirmButtonProps) {
+  const confirm = () =>
+    openDialog((close) => (
+      <ConfirmDialog
+        title={title}
+        confirmLabel={confirmLabel}
+        onConfirm={onConfirm}
+        onClose={close}
+        {...(danger ? { danger } : {})}
+      >
         {children}
-      </Ask>
+      </ConfirmDialog>
     ));
   return (
-    <Button kind="plain" icon={icon} onClick={ask}>
+    <Button kind="plain" icon={icon} onClick={confirm}>
       {label}
     </Button>
   );

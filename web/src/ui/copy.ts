@@ -1,15 +1,15 @@
-import { copyWords } from "words/copy";
-import { words } from "../core/i18n/strings";
+import { copyStrings } from "strings/copy";
+import { getStrings } from "../core/i18n/strings";
 import { toast } from "./toast";
 
-/** Puts a text into the clipboard and says so. Browsers give it away on HTTPS and localhost only; elsewhere the old way does it. */
-export async function copy(text: string, done: string): Promise<void> {
+/** Copies a text and shows a toast. The Clipboard API needs HTTPS or localhost; elsewhere `execCommand` does it. */
+export async function copyToClipboard(text: string, done: string): Promise<void> {
   try {
     if (navigator.clipboard) await navigator.clipboard.writeText(text);
     else if (!copyBySelection(text)) throw new Error("no way to the clipboard");
     toast(done);
   } catch {
-    toast(`${words(copyWords).failed}: ${text}`);
+    toast(`${getStrings(copyStrings).failed}: ${text}`);
   }
 }
 

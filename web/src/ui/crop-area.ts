@@ -5,8 +5,8 @@ export interface Crop {
   readonly zoom: number;
 }
 
-export const whole: Crop = { x: 0.5, y: 0.5, zoom: 1 };
-const largest = 8;
+export const fullCrop: Crop = { x: 0.5, y: 0.5, zoom: 1 };
+const maxZoom = 8;
 
 interface Size {
   readonly width: number;
@@ -23,21 +23,21 @@ export function areaOf(crop: Crop, picture: Size, ratio: number): { left: number
 }
 
 /** Moves the picture below the frame by shares of the frame's width and height. */
-export function moved(crop: Crop, picture: Size, ratio: number, by: { x: number; y: number }): Crop {
+export function panCrop(crop: Crop, picture: Size, ratio: number, by: { x: number; y: number }): Crop {
   const area = areaOf(crop, picture, ratio);
-  return settled(
+  return clampCrop(
     { ...crop, x: crop.x - (by.x * area.width) / picture.width, y: crop.y - (by.y * area.height) / picture.height },
     picture,
     ratio,
   );
 }
 
-export function zoomed(crop: Crop, picture: Size, ratio: number, zoom: number): Crop {
-  return settled({ ...crop, zoom: clamp(zoom, 1, largest) }, picture, ratio);
+export function zoomCrop(crop: Crop, picture: Size, ratio: number, zoom: number): Crop {
+  return clampCrop({ ...crop, zoom: clamp(zoom, 1, maxZoom) }, picture, ratio);
 }
 
-/** With the middle where it really is, so that moving back takes effect at once. */
-function settled(crop: Crop, picture: Size, ratio: number): Crop {
+/** Recomputes the centre from the clamped area, so that panning back takes effect at once. */
+function clampCrop(crop: Crop, picture: Size, ratio: number): Crop {
   const { left, top, width, height } = areaOf(crop, picture, ratio);
   return { x: (left + width / 2) / picture.width, y: (top + height / 2) / picture.height, zoom: crop.zoom };
 }

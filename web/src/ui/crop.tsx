@@ -1,9 +1,9 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from "react";
-import { cropWords } from "words/crop";
+import { cropStrings } from "strings/crop";
 import { Button } from "./button";
-import { areaOf, type Crop, moved, whole, zoomed } from "./crop-area";
+import { areaOf, type Crop, fullCrop, panCrop, zoomCrop } from "./crop-area";
 import { Dialog } from "./dialog";
-import { useWords } from "./strings";
+import { useStrings } from "./strings";
 
 interface CropperProps {
   file: File;
@@ -19,11 +19,11 @@ interface CropperProps {
 
 /** Takes a part of a picture before it goes to the server. */
 export function Cropper({ file, width, height, isRound, onDone, onClose }: CropperProps) {
-  const words = useWords(cropWords);
+  const t = useStrings(cropStrings);
   const canvas = useRef<HTMLCanvasElement>(null);
   const [picture, setPicture] = useState<ImageBitmap>();
   const [isBroken, setBroken] = useState(false);
-  const [crop, setCrop] = useState<Crop>(whole);
+  const [crop, setCrop] = useState<Crop>(fullCrop);
   const held = useRef<{ x: number; y: number } | undefined>(undefined);
   const ratio = width / height;
 
@@ -49,8 +49,8 @@ export function Cropper({ file, width, height, isRound, onDone, onClose }: Cropp
     if (canvas.current && picture) draw(canvas.current, picture, crop, ratio);
   }, [picture, crop, ratio]);
 
-  const move = (x: number, y: number) => picture && setCrop((now) => moved(now, picture, ratio, { x, y }));
-  const zoom = (by: number) => picture && setCrop((now) => zoomed(now, picture, ratio, now.zoom * by));
+  const move = (x: number, y: number) => picture && setCrop((now) => panCrop(now, picture, ratio, { x, y }));
+  const zoom = (by: number) => picture && setCrop((now) => zoomCrop(now, picture, ratio, now.zoom * by));
   const drag = (event: PointerEvent<HTMLCanvasElement>) => {
     const from = held.current;
     if (!from) return;
@@ -82,12 +82,12 @@ export function Cropper({ file, width, height, isRound, onDone, onClose }: Cropp
     onDone(target.toDataURL("image/webp", 0.9));
   };
   return (
-    <Dialog title={words.title} onClose={onClose}>
+    <Dialog title={t.title} onClose={onClose}>
       {isBroken ? (
-        <p role="alert">{words.broken}</p>
+        <p role="alert">{t.broken}</p>
       ) : (
         <>
-          <p>{words.hint}</p>
+          <p>{t.hint}</p>
           <canvas
             ref={canvas}
             className={isRound ? "cropper round" : "cropper"}
@@ -95,7 +95,7 @@ export function Cropper({ file, width, height, isRound, onDone, onClose }: Cropp
             height={Math.round((isRound || ratio < 1.5 ? 512 : 784) / ratio)}
             tabIndex={0}
             role="img"
-            aria-label={words.picture}
+            aria-label={t.picture}
             data-autofocus
             onKeyDown={key}
             onWheel={(event) => zoom(event.deltaY < 0 ? 1.06 : 1 / 1.06)}
@@ -109,18 +109,20 @@ export function Cropper({ file, width, height, isRound, onDone, onClose }: Cropp
             }}
           />
           <label className="cropper-size">
-            {words.size}
+            {t.size}
             <input
               type="range"
               min={1}
               max={8}
               step={0.05}
               value={crop.zoom}
-              onChange={(event) => picture && setCrop((now) => zoomed(now, picture, ratio, Number(event.target.value)))}
+              onChange={(event) =>
+                picture && setCrop((now) => zoomCrop(now, picture, ratio, Number(event.target.value)))
+              }
             />
           </label>
           <div className="answers">
-            <Button onClick={take}>{words.take}</Button>
+            <Button onClick={take}>{t.take}</Button>
           </div>
         </>
       )}

@@ -1,36 +1,36 @@
 import type { ReactNode } from "react";
-import { uiWords } from "words/ui";
-import { words } from "../core/i18n/strings";
+import { uiStrings } from "strings/ui";
+import { getStrings } from "../core/i18n/strings";
 import { Cell } from "../core/reactive";
-import { Part } from "./boundary";
+import { Boundary } from "./boundary";
 import { toast } from "./toast";
 import { useValue } from "./value";
 
 type Render = (close: () => void) => ReactNode;
 
-const opened = new Cell<readonly { key: number; render: Render }[]>([]);
+const dialogs = new Cell<readonly { key: number; render: Render }[]>([]);
 let last = 0;
 
-/** Opens a dialog that outlives what opened it, as a menu's item does: `open((close) => <Ask … onClose={close} />)`. */
-export function open(render: Render): void {
+/** Opens a dialog that outlives its opener, such as a menu: `openDialog((close) => <Dialog … onClose={close} />)`. */
+export function openDialog(render: Render): void {
   last += 1;
   const key = last;
-  opened.update((all) => [...all, { key, render }]);
+  dialogs.update((all) => [...all, { key, render }]);
 }
 
-/** Where such dialogs stand: once, in the frame of the app. */
-export function Opened() {
-  const all = useValue(() => opened.get(), []);
+/** Renders the dialogs of `openDialog`. The app has one. */
+export function DialogHost() {
+  const all = useValue(() => dialogs.get(), []);
   return all.map(({ key, render }) => {
-    const close = () => opened.update((now) => now.filter((one) => one.key !== key));
-    const giveUp = () => {
+    const close = () => dialogs.update((now) => now.filter((one) => one.key !== key));
+    const onError = () => {
       close();
-      toast(words(uiWords).broken);
+      toast(getStrings(uiStrings).broken);
     };
     return (
-      <Part key={key} onBroken={giveUp}>
+      <Boundary key={key} onError={onError}>
         {render(close)}
-      </Part>
+      </Boundary>
     );
   });
 }

@@ -1,16 +1,16 @@
 import { type FormEvent, type ReactNode, useEffect, useId, useLayoutEffect, useRef } from "react";
-import { uiWords } from "words/ui";
-import { useBack } from "./back";
-import { Button, Tool } from "./button";
-import { useFocusReturn } from "./popover";
-import { useWords } from "./strings";
-import { ToastsHere } from "./toast";
+import { uiStrings } from "strings/ui";
+import { useCloseOnBack } from "./back";
+import { Button, IconButton } from "./button";
+import { useRestoreFocus } from "./popover";
+import { useStrings } from "./strings";
+import { DialogToasts } from "./toast";
 
 interface ModalProps {
   /** By Escape, or a press beside it. */
   onClose(): void;
-  /** A press beside it does nothing: what it shows cannot be shown again. */
-  isFirm?: boolean | undefined;
+  /** A click on the backdrop does not close it, for content that cannot be shown again. */
+  ignoreBackdrop?: boolean | undefined;
   label?: string | undefined;
   labelledBy?: string | undefined;
   className: string;
@@ -18,10 +18,10 @@ interface ModalProps {
 }
 
 /** Something that the page waits for. Render it to open it. The element with `data-autofocus` has the focus first; it goes back when it closes. */
-export function Modal({ onClose, isFirm, label, labelledBy, className, children }: ModalProps) {
+export function Modal({ onClose, ignoreBackdrop, label, labelledBy, className, children }: ModalProps) {
   const element = useRef<HTMLDialogElement>(null);
-  useFocusReturn(element);
-  useBack(onClose);
+  useRestoreFocus(element);
+  useCloseOnBack(onClose);
   useLayoutEffect(() => {
     const dialog = element.current;
     dialog?.showModal();
@@ -45,11 +45,11 @@ export function Modal({ onClose, isFirm, label, labelledBy, className, children 
         if (event.target === event.currentTarget) onClose();
       }}
       onMouseDown={(event) => {
-        if (event.target === event.currentTarget && !isFirm) onClose();
+        if (event.target === event.currentTarget && !ignoreBackdrop) onClose();
       }}
     >
       {children}
-      <ToastsHere />
+      <DialogToasts />
     </dialog>
   );
 }
@@ -59,7 +59,7 @@ interface DialogProps {
   /** By Escape, the cross, or a press beside it. */
   onClose(): void;
   wide?: boolean;
-  isFirm?: boolean;
+  ignoreBackdrop?: boolean;
   /** Makes of the whole a form, sent by Enter or a button with `submit`. */
   onSubmit?: () => unknown;
   className?: string;
@@ -67,14 +67,14 @@ interface DialogProps {
 }
 
 /** A question or a task with a title: a `Modal` as most look. */
-export function Dialog({ title, onClose, wide, isFirm, onSubmit, className, children }: DialogProps) {
+export function Dialog({ title, onClose, wide, ignoreBackdrop, onSubmit, className, children }: DialogProps) {
   const heading = useId();
-  const words = useWords(uiWords);
+  const t = useStrings(uiStrings);
   const inside = (
     <>
       <header>
         <h2 id={heading}>{title}</h2>
-        <Tool icon="close" label={words.close} onClick={onClose} />
+        <IconButton icon="close" label={t.close} onClick={onClose} />
       </header>
       {children}
     </>
@@ -88,7 +88,7 @@ export function Dialog({ title, onClose, wide, isFirm, onSubmit, className, chil
     <Modal
       className={`dialog ${wide ? "wide" : ""} ${className ?? ""}`}
       labelledBy={heading}
-      isFirm={isFirm}
+      ignoreBackdrop={ignoreBackdrop}
       onClose={onClose}
     >
       {onSubmit ? (
@@ -102,35 +102,35 @@ export function Dialog({ title, onClose, wide, isFirm, onSubmit, className, chil
   );
 }
 
-interface AskProps {
+interface ConfirmDialogProps {
   title: string;
   /** The explanation of the action's effect. */
   children: ReactNode;
   /** The button's label: the action itself, never "OK". */
-  answer: string;
-  hard?: boolean;
-  /** The dialog closes when it has run; when it fails, the dialog stays, and the caller says why. */
-  onAnswer: () => unknown;
+  confirmLabel: string;
+  danger?: boolean;
+  /** The dialog closes afterwards, unless this returns false. */
+  onConfirm: () => unknown;
   onClose(): void;
 }
 
-/** A question before something that cannot be undone. */
-export function Ask({ title, children, answer, hard, onAnswer, onClose }: AskProps) {
-  const words = useWords(uiWords);
+/** Asks for confirmation before an irreversible action. */
+export function ConfirmDialog({ title, children, confirmLabel, danger, onConfirm, onClose }: ConfirmDialogProps) {
+  const t = useStrings(uiStrings);
   return (
     <Dialog title={title} onClose={onClose}>
       {children}
       <div className="answers">
         <Button kind="plain" onClick={onClose} data-autofocus>
-          {words.cancel}
+          {t.cancel}
         </Button>
         <Button
-          kind={hard ? "hard" : "main"}
+          kind={danger ? "hard" : "main"}
           onClick={async () => {
-            if ((await onAnswer()) !== false) onClose();
+            if ((await onConfirm()) !== false) onClose();
           }}
         >
-          {answer}
+          {confirmLabel}
         </Button>
       </div>
     </Dialog>

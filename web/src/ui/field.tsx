@@ -1,10 +1,10 @@
 import type { InputHTMLAttributes, ReactNode, Ref, SelectHTMLAttributes, TextareaHTMLAttributes } from "react";
 import { useId, useState } from "react";
-import { uiWords } from "words/ui";
-import { Tool } from "./button";
-import { useWords } from "./strings";
+import { uiStrings } from "strings/ui";
+import { IconButton } from "./button";
+import { useStrings } from "./strings";
 
-interface Around {
+interface LabelProps {
   label: string;
   /** A hint that helps to fill in the field. */
   hint?: ReactNode;
@@ -12,7 +12,7 @@ interface Around {
   error?: string | undefined;
 }
 
-interface Parts extends Around {
+interface LabelledProps extends LabelProps {
   children: (control: {
     id: string;
     "aria-describedby": string | undefined;
@@ -20,7 +20,7 @@ interface Parts extends Around {
   }) => ReactNode;
 }
 
-function Labelled({ label, hint, error, children }: Parts) {
+function Labelled({ label, hint, error, children }: LabelledProps) {
   const id = useId();
   const note = error ?? hint;
   return (
@@ -36,7 +36,7 @@ function Labelled({ label, hint, error, children }: Parts) {
   );
 }
 
-type FieldProps = Around &
+type FieldProps = LabelProps &
   Omit<InputHTMLAttributes<HTMLInputElement>, "onChange"> & {
     onChange?: (value: string) => void;
     ref?: Ref<HTMLInputElement>;
@@ -45,7 +45,7 @@ type FieldProps = Around &
 /** A line of text with its label. A password can be looked at. */
 export function Field({ label, hint, error, onChange, type, ...input }: FieldProps) {
   const [open, setOpen] = useState(false);
-  const words = useWords(uiWords);
+  const t = useStrings(uiStrings);
   const change = (value: string) => onChange?.(value);
   return (
     <Labelled label={label} hint={hint} error={error}>
@@ -58,12 +58,7 @@ export function Field({ label, hint, error, onChange, type, ...input }: FieldPro
               type={open ? "text" : "password"}
               onChange={(event) => change(event.target.value)}
             />
-            <Tool
-              icon="eye"
-              label={open ? words.hide : words.show}
-              aria-pressed={open}
-              onClick={() => setOpen(!open)}
-            />
+            <IconButton icon="eye" label={open ? t.hide : t.show} aria-pressed={open} onClick={() => setOpen(!open)} />
           </span>
         ) : (
           <input {...input} {...control} type={type} onChange={(event) => change(event.target.value)} />
@@ -73,7 +68,7 @@ export function Field({ label, hint, error, onChange, type, ...input }: FieldPro
   );
 }
 
-type TextProps = Around &
+type TextProps = LabelProps &
   Omit<TextareaHTMLAttributes<HTMLTextAreaElement>, "onChange"> & { onChange?: (value: string) => void };
 
 /** Several lines of text. */
@@ -85,7 +80,7 @@ export function TextField({ label, hint, error, onChange, ...input }: TextProps)
   );
 }
 
-type SelectProps<V extends string> = Around &
+type SelectProps<V extends string> = LabelProps &
   Omit<SelectHTMLAttributes<HTMLSelectElement>, "onChange" | "value"> & {
     value: V;
     options: readonly { value: V; label: string }[];
@@ -148,15 +143,14 @@ export function Switch({ label, hint, checked, disabled, onChange }: SwitchProps
   );
 }
 
-interface ChoicesProps<V extends string> {
+interface RadioGroupProps<V extends string> {
   label: string;
   value: V;
   options: readonly { value: V; label: string; hint?: string }[];
   onChange(value: V): void;
 }
 
-/** One of a few, all to be seen. */
-export function Choices<V extends string>({ label, value, options, onChange }: ChoicesProps<V>) {
+export function RadioGroup<V extends string>({ label, value, options, onChange }: RadioGroupProps<V>) {
   const name = useId();
   return (
     <fieldset className="field">

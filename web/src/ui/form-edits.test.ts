@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { differing } from "./form-edits";
+import { changedFields } from "./form-edits";
 
 test("what was changed back needs no saving", () => {
   const saved = { name: "Club", icon: null as string | null, list: ["a", "b"] };
-  assert.deepEqual(differing({ name: "Hut", icon: null }, saved), { name: "Hut" });
-  assert.deepEqual(differing({ list: ["a", "b"] }, saved), {});
-  assert.deepEqual(differing({ list: ["b", "a"], icon: "x" }, saved), { list: ["b", "a"], icon: "x" });
+  assert.deepEqual(changedFields({ name: "Hut", icon: null }, saved), { name: "Hut" });
+  assert.deepEqual(changedFields({ list: ["a", "b"] }, saved), {});
+  assert.deepEqual(changedFields({ list: ["b", "a"], icon: "x" }, saved), { list: ["b", "a"], icon: "x" });
 });

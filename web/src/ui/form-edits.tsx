@@ -1,14 +1,14 @@
 import { useEffect } from "react";
-import { editWords } from "words/edit";
+import { editStrings } from "strings/edit";
 import { Cell } from "../core/reactive";
 import { Button } from "./button";
-import { useWords } from "./strings";
+import { useStrings } from "./strings";
 import { useValue } from "./value";
 
 /** Unsaved edits, by the name of their form. They are kept while the person looks at another page. */
 const edits = new Cell<Readonly<Record<string, object>>>({});
 
-export interface Edit<T extends object> {
+export interface FormEdits<T extends object> {
   /** The saved values with the changes over them. */
   readonly value: T;
   /** How many of them differ. */
@@ -19,10 +19,10 @@ export interface Edit<T extends object> {
   readonly changes: Partial<T>;
 }
 
-/** Changes to something that is saved with a button. `name` says what it is, so that changes wait for it alone. */
-export function useEdit<T extends object>(name: string, saved: T): Edit<T> {
+/** Tracks a form's unsaved changes. They are kept under `name` while the user visits other pages. */
+export function useFormEdits<T extends object>(name: string, saved: T): FormEdits<T> {
   const edited = useValue(() => edits.get()[name], [name]) as Partial<T> | undefined;
-  const changes = differing(edited ?? {}, saved);
+  const changes = changedFields(edited ?? {}, saved);
   const put = (part: Partial<T> | undefined) =>
     edits.update((all) => {
       const { [name]: _, ...rest } = all;
@@ -37,8 +37,8 @@ export function useEdit<T extends object>(name: string, saved: T): Edit<T> {
   };
 }
 
-/** Without what has come back to what is saved. */
-export function differing<T extends object>(edited: Partial<T>, saved: T): Partial<T> {
+/** Returns the edits that differ from the saved values. */
+export function changedFields<T extends object>(edited: Partial<T>, saved: T): Partial<T> {
   const kept = Object.entries(edited).filter(([key, value]) => !isSame(value, saved[key as keyof T]));
   return Object.fromEntries(kept) as Partial<T>;
 }
@@ -47,15 +47,15 @@ function isSame(a: unknown, b: unknown): boolean {
   return Object.is(a, b) || JSON.stringify(a) === JSON.stringify(b);
 }
 
-interface UnsavedProps {
-  edit: Edit<object>;
+interface UnsavedBarProps {
+  edit: FormEdits<object>;
   /** Answers whether it worked; then the changes are forgotten. */
   onSave: () => Promise<boolean>;
 }
 
-/** Shows at the foot of a form while it has changes, and saves them. */
-export function Unsaved({ edit, onSave }: UnsavedProps) {
-  const words = useWords(editWords);
+/** The bar that saves or discards a form's changes. */
+export function UnsavedBar({ edit, onSave }: UnsavedBarProps) {
+  const t = useStrings(editStrings);
   const isChanged = edit.count > 0;
   useEffect(() => {
     if (!isChanged) return;
@@ -69,12 +69,12 @@ export function Unsaved({ edit, onSave }: UnsavedProps) {
     if (await onSave()) edit.undo();
   };
   return (
-    <section className="unsaved" aria-label={words.unsaved(edit.count)}>
-      <b>{words.unsaved(edit.count)}</b>
+    <section className="unsaved" aria-label={t.unsaved(edit.count)}>
+      <b>{t.unsaved(edit.count)}</b>
       <Button kind="plain" onClick={edit.undo}>
-        {words.undo}
+        {t.undo}
       </Button>
-      <Button onClick={save}>{words.save}</Button>
+      <Button onClick={save}>{t.save}</Button>
     </section>
   );
 }

@@ -1,5 +1,5 @@
-/** A text of the catalogue whose part between `<b>` and `</b>` gets the marker's stroke. */
-export function Stroked({ text }: { text: string }) {
+/** Highlights the part of a catalogue string between `<b>` and `</b>`. */
+export function Highlighted({ text }: { text: string }) {
   const [, before = text, marked, after] = /^(.*)<b>(.*)<\/b>(.*)$/.exec(text) ?? [];
   return (
     <>

@@ -63,13 +63,13 @@ const strokes = {
 /** A shared icon's name, or the strokes of a feature's own icon, which the first page then need not load. */
 export type IconName = keyof typeof strokes | `M${string}`;
 
-/** These point along the line of writing, and turn round with it. */
-const turning: ReadonlySet<IconName> = new Set(["answer", "back", "forward", "leave", "passOn"]);
+/** These icons are mirrored in right-to-left layouts. */
+const mirroredInRtl: ReadonlySet<IconName> = new Set(["answer", "back", "forward", "leave", "passOn"]);
 
 /** A line drawing beside or in place of words. It says nothing to a screen reader: the control has a name of its own. */
 export function Icon({ name }: { name: IconName }) {
   return (
-    <svg className={turning.has(name) ? "icon turns" : "icon"} viewBox="0 0 20 20" aria-hidden="true">
+    <svg className={mirroredInRtl.has(name) ? "icon turns" : "icon"} viewBox="0 0 20 20" aria-hidden="true">
       <path d={strokes[name as keyof typeof strokes] ?? name} />
     </svg>
   );

@@ -1,8 +1,8 @@
 /**
- * Keeps keys from every handler of the page while a Japanese, Chinese or Korean word is being composed: Enter then confirms the word, arrows
- * choose another, Escape drops it. Safari ends the composition before it tells of the key, and leaves only the code 229.
+ * Stops key events during IME composition, where Enter, arrows and Escape belong to the input method. Safari ends the composition before
+ * the key event, and leaves only code 229.
  */
-export function leaveKeysToInputMethod(): void {
+export function ignoreKeysWhileComposing(): void {
   const hold = (event: KeyboardEvent) => {
     if (event.isComposing || event.keyCode === 229) event.stopPropagation();
   };

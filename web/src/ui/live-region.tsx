@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 
-/** Where something is said that screen readers read out when it comes. It stands there before, empty. */
-export function Said({ className, children }: { className?: string; children: ReactNode }) {
+/** An ARIA live region. Render it empty first, so that screen readers announce what appears in it. */
+export function LiveRegion({ className, children }: { className?: string; children: ReactNode }) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: an output belongs to a form, and holds no blocks
     <div role="status" className={className}>

@@ -1,5 +1,4 @@
-/** The product's sign and name. */
-export function Brand() {
+export function Logo() {
   return (
     <div className="brand">
       <svg className="mark" viewBox="0 0 34 34" aria-hidden="true">

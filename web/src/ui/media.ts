@@ -1,7 +1,6 @@
 import { useSyncExternalStore } from "react";
 
-/** Whether a media query holds at this moment. */
-export function useMedia(query: string): boolean {
+export function useMediaQuery(query: string): boolean {
   return useSyncExternalStore(
     (listener) => {
       const media = matchMedia(query);
@@ -15,5 +14,5 @@ export function useMedia(query: string): boolean {
 /** Whether a finger is the only pointer, and the keyboard is on the screen. */
 export const isTouch = (): boolean => matchMedia("(hover: none) and (pointer: coarse)").matches;
 
-/** Whether list and page stand side by side; on a phone they take turns. */
-export const sideBySide = "(min-width: 721px)";
+/** The media query for showing list and page side by side. */
+export const wideScreen = "(min-width: 721px)";

@@ -1,16 +1,15 @@
 import { type KeyboardEvent, type ReactNode, useRef, useState } from "react";
-import { Tool } from "./button";
+import { IconButton } from "./button";
 import { Icon, type IconName } from "./icon";
-import type { Side } from "./placement";
-import { type Anchor, Float } from "./popover";
+import type { Placement } from "./placement";
+import { type Anchor, Popover } from "./popover";
 
 export interface MenuItem {
   label: string;
   icon?: IconName;
   /** As people read it: "Ctrl+E". The menu shows it; whoever owns the thing listens for it. */
   shortcut?: string;
-  /** It takes something away. */
-  hard?: boolean;
+  danger?: boolean;
   /** For a choice that is on or off. */
   checked?: boolean;
   disabled?: boolean;
@@ -18,12 +17,12 @@ export interface MenuItem {
 }
 
 /** Items, and lines between groups of them; what is false is left out. */
-export type MenuItems = readonly (MenuItem | "line" | false | null | undefined)[];
+export type MenuItems = readonly (MenuItem | "separator" | false | null | undefined)[];
 
 interface MenuProps {
   label: string;
   at: Anchor;
-  side?: Side;
+  side?: Placement;
   /** Buttons in a row above the items. */
   head?: ReactNode;
   items: MenuItems;
@@ -54,13 +53,13 @@ export function Menu({ label, at, side, head, items, onClose }: MenuProps) {
     buttons[next]?.focus();
   };
   return (
-    <Float className="menu" role="menu" label={label} at={at} side={side ?? "start"} onClose={onClose}>
+    <Popover className="menu" role="menu" label={label} at={at} side={side ?? "start"} onClose={onClose}>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: it hears the keys of the items within */}
       <div role="presentation" onKeyDown={key}>
         {head && <div className="menu-head">{head}</div>}
-        {tidy(items).map((item, index) =>
-          item === "line" ? (
-            // biome-ignore lint/suspicious/noArrayIndexKey: a line has nothing else
+        {compactItems(items).map((item, index) =>
+          item === "separator" ? (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a separator has nothing else
             <hr key={index} />
           ) : (
             // biome-ignore lint/a11y/useAriaPropsSupportedByRole: aria-checked comes with the role that has it
@@ -70,7 +69,7 @@ export function Menu({ label, at, side, head, items, onClose }: MenuProps) {
               role={item.checked === undefined ? "menuitem" : "menuitemcheckbox"}
               aria-checked={item.checked}
               aria-disabled={item.disabled || undefined}
-              className={item.hard ? "hard" : undefined}
+              className={item.danger ? "hard" : undefined}
               tabIndex={-1}
               data-autofocus={index === 0 || undefined}
               onClick={(event) => {
@@ -91,24 +90,24 @@ export function Menu({ label, at, side, head, items, onClose }: MenuProps) {
           ),
         )}
       </div>
-    </Float>
+    </Popover>
   );
 }
 
-/** Leaves out what is not there, and lines with nothing before or after them. */
-export function tidy(items: MenuItems): (MenuItem | "line")[] {
-  const kept: (MenuItem | "line")[] = [];
+/** Drops falsy items, and leading, trailing and repeated separators. */
+export function compactItems(items: MenuItems): (MenuItem | "separator")[] {
+  const kept: (MenuItem | "separator")[] = [];
   for (const item of items) {
-    if (item && (item !== "line" || (kept.length > 0 && kept.at(-1) !== "line"))) kept.push(item);
+    if (item && (item !== "separator" || (kept.length > 0 && kept.at(-1) !== "separator"))) kept.push(item);
   }
-  if (kept.at(-1) === "line") kept.pop();
+  if (kept.at(-1) === "separator") kept.pop();
   return kept;
 }
 
 interface MenuButtonProps {
   label: string;
   icon?: IconName;
-  side?: Side;
+  side?: Placement;
   className?: string;
   /** Asked when the menu opens. */
   items(): MenuItems;
@@ -119,7 +118,7 @@ export function MenuButton({ label, icon = "more", side = "end", className, item
   const [at, setAt] = useState<Element>();
   return (
     <>
-      <Tool
+      <IconButton
         icon={icon}
         label={label}
         className={className}

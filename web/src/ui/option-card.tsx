@@ -1,6 +1,6 @@
 import { Icon, type IconName } from "./icon";
 
-interface WayProps {
+interface OptionCardProps {
   icon: IconName;
   title: string;
   hint: string;
@@ -8,8 +8,8 @@ interface WayProps {
   onClick(): void;
 }
 
-/** One of a few ways to go on. Stands in an element of class `ways`. */
-export function Way({ icon, title, hint, first, onClick }: WayProps) {
+/** One of a few large choices. Its parent has the class `ways`. */
+export function OptionCard({ icon, title, hint, first, onClick }: OptionCardProps) {
   return (
     <button type="button" className="way" onClick={onClick} data-autofocus={first || undefined}>
       <Icon name={icon} />

@@ -1,12 +1,12 @@
 import { type ReactNode, useRef, useState } from "react";
-import { pictureWords } from "words/picture";
+import { pictureStrings } from "strings/picture";
 import { Button } from "./button";
 import { Cropper } from "./crop";
-import { useWords } from "./strings";
+import { useStrings } from "./strings";
 import { toast } from "./toast";
 
 /** The largest size that the server accepts for a picture that is not cropped here. */
-const largest = 8 << 20;
+const maxBytes = 8 << 20;
 
 interface PictureFieldProps {
   label: string;
@@ -24,15 +24,15 @@ interface PictureFieldProps {
 
 /** A picture that can be chosen, cut to its shape, and taken away. */
 export function PictureField({ label, hint, hasPicture, onChange, children, ...shape }: PictureFieldProps) {
-  const words = useWords(pictureWords);
+  const t = useStrings(pictureStrings);
   const input = useRef<HTMLInputElement>(null);
   const [file, setFile] = useState<File>();
   const choose = (chosen: File | undefined) => {
     if (!chosen) return;
     // Cropping would freeze an animation, so it is sent as it is.
     if (chosen.type !== "image/gif") setFile(chosen);
-    else if (chosen.size > largest) toast(words.large);
-    else readAsAddress(chosen).then(onChange);
+    else if (chosen.size > maxBytes) toast(t.large);
+    else readAsDataUrl(chosen).then(onChange);
   };
   return (
     <fieldset className="field">
@@ -49,17 +49,12 @@ export function PictureField({ label, hint, hasPicture, onChange, children, ...s
             event.target.value = "";
           }}
         />
-        <Button
-          kind="plain"
-          icon="image"
-          onClick={() => input.current?.click()}
-          aria-label={`${label}: ${words.choose}`}
-        >
-          {words.choose}
+        <Button kind="plain" icon="image" onClick={() => input.current?.click()} aria-label={`${label}: ${t.choose}`}>
+          {t.choose}
         </Button>
         {hasPicture && (
-          <Button kind="quiet" onClick={() => onChange(null)} aria-label={`${label}: ${words.remove}`}>
-            {words.remove}
+          <Button kind="quiet" onClick={() => onChange(null)} aria-label={`${label}: ${t.remove}`}>
+            {t.remove}
           </Button>
         )}
       </div>
@@ -79,7 +74,7 @@ export function PictureField({ label, hint, hasPicture, onChange, children, ...s
   );
 }
 
-function readAsAddress(file: File): Promise<string> {
+function readAsDataUrl(file: File): Promise<string> {
   return new Promise((done, failed) => {
     const reader = new FileReader();
     reader.onload = () => done(String(reader.result));

@@ -1,7 +1,7 @@
-/** Where something floats, beside the box of what it belongs to. `start`: below, with the starting edges in line. */
-export type Side = "above" | "below" | "start" | "end" | "beside";
+/** A popover's side relative to its anchor. */
+export type Placement = "above" | "below" | "start" | "end" | "beside";
 
-export interface Box {
+export interface Rect {
   readonly left: number;
   readonly top: number;
   readonly width: number;
@@ -19,10 +19,10 @@ const margin = 8;
  * - `start`, `end`: below the box, in line with the edge where writing starts or ends.
  * - `beside`: after the box in the line of writing, in line with its top.
  */
-export function place(
+export function computePosition(
   size: { width: number; height: number },
-  box: Box,
-  side: Side,
+  box: Rect,
+  side: Placement,
   space: { width: number; height: number },
   rightToLeft = false,
 ): { left: number; top: number } {
@@ -54,11 +54,10 @@ export function place(
   return { left: within(left, size.width, space.width), top };
 }
 
-/** Puts an element that floats (position: fixed) to its place. */
-export function position(element: HTMLElement, box: Box, side: Side): void {
+export function positionElement(element: HTMLElement, box: Rect, side: Placement): void {
   const space = { width: document.documentElement.clientWidth, height: window.innerHeight };
   const size = { width: element.offsetWidth, height: element.offsetHeight };
-  const at = place(size, box, side, space, document.documentElement.dir === "rtl");
+  const at = computePosition(size, box, side, space, document.documentElement.dir === "rtl");
   element.style.left = `${Math.round(at.left)}px`;
   element.style.top = `${Math.round(at.top)}px`;
 }

@@ -1,23 +1,23 @@
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef } from "react";
-import { useBack } from "./back";
-import { type Box, position, type Side } from "./placement";
+import { useCloseOnBack } from "./back";
+import { type Placement, positionElement, type Rect } from "./placement";
 
 /** The anchor of a floating element: an element, or the point that was pressed. */
 export type Anchor = Element | { x: number; y: number };
 
-export function boxOf(anchor: Anchor): Box {
+export function anchorRect(anchor: Anchor): Rect {
   return anchor instanceof Element
     ? anchor.getBoundingClientRect()
     : { left: anchor.x, top: anchor.y, width: 0, height: 0 };
 }
 
-interface FloatProps {
+interface PopoverProps {
   /** Its name for screen readers. */
   label: string;
   at: Anchor;
   /** What it must not cover, if that is more than `at`. */
   beside?: Element | undefined;
-  side?: Side;
+  side?: Placement;
   /** Called by Escape, by a press elsewhere, and when the focus goes away. */
   onClose(): void;
   className?: string;
@@ -25,11 +25,8 @@ interface FloatProps {
   children: ReactNode;
 }
 
-/**
- * Something over the page: a menu, a profile, a picker. It takes the focus when it opens (to the element with `autofocus`, or to the first one
- * that can be reached) and gives it back when it closes. Render it to open it.
- */
-export function Float({
+/** A popover, open while rendered. It focuses `data-autofocus` or its first focusable element, and restores the focus on close. */
+export function Popover({
   label,
   at,
   beside,
@@ -38,35 +35,36 @@ export function Float({
   className,
   role = "dialog",
   children,
-}: FloatProps) {
+}: PopoverProps) {
   const element = useRef<HTMLDivElement>(null);
-  useFocusReturn(element);
-  useBack(onClose);
+  useRestoreFocus(element);
+  useCloseOnBack(onClose);
   const close = useRef(onClose);
   close.current = onClose;
 
   useLayoutEffect(() => {
-    const float = element.current;
-    if (!float) return;
-    float.showPopover();
-    const put = () => position(float, boxOf(beside ?? at), side);
+    const popover = element.current;
+    if (!popover) return;
+    popover.showPopover();
+    const put = () => positionElement(popover, anchorRect(beside ?? at), side);
     put();
-    const watcher = new ResizeObserver(put);
-    watcher.observe(float);
+    const observer = new ResizeObserver(put);
+    observer.observe(popover);
     window.addEventListener("resize", put);
     return () => {
-      watcher.disconnect();
+      observer.disconnect();
       window.removeEventListener("resize", put);
     };
   }, [at, beside, side]);
 
   useEffect(() => {
-    const float = element.current;
-    if (!float) return;
-    const first = float.querySelector<HTMLElement>("[data-autofocus]") ?? float.querySelector<HTMLElement>(reachable);
-    (first ?? float).focus({ preventScroll: true });
+    const popover = element.current;
+    if (!popover) return;
+    const first =
+      popover.querySelector<HTMLElement>("[data-autofocus]") ?? popover.querySelector<HTMLElement>(focusable);
+    (first ?? popover).focus({ preventScroll: true });
     const press = (event: PointerEvent) => {
-      if (!(event.target instanceof Node) || float.contains(event.target)) return;
+      if (!(event.target instanceof Node) || popover.contains(event.target)) return;
       // The control that opened it closes it too: its own click must not open it anew.
       if (at instanceof Element && at.contains(event.target)) return;
       close.current();
@@ -78,10 +76,10 @@ export function Float({
       close.current();
     };
     document.addEventListener("pointerdown", press, true);
-    float.addEventListener("keydown", key);
+    popover.addEventListener("keydown", key);
     return () => {
       document.removeEventListener("pointerdown", press, true);
-      float.removeEventListener("keydown", key);
+      popover.removeEventListener("keydown", key);
     };
   }, [at]);
 
@@ -112,11 +110,11 @@ export function Float({
   );
 }
 
-export const reachable =
+export const focusable =
   'a[href], button:not(:disabled), input:not(:disabled), select:not(:disabled), textarea:not(:disabled), [tabindex="0"]';
 
-/** Gives the focus back to where it was before the element came, unless it has gone elsewhere by itself. */
-export function useFocusReturn(element: RefObject<HTMLElement>): void {
+/** Restores the previous focus on unmount, unless the focus has moved elsewhere. */
+export function useRestoreFocus(element: RefObject<HTMLElement>): void {
   useLayoutEffect(() => {
     const before = document.activeElement;
     const inside = element.current;

@@ -1,8 +1,8 @@
 import type { MouseEvent, TouchEvent } from "react";
 
-/** Milliseconds until a press is a long one, and the pixels that a finger may slip meanwhile. */
-const long = 450;
-const slip = 10;
+/** A long press lasts this long, and the finger may move `moveTolerance` pixels meanwhile. */
+const longPressMs = 450;
+const moveTolerance = 10;
 
 /** There is one long press at a time, so elements need no state of their own. */
 let timer: ReturnType<typeof setTimeout> | undefined;
@@ -25,11 +25,11 @@ export function longPress(onPress: (at: { x: number; y: number }) => void) {
       timer = setTimeout(() => {
         hasFired = true;
         onPress(start);
-      }, long);
+      }, longPressMs);
     },
     onTouchMove({ touches }: TouchEvent) {
       const finger = touches[0];
-      if (!finger || Math.hypot(finger.clientX - start.x, finger.clientY - start.y) > slip) cancel();
+      if (!finger || Math.hypot(finger.clientX - start.x, finger.clientY - start.y) > moveTolerance) cancel();
     },
     onTouchEnd(event: TouchEvent) {
       cancel();

@@ -1,4 +1,4 @@
-import type { Answer } from "../core/query/queries";
+import type { QueryResult } from "../core/query/queries";
 import { queries } from "../core/query/shared";
 import { useValue } from "./value";
 
@@ -7,6 +7,10 @@ import { useValue } from "./value";
  * `useQuery(`profile/${id}`, (signal) => client.api.get(`/users/${id}/profile`, {}, signal))`.
  * The last answer shows while a newer one is fetched.
  */
-export function useQuery<T>(key: string, fetch: (signal: AbortSignal) => Promise<T>, staleAfter?: number): Answer<T> {
-  return useValue(() => queries.answer(key, fetch, staleAfter), [key]);
+export function useQuery<T>(
+  key: string,
+  fetch: (signal: AbortSignal) => Promise<T>,
+  staleAfter?: number,
+): QueryResult<T> {
+  return useValue(() => queries.get(key, fetch, staleAfter), [key]);
 }

@@ -1,9 +1,9 @@
 import { Cell } from "../core/reactive";
 
-/** Where the person is: path and query of the page. Back and forward change it as `go` does. */
-export const address = new Cell(here());
+/** The URL's path and query. `navigate` and the browser's Back and Forward change it. */
+export const currentPath = new Cell(readLocation());
 
-function here(): string {
+function readLocation(): string {
   const { location } = globalThis;
   return location ? location.pathname + location.search : "/";
 }
@@ -11,44 +11,44 @@ function here(): string {
 /** What lies over the page and closes on Back, the topmost last. */
 const layers: (() => void)[] = [];
 /**
- * Whether the current history entry is an extra one, at the same address, for Back to use up. It stays when a layer closes in another
- * way, because `history.back()` would race with a link in that layer: the next step replaces it, or skips it.
+ * Whether the current history entry is a duplicate, pushed for Back to consume. It stays when a layer closes in another way, because
+ * `history.back()` would race with a link in that layer: the next navigation replaces or skips it.
  */
-let isExtra = globalThis.history?.state === "layer";
+let hasExtraEntry = globalThis.history?.state === "layer";
 
-function addExtra(): void {
-  if (isExtra || layers.length === 0) return;
+function pushExtraEntry(): void {
+  if (hasExtraEntry || layers.length === 0) return;
   history.pushState("layer", "");
-  isExtra = true;
+  hasExtraEntry = true;
 }
 
 globalThis.addEventListener?.("popstate", () => {
-  const leftExtra = isExtra && here() === address.get();
-  isExtra = history.state === "layer";
-  address.set(here());
+  const leftExtra = hasExtraEntry && readLocation() === currentPath.get();
+  hasExtraEntry = history.state === "layer";
+  currentPath.set(readLocation());
   if (!leftExtra) return;
   const close = layers.pop();
   if (!close) return history.back();
   close();
-  addExtra();
+  pushExtraEntry();
 });
 
 /** Lets the browser's Back call `close` instead of leaving the page, until the returned function is called. */
 export function closeOnBack(close: () => void): () => void {
   layers.push(close);
-  addExtra();
+  pushExtraEntry();
   return () => {
     if (layers.includes(close)) layers.splice(layers.indexOf(close), 1);
   };
 }
 
-/** Goes to another place in the app. `replace`: the present one is left out when the person goes back. */
-export function go(to: string, replace = false): void {
-  if (to === address.get()) return;
-  if (replace || isExtra) history.replaceState(null, "", to);
+/** Goes to a path. `replace` overwrites the current history entry. */
+export function navigate(to: string, replace = false): void {
+  if (to === currentPath.get()) return;
+  if (replace || hasExtraEntry) history.replaceState(null, "", to);
   else history.pushState(null, "", to);
-  isExtra = false;
-  address.set(here());
+  hasExtraEntry = false;
+  currentPath.set(readLocation());
   // For layers that are still open on the new page.
-  setTimeout(addExtra);
+  setTimeout(pushExtraEntry);
 }

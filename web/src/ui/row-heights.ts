@@ -1,5 +1,5 @@
-/** Where each row begins, and behind them where the last one ends. */
-export function tops(heights: readonly number[]): number[] {
+/** Returns each row's top, followed by the total height. */
+export function rowOffsets(heights: readonly number[]): number[] {
   const all = [0];
   let top = 0;
   for (const height of heights) {
@@ -9,8 +9,8 @@ export function tops(heights: readonly number[]): number[] {
   return all;
 }
 
-/** The rows that show between two heights, as the first and the one behind the last. */
-export function seen(offsets: readonly number[], from: number, to: number): [number, number] {
+/** Returns the half-open range of rows between two offsets. */
+export function visibleRange(offsets: readonly number[], from: number, to: number): [number, number] {
   const count = offsets.length - 1;
   const behind = (height: number) => {
     let low = 0;

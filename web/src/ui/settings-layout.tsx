@@ -1,45 +1,44 @@
 import { type ReactNode, useEffect, useRef } from "react";
-import { uiWords } from "words/ui";
-import { Part } from "./boundary";
-import { Tool } from "./button";
+import { uiStrings } from "strings/ui";
+import { Boundary } from "./boundary";
+import { IconButton } from "./button";
 import { Icon, type IconName } from "./icon";
 import { Link } from "./link";
-import { sideBySide, useMedia } from "./media";
-import { go } from "./router";
-import { useWords } from "./strings";
+import { useMediaQuery, wideScreen } from "./media";
+import { navigate } from "./router";
+import { useStrings } from "./strings";
 import { useTitle } from "./title";
-import { tip } from "./tooltip";
+import { tooltip } from "./tooltip";
 
-export interface Page {
+export interface PageDefinition {
   readonly id: string;
   readonly label: string;
   readonly icon: IconName;
   readonly view: () => ReactNode;
 }
 
-interface PagesProps {
+interface SettingsLayoutProps {
   /** The title of the pages, shown above their list. */
   title: string;
   /** A picture before it. */
   head?: ReactNode;
-  groups: readonly { title?: string; pages: readonly Page[] }[];
+  groups: readonly { title?: string; pages: readonly PageDefinition[] }[];
   /** The page that the address names; on a phone none of them is the list alone. */
   open: string | undefined;
-  /** The address of a page, or of the list. */
-  addressOf(page?: string): string;
+  /** The path of a page, or of the list. */
+  pathOf(page?: string): string;
   /** Where the cross and Escape lead. */
   home: string;
-  /** Stands below the list. */
-  foot?: ReactNode;
+  footer?: ReactNode;
 }
 
-/** Settings: a list of pages beside the one that is open. On a phone they take turns. */
-export function Pages({ title, head, groups, open, addressOf, home, foot }: PagesProps) {
-  const words = useWords(uiWords);
+/** A list of pages beside the open one. A phone shows one or the other. */
+export function SettingsLayout({ title, head, groups, open, pathOf, home, footer }: SettingsLayoutProps) {
+  const t = useStrings(uiStrings);
   const all = groups.flatMap(({ pages }) => pages);
   const page = all.find(({ id }) => id === open) ?? all[0];
   /** On a phone the list is a page of its own. */
-  const isList = !useMedia(sideBySide) && !open;
+  const isList = !useMediaQuery(wideScreen) && !open;
   const List = isList ? "main" : "section";
   const main = useRef<HTMLElement>(null);
   useTitle(page ? `${page.label}, ${title}` : title);
@@ -47,7 +46,7 @@ export function Pages({ title, head, groups, open, addressOf, home, foot }: Page
   useEffect(() => {
     const key = (event: KeyboardEvent) => {
       const isBusy = event.defaultPrevented || document.querySelector("dialog:modal, .float");
-      if (event.key === "Escape" && !isBusy) go(home);
+      if (event.key === "Escape" && !isBusy) navigate(home);
     };
     document.addEventListener("keydown", key);
     return () => document.removeEventListener("keydown", key);
@@ -62,7 +61,7 @@ export function Pages({ title, head, groups, open, addressOf, home, foot }: Page
     <div className="pages" data-open={open ? "page" : undefined}>
       <List className="pages-list" aria-label={title}>
         <div className="pages-head">
-          <Link className="tool" to={home} {...tip(words.close, "Esc")}>
+          <Link className="tool" to={home} {...tooltip(t.close, "Esc")}>
             <Icon name="close" />
           </Link>
           {head}
@@ -77,7 +76,7 @@ export function Pages({ title, head, groups, open, addressOf, home, foot }: Page
                   <li key={one.id}>
                     <Link
                       className="channel"
-                      to={addressOf(one.id)}
+                      to={pathOf(one.id)}
                       aria-current={one === page && open ? "page" : undefined}
                     >
                       <Icon name={one.icon} />
@@ -89,17 +88,17 @@ export function Pages({ title, head, groups, open, addressOf, home, foot }: Page
             </div>
           ))}
         </nav>
-        {foot}
+        {footer}
       </List>
       {!isList && (
         <main ref={main}>
           {page && (
             <>
               <header>
-                <Tool className="only-phone" icon="back" label={words.back} onClick={() => go(addressOf())} />
+                <IconButton className="only-phone" icon="back" label={t.back} onClick={() => navigate(pathOf())} />
                 <h1>{page.label}</h1>
               </header>
-              <Part of={page.id}>{page.view()}</Part>
+              <Boundary of={page.id}>{page.view()}</Boundary>
             </>
           )}
         </main>

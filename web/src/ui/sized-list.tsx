@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type ReactNode, useLayoutEffect, useMemo, useRef, useState } from "react";
-import { seen, tops } from "./row-heights";
+import { rowOffsets, visibleRange } from "./row-heights";
 
-interface RowsProps<Row> {
+interface SizedListProps<Row> {
   label?: string;
   className?: string;
   rows: readonly Row[];
@@ -13,31 +13,28 @@ interface RowsProps<Row> {
   onEnd?: () => void;
 }
 
-/**
- * A list of any length whose rows' heights are known: only those in view are in the page. What the arrow keys reach is each row's first button or
- * link. For rows that grow, such as messages, there is ui/list.
- */
-export function Rows<Row>({ label, className, rows, keyOf, heightOf, render, onEnd }: RowsProps<Row>) {
+/** A virtual list for rows of known height (otherwise see ui/list). Arrow keys move between each row's first button or link. */
+export function SizedList<Row>({ label, className, rows, keyOf, heightOf, render, onEnd }: SizedListProps<Row>) {
   const scroller = useRef<HTMLDivElement>(null);
   const [view, setView] = useState({ top: 0, height: 1200 });
-  const offsets = useMemo(() => tops(rows.map(heightOf)), [rows, heightOf]);
-  const [first, last] = seen(offsets, view.top - 400, view.top + view.height + 400);
+  const offsets = useMemo(() => rowOffsets(rows.map(heightOf)), [rows, heightOf]);
+  const [first, last] = visibleRange(offsets, view.top - 400, view.top + view.height + 400);
 
   useLayoutEffect(() => {
     const element = scroller.current;
     if (!element) return;
     // Steps of 200 pixels: the page is drawn anew some times a second, not with each frame.
-    const look = () => {
+    const update = () => {
       const next = { top: Math.floor(element.scrollTop / 200) * 200, height: element.clientHeight + 200 };
       setView((now) => (now.top === next.top && now.height === next.height ? now : next));
     };
-    look();
-    const watcher = new ResizeObserver(look);
-    watcher.observe(element);
-    element.addEventListener("scroll", look, { passive: true });
+    update();
+    const observer = new ResizeObserver(update);
+    observer.observe(element);
+    element.addEventListener("scroll", update, { passive: true });
     return () => {
-      watcher.disconnect();
-      element.removeEventListener("scroll", look);
+      observer.disconnect();
+      element.removeEventListener("scroll", update);
     };
   }, []);
 

@@ -1,29 +1,26 @@
 import { type DragEvent, type KeyboardEvent, useRef, useState } from "react";
 
-/** Where a thing that is dragged would come to lie. `within`: into what it is held over. */
-export type Spot = "before" | "after" | "within";
+/** Where a dragged item would land, relative to the one under it. */
+export type DropPosition = "before" | "after" | "within";
 
-interface Order {
+interface SortableOptions {
   /** Puts one thing before, after or into another. */
-  move(id: string, spot: Spot, other: string): void;
-  /** Whether the thing can take others in. */
-  takes?(id: string, other: string): boolean;
+  move(id: string, spot: DropPosition, other: string): void;
+  /** Whether an item can contain the other. */
+  accepts?(id: string, other: string): boolean;
   /** Moves a thing by one place: Alt with the arrow up or down. */
   step?(id: string, by: -1 | 1): void;
 }
 
-/**
- * Things in an order that people change: by dragging, and by Alt with the arrow up or down. Spread `item(id)` over each element; its
- * `data-spot` says where the dragged thing would go.
- */
-export function useOrder({ move, takes, step }: Order) {
+/** Reordering by drag and drop, or Alt+↑ and Alt+↓. Spread the returned `item(id)` over each element; `data-spot` marks the drop. */
+export function useSortable({ move, accepts, step }: SortableOptions) {
   const dragged = useRef<string | undefined>(undefined);
-  const [over, setOver] = useState<{ id: string; spot: Spot }>();
+  const [over, setOver] = useState<{ id: string; spot: DropPosition }>();
 
-  const spotOf = (event: DragEvent<HTMLElement>, id: string): Spot => {
+  const spotOf = (event: DragEvent<HTMLElement>, id: string): DropPosition => {
     const box = event.currentTarget.getBoundingClientRect();
     const share = (event.clientY - box.top) / box.height;
-    if (dragged.current && takes?.(id, dragged.current)) return share < 0.3 ? "before" : "within";
+    if (dragged.current && accepts?.(id, dragged.current)) return share < 0.3 ? "before" : "within";
     return share < 0.5 ? "before" : "after";
   };
 
@@ -65,11 +62,11 @@ export function useOrder({ move, takes, step }: Order) {
   });
 }
 
-/** The list with one of its things put before or after another. */
-export function reordered<T>(list: readonly T[], thing: T, spot: Spot, other: T): T[] {
-  const rest = list.filter((one) => one !== thing);
+/** Returns the list with an item moved before or after another. */
+export function reorder<T>(list: readonly T[], item: T, spot: DropPosition, other: T): T[] {
+  const rest = list.filter((one) => one !== item);
   const at = rest.indexOf(other);
   if (at < 0 || rest.length === list.length) return [...list];
-  rest.splice(spot === "before" ? at : at + 1, 0, thing);
+  rest.splice(spot === "before" ? at : at + 1, 0, item);
   return rest;
 }

@@ -1,11 +1,10 @@
 import { useSyncExternalStore } from "react";
-import { language, type Table, words } from "../core/i18n/strings";
-import { storeOf } from "./value";
+import { getStrings, language, type StringTable } from "../core/i18n/strings";
+import { externalStore } from "./value";
 
-const [watch, get] = storeOf(language);
+const [subscribe, get] = externalStore(language);
 
-/** The feature's words in the person's language. */
-export function useWords<W>(table: Table<W>): W {
-  useSyncExternalStore(watch, get);
-  return words(table);
+export function useStrings<W>(table: StringTable<W>): W {
+  useSyncExternalStore(subscribe, get);
+  return getStrings(table);
 }

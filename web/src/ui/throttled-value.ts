@@ -1,26 +1,23 @@
 import { useMemo, useSyncExternalStore } from "react";
-import { Derived } from "../core/reactive";
-import { Pace } from "./render-throttle";
+import { Computed } from "../core/reactive";
+import { RenderThrottle } from "./render-throttle";
 
-/** So long a page in the background waits for a frame that does not come. */
-const patience = 200;
+/** A background tab gets no frames, so it updates after this long. */
+const frameTimeoutMs = 200;
 
-/**
- * Returns the function's value like `useValue`, but checks it only once a frame: for values that may change hundreds of times a second.
- * List its other dependencies in `inputs`.
- */
-export function useEachFrame<T>(compute: () => T, inputs: readonly unknown[]): T {
+/** Like `useValue`, but updates at most once a frame: for values that may change hundreds of times a second. */
+export function useThrottledValue<T>(compute: () => T, deps: readonly unknown[]): T {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the caller lists them, as for useMemo
-  const steady = useMemo(() => new Steady(compute), inputs);
-  return useSyncExternalStore(steady.watch, steady.get);
+  const store = useMemo(() => new ThrottledStore(compute), deps);
+  return useSyncExternalStore(store.subscribe, store.get);
 }
 
-class Steady<T> {
-  readonly #value: Derived<T>;
+class ThrottledStore<T> {
+  readonly #value: Computed<T>;
   #shown: { of: T } | undefined;
 
   constructor(compute: () => T) {
-    this.#value = new Derived(compute);
+    this.#value = new Computed(compute);
   }
 
   readonly get = (): T => {
@@ -28,8 +25,8 @@ class Steady<T> {
     return this.#shown.of;
   };
 
-  readonly watch = (listener: () => void): (() => void) => {
-    const pace = new Pace();
+  readonly subscribe = (listener: () => void): (() => void) => {
+    const throttle = new RenderThrottle();
     let frame = 0;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const stop = () => {
@@ -37,30 +34,30 @@ class Steady<T> {
       clearTimeout(timer);
       timer = undefined;
     };
-    const look = () => {
+    const update = () => {
       stop();
       const value = this.#value.get();
       if (Object.is(value, this.#shown?.of)) return;
       this.#shown = { of: value };
       const start = performance.now();
       if (!document.hidden) {
-        pace.draws();
-        requestAnimationFrame(() => pace.drew(start, performance.now()));
+        throttle.renderStarted();
+        requestAnimationFrame(() => throttle.renderEnded(start, performance.now()));
       }
       listener();
     };
-    const lookSoon = () => {
-      frame = requestAnimationFrame(look);
-      timer = setTimeout(look, patience);
+    const scheduleUpdate = () => {
+      frame = requestAnimationFrame(update);
+      timer = setTimeout(update, frameTimeoutMs);
     };
-    const end = this.#value.watch(() => {
+    const end = this.#value.subscribe(() => {
       if (timer !== undefined) return;
-      const pause = pace.pause(performance.now());
-      if (pause > 0) timer = setTimeout(lookSoon, pause);
-      else lookSoon();
+      const delay = throttle.delay(performance.now());
+      if (delay > 0) timer = setTimeout(scheduleUpdate, delay);
+      else scheduleUpdate();
     });
     // It may have changed between the drawing and now.
-    look();
+    update();
     return () => {
       stop();
       end();

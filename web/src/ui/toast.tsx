@@ -1,10 +1,10 @@
 import { useLayoutEffect, useRef } from "react";
-import { uiWords } from "words/ui";
-import { reason } from "../core/i18n/error-messages";
-import { words } from "../core/i18n/strings";
+import { uiStrings } from "strings/ui";
+import { errorMessage } from "../core/i18n/error-messages";
+import { getStrings } from "../core/i18n/strings";
 import { Cell } from "../core/reactive";
 import { Icon } from "./icon";
-import { useWords } from "./strings";
+import { useStrings } from "./strings";
 import { useValue } from "./value";
 
 interface Toast {
@@ -14,15 +14,14 @@ interface Toast {
 }
 
 const toasts = new Cell<readonly Toast[]>([]);
-/** At most so many at once; the oldest goes first. */
-const most = 3;
+const maxToasts = 3;
 let last = 0;
 
-/** Says in a line what has happened, with one thing that can be done about it. It goes after some seconds, later when it can be pressed. */
+/** Shows a short message with an optional action. It disappears after 5 seconds, or 12 with an action. */
 export function toast(text: string, action?: { label: string; run(): unknown }): void {
   last += 1;
   const key = last;
-  toasts.update((all) => [...all.filter((other) => other.text !== text), { key, text, action }].slice(-most));
+  toasts.update((all) => [...all.filter((other) => other.text !== text), { key, text, action }].slice(-maxToasts));
   setTimeout(() => dismiss(key), action ? 12_000 : 5_000);
 }
 
@@ -30,16 +29,16 @@ function dismiss(key: number): void {
   toasts.update((all) => all.filter((one) => one.key !== key));
 }
 
-/**
- * Runs what a person asked for. If it fails, a toast says what did not work and why, and offers another try. Answers whether it worked.
- * `failed` is a sentence without its end: "Could not create the channel".
- */
-export async function attempt(failed: string, run: () => Promise<unknown>): Promise<boolean> {
+/** Runs an action and returns whether it succeeded. On failure a toast shows `failed`, the reason and a retry button. */
+export async function tryOrToast(failed: string, run: () => Promise<unknown>): Promise<boolean> {
   try {
     await run();
     return true;
   } catch (error) {
-    toast(`${failed}: ${reason(error)}`, { label: words(uiWords).again, run: () => attempt(failed, run) });
+    toast(`${failed}: ${errorMessage(error)}`, {
+      label: getStrings(uiStrings).again,
+      run: () => tryOrToast(failed, run),
+    });
     return false;
   }
 }
@@ -62,7 +61,7 @@ export function Toasts() {
   );
 }
 
-export function ToastsHere() {
+export function DialogToasts() {
   const shown = useValue(() => toasts.get(), []);
   return (
     <div className="toasts">
@@ -72,7 +71,7 @@ export function ToastsHere() {
 }
 
 function ToastList({ shown }: { shown: readonly Toast[] }) {
-  const all = useWords(uiWords);
+  const all = useStrings(uiStrings);
   return (
     // biome-ignore lint/a11y/useSemanticElements: an output belongs to a form, and holds no blocks
     <div role="status" aria-label={all.notices}>

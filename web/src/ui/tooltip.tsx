@@ -1,5 +1,5 @@
-/** Attributes that name a control: for screen readers, and in a tip under the pointer. `shortcut` as people read it: "Ctrl+K". */
-export function tip(label: string, shortcut?: string) {
+/** Props that give a control an accessible name and a tooltip. `shortcut` is written as "Ctrl+K". */
+export function tooltip(label: string, shortcut?: string) {
   return {
     "aria-label": label,
     "aria-keyshortcuts": shortcut?.replace("Ctrl", "Control"),

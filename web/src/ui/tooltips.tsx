@@ -1,8 +1,8 @@
 import { useLayoutEffect, useRef, useState } from "react";
-import { position } from "./placement";
+import { positionElement } from "./placement";
 
-/** Shows the tip of whatever control the pointer rests on or the keyboard has reached. Stands once, in the frame of the app. */
-export function Tips() {
+/** Shows the tooltip of the hovered or focused control. The app has one. */
+export function Tooltips() {
   const [shown, setShown] = useState<{ text: string; keys: string | undefined; box: DOMRect }>();
   const element = useRef<HTMLDivElement>(null);
 
@@ -10,41 +10,41 @@ export function Tips() {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let over: Element | null = null;
     // A tip's text may still be loading when the tip shows.
-    let news: MutationObserver | undefined;
+    let observer: MutationObserver | undefined;
     const hide = () => {
       clearTimeout(timer);
-      news?.disconnect();
+      observer?.disconnect();
       over = null;
       setShown(undefined);
     };
-    const meet = (event: Event) => {
+    const onEnter = (event: Event) => {
       const target = event.target instanceof Element ? event.target.closest<HTMLElement>("[data-tip]") : null;
       if (target === over) return;
       hide();
       if (!target || (event.type === "focusin" && !target.matches(":focus-visible"))) return;
       over = target;
-      const say = () => {
+      const show = () => {
         const text = target.dataset.tip;
         if (text && target.isConnected) {
           setShown({ text, keys: target.dataset.keys, box: target.getBoundingClientRect() });
         }
       };
       timer = setTimeout(() => {
-        say();
-        news = new MutationObserver(say);
-        news.observe(target, { attributeFilter: ["data-tip"] });
+        show();
+        observer = new MutationObserver(show);
+        observer.observe(target, { attributeFilter: ["data-tip"] });
       }, 400);
     };
     // Without a pointer that hovers there are no tips: a touch would leave one behind.
     const hovers = matchMedia("(hover: hover)").matches;
     const events = ["pointerdown", "keydown", "scroll", "focusout"];
-    if (hovers) document.addEventListener("pointerover", meet);
-    document.addEventListener("focusin", meet);
+    if (hovers) document.addEventListener("pointerover", onEnter);
+    document.addEventListener("focusin", onEnter);
     for (const name of events) document.addEventListener(name, hide, true);
     return () => {
       hide();
-      document.removeEventListener("pointerover", meet);
-      document.removeEventListener("focusin", meet);
+      document.removeEventListener("pointerover", onEnter);
+      document.removeEventListener("focusin", onEnter);
       for (const name of events) document.removeEventListener(name, hide, true);
     };
   }, []);
@@ -52,7 +52,7 @@ export function Tips() {
   useLayoutEffect(() => {
     if (!shown || !element.current) return;
     element.current.showPopover();
-    position(element.current, shown.box, "above");
+    positionElement(element.current, shown.box, "above");
   }, [shown]);
 
   if (!shown) return null;

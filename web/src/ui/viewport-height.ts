@@ -1,21 +1,21 @@
-/** The minimum height of a keyboard; less is a bar of the browser. */
-const keyboard = 120;
+/** A smaller loss of height is a browser bar, not a keyboard. */
+const minKeyboardHeight = 120;
 
 /**
- * Makes the page as high as what can be seen of it. iOS lays its keyboard over the page and scrolls the whole of it up; other browsers make the
- * page smaller by themselves (`interactive-widget` in index.html), and nothing is done there.
+ * Sizes the page to the visual viewport on iOS, which lays its keyboard over the page. Other browsers resize the page themselves
+ * (`interactive-widget` in index.html).
  */
-export function keepSeenHeight(): void {
+export function syncViewportHeight(): void {
   const view = window.visualViewport;
   if (!view) return;
-  const look = () => {
+  const update = () => {
     // Who has zoomed in sees a part, and wants it so.
-    const isCovered = view.scale < 1.01 && window.innerHeight - view.height > keyboard;
+    const isCovered = view.scale < 1.01 && window.innerHeight - view.height > minKeyboardHeight;
     const { style } = document.documentElement;
     if (isCovered) {
       style.setProperty("--seen-height", `${view.height}px`);
       window.scrollTo(0, 0);
     } else style.removeProperty("--seen-height");
   };
-  view.addEventListener("resize", look);
+  view.addEventListener("resize", update);
 }

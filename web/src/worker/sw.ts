@@ -10,8 +10,8 @@ declare const VERSION: string;
  */
 const shell = `shell ${VERSION}`;
 const pictures = "pictures";
-const mostPictures = 300;
-const largestPicture = 3 << 20;
+const maxPictures = 300;
+const maxPictureBytes = 3 << 20;
 const hashed = "/assets/";
 /** Files that people have uploaded; their addresses change with their content. */
 const uploads = /^\/(attachments|avatars|banners|icons|emojis|guilds|embed|role-icons|app-icons|channel-icons)\//;
@@ -20,8 +20,8 @@ const servers = /^\/(api|gateway|metrics|livez|readyz)(\/|$)/;
 self.addEventListener("install", (event) => event.waitUntil(install()));
 self.addEventListener("activate", (event) => event.waitUntil(activate()));
 self.addEventListener("fetch", (event) => {
-  const answer = answerTo(event.request);
-  if (answer) event.respondWith(answer);
+  const response = respond(event.request);
+  if (response) event.respondWith(response);
 });
 self.addEventListener("message", ({ data }) => {
   if (data === "upgrade") self.skipWaiting();
@@ -69,7 +69,7 @@ async function activate(): Promise<void> {
   await self.clients.claim();
 }
 
-function answerTo(request: Request): Promise<Response> | undefined {
+function respond(request: Request): Promise<Response> | undefined {
   const { origin, pathname } = new URL(request.url);
   if (request.method !== "GET" || origin !== self.location.origin) return undefined;
   if (servers.test(pathname)) return undefined;
@@ -94,25 +94,25 @@ async function fromPictures(request: Request): Promise<Response> {
   const known = await cache.match(request);
   if (known) return known;
   const response = await fetch(request);
-  if (response.status === 200 && Number(response.headers.get("Content-Length")) <= largestPicture) {
+  if (response.status === 200 && Number(response.headers.get("Content-Length")) <= maxPictureBytes) {
     const copy = response.clone();
     // The picture does not wait for its place.
     void cache
       .put(request, copy)
       .then(() => cache.keys())
-      .then((all) => Promise.all(all.slice(0, -mostPictures).map((old) => cache.delete(old))))
+      .then((all) => Promise.all(all.slice(0, -maxPictures).map((old) => cache.delete(old))))
       .catch(() => {});
   }
   return response;
 }
 
 /** Goes to a place in a page that is open, or opens one. */
-async function open(address: string): Promise<void> {
+async function open(path: string): Promise<void> {
   const [page] = await self.clients.matchAll({ type: "window" });
   if (!page) {
-    await self.clients.openWindow(address);
+    await self.clients.openWindow(path);
     return;
   }
-  page.postMessage({ open: address });
+  page.postMessage({ open: path });
   await page.focus();
 }

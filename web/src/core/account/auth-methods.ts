@@ -1,11 +1,11 @@
 import { client } from "../start";
 
-/** The ways in that the operator has switched on. */
-export interface Methods {
+/** The log-in methods that the operator has enabled. */
+export interface AuthMethods {
   registration: "open" | "invitation" | "closed";
   email: boolean;
   /** The name of the OpenID provider. */
   oidc: string | null;
 }
 
-export const loadMethods = () => client.api.getOpen<Methods>("/auth/methods");
+export const fetchAuthMethods = () => client.api.getPublic<AuthMethods>("/auth/methods");

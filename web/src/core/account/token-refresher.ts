@@ -1,9 +1,8 @@
 import { ApiError } from "../api/api";
-import type { Access } from "../api/http";
+import type { Auth } from "../api/http";
 import type { Id, OwnUser } from "../model/types";
 
-/** The response to registration, log-in and refresh. */
-export interface Grant {
+export interface AuthResponse {
   user: OwnUser;
   expires_in: number;
 }
@@ -14,67 +13,65 @@ export interface Login {
   readonly until: number;
 }
 
-/** The dependencies of the access cookie's keeper; tests have their own. */
-export interface AccessWorld {
+/** The refresher's dependencies, which tests replace. */
+export interface TokenRefresherDeps {
   now(): number;
   /** Asks the server for a new pair of cookies. */
-  refresh(): Promise<Grant>;
+  refresh(): Promise<AuthResponse>;
   /** Reads the login that all tabs share. */
   read(): Login | undefined;
   write(login: Login | undefined): void;
-  /** Runs one such task at a time in all tabs, where the browser can do that. */
-  alone<T>(task: () => Promise<T>): Promise<T>;
+  /** Runs the task under a lock shared by all tabs, where the browser has locks. */
+  withLock<T>(task: () => Promise<T>): Promise<T>;
 }
 
-/** The cookie is renewed so long before it ends: no request shall arrive with one that is over. */
-const margin = 60_000;
-/** A refresh token is good once. Who comes second is told so (409), and finds the other tab's cookies in place. */
-const takenByOther = 409;
-const halfLife = 450_000;
+/** The cookie is refreshed this long before it expires, so that no request arrives with an expired one. */
+const refreshMarginMs = 60_000;
+/** A refresh token works once. The tab that loses the race gets 409, and finds the winner's cookies in place. */
+const conflictStatus = 409;
+const assumedLifetimeMs = 450_000;
 
-/**
- * Keeps the access cookie good. It is renewed when somebody needs it, by one tab for all.
- */
-export class AccessKeeper implements Access {
-  readonly #world: AccessWorld;
-  #renewal: Promise<void> | undefined;
+/** Refreshes the access cookie on demand, once for all tabs. */
+export class TokenRefresher implements Auth {
+  readonly #deps: TokenRefresherDeps;
+  #refreshing: Promise<void> | undefined;
 
-  constructor(world: AccessWorld) {
-    this.#world = world;
+  constructor(deps: TokenRefresherDeps) {
+    this.#deps = deps;
   }
 
-  fresh(): Promise<void> {
-    if (this.#isGood()) return Promise.resolve();
-    this.#renewal ??= this.#world
-      .alone(() => this.#renew())
+  ensureFresh(): Promise<void> {
+    if (this.#isFresh()) return Promise.resolve();
+    this.#refreshing ??= this.#deps
+      .withLock(() => this.#refresh())
       .finally(() => {
-        this.#renewal = undefined;
+        this.#refreshing = undefined;
       });
-    return this.#renewal;
+    return this.#refreshing;
   }
 
-  refused(): void {
-    const login = this.#world.read();
-    if (login) this.#world.write({ ...login, until: 0 });
+  invalidate(): void {
+    const login = this.#deps.read();
+    if (login) this.#deps.write({ ...login, until: 0 });
   }
 
-  granted(grant: Grant): void {
-    this.#world.write({ user: grant.user.id, until: this.#world.now() + grant.expires_in * 1000 });
+  store(response: AuthResponse): void {
+    this.#deps.write({ user: response.user.id, until: this.#deps.now() + response.expires_in * 1000 });
   }
 
-  #isGood(): boolean {
-    return (this.#world.read()?.until ?? 0) - margin > this.#world.now();
+  #isFresh(): boolean {
+    return (this.#deps.read()?.until ?? 0) - refreshMarginMs > this.#deps.now();
   }
 
-  async #renew(): Promise<void> {
+  async #refresh(): Promise<void> {
     // Another tab may have done it while this one waited for its turn.
-    if (this.#isGood()) return;
+    if (this.#isFresh()) return;
     try {
-      this.granted(await this.#world.refresh());
+      this.store(await this.#deps.refresh());
     } catch (error) {
-      if (!(error instanceof ApiError) || error.status !== takenByOther) throw error;
-      const login = this.#world.read();
-      if (login && !this.#isGood()) this.#world.write({ ...login, until: this.#world.now() + halfLife });
+      if (!(error instanceof ApiError) || error.status !== conflictStatus) throw error;
+      const login = this.#deps.read();
+      if (login && !this.#isFresh()) this.#deps.write({ ...login, until: this.#deps.now() + assumedLifetimeMs });
     }
   }
 }

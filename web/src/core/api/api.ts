@@ -25,14 +25,14 @@ export class ApiError extends Error {
   }
 }
 
-/** The code of a failure that the client finds itself: a file to be sent cannot be read. */
-export const unreadableFile = 1;
+/** The code of a client-side error: a file to upload cannot be read. */
+export const unreadableFileCode = 1;
 
 /** The REST API below `/api/v10`. Paths begin with a slash. A 204 answers undefined. */
 export interface Api {
   get<T>(path: string, query?: Record<string, string | number | boolean | undefined>, signal?: AbortSignal): Promise<T>;
-  /** The same without a login: for what everybody may see, such as an invitation. */
-  getOpen<T>(
+  /** A GET without authentication, for public data such as an invite. */
+  getPublic<T>(
     path: string,
     query?: Record<string, string | number | boolean | undefined>,
     signal?: AbortSignal,

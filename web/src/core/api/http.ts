@@ -1,95 +1,93 @@
-import { learnTime } from "../clock";
+import { syncClock } from "../clock";
 import { type Api, ApiError } from "./api";
-import { refusal } from "./parse-error";
+import { parseApiError } from "./parse-error";
 
-/** The access cookie's life, as far as requests have to know of it. */
-export interface Access {
-  /** Ends when the cookie is good for the next moments; fails with 401 when the login has ended. */
-  fresh(): Promise<void>;
-  /** The server did not take the cookie. */
-  refused(): void;
+/** What requests need of the access cookie. */
+export interface Auth {
+  /** Resolves when the cookie is valid, refreshing it if needed. Rejects with 401 when the session has ended. */
+  ensureFresh(): Promise<void>;
+  invalidate(): void;
 }
 
 type Query = Record<string, string | number | boolean | undefined>;
 
-function tail(query: Query): string {
+function queryString(query: Query): string {
   const given = Object.entries(query).flatMap(([key, value]) => (value === undefined ? [] : [[key, String(value)]]));
   return given.length > 0 ? `?${new URLSearchParams(given)}` : "";
 }
 
 const base = "/api/v10";
-/** A request without any answer for so long has failed. */
-const patience = 60_000;
+const requestTimeoutMs = 60_000;
 
 /** The API by `fetch`. The browser holds the cookies; no script sees a token. */
 export class HttpApi implements Api {
-  readonly #access: Access;
+  readonly #auth: Auth;
   readonly #fetch: typeof fetch;
 
-  constructor(access: Access, send: typeof fetch = (...call) => fetch(...call)) {
-    this.#access = access;
+  constructor(auth: Auth, send: typeof fetch = (...call) => fetch(...call)) {
+    this.#auth = auth;
     this.#fetch = send;
   }
 
   get<T>(path: string, query: Query = {}, signal?: AbortSignal): Promise<T> {
-    return this.#ask(path + tail(query), { ...(signal && { signal }) });
+    return this.#request(path + queryString(query), { ...(signal && { signal }) });
   }
 
-  getOpen<T>(path: string, query: Query = {}, signal?: AbortSignal): Promise<T> {
-    return call<T>(this.#fetch, path + tail(query), { ...(signal && { signal }) });
+  getPublic<T>(path: string, query: Query = {}, signal?: AbortSignal): Promise<T> {
+    return fetchJson<T>(this.#fetch, path + queryString(query), { ...(signal && { signal }) });
   }
 
   post<T>(path: string, body?: unknown): Promise<T> {
-    return this.#ask(path, { method: "POST", ...json(body) });
+    return this.#request(path, { method: "POST", ...jsonRequest(body) });
   }
 
   put<T>(path: string, body?: unknown, reason?: string): Promise<T> {
-    return this.#ask(path, { method: "PUT", ...json(body, reason) });
+    return this.#request(path, { method: "PUT", ...jsonRequest(body, reason) });
   }
 
   patch<T>(path: string, body?: unknown, reason?: string): Promise<T> {
-    return this.#ask(path, { method: "PATCH", ...json(body, reason) });
+    return this.#request(path, { method: "PATCH", ...jsonRequest(body, reason) });
   }
 
   delete<T>(path: string, body?: unknown, reason?: string): Promise<T> {
-    return this.#ask(path, { method: "DELETE", ...json(body, reason) });
+    return this.#request(path, { method: "DELETE", ...jsonRequest(body, reason) });
   }
 
-  async #ask<T>(path: string, request: RequestInit): Promise<T> {
-    await this.#access.fresh();
+  async #request<T>(path: string, request: RequestInit): Promise<T> {
+    await this.#auth.ensureFresh();
     try {
-      return await call<T>(this.#fetch, path, request);
+      return await fetchJson<T>(this.#fetch, path, request);
     } catch (error) {
       if (!(error instanceof ApiError) || error.status !== 401) throw error;
-      this.#access.refused();
-      await this.#access.fresh();
-      return call<T>(this.#fetch, path, request);
+      this.#auth.invalidate();
+      await this.#auth.ensureFresh();
+      return fetchJson<T>(this.#fetch, path, request);
     }
   }
 }
 
-/** One request without any thought of logins; `/auth` is asked so. */
-export async function call<T>(send: typeof fetch, path: string, request: RequestInit = {}): Promise<T> {
-  const limit = AbortSignal.timeout(patience);
-  const signal = request.signal ? either(request.signal, limit) : limit;
+/** Sends one request without refreshing the cookie, as `/auth` needs it. */
+export async function fetchJson<T>(send: typeof fetch, path: string, request: RequestInit = {}): Promise<T> {
+  const timeout = AbortSignal.timeout(requestTimeoutMs);
+  const signal = request.signal ? anySignal(request.signal, timeout) : timeout;
   let response: Response;
   let body: string;
   try {
-    const asked = Date.now();
+    const sentAt = Date.now();
     response = await send(base + path, { ...request, signal });
     // A response from a cache tells the time at which it was stored.
-    if (!response.headers.has("Age")) learnTime(response.headers.get("Date"), asked);
+    if (!response.headers.has("Age")) syncClock(response.headers.get("Date"), sentAt);
     body = await response.text();
   } catch (error) {
-    // Who gave up is told so; all else is a line that does not work.
+    // An abort is rethrown. Anything else is a network error.
     if (request.signal?.aborted) throw error;
     throw new ApiError(0, 0, "No answer came from the server.");
   }
-  if (!response.ok) throw refusal(response.status, body, response.headers.get("Retry-After"));
+  if (!response.ok) throw parseApiError(response.status, body, response.headers.get("Retry-After"));
   return (body === "" ? undefined : JSON.parse(body)) as T;
 }
 
-export function json(body: unknown, reason?: string): RequestInit {
+export function jsonRequest(body: unknown, reason?: string): RequestInit {
   // The browser writes the type of a form itself, with its boundary.
   if (body instanceof FormData) return { body };
   // Half a character, as a length limit leaves it, cannot be encoded.
@@ -99,11 +97,11 @@ export function json(body: unknown, reason?: string): RequestInit {
 }
 
 /** AbortSignal.any, which browsers have had only since 2024. */
-function either(a: AbortSignal, b: AbortSignal): AbortSignal {
-  const control = new AbortController();
+function anySignal(a: AbortSignal, b: AbortSignal): AbortSignal {
+  const controller = new AbortController();
   for (const signal of [a, b]) {
-    if (signal.aborted) control.abort(signal.reason);
-    signal.addEventListener("abort", () => control.abort(signal.reason), { once: true });
+    if (signal.aborted) controller.abort(signal.reason);
+    signal.addEventListener("abort", () => controller.abort(signal.reason), { once: true });
   }
-  return control.signal;
+  return controller.signal;
 }

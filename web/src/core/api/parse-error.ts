@@ -2,19 +2,19 @@ import { ApiError } from "./api";
 
 type Fields = Record<string, { code: string; message: string }>;
 
-/** The error that an answer means. Whatever the body is, this one is typed: a proxy on the way may have written it. */
-export function refusal(status: number, body: string, retryAfter: string | null): ApiError {
-  let answer: Record<string, unknown> = {};
+/** Turns an error response into an `ApiError`. The body may be anything, since a proxy may have written it. */
+export function parseApiError(status: number, body: string, retryAfter: string | null): ApiError {
+  let json: Record<string, unknown> = {};
   try {
     const parsed: unknown = JSON.parse(body);
-    if (isObject(parsed)) answer = parsed;
+    if (isObject(parsed)) json = parsed;
   } catch {
     // Not the server's own answer.
   }
   const fields: Fields = {};
-  if (isObject(answer.errors)) gather(answer.errors, [], fields);
-  const { retry_after: told, code, message } = answer;
-  const wait = typeof told === "number" ? told : Number.parseFloat(retryAfter ?? "");
+  if (isObject(json.errors)) collectFieldErrors(json.errors, [], fields);
+  const { retry_after: retryAfterSeconds, code, message } = json;
+  const wait = typeof retryAfterSeconds === "number" ? retryAfterSeconds : Number.parseFloat(retryAfter ?? "");
   return new ApiError(
     status,
     typeof code === "number" ? code : 0,
@@ -24,14 +24,14 @@ export function refusal(status: number, body: string, retryAfter: string | null)
   );
 }
 
-/** Each field's first mistake, found below the names that lead to it. */
-function gather(errors: Record<string, unknown>, path: string[], into: Fields): void {
+/** Collects each field's first error under its dotted path. */
+function collectFieldErrors(errors: Record<string, unknown>, path: string[], into: Fields): void {
   for (const [name, inner] of Object.entries(errors)) {
     if (name === "_errors" && Array.isArray(inner)) {
       const first: unknown = inner[0];
       if (isObject(first)) into[path.join(".")] = { code: String(first.code), message: String(first.message) };
     } else if (isObject(inner)) {
-      gather(inner, [...path, name], into);
+      collectFieldErrors(inner, [...path, name], into);
     }
   }
 }

@@ -1,36 +1,36 @@
 import { ApiError } from "./api";
-import type { Access } from "./http";
-import { refusal } from "./parse-error";
+import type { Auth } from "./http";
+import { parseApiError } from "./parse-error";
 
 /** Sends a form, telling how many bytes have gone out. Fails as `Api` does; when given up, with the signal's reason. */
 export type Upload = <T>(
   path: string,
   form: FormData,
-  told: (bytes: number) => void,
+  onProgress: (bytes: number) => void,
   signal: AbortSignal,
 ) => Promise<T>;
 
-/** Files by XMLHttpRequest: `fetch` does not tell how far it is. */
-export function uploader(access: Access): Upload {
-  return async <T>(path: string, form: FormData, told: (bytes: number) => void, signal: AbortSignal) => {
-    await access.fresh();
+/** Uploads use XMLHttpRequest, because `fetch` reports no upload progress. */
+export function createUploader(auth: Auth): Upload {
+  return async <T>(path: string, form: FormData, onProgress: (bytes: number) => void, signal: AbortSignal) => {
+    await auth.ensureFresh();
     signal.throwIfAborted();
-    return new Promise<T>((done, failed) => {
+    return new Promise<T>((resolve, reject) => {
       const request = new XMLHttpRequest();
       const stop = () => request.abort();
       signal.addEventListener("abort", stop);
       request.onloadend = () => signal.removeEventListener("abort", stop);
-      request.upload.onprogress = ({ loaded }) => told(loaded);
+      request.upload.onprogress = ({ loaded }) => onProgress(loaded);
       request.onload = () => {
         if (request.status < 300) {
-          done(JSON.parse(request.responseText) as T);
+          resolve(JSON.parse(request.responseText) as T);
           return;
         }
-        if (request.status === 401) access.refused();
-        failed(refusal(request.status, request.responseText, request.getResponseHeader("Retry-After")));
+        if (request.status === 401) auth.invalidate();
+        reject(parseApiError(request.status, request.responseText, request.getResponseHeader("Retry-After")));
       };
-      request.onerror = () => failed(new ApiError(0, 0, "No answer came from the server."));
-      request.onabort = () => failed(signal.reason);
+      request.onerror = () => reject(new ApiError(0, 0, "No answer came from the server."));
+      request.onabort = () => reject(signal.reason);
       request.open("POST", `/api/v10${path}`);
       request.send(form);
     });

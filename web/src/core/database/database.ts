@@ -1,45 +1,46 @@
-import { Notes } from "./journal";
+import { Journal } from "./journal";
 
 /**
  * The layout of a person's database in this browser. A change here needs a new `version`, with a step in `upgrade`, because the database
  * holds people's unsent work.
  */
 const version = 1;
-export type Shelf = "jobs" | "files" | "drafts" | "channels" | "state";
-const shelves: readonly Shelf[] = ["jobs", "files", "drafts", "channels", "state"];
+export type StoreName = "jobs" | "files" | "drafts" | "channels" | "state";
+const storeNames: readonly StoreName[] = ["jobs", "files", "drafts", "channels", "state"];
 
+/** The journal stores these as JSON, so the field names must stay. */
 export type Change =
-  | { shelf: Shelf; put: { readonly key: string; readonly [field: string]: unknown } }
-  | { shelf: Shelf; delete: string };
+  | { shelf: StoreName; put: { readonly key: string; readonly [field: string]: unknown } }
+  | { shelf: StoreName; delete: string };
 
 /** IndexedDB with promises. Each object has its key in `key`. */
 export class Database {
   readonly #name: string;
-  readonly #notes: Notes;
+  readonly #journal: Journal;
   #connection: Promise<IDBDatabase> | undefined;
 
   private constructor(name: string) {
     this.#name = name;
-    this.#notes = new Notes(name);
+    this.#journal = new Journal(name);
   }
 
   /** Fails where the browser keeps nothing, as in some private windows. */
   static async open(name: string): Promise<Database> {
     const database = new Database(name);
     await database.#connect();
-    await database.write(database.#notes.left());
+    await database.write(database.#journal.unfinished());
     return database;
   }
 
-  get<T>(shelf: Shelf, key: string): Promise<T | undefined> {
+  get<T>(shelf: StoreName, key: string): Promise<T | undefined> {
     return this.#read(shelf, (store) => store.get(key) as IDBRequest<T | undefined>);
   }
 
-  all<T>(shelf: Shelf): Promise<T[]> {
+  all<T>(shelf: StoreName): Promise<T[]> {
     return this.#read(shelf, (store) => store.getAll() as IDBRequest<T[]>);
   }
 
-  keys(shelf: Shelf): Promise<string[]> {
+  keys(shelf: StoreName): Promise<string[]> {
     return this.#read(shelf, (store) => store.getAllKeys() as IDBRequest<string[]>);
   }
 
@@ -47,7 +48,7 @@ export class Database {
   async write(changes: readonly Change[]): Promise<void> {
     const names = [...new Set(changes.map(({ shelf }) => shelf))];
     if (names.length === 0) return;
-    const done = this.#notes.take(changes);
+    const done = this.#journal.record(changes);
     const transaction = await this.#begin(names, "readwrite");
     for (const change of changes) {
       const store = transaction.objectStore(change.shelf);
@@ -63,17 +64,17 @@ export class Database {
     done();
   }
 
-  async clear(names: readonly Shelf[]): Promise<void> {
+  async clear(names: readonly StoreName[]): Promise<void> {
     const transaction = await this.#begin(names, "readwrite");
     for (const name of names) transaction.objectStore(name).clear();
   }
 
-  async #read<T>(shelf: Shelf, ask: (store: IDBObjectStore) => IDBRequest<T>): Promise<T> {
+  async #read<T>(shelf: StoreName, request: (store: IDBObjectStore) => IDBRequest<T>): Promise<T> {
     const transaction = await this.#begin([shelf], "readonly");
-    return answer(ask(transaction.objectStore(shelf)));
+    return promisify(request(transaction.objectStore(shelf)));
   }
 
-  async #begin(names: readonly Shelf[], mode: IDBTransactionMode): Promise<IDBTransaction> {
+  async #begin(names: readonly StoreName[], mode: IDBTransactionMode): Promise<IDBTransaction> {
     try {
       return (await this.#connect()).transaction(names, mode);
     } catch {
@@ -91,9 +92,9 @@ export class Database {
   async #open(): Promise<IDBDatabase> {
     const request = indexedDB.open(this.#name, version);
     request.onupgradeneeded = () => {
-      for (const shelf of shelves) request.result.createObjectStore(shelf, { keyPath: "key" });
+      for (const shelf of storeNames) request.result.createObjectStore(shelf, { keyPath: "key" });
     };
-    const connection = await answer(request);
+    const connection = await promisify(request);
     // A newer page wants to change what is here: it must not wait for this one.
     connection.onversionchange = () => connection.close();
     connection.onclose = () => {
@@ -103,7 +104,7 @@ export class Database {
   }
 }
 
-function answer<T>(request: IDBRequest<T>): Promise<T> {
+function promisify<T>(request: IDBRequest<T>): Promise<T> {
   return new Promise((done, failed) => {
     request.onsuccess = () => done(request.result);
     request.onerror = () => failed(request.error);

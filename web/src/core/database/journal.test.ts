@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import type { Change } from "./database";
-import { Notes } from "./journal";
+import { Journal } from "./journal";
 
 /** As much of `localStorage` as notes need: its names are its own properties there, too. */
 function storage(): Storage {
@@ -18,24 +18,24 @@ const draft = (key: string, content: string): Change => ({ shelf: "drafts", put:
 
 test("what the database did not take in before the page closed is left for the next one", () => {
   Object.assign(globalThis, { localStorage: storage() });
-  const notes = new Notes("ada");
-  notes.take([draft("1", "taken")])();
-  const early = notes.take([draft("2", "half")]);
-  notes.take([draft("2", "half a")]);
+  const notes = new Journal("ada");
+  notes.record([draft("1", "taken")])();
+  const early = notes.record([draft("2", "half")]);
+  notes.record([draft("2", "half a")]);
   early();
-  notes.take([{ shelf: "jobs", delete: "3" }]);
-  notes.take([{ shelf: "channels", put: { key: "4" } }]);
-  assert.deepEqual(new Notes("ada").left(), [draft("2", "half a"), { shelf: "jobs", delete: "3" }]);
-  assert.deepEqual(new Notes("lin").left(), []);
+  notes.record([{ shelf: "jobs", delete: "3" }]);
+  notes.record([{ shelf: "channels", put: { key: "4" } }]);
+  assert.deepEqual(new Journal("ada").unfinished(), [draft("2", "half a"), { shelf: "jobs", delete: "3" }]);
+  assert.deepEqual(new Journal("lin").unfinished(), []);
 });
 
 test("a message whose files cannot be noted is not noted; the text of a draft is", () => {
   Object.assign(globalThis, { localStorage: storage() });
-  const notes = new Notes("ada");
+  const notes = new Journal("ada");
   const file: Change = { shelf: "files", put: { key: "5", bytes: new ArrayBuffer(9) } };
-  notes.take([file, { shelf: "jobs", put: { key: "6" } }]);
-  notes.take([file, draft("7", "with a picture")]);
-  assert.deepEqual(notes.left(), [draft("7", "with a picture")]);
+  notes.record([file, { shelf: "jobs", put: { key: "6" } }]);
+  notes.record([file, draft("7", "with a picture")]);
+  assert.deepEqual(notes.unfinished(), [draft("7", "with a picture")]);
 });
 
 test("where nothing can be kept, nothing fails", () => {
@@ -45,7 +45,7 @@ test("where nothing can be kept, nothing fails", () => {
       throw new Error("closed");
     },
   });
-  const notes = new Notes("ada");
-  notes.take([draft("1", "text")])();
-  assert.deepEqual(notes.left(), []);
+  const notes = new Journal("ada");
+  notes.record([draft("1", "text")])();
+  assert.deepEqual(notes.unfinished(), []);
 });

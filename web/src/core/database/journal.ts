@@ -1,10 +1,10 @@
 import type { Change } from "./database";
 
 /**
- * Notes of people's writes that the database is still storing. A page that closes at that moment loses the write, but `localStorage` stores
- * at once, so the next page repeats it. Each record has one note, its latest.
+ * A write-ahead journal in `localStorage`. A closing page loses its unfinished IndexedDB writes, but `localStorage` is synchronous, so the
+ * next page can replay them. Each record has one entry, its latest.
  */
-export class Notes {
+export class Journal {
   readonly #prefix: string;
 
   /** @param name of the database. */
@@ -12,18 +12,19 @@ export class Notes {
     this.#prefix = `flux.note ${name} `;
   }
 
-  /** Notes changes down; the answer is to be called when they are in the database. */
-  take(changes: readonly Change[]): () => void {
-    const notes = changes.filter((change) => isWriting(change, changes)).map((change) => this.#note(change));
+  /** Records changes. Call the returned function once they are committed. */
+  record(changes: readonly Change[]): () => void {
+    const entries = changes.filter((change) => isUserContent(change, changes)).map((change) => this.#append(change));
     return () => {
       // There may be a later one, which is still on its way.
-      for (const [name, text] of notes) if (read(name) === text) reach((storage) => storage.removeItem(name));
+      for (const [name, text] of entries)
+        if (read(name) === text) tryLocalStorage((storage) => storage.removeItem(name));
     };
   }
 
   /** Returns the changes that closed pages left unfinished. */
-  left(): readonly Change[] {
-    const names = reach((storage) => Object.keys(storage)) ?? [];
+  unfinished(): readonly Change[] {
+    const names = tryLocalStorage((storage) => Object.keys(storage)) ?? [];
     return names.flatMap((name) => {
       // Another page may have brought it to its end since.
       const text = name.startsWith(this.#prefix) && read(name);
@@ -31,26 +32,26 @@ export class Notes {
     });
   }
 
-  #note(change: Change): readonly [string, string] {
+  #append(change: Change): readonly [string, string] {
     const key = "put" in change ? change.put.key : change.delete;
-    const note = [`${this.#prefix}${change.shelf} ${key}`, JSON.stringify(change)] as const;
-    reach((storage) => storage.setItem(...note));
-    return note;
+    const entry = [`${this.#prefix}${change.shelf} ${key}`, JSON.stringify(change)] as const;
+    tryLocalStorage((storage) => storage.setItem(...entry));
+    return entry;
   }
 }
 
-/** All else can be had again. A message is of no use without its files, whose bytes are too many for a note. */
-function isWriting({ shelf }: Change, changes: readonly Change[]): boolean {
+/** Only drafts and jobs are journaled; the rest can be fetched again. A job with files is skipped, because they would not fit. */
+function isUserContent({ shelf }: Change, changes: readonly Change[]): boolean {
   const hasFiles = changes.some((change) => change.shelf === "files" && "put" in change);
   return shelf === "drafts" || (shelf === "jobs" && !hasFiles);
 }
 
-const read = (name: string) => reach((storage) => storage.getItem(name));
+const read = (name: string) => tryLocalStorage((storage) => storage.getItem(name));
 
-/** A browser that keeps nothing, or has no room, does without notes. */
-function reach<T>(ask: (storage: Storage) => T): T | undefined {
+/** The journal is skipped where `localStorage` is missing or full. */
+function tryLocalStorage<T>(run: (storage: Storage) => T): T | undefined {
   try {
-    return ask(localStorage);
+    return run(localStorage);
   } catch {
     return undefined;
   }

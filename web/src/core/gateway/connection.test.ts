@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { Connection, type Deed } from "./connection";
+import { type Action, Connection } from "./connection";
 import { Op } from "./payloads";
 
 /** A connection, the clock it lives by, and a server that says what the test wants. */
@@ -8,48 +8,48 @@ class Line {
   readonly connection = new Connection(() => 1);
   now = 1_000_000;
   socket = 0;
-  deeds: Deed[] = [];
+  deeds: Action[] = [];
 
-  take(signal: Parameters<Connection["take"]>[0]): Deed[] {
-    this.deeds = this.connection.take(signal, this.now);
-    for (const deed of this.deeds) if (deed.do === "dial") this.socket = deed.socket;
+  take(input: Parameters<Connection["handle"]>[0]): Action[] {
+    this.deeds = this.connection.handle(input, this.now);
+    for (const action of this.deeds) if (action.type === "connect") this.socket = action.socket;
     return this.deeds;
   }
 
-  payload(op: number, rest: { d?: unknown; s?: number; t?: string } = {}): Deed[] {
-    return this.take({ is: "payload", socket: this.socket, payload: { op, ...rest } });
+  payload(op: number, rest: { d?: unknown; s?: number; t?: string } = {}): Action[] {
+    return this.take({ type: "payload", socket: this.socket, payload: { op, ...rest } });
   }
 
-  close(code = 0): Deed[] {
-    return this.take({ is: "closed", socket: this.socket, code });
+  close(code = 0): Action[] {
+    return this.take({ type: "closed", socket: this.socket, code });
   }
 
   /** Lets the time pass to what is due next. */
-  due(): Deed[] {
-    this.now = this.connection.due;
-    return this.take({ is: "due" });
+  due(): Action[] {
+    this.now = this.connection.deadline;
+    return this.take({ type: "timeout" });
   }
 
   /** The opcodes of the sent payloads. */
   get sent(): number[] {
-    return this.deeds.flatMap((deed) => (deed.do === "send" ? [deed.payload.op] : []));
+    return this.deeds.flatMap((action) => (action.type === "send" ? [action.payload.op] : []));
   }
 
   open(): void {
-    this.take({ is: "wanted" });
+    this.take({ type: "start" });
     this.payload(Op.hello, { d: { heartbeat_interval: 40_000 } });
     this.payload(Op.dispatch, { t: "READY", s: 1, d: { session_id: "one" } });
   }
 
   get pause(): number {
-    return this.connection.due - this.now;
+    return this.connection.deadline - this.now;
   }
 }
 
 test("begins a session, and takes it up again after a loss", () => {
   const line = new Line();
-  line.take({ is: "wanted" });
-  assert.deepEqual(line.deeds, [{ do: "dial", socket: 1, renew: false }]);
+  line.take({ type: "start" });
+  assert.deepEqual(line.deeds, [{ type: "connect", socket: 1, renew: false }]);
   line.payload(Op.hello, { d: { heartbeat_interval: 40_000 } });
   assert.deepEqual(line.sent, [Op.identify]);
   line.payload(Op.dispatch, { t: "READY", s: 1, d: { session_id: "one" } });
@@ -61,7 +61,7 @@ test("begins a session, and takes it up again after a loss", () => {
   line.due();
   line.payload(Op.hello, { d: { heartbeat_interval: 40_000 } });
   const d = { token: null, session_id: "one", seq: 2 };
-  assert.deepEqual(line.deeds, [{ do: "send", payload: { op: Op.resume, d } }]);
+  assert.deepEqual(line.deeds, [{ type: "send", payload: { op: Op.resume, d } }]);
   line.payload(Op.dispatch, { t: "RESUMED", s: 3, d: {} });
   assert.equal(line.connection.state.at, "open");
 });
@@ -78,7 +78,7 @@ test("a session that is gone is replaced on the same socket", () => {
 
 test("pauses grow, and begin anew after a connection that held", () => {
   const line = new Line();
-  line.take({ is: "wanted" });
+  line.take({ type: "start" });
   const pauses: number[] = [];
   for (let turn = 0; turn < 8; turn += 1) {
     line.close();
@@ -96,7 +96,7 @@ test("pauses grow, and begin anew after a connection that held", () => {
   line.payload(Op.dispatch, { t: "RESUMED", s: 2, d: {} });
   line.now += 25_000;
   line.payload(Op.reconnect);
-  assert.deepEqual([line.deeds, line.pause], [[{ do: "close", code: 4000 }], 500]);
+  assert.deepEqual([line.deeds, line.pause], [[{ type: "close", code: 4000 }], 500]);
 });
 
 test("a heartbeat that is not answered ends the connection; the session stays", () => {
@@ -104,22 +104,22 @@ test("a heartbeat that is not answered ends the connection; the session stays", 
   line.open();
   line.due();
   assert.deepEqual(line.sent, [Op.heartbeat]);
-  line.payload(Op.heartbeatTaken);
+  line.payload(Op.heartbeatAck);
   line.due();
   assert.deepEqual([line.sent, line.pause], [[Op.heartbeat], 15_000]);
   line.due();
-  assert.deepEqual(line.deeds, [{ do: "close", code: 4000 }]);
+  assert.deepEqual(line.deeds, [{ type: "close", code: 4000 }]);
 });
 
 test("after a sleep the line is tried at once, and given up soon", () => {
   const line = new Line();
   line.open();
   line.now += 3_600_000;
-  line.take({ is: "due" });
+  line.take({ type: "timeout" });
   assert.deepEqual([line.sent, line.pause], [[Op.heartbeat], 4000]);
   line.due();
   line.due();
-  assert.deepEqual(line.deeds, [{ do: "dial", socket: line.socket, renew: false }]);
+  assert.deepEqual(line.deeds, [{ type: "connect", socket: line.socket, renew: false }]);
 });
 
 test("what an old socket says late means nothing", () => {
@@ -128,17 +128,17 @@ test("what an old socket says late means nothing", () => {
   const old = line.socket;
   line.close();
   line.due();
-  assert.deepEqual(line.take({ is: "closed", socket: old, code: 4004 }), []);
+  assert.deepEqual(line.take({ type: "closed", socket: old, code: 4004 }), []);
   assert.equal(line.connection.state.at, "opening");
 });
 
 test("nothing is planned while nobody looks and there is no line", () => {
   const line = new Line();
   line.open();
-  line.take({ is: "around", online: false, visible: false });
+  line.take({ type: "page", online: false, visible: false });
   line.close();
-  assert.equal(line.connection.due, Number.POSITIVE_INFINITY);
-  assert.equal(line.take({ is: "around", online: true, visible: false })[0]?.do, "dial");
+  assert.equal(line.connection.deadline, Number.POSITIVE_INFINITY);
+  assert.equal(line.take({ type: "page", online: true, visible: false })[0]?.type, "connect");
   line.close();
   assert.equal(line.pause, 500);
 });
@@ -147,27 +147,27 @@ test("a token that is refused is renewed before the next try; another protocol e
   const line = new Line();
   line.open();
   line.close(4004);
-  assert.deepEqual(line.due(), [{ do: "dial", socket: line.socket, renew: true }]);
+  assert.deepEqual(line.due(), [{ type: "connect", socket: line.socket, renew: true }]);
   line.close(4012);
-  assert.equal(line.connection.due, Number.POSITIVE_INFINITY);
-  assert.equal(line.take({ is: "woken" })[0]?.do, "dial");
+  assert.equal(line.connection.deadline, Number.POSITIVE_INFINITY);
+  assert.equal(line.take({ type: "wake" })[0]?.type, "connect");
 });
 
 test("somebody who is away for long counts as such, in a new session, too", () => {
   const line = new Line();
   line.open();
-  line.take({ is: "attended", present: false });
+  line.take({ type: "activity", present: false });
   assert.deepEqual(line.sent, [Op.presence]);
   line.payload(Op.invalidSession, { d: false });
-  const [deed] = line.deeds;
-  assert.ok(deed?.do === "send" && JSON.stringify(deed.payload.d).includes('"status":"idle"'));
+  const [action] = line.deeds;
+  assert.ok(action?.type === "send" && JSON.stringify(action.payload.d).includes('"status":"idle"'));
 });
 
 test("who does not want it any more ends the session", () => {
   const line = new Line();
   line.open();
-  assert.deepEqual(line.take({ is: "unwanted" }), [{ do: "close", code: 1000 }]);
-  line.take({ is: "wanted" });
+  assert.deepEqual(line.take({ type: "stop" }), [{ type: "close", code: 1000 }]);
+  line.take({ type: "start" });
   line.payload(Op.hello, { d: { heartbeat_interval: 40_000 } });
   assert.deepEqual(line.sent, [Op.identify]);
 });

@@ -1,79 +1,79 @@
 import { Op, type Payload } from "./payloads";
 
-/** An event on the connection. `socket` names the socket it happened to: late events from an old one are ignored. */
-export type Signal =
-  | { is: "wanted" }
-  | { is: "unwanted" }
-  | { is: "payload"; socket: number; payload: Payload }
-  /** `code`: the WebSocket's close code; 0 when it never opened, or was not even dialled for want of a line. */
-  | { is: "closed"; socket: number; code: number }
-  /** The moment has come that `due` named. */
-  | { is: "due" }
-  /** The page may have slept, or somebody wants to know at once whether the line works. */
-  | { is: "woken" }
-  | { is: "around"; online: boolean; visible: boolean }
-  /** Whether somebody sits at the page, or has been away for long. */
-  | { is: "attended"; present: boolean };
+/** An input of the state machine. `socket` numbers the socket, so that late inputs from an old one are ignored. */
+export type Input =
+  | { type: "start" }
+  | { type: "stop" }
+  | { type: "payload"; socket: number; payload: Payload }
+  /** `code` is the WebSocket's close code, or 0 if it never opened. */
+  | { type: "closed"; socket: number; code: number }
+  /** The `deadline` has passed. */
+  | { type: "timeout" }
+  /** The page may have slept, or the user wants the connection tested now. */
+  | { type: "wake" }
+  | { type: "page"; online: boolean; visible: boolean }
+  /** The user became active or idle. */
+  | { type: "activity"; present: boolean };
 
-/** An action that the shell has to perform in response. */
-export type Deed =
-  /** `renew`: the server did not take the access cookie. */
-  | { do: "dial"; socket: number; renew: boolean }
-  | { do: "send"; payload: Payload }
-  | { do: "close"; code: number }
-  /** An event. READY begins a new session, and what was known may be out of date; RESUMED goes on with the former. */
-  | { do: "dispatch"; t: string; d: unknown }
-  /** Any other payload, such as the answer to a send. */
-  | { do: "pass"; payload: Payload };
+/** A side effect for `Gateway` to perform. */
+export type Action =
+  /** `renew`: the server rejected the access cookie. */
+  | { type: "connect"; socket: number; renew: boolean }
+  | { type: "send"; payload: Payload }
+  | { type: "close"; code: number }
+  /** An event. READY starts a new session, so known state may be stale; RESUMED continues the previous one. */
+  | { type: "dispatch"; t: string; d: unknown }
+  /** Any other payload, such as a send's ack. */
+  | { type: "forward"; payload: Payload };
 
 export type State =
-  | { at: "rest" }
-  /** `until`: when to dial again; infinite when only somebody or something can wake it. */
+  | { at: "idle" }
+  /** `until` is the time of the next attempt, or infinite if only a wake-up can start one. */
   | { at: "waiting"; until: number }
-  /** Dialled; it has until `by` to be told READY or RESUMED. */
+  /** Connecting. READY or RESUMED must arrive before `by`. */
   | { at: "opening"; by: number }
   | { at: "open"; since: number };
 
-const never = Number.POSITIVE_INFINITY;
-/** A large account on a slow line takes its time. */
-const openingTime = 30_000;
-const answerTime = 15_000;
-/** After a sleep the line is more likely gone than slow. */
-const wakingTime = 4000;
-/** Whose timer comes so late has slept. */
-const sleepLength = 10_000;
-/** After a connection that held for so long the next failure counts as the first. */
-const steadyTime = 20_000;
-const firstPause = 500;
-const longestPause = 30_000;
+const noDeadline = Number.POSITIVE_INFINITY;
+/** A large account on a slow network needs this long. */
+const connectTimeoutMs = 30_000;
+const heartbeatTimeoutMs = 15_000;
+/** After a sleep the connection is more likely dead than slow. */
+const wakeTimeoutMs = 4000;
+/** A timer that fires this late means that the machine has slept. */
+const sleepThresholdMs = 10_000;
+/** A connection that lasted this long resets the backoff. */
+const stableAfterMs = 20_000;
+const minBackoffMs = 500;
+const maxBackoffMs = 30_000;
 
-/** The session lives on and is taken up again. 1000 would end it. */
-const comingBack = 4000;
-const goingAway = 1000;
-const badToken = 4004;
-/** Client and server speak different protocols: only another try by hand, or another page, makes sense. */
-const final = new Set([4010, 4011, 4012, 4013, 4014]);
-const sessionGone = new Set([4003, 4005, 4007]);
+/** The session stays resumable. Code 1000 would end it. */
+const resumableCloseCode = 4000;
+const normalCloseCode = 1000;
+const authFailedCloseCode = 4004;
+/** Client and server disagree on the protocol, so no automatic retry follows. */
+const fatalCloseCodes = new Set([4010, 4011, 4012, 4013, 4014]);
+const sessionLostCloseCodes = new Set([4003, 4005, 4007]);
 
 /**
- * The life of the line to the gateway, without I/O and without a clock: signals go in, deeds come out.
+ * The gateway connection's state machine. It has no I/O and no clock: inputs go in, actions come out.
  *
- *     rest ── wanted ──▶ opening ── READY, RESUMED ──▶ open
+ *     idle ── start ───▶ opening ── READY, RESUMED ──▶ open
  *                         ▲   │                         │
- *                     due │   ▼          lost           │
+ *                 timeout │   ▼          lost           │
  *                        waiting ◀──────────────────────┘
  */
 export class Connection {
-  #state: State = { at: "rest" };
+  #state: State = { at: "idle" };
   #socket = 0;
   #session: { id: string; s: number } | undefined;
   #failures = 0;
-  #renews = false;
+  #needsRefresh = false;
   #online = true;
   #visible = true;
   #present = true;
-  /** When the next heartbeat is due, how far apart they are, and until when the last one has to be answered. */
-  #beat = { at: never, every: 0, answerBy: never };
+  /** The next heartbeat's time, the interval, and the deadline for the last one's ack. */
+  #heartbeat = { at: noDeadline, every: 0, answerBy: noDeadline };
   readonly #random: () => number;
 
   /** @param random numbers from 0 to 1, as Math.random gives them. */
@@ -89,48 +89,48 @@ export class Connection {
     return this.#online;
   }
 
-  /** When `due` is to be signalled; infinite when there is nothing to wait for. */
-  get due(): number {
-    const { at, answerBy } = this.#beat;
+  /** The time of the next `timeout` input, or infinite. */
+  get deadline(): number {
+    const { at, answerBy } = this.#heartbeat;
     const state = this.#state;
-    if (state.at === "rest") return never;
+    if (state.at === "idle") return noDeadline;
     if (state.at === "waiting") return state.until;
-    return Math.min(state.at === "opening" ? state.by : never, at, answerBy);
+    return Math.min(state.at === "opening" ? state.by : noDeadline, at, answerBy);
   }
 
-  take(signal: Signal, now: number): Deed[] {
-    if ("socket" in signal && signal.socket !== this.#socket) return [];
-    switch (signal.is) {
-      case "wanted":
-        return this.#state.at === "rest" ? this.#dial(now) : [];
-      case "unwanted":
+  handle(input: Input, now: number): Action[] {
+    if ("socket" in input && input.socket !== this.#socket) return [];
+    switch (input.type) {
+      case "start":
+        return this.#state.at === "idle" ? this.#connect(now) : [];
+      case "stop":
         this.#session = undefined;
-        return this.#leave({ at: "rest" }, goingAway);
+        return this.#close({ at: "idle" }, normalCloseCode);
       case "payload":
-        return this.#read(signal.payload, now);
+        return this.#onPayload(input.payload, now);
       case "closed":
-        return this.#lose(signal.code, now);
-      case "due":
+        return this.#onDisconnect(input.code, now);
+      case "timeout":
         return this.#tick(now);
-      case "woken":
+      case "wake":
         return this.#wake(now);
-      case "around":
-        return this.#lookAround(signal.online, signal.visible, now);
-      case "attended":
-        if (signal.present === this.#present) return [];
-        this.#present = signal.present;
-        return this.#state.at === "open" ? [{ do: "send", payload: { op: Op.presence, d: this.#presence } }] : [];
+      case "page":
+        return this.#onPageChanged(input.online, input.visible, now);
+      case "activity":
+        if (input.present === this.#present) return [];
+        this.#present = input.present;
+        return this.#state.at === "open" ? [{ type: "send", payload: { op: Op.presence, d: this.#presence } }] : [];
     }
   }
 
-  #lookAround(online: boolean, visible: boolean, now: number): Deed[] {
+  #onPageChanged(online: boolean, visible: boolean, now: number): Action[] {
     const isBack = online && !this.#online;
     const isShown = visible && !this.#visible;
     this.#online = online;
     this.#visible = visible;
     if (isBack) this.#failures = 0;
     if (isBack || isShown) return this.#wake(now);
-    if (this.#state.at === "waiting") this.#state = { at: "waiting", until: this.#planned(this.#state.until) };
+    if (this.#state.at === "waiting") this.#state = { at: "waiting", until: this.#retryTime(this.#state.until) };
     return [];
   }
 
@@ -138,13 +138,13 @@ export class Connection {
     return { status: this.#present ? "online" : "idle", since: null, activities: [], afk: !this.#present };
   }
 
-  #read(payload: Payload, now: number): Deed[] {
+  #onPayload(payload: Payload, now: number): Action[] {
     switch (payload.op) {
       case Op.hello: {
         const every = (payload.d as { heartbeat_interval: number }).heartbeat_interval;
         // Not all clients of a restarted server beat at once.
-        this.#beat = { at: now + every * this.#random(), every, answerBy: never };
-        return [this.#greet()];
+        this.#heartbeat = { at: now + every * this.#random(), every, answerBy: noDeadline };
+        return [this.#identifyOrResume()];
       }
       case Op.dispatch: {
         const { t, s, d } = payload;
@@ -152,91 +152,92 @@ export class Connection {
         if (t === "READY") this.#session = { id: (d as { session_id: string }).session_id, s: s ?? 0 };
         else if (this.#session && typeof s === "number") this.#session.s = s;
         if (t === "READY" || t === "RESUMED") this.#state = { at: "open", since: now };
-        return [{ do: "dispatch", t, d }];
+        return [{ type: "dispatch", t, d }];
       }
       case Op.heartbeat:
-        return this.#sendBeat(now, answerTime);
-      case Op.heartbeatTaken:
-        this.#beat.answerBy = never;
+        return this.#sendHeartbeat(now, heartbeatTimeoutMs);
+      case Op.heartbeatAck:
+        this.#heartbeat.answerBy = noDeadline;
         return [];
       case Op.reconnect:
-        return this.#lose(comingBack, now);
+        return this.#onDisconnect(resumableCloseCode, now);
       case Op.invalidSession:
-        if (payload.d === true) return this.#lose(comingBack, now);
+        if (payload.d === true) return this.#onDisconnect(resumableCloseCode, now);
         this.#session = undefined;
-        this.#state = { at: "opening", by: now + openingTime };
-        return [this.#greet()];
+        this.#state = { at: "opening", by: now + connectTimeoutMs };
+        return [this.#identifyOrResume()];
       default:
-        return [{ do: "pass", payload }];
+        return [{ type: "forward", payload }];
     }
   }
 
-  /** Takes the session up again, or begins one. The token stands in the cookie that came with the upgrade. */
-  #greet(): Deed {
+  /** The token is null because the upgrade request's cookie carries it. */
+  #identifyOrResume(): Action {
     const session = this.#session;
     if (session) {
       const d = { token: null, session_id: session.id, seq: session.s };
-      return { do: "send", payload: { op: Op.resume, d } };
+      return { type: "send", payload: { op: Op.resume, d } };
     }
     const properties = { os: "web", browser: "Flux", device: "" };
     const d = { token: null, properties, large_threshold: 250, lazy_members: true, presence: this.#presence };
-    return { do: "send", payload: { op: Op.identify, d } };
+    return { type: "send", payload: { op: Op.identify, d } };
   }
 
-  #tick(now: number): Deed[] {
+  #tick(now: number): Action[] {
     const state = this.#state;
-    if (state.at === "rest") return [];
-    if (state.at === "waiting") return now >= state.until ? this.#dial(now) : [];
-    if (state.at === "open" && now - this.due > sleepLength) return this.#wake(now);
-    if (now >= this.#beat.answerBy || (state.at === "opening" && now >= state.by)) return this.#lose(0, now);
-    return now >= this.#beat.at ? this.#sendBeat(now, answerTime) : [];
+    if (state.at === "idle") return [];
+    if (state.at === "waiting") return now >= state.until ? this.#connect(now) : [];
+    if (state.at === "open" && now - this.deadline > sleepThresholdMs) return this.#wake(now);
+    if (now >= this.#heartbeat.answerBy || (state.at === "opening" && now >= state.by))
+      return this.#onDisconnect(0, now);
+    return now >= this.#heartbeat.at ? this.#sendHeartbeat(now, heartbeatTimeoutMs) : [];
   }
 
-  /** One that was not answered before a sleep may be answered yet: it gets as long as this one. */
-  #sendBeat(now: number, patience: number): Deed[] {
-    const outstanding = this.#beat.answerBy > now ? this.#beat.answerBy : never;
-    this.#beat.answerBy = Math.min(outstanding, now + patience);
-    this.#beat.at = now + this.#beat.every;
-    return [{ do: "send", payload: { op: Op.heartbeat, d: this.#session?.s ?? null } }];
+  /** A heartbeat that went unacknowledged before a sleep gets the new deadline too. */
+  #sendHeartbeat(now: number, timeoutMs: number): Action[] {
+    const outstanding = this.#heartbeat.answerBy > now ? this.#heartbeat.answerBy : noDeadline;
+    this.#heartbeat.answerBy = Math.min(outstanding, now + timeoutMs);
+    this.#heartbeat.at = now + this.#heartbeat.every;
+    return [{ type: "send", payload: { op: Op.heartbeat, d: this.#session?.s ?? null } }];
   }
 
-  #wake(now: number): Deed[] {
-    if (this.#state.at === "waiting") return this.#dial(now);
-    return this.#state.at === "open" ? this.#sendBeat(now, wakingTime) : [];
+  #wake(now: number): Action[] {
+    if (this.#state.at === "waiting") return this.#connect(now);
+    return this.#state.at === "open" ? this.#sendHeartbeat(now, wakeTimeoutMs) : [];
   }
 
-  #dial(now: number): Deed[] {
+  #connect(now: number): Action[] {
     this.#socket += 1;
-    this.#state = { at: "opening", by: now + openingTime };
-    this.#beat = { at: never, every: 0, answerBy: never };
-    const renew = this.#renews;
-    this.#renews = false;
-    return [{ do: "dial", socket: this.#socket, renew }];
+    this.#state = { at: "opening", by: now + connectTimeoutMs };
+    this.#heartbeat = { at: noDeadline, every: 0, answerBy: noDeadline };
+    const renew = this.#needsRefresh;
+    this.#needsRefresh = false;
+    return [{ type: "connect", socket: this.#socket, renew }];
   }
 
-  /** Every connection that ends while it is wanted ends here. */
-  #lose(code: number, now: number): Deed[] {
+  /** Handles every unwanted end of a connection. */
+  #onDisconnect(code: number, now: number): Action[] {
     const state = this.#state;
-    if (state.at === "rest" || state.at === "waiting") return [];
-    if (state.at === "open" && now - state.since >= steadyTime) this.#failures = 0;
-    if (sessionGone.has(code)) this.#session = undefined;
-    if (code === badToken) this.#renews = true;
-    const longest = Math.min(longestPause, firstPause * 2 ** this.#failures);
+    if (state.at === "idle" || state.at === "waiting") return [];
+    if (state.at === "open" && now - state.since >= stableAfterMs) this.#failures = 0;
+    if (sessionLostCloseCodes.has(code)) this.#session = undefined;
+    if (code === authFailedCloseCode) this.#needsRefresh = true;
+    const backoff = Math.min(maxBackoffMs, minBackoffMs * 2 ** this.#failures);
     this.#failures += 1;
-    const until = final.has(code) ? never : now + longest * (0.5 + this.#random() / 2);
-    return this.#leave({ at: "waiting", until: this.#planned(until) }, comingBack);
+    const until = fatalCloseCodes.has(code) ? noDeadline : now + backoff * (0.5 + this.#random() / 2);
+    return this.#close({ at: "waiting", until: this.#retryTime(until) }, resumableCloseCode);
   }
 
-  /** While nobody looks and there is no line, nothing is planned. */
-  #planned(until: number): number {
-    return this.#online || this.#visible ? until : never;
+  /** A hidden page that is offline schedules no retry. */
+  #retryTime(until: number): number {
+    return this.#online || this.#visible ? until : noDeadline;
   }
 
-  #leave(state: State, code: number): Deed[] {
+  #close(state: State, code: number): Action[] {
     const hadSocket = this.#state.at === "opening" || this.#state.at === "open";
     this.#state = state;
     if (!hadSocket) return [];
     this.#socket += 1;
-    return [{ do: "close", code }];
+    return [{ type: "close", code }];
   }
 }

@@ -1,99 +1,97 @@
 import { ApiError } from "../api/api";
-import type { Access } from "../api/http";
-import type { Line, WhichMembers } from "../client";
+import type { Auth } from "../api/http";
+import type { ConnectionStatus, MemberFilter } from "../client";
 import type { Id } from "../model/types";
-import { Cell, together } from "../reactive";
-import { Connection, type Deed, type Signal } from "./connection";
-import { Op, type Payload, payloadsOf } from "./payloads";
+import { batch, Cell } from "../reactive";
+import { type Action, Connection, type Input } from "./connection";
+import { Op, type Payload, parsePayloads } from "./payloads";
 
-/** The answer to a message that was sent over the gateway: it is stored. */
-export interface Sent {
+/** The server's confirmation that a message sent over the gateway is stored. */
+export interface SendAck {
   id: Id;
   seq: number;
   timestamp: string;
 }
 
-export interface GatewayWorld {
-  readonly access: Access;
+export interface GatewayDeps {
+  readonly auth: Auth;
   /** Takes an event. All events that come close together are one change to whoever watches. */
   dispatch(t: string, d: unknown): void;
-  /** The login is over: it was ended elsewhere. */
-  ended(): void;
+  onLoggedOut(): void;
 }
 
-interface Waiting {
-  done(answer: unknown): void;
-  failed(error: Error): void;
+interface PendingRequest {
+  resolve(response: unknown): void;
+  reject(error: Error): void;
 }
 
-/** Events that arrive within one screen frame are shown together. */
-const frame = 16;
-/** The server answers within 30 s, be it with a refusal. */
-const answerTime = 35_000;
+/** Events that arrive within one frame are dispatched as one batch. */
+const frameMs = 16;
+/** The server responds within 30 s, if only with an error. */
+const responseTimeoutMs = 35_000;
 
-/** The WebSocket around `Connection`: performs its deeds, keeps its timer, and tells it what happens to the page. */
+/** The I/O around `Connection`: it owns the WebSocket and the timer, performs the actions, and reports page events. */
 export class Gateway {
-  readonly line = new Cell<Line>({ state: "connecting" });
-  readonly #world: GatewayWorld;
+  readonly status = new Cell<ConnectionStatus>({ state: "connecting" });
+  readonly #deps: GatewayDeps;
   readonly #connection = new Connection(Math.random);
   #socket: WebSocket | undefined;
-  /** The number of the socket that is wanted; 0 for none. */
-  #wanted = 0;
+  /** The current socket's number, or 0. */
+  #currentSocket = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #events: { t: string; d: unknown }[] = [];
-  #due = 0;
-  #flushed = 0;
-  #flush: ReturnType<typeof setTimeout> | undefined;
-  /** Who waits for the answer to a payload, by its nonce. */
-  readonly #waiting = new Map<string, Waiting>();
+  #deadline = 0;
+  #flushedAt = 0;
+  #flushTimer: ReturnType<typeof setTimeout> | undefined;
+  /** The requests in flight, by nonce. */
+  readonly #pending = new Map<string, PendingRequest>();
   #nonces = 0;
 
-  constructor(world: GatewayWorld) {
-    this.#world = world;
+  constructor(deps: GatewayDeps) {
+    this.#deps = deps;
   }
 
-  /** Watches the page: whether somebody looks at it, whether it sleeps, whether there is a network. */
-  attend(): void {
-    const look = () => this.#take({ is: "around", online: navigator.onLine, visible: !document.hidden });
-    for (const name of ["online", "offline"]) addEventListener(name, look);
-    document.addEventListener("visibilitychange", look);
+  /** Listens for changes of visibility and network. */
+  watchPage(): void {
+    const update = () => this.#handle({ type: "page", online: navigator.onLine, visible: !document.hidden });
+    for (const name of ["online", "offline"]) addEventListener(name, update);
+    document.addEventListener("visibilitychange", update);
     addEventListener("pageshow", () => this.wake());
-    look();
+    update();
   }
 
   start(): void {
-    this.#take({ is: "wanted" });
+    this.#handle({ type: "start" });
   }
 
   stop(): void {
-    this.#take({ is: "unwanted" });
+    this.#handle({ type: "stop" });
   }
 
   wake(): void {
-    this.#take({ is: "woken" });
+    this.#handle({ type: "wake" });
   }
 
-  /** Whether somebody sits at the page. */
-  attended(present: boolean): void {
-    this.#take({ is: "attended", present });
+  setActive(present: boolean): void {
+    this.#handle({ type: "activity", present });
   }
 
-  /** Sends a message (docs/api/protocol.md, "Sending over the socket"). Fails with status 0 when its fate is not known. */
-  send(message: { nonce: string; [key: string]: unknown }): Promise<Sent> {
-    return this.#ask({ op: Op.send, d: message }, message.nonce) as Promise<Sent>;
+  /** Sends a message (docs/api/protocol.md, "Sending over the socket"). Rejects with status 0 when the outcome is unknown. */
+  sendMessage(message: { nonce: string; [key: string]: unknown }): Promise<SendAck> {
+    return this.#request({ op: Op.send, d: message }, message.nonce) as Promise<SendAck>;
   }
 
-  /** Asks for members of a guild; they come as events before this ends. */
-  async members(guild: Id, which: WhichMembers): Promise<void> {
+  /** The members arrive as events before the promise resolves. */
+  async requestMembers(guild: Id, which: MemberFilter): Promise<void> {
     const chosen = which === "all" ? { query: "", limit: 0 } : "users" in which ? { user_ids: which.users } : which;
     this.#nonces += 1;
     const nonce = `members ${this.#nonces}`;
     const d = { guild_id: guild, limit: 100, presences: true, ...chosen, nonce };
-    await this.#ask({ op: Op.members, d }, nonce);
+    await this.#request({ op: Op.members, d }, nonce);
   }
 
-  /** Sends a payload that has no answer. It is dropped while there is no session. */
-  tell(payload: Payload): void {
+  /** Sends a payload that has no response. It is dropped while there is no session. */
+  send(payload: Payload): void {
     if (this.isOpen) this.#post(payload);
   }
 
@@ -101,84 +99,84 @@ export class Gateway {
     return this.#connection.state.at === "open";
   }
 
-  #ask(payload: Payload, nonce: string): Promise<unknown> {
-    if (!this.isOpen) return Promise.reject(noAnswer());
-    return new Promise((done, failed) => {
-      const late = setTimeout(() => this.#waiting.get(nonce)?.failed(noAnswer()), answerTime);
+  #request(payload: Payload, nonce: string): Promise<unknown> {
+    if (!this.isOpen) return Promise.reject(networkError());
+    return new Promise((resolve, reject) => {
+      const timer = setTimeout(() => this.#pending.get(nonce)?.reject(networkError()), responseTimeoutMs);
       const end = () => {
-        clearTimeout(late);
-        this.#waiting.delete(nonce);
+        clearTimeout(timer);
+        this.#pending.delete(nonce);
       };
-      this.#waiting.set(nonce, {
-        done(answer) {
+      this.#pending.set(nonce, {
+        resolve(response) {
           end();
-          done(answer);
+          resolve(response);
         },
-        failed(error) {
+        reject(error) {
           end();
-          failed(error);
+          reject(error);
         },
       });
       this.#post(payload);
     });
   }
 
-  #take(signal: Signal): void {
-    for (const deed of this.#connection.take(signal, Date.now())) this.#perform(deed);
-    const { due } = this.#connection;
+  #handle(input: Input): void {
+    for (const action of this.#connection.handle(input, Date.now())) this.#perform(action);
+    const { deadline } = this.#connection;
     // Most events leave the time as it is.
-    if (due !== this.#due || signal.is !== "payload") {
-      this.#due = due;
+    if (deadline !== this.#deadline || input.type !== "payload") {
+      this.#deadline = deadline;
       clearTimeout(this.#timer);
-      if (Number.isFinite(due))
-        this.#timer = setTimeout(() => this.#take({ is: "due" }), Math.max(0, due - Date.now()));
+      if (Number.isFinite(deadline))
+        this.#timer = setTimeout(() => this.#handle({ type: "timeout" }), Math.max(0, deadline - Date.now()));
     }
-    this.#tellLine();
+    this.#updateStatus();
   }
 
-  #perform(deed: Deed): void {
-    switch (deed.do) {
-      case "dial":
-        this.#wanted = deed.socket;
-        void this.#dial(deed.socket, deed.renew);
+  #perform(action: Action): void {
+    switch (action.type) {
+      case "connect":
+        this.#currentSocket = action.socket;
+        void this.#connect(action.socket, action.renew);
         return;
       case "send":
-        this.#post(deed.payload);
+        this.#post(action.payload);
         return;
       case "close":
-        this.#wanted = 0;
-        this.#socket?.close(deed.code);
+        this.#currentSocket = 0;
+        this.#socket?.close(action.code);
         this.#socket = undefined;
-        for (const waiting of [...this.#waiting.values()]) waiting.failed(noAnswer());
+        for (const pending of [...this.#pending.values()]) pending.reject(networkError());
         return;
       case "dispatch":
-        this.#events.push(deed);
+        this.#events.push(action);
         return;
-      case "pass":
-        if (deed.payload.op === Op.sent) this.#answered(deed.payload.d as { nonce: string });
+      case "forward":
+        if (action.payload.op === Op.sent) this.#onSendAck(action.payload.d as { nonce: string });
         return;
     }
   }
 
-  async #dial(number: number, renew: boolean): Promise<void> {
-    const { access, ended } = this.#world;
+  async #connect(number: number, renew: boolean): Promise<void> {
+    const { auth, onLoggedOut } = this.#deps;
     try {
-      if (renew) access.refused();
-      await access.fresh();
+      if (renew) auth.invalidate();
+      await auth.ensureFresh();
     } catch (error) {
-      if (error instanceof ApiError && error.status === 401) ended();
-      else this.#take({ is: "closed", socket: number, code: 0 });
+      if (error instanceof ApiError && error.status === 401) onLoggedOut();
+      else this.#handle({ type: "closed", socket: number, code: 0 });
       return;
     }
-    if (this.#wanted !== number) return;
+    if (this.#currentSocket !== number) return;
     const socket = new WebSocket(`${location.origin.replace(/^http/, "ws")}/gateway?v=10&encoding=json&batch=1`);
     this.#socket = socket;
     socket.onmessage = ({ data }) => {
-      if (this.#wanted !== number) return;
-      for (const payload of payloadsOf(String(data))) this.#take({ is: "payload", socket: number, payload });
+      if (this.#currentSocket !== number) return;
+      for (const payload of parsePayloads(String(data))) this.#handle({ type: "payload", socket: number, payload });
       this.#deliver();
     };
-    socket.onclose = ({ code }) => this.#take({ is: "closed", socket: number, code: code === 1006 ? 0 : code });
+    socket.onclose = ({ code }) => this.#handle({ type: "closed", socket: number, code: code === 1006 ? 0 : code });
   }
 
   #post(payload: Payload): void {
@@ -187,47 +185,47 @@ export class Gateway {
 
   /** Passes events on: at once after a pause, and at most once a frame when many come. Nobody sees a hidden page. */
   #deliver(): void {
-    if (this.#events.length === 0 || this.#flush !== undefined) return;
-    const wait = document.hidden ? 0 : this.#flushed + frame - performance.now();
+    if (this.#events.length === 0 || this.#flushTimer !== undefined) return;
+    const wait = document.hidden ? 0 : this.#flushedAt + frameMs - performance.now();
     if (wait <= 0) this.#flushNow();
-    else this.#flush = setTimeout(() => this.#flushNow(), wait);
+    else this.#flushTimer = setTimeout(() => this.#flushNow(), wait);
   }
 
   #flushNow(): void {
-    this.#flush = undefined;
-    this.#flushed = performance.now();
+    this.#flushTimer = undefined;
+    this.#flushedAt = performance.now();
     const events = this.#events;
     this.#events = [];
-    together(() => {
+    batch(() => {
       for (const { t, d } of events) {
-        this.#world.dispatch(t, d);
-        if (t === "GUILD_MEMBERS_CHUNK") this.#heardMembers(d as Chunk);
+        this.#deps.dispatch(t, d);
+        if (t === "GUILD_MEMBERS_CHUNK") this.#onMembersChunk(d as Chunk);
       }
     });
   }
 
-  #heardMembers({ nonce, chunk_index: index, chunk_count: count }: Chunk): void {
-    if (nonce !== undefined && index + 1 === count) this.#waiting.get(nonce)?.done(undefined);
+  #onMembersChunk({ nonce, chunk_index: index, chunk_count: count }: Chunk): void {
+    if (nonce !== undefined && index + 1 === count) this.#pending.get(nonce)?.resolve(undefined);
   }
 
-  #answered(answer: { nonce: string; error?: { code: number; message: string; retry_after?: number } }): void {
-    const waiting = this.#waiting.get(answer.nonce);
-    const error = answer.error;
-    if (!error) waiting?.done(answer);
-    else waiting?.failed(new ApiError(statusOf(error.code), error.code, error.message, {}, error.retry_after));
+  #onSendAck(response: { nonce: string; error?: { code: number; message: string; retry_after?: number } }): void {
+    const pending = this.#pending.get(response.nonce);
+    const error = response.error;
+    if (!error) pending?.resolve(response);
+    else pending?.reject(new ApiError(statusOf(error.code), error.code, error.message, {}, error.retry_after));
   }
 
-  #tellLine(): void {
+  #updateStatus(): void {
     const { state, isOnline } = this.#connection;
     if (state.at === "waiting") {
-      this.line.set(isOnline ? { state: "away", retryAt: state.until } : { state: "offline" });
+      this.status.set(isOnline ? { state: "reconnecting", retryAt: state.until } : { state: "offline" });
       return;
     }
-    const told = this.line.get().state;
+    const shown = this.status.get().state;
     // A try that may fail like the one before is no news: what the page says of it would come and go.
-    if (state.at === "opening" && (told === "away" || (told === "offline" && !isOnline))) return;
+    if (state.at === "opening" && (shown === "reconnecting" || (shown === "offline" && !isOnline))) return;
     const now = state.at === "open" ? "open" : "connecting";
-    if (told !== now) this.line.set({ state: now });
+    if (shown !== now) this.status.set({ state: now });
   }
 }
 
@@ -237,7 +235,7 @@ interface Chunk {
   chunk_count: number;
 }
 
-function noAnswer(): ApiError {
+function networkError(): ApiError {
   return new ApiError(0, 0, "No answer came from the server.");
 }
 

@@ -17,13 +17,13 @@ export const Op = {
   members: 8,
   invalidSession: 9,
   hello: 10,
-  heartbeatTaken: 11,
+  heartbeatAck: 11,
   send: 100,
   sent: 101,
 } as const;
 
-/** The payloads of a frame, which in batch mode are many; none for what is not the protocol. */
-export function payloadsOf(frame: string): Payload[] {
+/** Parses a frame, which in batch mode has many payloads. Invalid ones are dropped. */
+export function parsePayloads(frame: string): Payload[] {
   try {
     const read: unknown = JSON.parse(frame);
     const list: unknown[] = Array.isArray(read) ? read : [read];

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import type { Message } from "../model/types";
-import { type Block, changed } from "./block";
+import { applyEvent, type Block } from "./block";
 
 const target = { id: "1", content: "old words" } as Message;
 const reply = { id: "2", content: "reply", referenced_message: target } as Message;
@@ -9,7 +9,7 @@ const reply = { id: "2", content: "reply", referenced_message: target } as Messa
 function quoteAfter(messages: Message[], t: string, d: object) {
   const block: Block = { messages, hasOlder: true, hasNewer: false };
   const event = { t, d: { channel_id: "9", seq: 3, epoch: 1, ...d } };
-  return changed(block, event, "7", true).messages.at(-1)?.referenced_message;
+  return applyEvent(block, event, "7", true).messages.at(-1)?.referenced_message;
 }
 
 test("a reply's quote follows its target, also one that is not loaded", () => {

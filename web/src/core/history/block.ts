@@ -9,52 +9,51 @@ export interface Block {
 }
 
 /** An event of a channel's log. */
-export interface Logged {
+export interface LogEvent {
   readonly t: string;
   readonly d: { readonly channel_id: Id; readonly seq: number; readonly epoch: number };
 }
 
 export const emptyBlock: Block = { messages: [], hasOlder: false, hasNewer: false };
 
-/** So many messages are kept of a channel that is open. */
-export const mostMessages = 600;
+export const maxMessages = 600;
 
 /** Puts a page in front. What is too much goes at the other end. */
 export function withOlder(block: Block, page: readonly Message[], hasOlder: boolean): Block {
-  const messages = joined(page, block.messages);
-  const kept = messages.slice(0, mostMessages);
+  const messages = merge(page, block.messages);
+  const kept = messages.slice(0, maxMessages);
   return { messages: kept, hasOlder, hasNewer: block.hasNewer || kept.length < messages.length };
 }
 
 /** Puts a page behind. */
 export function withNewer(block: Block, page: readonly Message[], hasNewer: boolean): Block {
-  const messages = joined(block.messages, page);
-  const kept = messages.slice(-mostMessages);
+  const messages = merge(block.messages, page);
+  const kept = messages.slice(-maxMessages);
   return { messages: kept, hasOlder: block.hasOlder || kept.length < messages.length, hasNewer };
 }
 
 /**
- * The block after an event. A new message joins only a block that reaches the newest ones; when that is full, `following` tells
- * whether the reader stands at its end: then the oldest go, else the new ones wait to be loaded.
+ * Returns the block after an event. A new message joins only a block that reaches the newest one. A full block drops its oldest messages if
+ * the reader is `following` the end, and otherwise leaves the new ones to be loaded later.
  */
-export function changed(block: Block, event: Logged, me: Id, following: boolean): Block {
+export function applyEvent(block: Block, event: LogEvent, me: Id, following: boolean): Block {
   switch (event.t) {
     case "MESSAGE_CREATE":
       return withMessage(block, event.d as unknown as Message, following);
     case "MESSAGE_UPDATE": {
       const { reactions, ...next } = event.d as unknown as Message;
-      return replaced(requoted(block, [next.id], next), next.id, (message) =>
+      return replaceMessage(updateQuotes(block, [next.id], next), next.id, (message) =>
         message.reactions ? { ...next, reactions: message.reactions } : next,
       );
     }
     case "MESSAGE_DELETE":
     case "MESSAGE_DELETE_BULK": {
       const { id, ids = [id] } = event.d as unknown as { id: Id; ids?: Id[] };
-      return without(requoted(block, ids, null), ids);
+      return removeMessages(updateQuotes(block, ids, null), ids);
     }
     default: {
       const { message_id: id, emoji, user_id: user } = event.d as unknown as ReactionEvent;
-      return replaced(block, id, (message) =>
+      return replaceMessage(block, id, (message) =>
         withReactions(message, reactionsAfter(event.t, message, emoji, user === me)),
       );
     }
@@ -62,7 +61,7 @@ export function changed(block: Block, event: Logged, me: Id, following: boolean)
 }
 
 /** Replies to these messages show `target` instead. No event says that a quote has changed. */
-function requoted(block: Block, ids: readonly Id[], target: Message | null): Block {
+function updateQuotes(block: Block, ids: readonly Id[], target: Message | null): Block {
   const quotes = ({ referenced_message: quote }: Message) => !!quote && ids.includes(quote.id);
   if (!block.messages.some(quotes)) return block;
   // One level only, so that a chain of replies keeps no old copies.
@@ -81,15 +80,15 @@ interface ReactionEvent {
 
 /** The message with an own or another's reaction more or less. One's own counts once, however often it is told. */
 export function withReaction(message: Message, emoji: Emoji, isOwn: boolean, added: boolean): Message {
-  return withReactions(message, reacted(message.reactions ?? [], emoji, isOwn, added));
+  return withReactions(message, applyReaction(message.reactions ?? [], emoji, isOwn, added));
 }
 
 /** Whether an event tells of a reaction: these cannot be told twice without harm. */
-export function isReaction(event: Logged): boolean {
+export function isReaction(event: LogEvent): boolean {
   return event.t.startsWith("MESSAGE_REACTION_");
 }
 
-export function messageOf(event: Logged): Id {
+export function messageIdOf(event: LogEvent): Id {
   const d = event.d as unknown as { id?: Id; message_id?: Id };
   return d.message_id ?? d.id ?? "";
 }
@@ -98,10 +97,15 @@ function reactionsAfter(t: string, message: Message, emoji: Emoji | undefined, i
   const reactions = message.reactions ?? [];
   if (!emoji) return [];
   if (t === "MESSAGE_REACTION_REMOVE_EMOJI") return reactions.filter((reaction) => !isSameEmoji(reaction.emoji, emoji));
-  return reacted(reactions, emoji, isOwn, t === "MESSAGE_REACTION_ADD");
+  return applyReaction(reactions, emoji, isOwn, t === "MESSAGE_REACTION_ADD");
 }
 
-function reacted(reactions: readonly Reaction[], emoji: Emoji, isOwn: boolean, added: boolean): readonly Reaction[] {
+function applyReaction(
+  reactions: readonly Reaction[],
+  emoji: Emoji,
+  isOwn: boolean,
+  added: boolean,
+): readonly Reaction[] {
   const known = reactions.find((reaction) => isSameEmoji(reaction.emoji, emoji));
   if (!known) return added ? [...reactions, { emoji, count: 1, me: isOwn }] : reactions;
   if (isOwn && known.me === added) return reactions;
@@ -111,7 +115,7 @@ function reacted(reactions: readonly Reaction[], emoji: Emoji, isOwn: boolean, a
 
 function withReactions(message: Message, reactions: readonly Reaction[]): Message {
   if (reactions === message.reactions) return message;
-  const { reactions: former, ...rest } = message;
+  const { reactions: previous, ...rest } = message;
   return reactions.length > 0 ? { ...rest, reactions: [...reactions] } : rest;
 }
 
@@ -122,33 +126,33 @@ export function isSameEmoji(a: Emoji, b: Emoji): boolean {
 function withMessage(block: Block, message: Message, following: boolean): Block {
   const isNewest = compareIds(message.id, block.messages.at(-1)?.id ?? "0") > 0;
   if (!isNewest && block.messages.some(({ id }) => id === message.id)) {
-    return replaced(block, message.id, (former) =>
-      former.reactions ? { ...message, reactions: former.reactions } : message,
+    return replaceMessage(block, message.id, (previous) =>
+      previous.reactions ? { ...message, reactions: previous.reactions } : message,
     );
   }
   if (block.hasNewer) return block;
-  if (block.messages.length < mostMessages) return { ...block, messages: joined(block.messages, [message]) };
+  if (block.messages.length < maxMessages) return { ...block, messages: merge(block.messages, [message]) };
   return following ? withNewer(block, [message], false) : { ...block, hasNewer: true };
 }
 
-export function replaced(block: Block, id: Id, next: (message: Message) => Message): Block {
+export function replaceMessage(block: Block, id: Id, next: (message: Message) => Message): Block {
   const index = block.messages.findLastIndex((message) => message.id === id);
-  const former = block.messages[index];
-  if (!former) return block;
-  const message = next(former);
-  if (message === former) return block;
+  const previous = block.messages[index];
+  if (!previous) return block;
+  const message = next(previous);
+  if (message === previous) return block;
   const messages = [...block.messages];
   messages[index] = message;
   return { ...block, messages };
 }
 
-export function without(block: Block, ids: readonly Id[]): Block {
+export function removeMessages(block: Block, ids: readonly Id[]): Block {
   const messages = block.messages.filter(({ id }) => !ids.includes(id));
   return messages.length === block.messages.length ? block : { ...block, messages };
 }
 
-/** Both lists in the order of ids. Where both have a message, the second one's is newer. */
-function joined(first: readonly Message[], second: readonly Message[]): readonly Message[] {
+/** Merges two lists by id. The second list's copy of a message wins. */
+function merge(first: readonly Message[], second: readonly Message[]): readonly Message[] {
   const last = first.at(-1);
   const next = second[0];
   if (!last || !next || compareIds(last.id, next.id) < 0) return [...first, ...second];

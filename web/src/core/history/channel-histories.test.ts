@@ -1,22 +1,22 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { apply } from "../store/events";
-import { Memory } from "../store/memory-store";
-import { FakeChannel, settled } from "../test/channel";
-import type { Logged } from "./block";
+import { applyEvent } from "../store/events";
+import { MemoryStore } from "../store/memory-store";
+import { FakeChannel, flushPromises } from "../test/channel";
+import type { LogEvent } from "./block";
 import { ChannelHistories } from "./channel-histories";
 
 /** A client with one channel, whose events the test delivers or loses. */
-function world() {
+function setup() {
   const channel = new FakeChannel();
-  const store = new Memory();
+  const store = new MemoryStore();
   const met: string[] = [];
   const histories = new ChannelHistories({
     api: channel.api,
     store,
     overlay: (_, messages) => messages,
-    loaded: (_, messages) => met.push(...messages.map(({ content }) => content)),
-    opened: () => {},
+    onLoaded: (_, messages) => met.push(...messages.map(({ content }) => content)),
+    onOpened: () => {},
   });
   /** A new session: what READY tells of the channel. */
   const ready = () => {
@@ -25,37 +25,37 @@ function world() {
     const own = { id: channel.id, type: 1, last_message_id: last, last_seq: channel.seq, epoch: channel.epoch };
     const empty = { guilds: [], relationships: [], presences: [], users: [], user_settings: {} };
     const states = { read_state: { entries: [] }, user_guild_settings: { entries: [] } };
-    apply(store, "READY", { user, private_channels: [own], ...empty, ...states });
-    return histories.renewed();
+    applyEvent(store, "READY", { user, private_channels: [own], ...empty, ...states });
+    return histories.resync();
   };
-  const deliver = (event: Logged) => {
-    apply(store, event.t, event.d);
-    histories.take(event.t, event.d);
+  const deliver = (event: LogEvent) => {
+    applyEvent(store, event.t, event.d);
+    histories.handleEvent(event.t, event.d);
   };
   const shown = () => histories.get(channel.id)?.messages.map(({ content }) => content);
   return { channel, store, histories, met, ready, deliver, shown };
 }
 
 test("pages join without a gap, and live messages come behind them", async () => {
-  const { channel, histories, ready, deliver, shown } = world();
+  const { channel, histories, ready, deliver, shown } = setup();
   for (let index = 1; index <= 120; index += 1) channel.write(String(index));
   await ready();
   await histories.open(channel.id);
   assert.deepEqual([shown()?.length, shown()?.[0], histories.get(channel.id)?.hasOlder], [50, "71", true]);
   deliver(channel.write("live"));
-  await histories.older(channel.id);
-  await histories.older(channel.id);
+  await histories.loadOlder(channel.id);
+  await histories.loadOlder(channel.id);
   assert.deepEqual([shown()?.length, shown()?.[0], shown()?.at(-1)], [121, "1", "live"]);
   assert.equal(histories.get(channel.id)?.hasOlder, false);
 });
 
 test("a message that comes while its page is on the way stands there once", async () => {
-  const { channel, histories, ready, deliver, shown } = world();
+  const { channel, histories, ready, deliver, shown } = setup();
   const first = channel.write("a");
   await ready();
   const release = channel.hold();
   const opened = histories.open(channel.id);
-  await settled();
+  await flushPromises();
   deliver(channel.write("b"));
   deliver(channel.edit((first.d as unknown as { id: string }).id, "a2"));
   release();
@@ -64,55 +64,55 @@ test("a message that comes while its page is on the way stands there once", asyn
 });
 
 test("a reaction that may be in the page or not is looked up", async () => {
-  const { channel, histories, ready, deliver } = world();
+  const { channel, histories, ready, deliver } = setup();
   channel.write("a");
   await ready();
   const id = channel.messages[0]?.id ?? "";
   const early = channel.react(id, "7");
   const release = channel.hold();
   const opened = histories.open(channel.id);
-  await settled();
+  await flushPromises();
   deliver(early);
   deliver(channel.react(id, "8"));
   release();
   await opened;
-  await settled();
+  await flushPromises();
   assert.equal(histories.get(channel.id)?.messages[0]?.reactions?.[0]?.count, 2);
 });
 
 test("a missing event is asked for, and everything stands in its order", async () => {
-  const { channel, histories, met, ready, deliver, shown } = world();
+  const { channel, histories, met, ready, deliver, shown } = setup();
   channel.write("a");
   await ready();
   await histories.open(channel.id);
   channel.write("lost");
   deliver(channel.write("b"));
   deliver(channel.write("c"));
-  await settled();
+  await flushPromises();
   assert.deepEqual(shown(), ["a", "lost", "b", "c"]);
-  assert.deepEqual(channel.asked.slice(1), ["/channels/events"]);
+  assert.deepEqual(channel.requests.slice(1), ["/channels/events"]);
   assert.ok(met.includes("lost"), "who wrote it may not be known");
 });
 
 test("a page of the log that was cut by its size hides no message", async () => {
-  const { channel, histories, ready, deliver, shown } = world();
+  const { channel, histories, ready, deliver, shown } = setup();
   channel.write("a");
   await ready();
   await histories.open(channel.id);
-  channel.pageRoom = 1;
+  channel.logPageSize = 1;
   for (const text of ["b", "c", "d"]) channel.write(text);
   deliver(channel.write("e"));
-  await settled();
+  await flushPromises();
   assert.deepEqual(shown(), ["a", "b", "c", "d", "e"]);
 });
 
 test("after a lost session only what has changed is asked for, and what was rolled back is gone", async () => {
-  const { channel, histories, ready, deliver, shown } = world();
+  const { channel, histories, ready, deliver, shown } = setup();
   channel.write("a");
   await ready();
   await histories.open(channel.id);
   await ready();
-  assert.equal(channel.asked.length, 1);
+  assert.equal(channel.requests.length, 1);
 
   deliver(channel.write("never committed"));
   channel.messages.pop();
@@ -120,42 +120,42 @@ test("after a lost session only what has changed is asked for, and what was roll
   channel.epoch = 2;
   channel.write("b");
   await ready();
-  await settled();
+  await flushPromises();
   assert.deepEqual(shown(), ["a", "b"]);
 });
 
 test("one's own message stands once, whether its answer or its event comes first", async () => {
-  const { channel, histories, ready, deliver, shown } = world();
+  const { channel, histories, ready, deliver, shown } = setup();
   channel.write("a");
   await ready();
   await histories.open(channel.id);
   for (const isAnswerFirst of [true, false]) {
     const event = channel.write("mine", { mention_everyone: true });
     const known = { ...event.d, mention_everyone: false };
-    if (isAnswerFirst) histories.know("MESSAGE_CREATE", known);
+    if (isAnswerFirst) histories.applyConfirmed("MESSAGE_CREATE", known);
     deliver(event);
-    histories.know("MESSAGE_CREATE", known);
+    histories.applyConfirmed("MESSAGE_CREATE", known);
     assert.equal(histories.get(channel.id)?.messages.at(-1)?.mention_everyone, true);
   }
   assert.deepEqual(shown(), ["a", "mine", "mine"]);
 });
 
 test("a reader in the middle keeps what they read, however much is written", async () => {
-  const { channel, histories, ready, deliver, shown } = world();
+  const { channel, histories, ready, deliver, shown } = setup();
   for (let index = 1; index <= 60; index += 1) channel.write(String(index));
   await ready();
   await histories.open(channel.id);
   histories.follow(channel.id, false);
   for (let index = 0; index < 700; index += 1) deliver(channel.write("more"));
   assert.deepEqual([shown()?.[0], shown()?.length, histories.get(channel.id)?.hasNewer], ["11", 600, true]);
-  await histories.latest(channel.id);
+  await histories.loadLatest(channel.id);
   histories.follow(channel.id, true);
   for (let index = 0; index < 700; index += 1) deliver(channel.write(`new ${index}`));
   assert.deepEqual([shown()?.length, shown()?.at(-1), histories.get(channel.id)?.hasNewer], [600, "new 699", false]);
 });
 
 test("a page that does not come says so, and can be asked for again", async () => {
-  const { channel, histories, ready, shown } = world();
+  const { channel, histories, ready, shown } = setup();
   channel.write("a");
   await ready();
   channel.fail = 1;
@@ -166,41 +166,41 @@ test("a page that does not come says so, and can be asked for again", async () =
 });
 
 test("a message that was deleted does not stay unread", async () => {
-  const { channel, store, histories, ready, deliver } = world();
+  const { channel, store, histories, ready, deliver } = setup();
   channel.write("a");
   await ready();
   await histories.open(channel.id);
   const id = channel.messages[0]?.id ?? "";
   const gone = channel.write("b").d as unknown as { id: string };
-  deliver(channel.log.at(-1) as Logged);
+  deliver(channel.log.at(-1) as LogEvent);
   deliver(channel.remove(gone.id));
   assert.equal(store.unread("direct").unread, true);
-  histories.seen(channel.id, id);
+  histories.markRead(channel.id, id);
   assert.deepEqual(store.unread("direct"), { unread: false, mentions: 0 });
 });
 
 test("a page and a gap whose requests failed are repaired without another event", async () => {
-  const { channel, histories, ready, deliver, shown } = world();
+  const { channel, histories, ready, deliver, shown } = setup();
   channel.write("a");
   await ready();
   channel.fail = 1;
   await histories.open(channel.id);
-  await histories.repair();
+  await histories.retryFailed();
   channel.write("lost");
   channel.fail = 1;
   deliver(channel.write("b"));
-  await settled();
+  await flushPromises();
   assert.deepEqual(shown(), ["a"]);
-  await histories.repair();
+  await histories.retryFailed();
   assert.deepEqual(shown(), ["a", "lost", "b"]);
-  channel.asked = [];
-  await histories.repair();
-  assert.deepEqual(channel.asked, []);
+  channel.requests = [];
+  await histories.retryFailed();
+  assert.deepEqual(channel.requests, []);
 });
 
 /** A client that shows "a", and a second message that died with its owner. */
 async function afterDeath() {
-  const made = world();
+  const made = setup();
   const { channel, histories, ready, deliver } = made;
   channel.write("a");
   await ready();
@@ -213,7 +213,7 @@ async function afterDeath() {
 
 test("a retraction without a number removes its message", async () => {
   const { channel, histories, shown, lost } = await afterDeath();
-  histories.take("MESSAGE_DELETE", { id: lost, channel_id: channel.id });
+  histories.handleEvent("MESSAGE_DELETE", { id: lost, channel_id: channel.id });
   assert.deepEqual(shown(), ["a"]);
 });
 
@@ -222,7 +222,7 @@ test("a new owner's events do not hide a rollback that could not be asked about"
   channel.fail = 1;
   deliver(channel.write("b"));
   deliver(channel.write("c"));
-  await settled();
-  await histories.repair();
+  await flushPromises();
+  await histories.retryFailed();
   assert.deepEqual(shown(), ["a", "b", "c"]);
 });

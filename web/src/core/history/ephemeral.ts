@@ -3,8 +3,7 @@ import type { Id, Message } from "../model/types";
 import { Table } from "../store/table";
 import type { Block } from "./block";
 
-/** A channel keeps so many; the oldest go first. */
-const most = 50;
+const maxPerChannel = 50;
 
 /** Whether only this person sees the message. */
 export function isEphemeral({ flags = 0 }: { flags?: number }): boolean {
@@ -13,18 +12,21 @@ export function isEphemeral({ flags = 0 }: { flags?: number }): boolean {
 
 /** Bots' answers for this person alone, by channel. They are in no log and no page of history, and last as long as the tab. */
 export class Ephemeral extends Table<readonly Message[]> {
-  take(t: string, d: Message): void {
+  handleEvent(t: string, d: Message): void {
     if (t === "MESSAGE_CREATE" && isEphemeral(d)) {
-      this.put(d.channel_id, [...(this.peek(d.channel_id) ?? []).filter(({ id }) => id !== d.id), d].slice(-most));
+      this.put(
+        d.channel_id,
+        [...(this.peek(d.channel_id) ?? []).filter(({ id }) => id !== d.id), d].slice(-maxPerChannel),
+      );
     } else if (t === "MESSAGE_UPDATE") {
-      this.change(d.channel_id, (all) => all.map((one) => (one.id === d.id ? d : one)));
+      this.update(d.channel_id, (all) => all.map((one) => (one.id === d.id ? d : one)));
     } else if (t === "MESSAGE_DELETE") {
-      this.change(d.channel_id, (all) => all.filter(({ id }) => id !== d.id));
+      this.update(d.channel_id, (all) => all.filter(({ id }) => id !== d.id));
     }
   }
 
-  /** The block's messages, and the ephemeral ones from the same time. */
-  among(channel: Id, { messages, hasOlder, hasNewer }: Block): readonly Message[] {
+  /** Returns the block's messages with the ephemeral ones from the same period. */
+  mergeInto(channel: Id, { messages, hasOlder, hasNewer }: Block): readonly Message[] {
     const within = this.get(channel)?.filter(
       ({ id }) => (!hasOlder || isAfter(id, messages[0]?.id)) && !(hasNewer && isAfter(id, messages.at(-1)?.id)),
     );

@@ -22,21 +22,17 @@ export interface Histories {
   timeline(channel: Id): Value<Timeline | undefined>;
   /** Loads the newest page, or the page around a message or a moment (any snowflake). */
   open(channel: Id, around?: Id): Promise<void>;
-  older(channel: Id): Promise<void>;
-  newer(channel: Id): Promise<void>;
-  /** Goes to the newest messages, dropping the piece in between. */
-  latest(channel: Id): Promise<void>;
+  loadOlder(channel: Id): Promise<void>;
+  loadNewer(channel: Id): Promise<void>;
+  /** Loads the newest page in place of the loaded messages. */
+  loadLatest(channel: Id): Promise<void>;
   retry(channel: Id): Promise<void>;
   /** Shows a change to a message before the server confirms it. */
-  amend(message: Message, change: Partial<Message>): void;
-  /** The person has seen all up to this message: tells the server, at most once a second. */
-  seen(channel: Id, message: Id): void;
-  /** All of these channels are read, up to their last messages. */
-  seenAll(channels: readonly Id[]): void;
-  /**
-   * Whether the list stands at its end and goes along with what comes. While it does not, a channel in which much is written grows only so
-   * far, and `hasNewer` tells that the rest is to be loaded: what one reads is not pushed out.
-   */
+  patch(message: Message, change: Partial<Message>): void;
+  /** Marks the channel as read up to this message. The server gets at most one ack a second. */
+  markRead(channel: Id, message: Id): void;
+  markAllRead(channels: readonly Id[]): void;
+  /** Sets whether the list is pinned to its end. If not, a busy channel stops growing and sets `hasNewer`, so visible messages stay. */
   follow(channel: Id, following: boolean): void;
   /** The channel is not on the screen any more; its messages may be dropped after a while. */
   leave(channel: Id): void;

@@ -1,43 +1,43 @@
 import type { Database } from "../database/database";
 import type { Id, Message } from "../model/types";
-import type { Place } from "./log";
+import type { LogPosition } from "./log";
 
-/** The last messages of a channel, as they were when it was last looked at. */
-export interface KeptHistory {
+/** A channel's last messages, as saved in IndexedDB. The field names must stay. */
+export interface CachedHistory {
   readonly messages: readonly Message[];
   readonly hasOlder: boolean;
-  readonly place: Place;
+  readonly place: LogPosition;
 }
 
-/** Where the last messages lie between visits. */
-export interface HistoryKeep {
-  get(channel: Id): Promise<KeptHistory | undefined>;
-  put(channel: Id, history: KeptHistory): Promise<void>;
+/** The cache of messages between visits. */
+export interface HistoryStorage {
+  get(channel: Id): Promise<CachedHistory | undefined>;
+  put(channel: Id, history: CachedHistory): Promise<void>;
 }
 
-const mostChannels = 30;
+const maxChannels = 30;
 
-export class DatabaseHistoryKeep implements HistoryKeep {
+export class DatabaseHistoryStorage implements HistoryStorage {
   readonly #database: Database;
 
   constructor(database: Database) {
     this.#database = database;
   }
 
-  get(channel: Id): Promise<KeptHistory | undefined> {
+  get(channel: Id): Promise<CachedHistory | undefined> {
     return this.#database.get("channels", channel);
   }
 
-  async put(channel: Id, history: KeptHistory): Promise<void> {
+  async put(channel: Id, history: CachedHistory): Promise<void> {
     await this.#database.write([{ shelf: "channels", put: { key: channel, savedAt: Date.now(), ...history } }]);
   }
 
-  /** Forgets the channels that were looked at longest ago. */
-  async tidy(): Promise<void> {
-    const kept = await this.#database.all<{ key: Id; savedAt: number }>("channels");
-    const old = kept.sort((a, b) => b.savedAt - a.savedAt).slice(mostChannels);
+  /** Deletes the least recently saved channels. */
+  async prune(): Promise<void> {
+    const cached = await this.#database.all<{ key: Id; savedAt: number }>("channels");
+    const old = cached.sort((a, b) => b.savedAt - a.savedAt).slice(maxChannels);
     await this.#database.write(old.map(({ key }) => ({ shelf: "channels", delete: key })));
   }
 }
 
-export const forgetfulHistoryKeep: HistoryKeep = { get: async () => undefined, put: async () => {} };
+export const noopHistoryStorage: HistoryStorage = { get: async () => undefined, put: async () => {} };

@@ -1,14 +1,14 @@
-import type { Logged } from "./block";
+import type { LogEvent } from "./block";
 
-/** A place in a channel's log. Numbers are given again under a later epoch when what had them did not survive. */
-export interface Place {
+/** A position in a channel's log. A later epoch reuses the numbers of events that were lost. */
+export interface LogPosition {
   readonly epoch: number;
   readonly seq: number;
 }
 
-/** The answer of a channel's log to "what came after this place?" (docs/api/protocol.md, "Dense sequence numbers"). */
-export interface LogAnswer extends Place {
-  readonly events: readonly Logged[];
+/** A page of a channel's log (docs/api/protocol.md, "Dense sequence numbers"). */
+export interface LogResponse extends LogPosition {
+  readonly events: readonly LogEvent[];
   readonly last_seq: number;
   /** The log begins later than asked. */
   readonly truncated: boolean;
@@ -18,25 +18,24 @@ export interface LogAnswer extends Place {
   readonly rolled_back_to?: number;
 }
 
-/** The most events of one answer. */
-export const logPage = 500;
+export const logPageSize = 500;
 
-/** How an event stands to the last place that is known. */
-export function follows(known: Place, next: Place): "next" | "known" | "gap" {
+/** Classifies an event's position relative to the last known one. */
+export function comparePositions(known: LogPosition, next: LogPosition): "next" | "known" | "gap" {
   if (next.epoch < known.epoch) return "known";
   if (next.seq === known.seq + 1) return "next";
   return next.epoch === known.epoch && next.seq <= known.seq ? "known" : "gap";
 }
 
-/** Whether an answer tells all that has changed since that place; otherwise the messages have to be loaded anew. */
-export function isWhole(answer: Omit<LogAnswer, "events" | keyof Place>, since: Place): boolean {
-  if (answer.has_more) return false;
-  return !answer.truncated && answer.rolled_back_to === undefined && answer.last_seq - since.seq <= logPage;
+/** Whether a response has every change since that position. If not, the messages must be reloaded. */
+export function isComplete(response: Omit<LogResponse, "events" | keyof LogPosition>, since: LogPosition): boolean {
+  if (response.has_more) return false;
+  return !response.truncated && response.rolled_back_to === undefined && response.last_seq - since.seq <= logPageSize;
 }
 
 const logged = /^MESSAGE_(CREATE|UPDATE|DELETE|DELETE_BULK|REACTION_\w+)$/;
 
-/** The event, if it is one of a channel's log. Events of ephemeral messages have no number. */
-export function loggedEvent(t: string, d: unknown): Logged | undefined {
-  return logged.test(t) && (d as Partial<Place>).seq ? { t, d: d as Logged["d"] } : undefined;
+/** Returns the event if it belongs to a channel's log. Events of ephemeral messages have no number. */
+export function asLogEvent(t: string, d: unknown): LogEvent | undefined {
+  return logged.test(t) && (d as Partial<LogPosition>).seq ? { t, d: d as LogEvent["d"] } : undefined;
 }

@@ -3,12 +3,12 @@ import { ApiError } from "../api/api";
 import { compareIds } from "../model/ids";
 import type { Id } from "../model/types";
 
-const pause = 1000;
+const throttleMs = 1000;
 
-/** Tells the server how far the person has read: at once, then at most once a second, and again when there was no line. */
-export class Reading {
+/** Sends read acks: the first at once, then at most one request a second. Those that fail for a transient reason are retried. */
+export class ReadAcks {
   readonly #api: Api;
-  readonly #due = new Map<Id, Id>();
+  readonly #pending = new Map<Id, Id>();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(api: Api) {
@@ -16,9 +16,9 @@ export class Reading {
   }
 
   mark(channel: Id, message: Id): void {
-    const due = this.#due.get(channel);
-    if (due && compareIds(message, due) <= 0) return;
-    this.#due.set(channel, message);
+    const pending = this.#pending.get(channel);
+    if (pending && compareIds(message, pending) <= 0) return;
+    this.#pending.set(channel, message);
     if (this.#timer === undefined) this.flush();
   }
 
@@ -26,14 +26,14 @@ export class Reading {
   flush(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    const due = [...this.#due];
-    if (due.length === 0) return;
-    this.#timer = setTimeout(() => this.flush(), pause);
-    this.#due.clear();
-    for (let index = 0; index < due.length; index += 100) void this.#tell(due.slice(index, index + 100));
+    const pending = [...this.#pending];
+    if (pending.length === 0) return;
+    this.#timer = setTimeout(() => this.flush(), throttleMs);
+    this.#pending.clear();
+    for (let index = 0; index < pending.length; index += 100) void this.#send(pending.slice(index, index + 100));
   }
 
-  async #tell(marks: [Id, Id][]): Promise<void> {
+  async #send(marks: [Id, Id][]): Promise<void> {
     try {
       const [first] = marks;
       if (first && marks.length === 1) {
@@ -43,9 +43,9 @@ export class Reading {
       const states = marks.map(([channel_id, message_id]) => ({ channel_id, message_id, read_state_type: 0 }));
       await this.#api.post("/read-states/ack-bulk", { read_states: states });
     } catch (error) {
-      // Without an answer it is tried with the next mark, or when the line is there again. A refusal stands.
+      // A transient failure is retried with the next ack, or after a reconnect.
       if (!(error instanceof ApiError) || (error.status !== 0 && error.status < 500 && error.status !== 429)) return;
-      for (const [channel, message] of marks) if (!this.#due.has(channel)) this.#due.set(channel, message);
+      for (const [channel, message] of marks) if (!this.#pending.has(channel)) this.#pending.set(channel, message);
     }
   }
 }

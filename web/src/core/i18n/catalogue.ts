@@ -24,11 +24,11 @@ export function compile(en: Catalogue, translation: Catalogue | undefined, langu
       const rules = new Intl.PluralRules(tag);
       texts[name] = (values: Value) => {
         const form = rules.select(valueFor("count", values) as number);
-        return fill((forms[`${name}_${form}`] || forms[key]) as string, values, tag);
+        return interpolate((forms[`${name}_${form}`] || forms[key]) as string, values, tag);
       };
     } else if (!key.endsWith("_one")) {
       const text = (own[key] || english) as string;
-      texts[key] = english?.includes("{{") ? (values: Value) => fill(text, values, language) : text;
+      texts[key] = english?.includes("{{") ? (values: Value) => interpolate(text, values, language) : text;
     }
   }
   return texts;
@@ -38,7 +38,7 @@ function valueFor(name: string, values: unknown): Value {
   return (values?.constructor === Object ? (values as Record<string, Value>)[name] : values) as Value;
 }
 
-function fill(text: string, values: unknown, language: string): string {
+function interpolate(text: string, values: unknown, language: string): string {
   return text.replace(placeholder, (_, name) => {
     const value = valueFor(name, values) ?? "";
     return typeof value === "object" ? new Intl.ListFormat(language).format(value) : value.toLocaleString(language);

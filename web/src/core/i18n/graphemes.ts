@@ -1,7 +1,7 @@
 let segmenter: Intl.Segmenter | undefined;
 
-/** A text's characters as people count them. The segmenter is made on first use, because loading its rules slows the start. */
-export function* characters(text: string): Generator<string> {
+/** Splits a text into grapheme clusters. The segmenter is created on first use, because loading its rules slows the start. */
+export function* graphemes(text: string): Generator<string> {
   segmenter ??= new Intl.Segmenter();
   for (const { segment } of segmenter.segment(text)) yield segment;
 }

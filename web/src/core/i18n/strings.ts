@@ -1,4 +1,4 @@
-import { catalogues, type Language } from "words/languages";
+import { catalogues, type Language } from "strings/languages";
 import { Cell } from "../reactive";
 import { type Catalogue, compile, matchLanguage } from "./catalogue";
 
@@ -7,24 +7,21 @@ export type { Language };
 /** The languages of the interface: English, and one for each other file in locales/. */
 export const languages = ["en", ...Object.keys(catalogues)] as readonly Language[];
 
-/** The language of the interface; app/look.ts changes it when its catalogue is there. */
+/** The language of the interface; app/appearance.ts changes it when its catalogue is there. */
 export const language = new Cell<Language>("en");
 
 /** The first of the browser's languages that the interface has. */
 export const preferredLanguage = (): Language => matchLanguage(navigator.languages, languages) ?? "en";
 
-/**
- * One section of locales/en.json, as tools/words.py writes it for `import { composerWords } from "words/composer"`. Read it with
- * `words(table)`, in views through `useWords` (ui/words.ts).
- */
-export interface Table<W> {
+/** A section of locales/en.json, which tools/strings.py turns into a module. Read it with `getStrings`, or `useStrings` in components. */
+export interface StringTable<W> {
   readonly name: string;
   readonly en: Catalogue;
   /** Never there: it carries the type of the texts. */
   readonly type?: W;
 }
 
-export type WordsOf<T> = T extends Table<infer W> ? W : never;
+export type StringsOf<T> = T extends StringTable<infer W> ? W : never;
 
 const loaded = new Map<Language, Readonly<Record<string, Catalogue>>>();
 const compiled = new Map<string, unknown>();
@@ -35,8 +32,8 @@ export async function loadLanguage(wanted: Language): Promise<void> {
   loaded.set(wanted, await (await fetch(catalogues[wanted])).json());
 }
 
-/** The table's texts in the person's language. */
-export function words<W>({ name, en }: Table<W>): W {
+/** Returns the table's strings in the user's language. */
+export function getStrings<W>({ name, en }: StringTable<W>): W {
   const chosen = language.get();
   const key = `${chosen} ${name}`;
   if (!compiled.has(key)) compiled.set(key, compile(en, loaded.get(chosen)?.[name], chosen));

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { language } from "./strings";
-import { ago, clock, day, daysBetween, duration, now } from "./times";
+import { daysBetween, formatDay, formatDuration, formatRelative, formatTime, now } from "./times";
 
 test("days are counted by midnights, also where the clock is put forward", () => {
   const at = (...parts: [number, number, number, number]) => new Date(...parts).getTime();
@@ -14,15 +14,21 @@ test("moments are told in the person's language", () => {
   const thursday = new Date(2026, 11, 17, 17, 4).getTime();
   language.set("de");
   assert.deepEqual(
-    [clock(thursday), day(thursday), day(now.get()), ago(thursday), ago(now.get() + 7_200_000)],
+    [
+      formatTime(thursday),
+      formatDay(thursday),
+      formatDay(now.get()),
+      formatRelative(thursday),
+      formatRelative(now.get() + 7_200_000),
+    ],
     ["17:04", "Donnerstag, 17. Dezember", "Heute", "vor 3 Tagen", "in 2 Stunden"],
   );
   language.set("en");
-  assert.equal(day(now.get() - 86_400_000), "Yesterday");
+  assert.equal(formatDay(now.get() - 86_400_000), "Yesterday");
 });
 
 test("a duration has the largest unit that says it exactly", () => {
-  assert.deepEqual([1, 90, 300, 3600, 2_419_200].map(duration), [
+  assert.deepEqual([1, 90, 300, 3600, 2_419_200].map(formatDuration), [
     "1 second",
     "90 seconds",
     "5 minutes",

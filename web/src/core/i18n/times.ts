@@ -6,7 +6,7 @@ import { language } from "./strings";
 export const now = new Cell(serverNow());
 if ("document" in globalThis) setInterval(() => now.set(serverNow()), 30_000);
 
-const dayLength = 86_400_000;
+const dayMs = 86_400_000;
 const formats = new Map<string, Intl.DateTimeFormat>();
 
 /** The person's language with the country of their browser, which decides between "17:04" and "5:04 PM". */
@@ -15,7 +15,7 @@ function locale(): string {
   return globalThis.navigator?.languages?.find((tag) => `${tag}-`.startsWith(`${chosen}-`)) ?? chosen;
 }
 
-function written(time: number, options: Intl.DateTimeFormatOptions): string {
+function formatWith(time: number, options: Intl.DateTimeFormatOptions): string {
   const key = `${locale()} ${JSON.stringify(options)}`;
   let format = formats.get(key);
   if (!format) {
@@ -25,51 +25,51 @@ function written(time: number, options: Intl.DateTimeFormatOptions): string {
   return format.format(time);
 }
 
-/** Remembers the text of the last minute that was asked for: each row of a busy channel asks for the same. */
-function byMinute(options: Intl.DateTimeFormatOptions): (time: number) => string {
+/** Caches the last minute's text, which every row of a busy channel asks for. */
+function cachedByMinute(options: Intl.DateTimeFormatOptions): (time: number) => string {
   let last = { key: "", text: "" };
   return (time) => {
     const key = language.get() + Math.floor(time / 60_000);
-    if (key !== last.key) last = { key, text: written(time, options) };
+    if (key !== last.key) last = { key, text: formatWith(time, options) };
     return last.text;
   };
 }
 
 /** "17:04" */
-export const clock = byMinute({ timeStyle: "short" });
+export const formatTime = cachedByMinute({ timeStyle: "short" });
 
 /** "17:04:31" */
-export function clockWithSeconds(time: number): string {
-  return written(time, { timeStyle: "medium" });
+export function formatTimeWithSeconds(time: number): string {
+  return formatWith(time, { timeStyle: "medium" });
 }
 
 /** "17/12/2026" */
-export function shortDate(time: number): string {
-  return written(time, { dateStyle: "short" });
+export function formatShortDate(time: number): string {
+  return formatWith(time, { dateStyle: "short" });
 }
 
 /** "17 December 2026" */
-export function longDate(time: number): string {
-  return written(time, { dateStyle: "long" });
+export function formatLongDate(time: number): string {
+  return formatWith(time, { dateStyle: "long" });
 }
 
 /** "17 December 2026 at 17:04" */
-export function dateAndTime(time: number): string {
-  return written(time, { dateStyle: "long", timeStyle: "short" });
+export function formatDateTime(time: number): string {
+  return formatWith(time, { dateStyle: "long", timeStyle: "short" });
 }
 
 /** "Thursday, 17 December 2026 at 17:04" */
-export const fullDate = byMinute({ dateStyle: "full", timeStyle: "short" });
+export const formatFullDate = cachedByMinute({ dateStyle: "full", timeStyle: "short" });
 
 /** "Today", "Yesterday", "Thursday, 17 December", with the year when it is another one. */
-export function day(time: number): string {
+export function formatDay(time: number): string {
   const days = daysBetween(time, now.get());
   if (days === 0 || days === 1) {
     const name = new Intl.RelativeTimeFormat(locale(), { numeric: "auto" }).format(-days, "day");
     return name.slice(0, 1).toLocaleUpperCase(locale()) + name.slice(1);
   }
   const isThisYear = new Date(time).getFullYear() === new Date(now.get()).getFullYear();
-  return written(time, {
+  return formatWith(time, {
     weekday: "long",
     day: "numeric",
     month: "long",
@@ -79,7 +79,7 @@ export function day(time: number): string {
 
 /** How many midnights lie between two moments. */
 export function daysBetween(earlier: number, later: number): number {
-  return Math.round((startOfDay(later) - startOfDay(earlier)) / dayLength);
+  return Math.round((startOfDay(later) - startOfDay(earlier)) / dayMs);
 }
 
 export function startOfDay(time: number): number {
@@ -87,21 +87,21 @@ export function startOfDay(time: number): number {
 }
 
 const units = [
-  ["year", 365 * dayLength],
-  ["month", 30 * dayLength],
-  ["day", dayLength],
+  ["year", 365 * dayMs],
+  ["month", 30 * dayMs],
+  ["day", dayMs],
   ["hour", 3_600_000],
   ["minute", 60_000],
 ] as const;
 
 /** "90 seconds", "5 minutes", "7 days": in the largest unit that says it exactly. */
-export function duration(seconds: number): string {
+export function formatDuration(seconds: number): string {
   const [unit, length] = units.slice(2).find(([, length]) => (seconds * 1000) % length === 0) ?? ["second", 1000];
   return ((seconds * 1000) / length).toLocaleString(locale(), { style: "unit", unit, unitDisplay: "long" });
 }
 
 /** "5 minutes ago", "in 2 days" */
-export function ago(time: number): string {
+export function formatRelative(time: number): string {
   const away = time - now.get();
   const [unit, length] = units.find(([, length]) => Math.abs(away) >= length) ?? ["minute", 60_000];
   return new Intl.RelativeTimeFormat(locale(), { numeric: "auto" }).format(Math.round(away / length), unit);

@@ -1,7 +1,7 @@
 import type { Id } from "./types";
 
-/** When a snowflake's milliseconds begin: 2015-01-01 UTC. */
-const firstMillisecond = 1_420_070_400_000;
+/** The snowflake epoch, 2015-01-01 UTC. */
+const epochMs = 1_420_070_400_000;
 
 /** Below zero when `a` was made before `b`. Ids are numbers beyond what JavaScript counts exactly, so they stay texts. */
 export function compareIds(a: Id, b: Id): number {
@@ -16,10 +16,10 @@ export function isAfter(a: Id | null | undefined, b: Id | null | undefined): boo
 
 /** Milliseconds since 1970. */
 export function timeOf(id: Id): number {
-  return Number(BigInt(id) >> 22n) + firstMillisecond;
+  return Number(BigInt(id) >> 22n) + epochMs;
 }
 
 /** A cursor that stands before everything that was made at that moment (milliseconds since 1970) or later. */
 export function idAt(time: number): Id {
-  return String(BigInt(Math.max(0, Math.floor(time) - firstMillisecond)) << 22n);
+  return String(BigInt(Math.max(0, Math.floor(time) - epochMs)) << 22n);
 }

@@ -90,8 +90,8 @@ export const channelPermissionNames: readonly PermissionName[] = [
   "manageWebhooks",
 ];
 
-/** With one of these somebody can do harm that is hard to undo. */
-export const dangerous: ReadonlySet<PermissionName> = new Set([
+/** These permissions allow damage that is hard to undo. */
+export const dangerousPermissions: ReadonlySet<PermissionName> = new Set([
   "administrator",
   "manageGuild",
   "manageRoles",

@@ -3,10 +3,10 @@ import test from "node:test";
 import {
   allPermissions,
   channelPermissions,
+  defaultPermissions,
   directPermissions,
   guildPermissions,
   Permission,
-  usualPermissions,
 } from "./permissions";
 import type { Overwrite } from "./types";
 
@@ -23,9 +23,9 @@ function inChannel(base: bigint, overwrites: Overwrite[], who = {}): bigint {
 
 test("the sets are those of the contract", () => {
   assert.equal(allPermissions, 0x001e_417f_ffff_ffffn);
-  assert.equal(usualPermissions & directPermissions, directPermissions);
+  assert.equal(defaultPermissions & directPermissions, directPermissions);
   assert.equal(
-    usualPermissions ^ directPermissions,
+    defaultPermissions ^ directPermissions,
     Permission.createInvites |
       Permission.changeNickname |
       Permission.sendInThreads |

@@ -1,6 +1,6 @@
 import type { Bits, Guild, Id, Member, Overwrite, Role } from "./types";
 
-const bit = (place: number) => 1n << BigInt(place);
+const bit = (index: number) => 1n << BigInt(index);
 
 /** The members' permissions (docs/api/protocol.md, "Permissions"). */
 export const Permission = {
@@ -45,9 +45,8 @@ export const Permission = {
 } as const;
 
 const named = [...Array(39).keys(), 40, 46, 49, 50, 51, 52];
-export const allPermissions = named.reduce((all, place) => all | bit(place), 0n);
-/** The permissions of `@everyone` in a new guild. */
-export const usualPermissions = [0, 6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 35, 36, 38, 49].reduce(
+export const allPermissions = named.reduce((all, index) => all | bit(index), 0n);
+export const defaultPermissions = [0, 6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 35, 36, 38, 49].reduce(
   (a, b) => a | bit(b),
   0n,
 );

@@ -9,7 +9,7 @@ export interface User {
   username: string;
   global_name: string | null;
   avatar: string | null;
-  /** Set by `store.faceOf`: the avatar is that of this guild. */
+  /** Set by `store.displayUser`: the avatar is that of this guild. */
   avatar_guild?: Id;
   banner?: string | null;
   accent_color?: number | null;
@@ -281,8 +281,8 @@ export interface Invite {
   created_at?: string;
 }
 
-/** A person's choice of notifications for a guild, a category or a channel. */
-export interface NoticeChoice {
+/** A user's notification settings for a guild, a category or a channel. */
+export interface NotificationSettings {
   muted?: boolean;
   /** Without an end, the mute lasts until it is lifted. */
   mute_config?: { end_time: string | null } | null;
@@ -291,12 +291,12 @@ export interface NoticeChoice {
 }
 
 /** A person's notification settings for a guild, as `PATCH /users/@me/guilds/{guild}/settings` takes them. */
-export interface GuildSettings extends NoticeChoice {
+export interface GuildSettings extends NotificationSettings {
   /** Null for direct messages, which the store keeps under "". */
   guild_id: Id | null;
   suppress_everyone?: boolean;
   suppress_roles?: boolean;
-  channel_overrides?: (NoticeChoice & { channel_id: Id })[];
+  channel_overrides?: (NotificationSettings & { channel_id: Id })[];
 }
 
 export interface Settings {

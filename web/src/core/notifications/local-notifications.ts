@@ -1,38 +1,39 @@
 import type { Id } from "../model/types";
 import { Cell } from "../reactive";
-import type { NoticeChoice, Notices } from "./notifications";
+import type { NotificationPreferences, Notifications } from "./notifications";
 
-const choiceKey = "flux.notices";
+const preferencesKey = "flux.notices";
 
-/**
- * The person's notification choices, and the number in the title. Notifications themselves come from `Speaker`, which loads after the page.
- */
-export class LocalNotices implements Notices {
-  readonly choice = new Cell<NoticeChoice>({ desktop: true, sound: true });
-  readonly permission = new Cell(permitted());
+/** The notification preferences and the unread badge. `Notifier`, which loads later, shows the notifications. */
+export class LocalNotifications implements Notifications {
+  readonly preferences = new Cell<NotificationPreferences>({ desktop: true, sound: true });
+  readonly permission = new Cell(currentPermission());
   describe: (text: string, guild: Id | undefined) => string = (text) => text;
   #title = "Flux";
   #count = 0;
-  #go: (address: string) => void = () => {};
+  #navigate: (path: string) => void = () => {};
 
   start(): void {
     try {
-      this.choice.update((usual) => ({ ...usual, ...JSON.parse(localStorage.getItem(choiceKey) ?? "{}") }));
+      this.preferences.update((defaults) => ({
+        ...defaults,
+        ...JSON.parse(localStorage.getItem(preferencesKey) ?? "{}"),
+      }));
     } catch {
       // Not readable: as if nothing had been chosen.
     }
   }
 
-  choose(change: Partial<NoticeChoice>): void {
-    this.choice.update((choice) => ({ ...choice, ...change }));
+  setPreferences(change: Partial<NotificationPreferences>): void {
+    this.preferences.update((choice) => ({ ...choice, ...change }));
     try {
-      localStorage.setItem(choiceKey, JSON.stringify(this.choice.get()));
+      localStorage.setItem(preferencesKey, JSON.stringify(this.preferences.get()));
     } catch {
       // It lasts as long as the page.
     }
   }
 
-  async ask(): Promise<void> {
+  async requestPermission(): Promise<void> {
     if (this.permission.get() === "default") this.permission.set(await Notification.requestPermission());
   }
 
@@ -41,22 +42,22 @@ export class LocalNotices implements Notices {
     document.title = this.#count > 0 ? `(${this.#count}) ${title}` : title;
   }
 
-  openWith(go: (address: string) => void): void {
-    this.#go = go;
+  setNavigate(navigate: (path: string) => void): void {
+    this.#navigate = navigate;
   }
 
-  describeWith(describe: LocalNotices["describe"]): void {
+  setFormatter(describe: LocalNotifications["describe"]): void {
     this.describe = describe;
   }
 
   /** Somebody pressed a notification. */
-  open(address: string): void {
+  open(path: string): void {
     focus();
-    this.#go(address);
+    this.#navigate(path);
   }
 
-  /** How many messages call the person: stands in the title, and on the icon of an installed page. */
-  count(mentions: number): void {
+  /** Shows the number of mentions in the title and on the installed app's icon. */
+  setBadge(mentions: number): void {
     if (mentions === this.#count) return;
     this.#count = mentions;
     this.setTitle(this.#title);
@@ -65,6 +66,6 @@ export class LocalNotices implements Notices {
   }
 }
 
-function permitted(): "granted" | "denied" | "default" | "missing" {
+function currentPermission(): "granted" | "denied" | "default" | "missing" {
   return "Notification" in globalThis && globalThis.isSecureContext ? Notification.permission : "missing";
 }

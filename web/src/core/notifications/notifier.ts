@@ -1,55 +1,58 @@
-import { noticeWords } from "words/notice";
+import { noticeStrings } from "strings/notice";
 import { serverNow } from "../clock";
-import { words } from "../i18n/strings";
+import { getStrings } from "../i18n/strings";
 import type { Id, Message } from "../model/types";
 import { textOf } from "../model/types";
-import type { Memory } from "../store/memory-store";
-import type { LocalNotices } from "./local-notifications";
-import { isWanted, stillNews } from "./should-notify";
-import { chime } from "./sound";
+import type { MemoryStore } from "../store/memory-store";
+import type { LocalNotifications } from "./local-notifications";
+import { recentUnread, shouldNotify } from "./should-notify";
+import { playChime } from "./sound";
 
-/** In this time somebody who reads the channel, wherever that is, has told so; and many messages make one sound. */
-const gathering = 1500;
+/** The delay lets a read ack from another device arrive, and makes one sound for many messages. */
+const batchDelayMs = 1500;
 
-/** Says that messages have come, by a sound and by notifications. Of several tabs one speaks for all. */
-export class Speaker {
-  readonly #store: Memory;
-  readonly #notices: LocalNotices;
+/** Plays the sound and shows notifications for new messages. One tab, the leader, does it for all. */
+export class Notifier {
+  readonly #store: MemoryStore;
+  readonly #notifications: LocalNotifications;
   /** Shows a notification by the service worker, which outlives the page; false where there is none. */
   readonly #notify: (title: string, options: NotificationOptions) => boolean;
-  #gathered: Message[] = [];
-  #speaks = false;
+  #batch: Message[] = [];
+  #isLeader = false;
 
-  constructor(store: Memory, notices: LocalNotices, notify: (title: string, options: NotificationOptions) => boolean) {
+  constructor(
+    store: MemoryStore,
+    notifications: LocalNotifications,
+    notify: (title: string, options: NotificationOptions) => boolean,
+  ) {
     this.#store = store;
-    this.#notices = notices;
+    this.#notifications = notifications;
     this.#notify = notify;
     const { locks } = navigator as { locks?: LockManager };
     // The lock is held as long as the page is there; then another tab gets it.
     void locks?.request("flux speaker", () => {
-      this.#speaks = true;
+      this.#isLeader = true;
       return new Promise(() => {});
     });
   }
 
-  /** A message has come. */
-  hear(message: Message): void {
-    if (!isWanted(this.#store, message)) return;
-    this.#gathered.push(message);
-    if (this.#gathered.length > 1) return;
-    const hasTurn = "locks" in navigator ? () => this.#speaks : claim();
-    setTimeout(() => this.#speak(hasTurn()), gathering);
+  onMessage(message: Message): void {
+    if (!shouldNotify(this.#store, message)) return;
+    this.#batch.push(message);
+    if (this.#batch.length > 1) return;
+    const isLeader = "locks" in navigator ? () => this.#isLeader : electLeader();
+    setTimeout(() => this.#flush(isLeader()), batchDelayMs);
   }
 
-  #speak(hasTurn: boolean): void {
-    const news = stillNews(this.#store, this.#gathered, serverNow());
-    this.#gathered = [];
-    if (!hasTurn || news.length === 0) return;
-    const { desktop, sound } = this.#notices.choice.get();
-    if (sound) chime();
-    if (!desktop || this.#notices.permission.get() !== "granted") return;
+  #flush(isLeader: boolean): void {
+    const unread = recentUnread(this.#store, this.#batch, serverNow());
+    this.#batch = [];
+    if (!isLeader || unread.length === 0) return;
+    const { desktop, sound } = this.#notifications.preferences.get();
+    if (sound) playChime();
+    if (!desktop || this.#notifications.permission.get() !== "granted") return;
     const byChannel = new Map<Id, Message[]>();
-    for (const message of news) {
+    for (const message of unread) {
       byChannel.set(message.channel_id, [...(byChannel.get(message.channel_id) ?? []), message]);
     }
     for (const messages of byChannel.values()) this.#show(messages);
@@ -59,30 +62,30 @@ export class Speaker {
     const last = messages.at(-1) as Message;
     const channel = this.#store.channels.peek(last.channel_id);
     const guild = channel?.guild_id;
-    const author = last.webhook_id ? last.author : this.#store.faceOf(last.author, guild);
+    const author = last.webhook_id ? last.author : this.#store.displayUser(last.author, guild);
     const name = last.webhook_id ? author.username : this.#store.nameOf(author.id, guild);
-    const address = `/channels/${guild ?? "@me"}/${last.channel_id}/${messages[0]?.id}`;
+    const path = `/channels/${guild ?? "@me"}/${last.channel_id}/${messages[0]?.id}`;
     const folder = author.avatar_guild ? `/guilds/${guild}/users/${author.id}/avatars` : `/avatars/${author.id}`;
     const options: NotificationOptions = {
       body:
         messages.length > 1
-          ? words(noticeWords).more(messages.length)
-          : this.#notices.describe(textOf(last), guild) || words(noticeWords).file,
+          ? getStrings(noticeStrings).more(messages.length)
+          : this.#notifications.describe(textOf(last), guild) || getStrings(noticeStrings).file,
       // A later one of the same channel takes the place of this one.
       tag: last.channel_id,
-      data: address,
+      data: path,
       silent: true,
       ...(author.avatar && { icon: `${folder}/${author.avatar}.png` }),
     };
     const title = guild ? `${name} · #${channel.name}` : name;
     if (this.#notify(title, options)) return;
     const shown = new Notification(title, options);
-    shown.onclick = () => this.#notices.open(address);
+    shown.onclick = () => this.#notifications.open(path);
   }
 }
 
-/** Chooses one tab where there are no locks, as on plain HTTP: each writes its mark, and the answer tells later whether that one stayed. */
-function claim(): () => boolean {
+/** Without Web Locks, each tab writes a random mark. The returned function says whether this tab's mark stayed. */
+function electLeader(): () => boolean {
   const key = "flux.speaker";
   const mark = String(Math.random());
   try {

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import type { Message } from "../model/types";
-import { Memory } from "../store/memory-store";
-import { isWanted, stillNews } from "./should-notify";
+import { MemoryStore } from "../store/memory-store";
+import { recentUnread, shouldNotify } from "./should-notify";
 
 const me = { id: "1", username: "me", global_name: null, avatar: null, email: null, locale: "en", bio: "" };
 const ada = { id: "2", username: "ada", global_name: null, avatar: null };
@@ -17,8 +17,8 @@ const message = {
   timestamp: new Date(100_000).toISOString(),
 } as unknown as Message;
 
-function world(): Memory {
-  const store = new Memory();
+function setup(): MemoryStore {
+  const store = new MemoryStore();
   store.me.set(me);
   store.channels.put("10", { id: "10", type: 0, guild_id: "5" });
   store.channels.put("11", { id: "11", type: 1 });
@@ -27,8 +27,8 @@ function world(): Memory {
 }
 
 test("of a guild one hears what calls, or what one has chosen; of a direct message everything", () => {
-  const store = world();
-  const wants = (change: Partial<Message>) => isWanted(store, { ...message, ...change });
+  const store = setup();
+  const wants = (change: Partial<Message>) => shouldNotify(store, { ...message, ...change });
   assert.equal(wants({}), false);
   assert.equal(wants({ mentions: [me] }), true);
   assert.equal(wants({ mention_roles: ["7"] }), true);
@@ -52,16 +52,16 @@ test("of a guild one hears what calls, or what one has chosen; of a direct messa
 });
 
 test("what was read meanwhile, or slept with the page, is no news", () => {
-  const store = world();
+  const store = setup();
   const later = { ...message, id: "60" };
-  assert.deepEqual(stillNews(store, [message, later], 110_000), [message, later]);
+  assert.deepEqual(recentUnread(store, [message, later], 110_000), [message, later]);
   store.readStates.put("10", { last_message_id: "50", mention_count: 0 });
-  assert.deepEqual(stillNews(store, [message, later], 110_000), [later]);
-  assert.deepEqual(stillNews(store, [message, later], 200_000), []);
+  assert.deepEqual(recentUnread(store, [message, later], 110_000), [later]);
+  assert.deepEqual(recentUnread(store, [message, later], 200_000), []);
 });
 
 test("a thread inherits its channel's level once it is joined, and roles can be ignored", () => {
-  const store = world();
+  const store = setup();
   const thread_metadata = { archived: false, locked: false, auto_archive_duration: 60, archive_timestamp: "" };
   store.channels.put("12", { id: "12", type: 11, guild_id: "5", parent_id: "10", thread_metadata });
   const channel_overrides = [
@@ -69,8 +69,8 @@ test("a thread inherits its channel's level once it is joined, and roles can be 
     { channel_id: "10", message_notifications: 0 },
   ];
   store.guildSettings.put("5", { guild_id: "5", suppress_roles: true, channel_overrides });
-  const wants = (change: Partial<Message>) => isWanted(store, { ...message, channel_id: "12", ...change });
+  const wants = (change: Partial<Message>) => shouldNotify(store, { ...message, channel_id: "12", ...change });
   assert.deepEqual([wants({}), wants({ mention_roles: ["7"] }), wants({ mentions: [me] })], [false, false, true]);
-  store.channels.change("12", (thread) => ({ ...thread, member: {} }));
+  store.channels.update("12", (thread) => ({ ...thread, member: {} }));
   assert.equal(wants({}), true);
 });

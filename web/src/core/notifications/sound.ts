@@ -1,7 +1,7 @@
 let context: AudioContext | undefined;
 
 /** Two short, soft tones. Silent where the browser allows no sound before the first click. */
-export function chime(): void {
+export function playChime(): void {
   context ??= new AudioContext();
   const { currentTime: now, destination } = context;
   for (const [index, pitch] of [660, 880].entries()) {

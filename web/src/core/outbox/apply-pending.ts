@@ -2,14 +2,14 @@ import { withReaction } from "../history/block";
 import type { Message } from "../model/types";
 import type { Job } from "./queue";
 
-/** The messages as they will be once the server has these jobs. A refused one does not count. */
-export function overlay(messages: readonly Message[], jobs: readonly Job[]): readonly Message[] {
+/** Returns the messages as they will be once these jobs are done. Failed jobs are ignored. */
+export function applyPending(messages: readonly Message[], jobs: readonly Job[]): readonly Message[] {
   const open = jobs.filter((job) => job.deed !== "send" && !job.refusal);
   if (open.length === 0) return messages;
-  return messages.flatMap((message) => open.reduce<Message | undefined>(after, message) ?? []);
+  return messages.flatMap((message) => open.reduce<Message | undefined>(applyJob, message) ?? []);
 }
 
-function after(message: Message | undefined, job: Job): Message | undefined {
+function applyJob(message: Message | undefined, job: Job): Message | undefined {
   if (!message || job.deed === "send" || job.message !== message.id) return message;
   switch (job.deed) {
     case "edit":

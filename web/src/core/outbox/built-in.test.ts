@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { corrected, expand, reactionIn } from "./built-in";
+import { applySubstitution, expandBuiltIn, parseReaction } from "./built-in";
 
 test("built-in commands make their message, and other text stays as it is", () => {
   for (const [typed, sent] of [
@@ -18,20 +18,21 @@ test("built-in commands make their message, and other text stays as it is", () =
     ["try /shrug", "try /shrug"],
     ["@silently", "@silently"],
   ] as const) {
-    assert.deepEqual(expand(typed), { text: sent, silent: false });
+    assert.deepEqual(expandBuiltIn(typed), { text: sent, silent: false });
   }
-  assert.deepEqual(expand("@silent /me sleeps"), { text: "_sleeps_", silent: true });
+  assert.deepEqual(expandBuiltIn("@silent /me sleeps"), { text: "_sleeps_", silent: true });
 });
 
 test("a plus and one emoji is a reaction", () => {
-  for (const emoji of ["👍", "👍🏽", "❤️", "🇩🇪", "👩‍🚀", "1️⃣"]) assert.equal(reactionIn(`+${emoji}`), emoji);
-  assert.equal(reactionIn("+<a:hut:12>"), "hut:12");
-  for (const text of ["+1", "+", "+👍👍", "+👍 yes", "👍", "+:unknown:"]) assert.equal(reactionIn(text), undefined);
+  for (const emoji of ["👍", "👍🏽", "❤️", "🇩🇪", "👩‍🚀", "1️⃣"]) assert.equal(parseReaction(`+${emoji}`), emoji);
+  assert.equal(parseReaction("+<a:hut:12>"), "hut:12");
+  for (const text of ["+1", "+", "+👍👍", "+👍 yes", "👍", "+:unknown:"]) assert.equal(parseReaction(text), undefined);
 });
 
 test("s/old/new corrects the first place, as plain text", () => {
-  assert.equal(corrected("teh hut, teh rope", "s/teh/the"), "the hut, teh rope");
-  assert.equal(corrected("a.c costs 5", "s/5/$&5/"), "a.c costs $&5");
-  assert.equal(corrected("very very", "s/very /"), "very");
-  for (const text of ["s/x/y", "s/a.c/x", "s//x", "s/he", "s/abc/"]) assert.equal(corrected("abc", text), undefined);
+  assert.equal(applySubstitution("teh hut, teh rope", "s/teh/the"), "the hut, teh rope");
+  assert.equal(applySubstitution("a.c costs 5", "s/5/$&5/"), "a.c costs $&5");
+  assert.equal(applySubstitution("very very", "s/very /"), "very");
+  for (const text of ["s/x/y", "s/a.c/x", "s//x", "s/he", "s/abc/"])
+    assert.equal(applySubstitution("abc", text), undefined);
 });

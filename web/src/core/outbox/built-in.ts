@@ -1,4 +1,4 @@
-const append = (face: string) => (text: string) => `${text} ${face}`.trim();
+const append = (emoticon: string) => (text: string) => `${text} ${emoticon}`.trim();
 
 /** The slash commands that need no bot. Each makes a message of the text behind its name; an empty one is not sent. */
 export const builtIns = {
@@ -12,16 +12,16 @@ export const builtIns = {
 
 export const silentPrefix = "@silent ";
 
-/** The message that a typed text stands for. */
-export function expand(typed: string): { text: string; silent: boolean } {
+/** Expands `@silent` and the built-in slash commands. */
+export function expandBuiltIn(typed: string): { text: string; silent: boolean } {
   const silent = /^@silent\s/.test(typed);
   const text = typed.slice(silent ? silentPrefix.length : 0).trim();
   const [, name = "", rest = ""] = /^\/([a-z]+)(?:\s+(.*))?$/s.exec(text) ?? [];
   return { text: Object.hasOwn(builtIns, name) ? builtIns[name as keyof typeof builtIns](rest) : text, silent };
 }
 
-/** The emoji of `+👍` or `+<:name:id>`, which reacts to the last message, as the outbox names it. */
-export function reactionIn(content: string): string | undefined {
+/** Returns the emoji of `+👍` or `+<:name:id>`, in the outbox's format. */
+export function parseReaction(content: string): string | undefined {
   const found =
     /^\+(?:<a?:(\w+:\d+)>|((?:\p{RI}{2}|\p{Emoji}\ufe0f\u20e3|\p{ExtPict})(?:\p{EMod}|\ufe0f|\u200d\p{ExtPict})*))$/u.exec(
       content,
@@ -29,8 +29,8 @@ export function reactionIn(content: string): string | undefined {
   return found?.[1] ?? found?.[2];
 }
 
-/** The person's last message after `s/old/new`; undefined if the content is something else, or `old` is not in it. */
-export function corrected(last: string, content: string): string | undefined {
+/** Applies `s/old/new` to `last`. Returns undefined for other content, or if `old` is not found. */
+export function applySubstitution(last: string, content: string): string | undefined {
   const [, old, next = ""] = /^s\/([^/\n]+)\/([^/\n]*)\/?$/.exec(content) ?? [];
   return old && last.includes(old) ? last.replace(old, () => next).trim() || undefined : undefined;
 }

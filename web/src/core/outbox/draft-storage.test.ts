@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import type { Change, Database } from "../database/database";
-import { DatabaseDraftKeep } from "./draft-storage";
+import { DatabaseDraftStorage } from "./draft-storage";
 
 test("a draft that is sent while its file is being read does not come back", async () => {
   const kept = new Map<string, unknown>();
@@ -11,12 +11,12 @@ test("a draft that is sent while its file is being read does not come back", asy
       else kept.delete(change.delete);
     }
   };
-  const keep = new DatabaseDraftKeep({ write } as unknown as Database);
+  const storage = new DatabaseDraftStorage({ write } as unknown as Database);
   const file = Object.assign(new Blob(["snowshoes"]), { name: "list.txt" }) as File;
-  const early = keep.put("1", { content: "with a list", files: [{ file }] });
-  await keep.put("1", undefined);
+  const early = storage.put("1", { content: "with a list", files: [{ file }] });
+  await storage.put("1", undefined);
   await early;
   assert.equal(kept.size, 0);
-  await keep.put("1", { content: "again", files: [{ file }] });
+  await storage.put("1", { content: "again", files: [{ file }] });
   assert.equal(kept.size, 2, "the draft, and the bytes of its file");
 });

@@ -1,20 +1,19 @@
 import type { Database } from "../database/database";
 import type { Id } from "../model/types";
 import type { Draft, DraftFile } from "./outbox";
-import { type KeptFile, newKey } from "./queue";
+import { newKey, type StoredFile } from "./queue";
 
-/** Where drafts lie between visits. */
-export interface DraftKeep {
+export interface DraftStorage {
   all(): Promise<[Id, Draft][]>;
   get(channel: Id): Promise<Draft | undefined>;
   /** Keeps a channel's draft, or forgets it. */
   put(channel: Id, draft: Draft | undefined): Promise<void>;
 }
 
-type KeptDraft = Omit<Draft, "files"> & { readonly key: Id; readonly files: readonly KeptFile[] };
+type StoredDraft = Omit<Draft, "files"> & { readonly key: Id; readonly files: readonly StoredFile[] };
 
-/** Files are written once, when they are added: the text beside them changes with each key. */
-export class DatabaseDraftKeep implements DraftKeep {
+/** Files are written once, when they are added, although the text is saved on every change. */
+export class DatabaseDraftStorage implements DraftStorage {
   readonly #database: Database;
   readonly #keys = new WeakMap<File, string>();
   /** The files that are written down for each channel. */
@@ -27,34 +26,36 @@ export class DatabaseDraftKeep implements DraftKeep {
   }
 
   async all(): Promise<[Id, Draft][]> {
-    const drafts = await this.#database.all<KeptDraft>("drafts");
-    return Promise.all(drafts.map(async (kept): Promise<[Id, Draft]> => [kept.key, await this.#read(kept)]));
+    const drafts = await this.#database.all<StoredDraft>("drafts");
+    return Promise.all(drafts.map(async (stored): Promise<[Id, Draft]> => [stored.key, await this.#read(stored)]));
   }
 
   async get(channel: Id): Promise<Draft | undefined> {
-    const kept = await this.#database.get<KeptDraft>("drafts", channel);
-    if (!kept) this.#written.delete(channel);
-    return kept && this.#read(kept);
+    const stored = await this.#database.get<StoredDraft>("drafts", channel);
+    if (!stored) this.#written.delete(channel);
+    return stored && this.#read(stored);
   }
 
   async put(channel: Id, draft: Draft | undefined): Promise<void> {
-    const turn = {};
-    this.#latest.set(channel, turn);
+    const token = {};
+    this.#latest.set(channel, token);
     const written = this.#written.get(channel) ?? new Map<string, File>();
     const files = (draft?.files ?? []).map(({ file, ...more }) => ({ file, more, key: this.#keyOf(file) }));
     const present = new Map(files.map(({ key, file }) => [key, file]));
     const added = files.filter(({ key }) => !written.has(key));
     const bytes = await Promise.all(added.map(async ({ key, file }) => ({ key, bytes: await file.arrayBuffer() })));
     // Reading a file takes a moment: a draft that was sent meanwhile must not come back.
-    if (this.#latest.get(channel) !== turn) return;
+    if (this.#latest.get(channel) !== token) return;
     this.#written.set(channel, present);
-    const notes = files.map(({ key, more, file: { name, size, type } }) => ({ key, name, size, type, ...more }));
+    const metadata = files.map(({ key, more, file: { name, size, type } }) => ({ key, name, size, type, ...more }));
     await this.#database.write([
       ...bytes.map((put) => ({ shelf: "files" as const, put })),
       ...[...written.keys()]
         .filter((key) => !present.has(key))
         .map((key) => ({ shelf: "files" as const, delete: key })),
-      draft ? { shelf: "drafts", put: { ...draft, key: channel, files: notes } } : { shelf: "drafts", delete: channel },
+      draft
+        ? { shelf: "drafts", put: { ...draft, key: channel, files: metadata } }
+        : { shelf: "drafts", delete: channel },
     ]);
   }
 
@@ -65,15 +66,15 @@ export class DatabaseDraftKeep implements DraftKeep {
   }
 
   /** Files that are known already are not read again: another tab's typing would have that done twice a second. */
-  async #read({ key: channel, files: notes, ...draft }: KeptDraft): Promise<Draft> {
+  async #read({ key: channel, files: metadata, ...draft }: StoredDraft): Promise<Draft> {
     const written = new Map<string, File>();
     const files: DraftFile[] = [];
-    for (const { key, name, type, description } of notes) {
+    for (const { key, name, type, description } of metadata) {
       let file = this.#written.get(channel)?.get(key);
       if (!file) {
-        const kept = await this.#database.get<{ bytes: ArrayBuffer }>("files", key);
-        if (!kept) continue;
-        file = new File([kept.bytes], name, { type });
+        const stored = await this.#database.get<{ bytes: ArrayBuffer }>("files", key);
+        if (!stored) continue;
+        file = new File([stored.bytes], name, { type });
       }
       this.#keys.set(file, key);
       written.set(key, file);
@@ -84,4 +85,4 @@ export class DatabaseDraftKeep implements DraftKeep {
   }
 }
 
-export const forgetfulDraftKeep: DraftKeep = { all: async () => [], get: async () => undefined, put: async () => {} };
+export const noopDraftStorage: DraftStorage = { all: async () => [], get: async () => undefined, put: async () => {} };

@@ -1,45 +1,44 @@
 import type { Api } from "../api/api";
 import type { Upload } from "../api/upload";
-import type { Sent } from "../gateway/gateway";
-import { type LogAnswer, logPage } from "../history/log";
+import type { SendAck } from "../gateway/gateway";
+import { type LogResponse, logPageSize } from "../history/log";
 import { type Emoji, type Message, type OwnUser, silentFlag } from "../model/types";
 import type { Job } from "./queue";
 
-/** The result of a finished job, in the form of the event that it will cause or has caused. */
-export interface Outcome {
+/** A finished job's result, in the form of its gateway event. */
+export interface JobResult {
   readonly t: string;
   readonly d: unknown;
 }
 
-export interface CourierWorld {
+export interface JobSenderDeps {
   readonly api: Api;
   readonly upload: Upload;
   me(): OwnUser | undefined;
-  /** Sends a text over the gateway, where no picture that loads stands in its way. */
-  send(message: { nonce: string; [key: string]: unknown }): Promise<Sent>;
+  /** Sends a text over the gateway, where it does not queue behind image downloads. */
+  send(message: { nonce: string; [key: string]: unknown }): Promise<SendAck>;
 }
 
 type SendJob = Job & { deed: "send" };
 
-/** Brings one job to the server. */
-export class Courier {
-  readonly #world: CourierWorld;
+export class JobSender {
+  readonly #deps: JobSenderDeps;
 
-  constructor(world: CourierWorld) {
-    this.#world = world;
+  constructor(deps: JobSenderDeps) {
+    this.#deps = deps;
   }
 
   async deliver(
     job: Job,
     files: readonly Blob[],
-    told: (bytes: number) => void,
+    onProgress: (bytes: number) => void,
     signal: AbortSignal,
-  ): Promise<Outcome> {
-    const { api } = this.#world;
+  ): Promise<JobResult> {
+    const { api } = this.#deps;
     const path = `/channels/${job.channel}/messages`;
     switch (job.deed) {
       case "send":
-        return { t: "MESSAGE_CREATE", d: await this.#send(job, files, told, signal) };
+        return { t: "MESSAGE_CREATE", d: await this.#send(job, files, onProgress, signal) };
       case "edit":
         return { t: "MESSAGE_UPDATE", d: await api.patch(`${path}/${job.message}`, { content: job.content }) };
       case "remove":
@@ -48,23 +47,23 @@ export class Courier {
       case "react": {
         const target = `${path}/${job.message}/reactions/${encodeURIComponent(nameOf(job.emoji))}/@me`;
         await (job.add ? api.put(target) : api.delete(target));
-        const d = { message_id: job.message, channel_id: job.channel, emoji: job.emoji, user_id: this.#world.me()?.id };
+        const d = { message_id: job.message, channel_id: job.channel, emoji: job.emoji, user_id: this.#deps.me()?.id };
         return { t: job.add ? "MESSAGE_REACTION_ADD" : "MESSAGE_REACTION_REMOVE", d };
       }
     }
   }
 
-  /** Looks in the channel's log for a message that may have been stored although no answer came. */
-  async find(job: Job): Promise<Message | undefined> {
+  /** Searches the channel's log for a message that may have been stored although no response came. */
+  async findInLog(job: Job): Promise<Message | undefined> {
     let after = job.place.seq;
     for (;;) {
-      const page = await this.#world.api.get<LogAnswer>(`/channels/${job.channel}/events`, {
+      const page = await this.#deps.api.get<LogResponse>(`/channels/${job.channel}/events`, {
         after_seq: after,
-        limit: logPage,
+        limit: logPageSize,
       });
       for (const { t, d } of page.events) {
         const message = d as unknown as Message;
-        const isOwn = t === "MESSAGE_CREATE" && message.author.id === this.#world.me()?.id;
+        const isOwn = t === "MESSAGE_CREATE" && message.author.id === this.#deps.me()?.id;
         if (isOwn && String(message.nonce) === job.key) return message;
       }
       const last = page.events.at(-1)?.d.seq;
@@ -76,7 +75,7 @@ export class Courier {
   async #send(
     job: SendJob,
     files: readonly Blob[],
-    told: (bytes: number) => void,
+    onProgress: (bytes: number) => void,
     signal: AbortSignal,
   ): Promise<Message> {
     if (job.forward) {
@@ -84,7 +83,7 @@ export class Courier {
       const { id, channel_id } = job.forward;
       const message_reference = { type: 1, message_id: id, channel_id };
       const body = { nonce: job.key, enforce_nonce: true, message_reference };
-      return this.#world.api.post<Message>(`/channels/${job.channel}/messages`, body);
+      return this.#deps.api.post<Message>(`/channels/${job.channel}/messages`, body);
     }
     const reply = job.reply && {
       message_reference: { message_id: job.reply.message.id, fail_if_not_exists: false },
@@ -98,23 +97,23 @@ export class Courier {
       ...(job.silent && { flags: silentFlag }),
     };
     if (files.length === 0) {
-      return this.#stored(job, await this.#world.send({ ...body, channel_id: job.channel }));
+      return this.#stored(job, await this.#deps.send({ ...body, channel_id: job.channel }));
     }
     const form = new FormData();
     const attachments = job.files.map(({ name, description }, id) => ({ id, filename: name, description }));
     form.append("payload_json", JSON.stringify({ ...body, attachments }));
     for (const [index, file] of files.entries()) form.append(`files[${index}]`, file, job.files[index]?.name);
-    return this.#world.upload<Message>(`/channels/${job.channel}/messages`, form, told, signal);
+    return this.#deps.upload<Message>(`/channels/${job.channel}/messages`, form, onProgress, signal);
   }
 
   /** The message as the event will bring it, but for what the server finds in its text. */
-  #stored(job: SendJob, sent: Sent): Message {
+  #stored(job: SendJob, ack: SendAck): Message {
     const message: Message = {
-      id: sent.id,
+      id: ack.id,
       channel_id: job.channel,
-      author: this.#world.me() as OwnUser,
+      author: this.#deps.me() as OwnUser,
       content: job.content,
-      timestamp: sent.timestamp,
+      timestamp: ack.timestamp,
       edited_timestamp: null,
       pinned: false,
       mention_everyone: false,

@@ -1,8 +1,8 @@
 import type { Database } from "../database/database";
 import type { Job } from "./queue";
 
-/** Where jobs lie until they are done: the database, or memory where there is none. */
-export interface Keep {
+/** The storage of unfinished jobs: IndexedDB, or memory where that is missing. */
+export interface JobStorage {
   all(): Promise<Job[]>;
   /** Keeps a job; with it, at its first time, the bytes of its files by their keys. */
   put(job: Job, files?: ReadonlyMap<string, Blob>): Promise<void>;
@@ -10,8 +10,8 @@ export interface Keep {
   file(key: string): Promise<ArrayBuffer | undefined>;
 }
 
-/** Files lie apart as plain bytes: not every browser keeps a blob. */
-export class DatabaseKeep implements Keep {
+/** Files are stored separately as plain bytes, because not every browser can store a blob. */
+export class DatabaseJobStorage implements JobStorage {
   readonly #database: Database;
   readonly #done = new Set<string>();
 
@@ -25,17 +25,17 @@ export class DatabaseKeep implements Keep {
 
   async put(job: Job, files: ReadonlyMap<string, Blob> = new Map()): Promise<void> {
     const read = [...files].map(async ([key, blob]) => ({ key, bytes: await blob.arrayBuffer() }));
-    const kept = (await Promise.all(read)).map((file) => ({ shelf: "files" as const, put: file }));
+    const puts = (await Promise.all(read)).map((file) => ({ shelf: "files" as const, put: file }));
     // It may have been sent before its files were read.
     if (this.#done.has(job.key)) return;
-    await this.#database.write([...kept, { shelf: "jobs", put: job }]);
+    await this.#database.write([...puts, { shelf: "jobs", put: job }]);
   }
 
   async delete(job: Job): Promise<void> {
     this.#done.add(job.key);
     const files = job.deed === "send" ? job.files : [];
-    const gone = files.map(({ key }) => ({ shelf: "files" as const, delete: key }));
-    await this.#database.write([{ shelf: "jobs", delete: job.key }, ...gone]);
+    const deletes = files.map(({ key }) => ({ shelf: "files" as const, delete: key }));
+    await this.#database.write([{ shelf: "jobs", delete: job.key }, ...deletes]);
   }
 
   async file(key: string): Promise<ArrayBuffer | undefined> {
@@ -43,7 +43,7 @@ export class DatabaseKeep implements Keep {
   }
 }
 
-export class MemoryKeep implements Keep {
+export class MemoryJobStorage implements JobStorage {
   readonly #jobs = new Map<string, Job>();
   readonly #files = new Map<string, Blob>();
 

@@ -1,26 +1,26 @@
 import type { Id } from "../model/types";
 import { Table } from "../store/table";
-import { type DraftKeep, forgetfulDraftKeep } from "./draft-storage";
+import { type DraftStorage, noopDraftStorage } from "./draft-storage";
 import type { Drafts } from "./drafts";
 import type { Draft } from "./outbox";
 
 const empty: Draft = { content: "", files: [] };
-const pause = 500;
+const saveDelayMs = 500;
 
 export class LocalDrafts implements Drafts {
   readonly #drafts = new Table<Draft>();
-  readonly #unwritten = new Set<Id>();
+  readonly #dirty = new Set<Id>();
   /** The channels whose draft was changed on this page: that counts more than what the disk brings. */
   readonly #changed = new Set<Id>();
   /** The latest read of what another tab has stored, unless the draft was changed here since. */
   readonly #reads = new Map<Id, object>();
-  #keep: DraftKeep = forgetfulDraftKeep;
+  #storage: DraftStorage = noopDraftStorage;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  readonly #tell: (channel: Id) => void;
+  readonly #broadcast: (channel: Id) => void;
 
-  /** @param tell tells the other tabs that a channel's draft was stored. */
-  constructor(tell: (channel: Id) => void = () => {}) {
-    this.#tell = tell;
+  /** @param broadcast tells the other tabs that a channel's draft was stored. */
+  constructor(broadcast: (channel: Id) => void = () => {}) {
+    this.#broadcast = broadcast;
   }
 
   get(channel: Id): Draft {
@@ -35,44 +35,44 @@ export class LocalDrafts implements Drafts {
     const isEmpty = draft.content === "" && draft.files.length === 0 && !draft.reply;
     if (isEmpty) this.#drafts.delete(channel);
     else this.#drafts.put(channel, draft);
-    this.#unwritten.add(channel);
+    this.#dirty.add(channel);
     this.#changed.add(channel);
     this.#reads.delete(channel);
     // A sent message must not reappear in the field after a reload.
     if (isEmpty) this.flush();
-    else this.#timer ??= setTimeout(() => this.flush(), pause);
+    else this.#timer ??= setTimeout(() => this.flush(), saveDelayMs);
   }
 
   /** Writes down what is not written yet: the page may be gone in a moment. */
   flush(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    for (const channel of this.#unwritten) {
+    for (const channel of this.#dirty) {
       // A full disk costs the draft its next visit, not this one.
-      this.#keep
+      this.#storage
         .put(channel, this.#drafts.peek(channel))
-        .then(() => this.#tell(channel))
+        .then(() => this.#broadcast(channel))
         .catch(() => {});
     }
-    this.#unwritten.clear();
+    this.#dirty.clear();
   }
 
-  /** Another tab has stored a draft, or sent it. What is being typed here counts more. */
-  async heard(channel: Id): Promise<void> {
-    const turn = {};
-    this.#reads.set(channel, turn);
-    const draft = await this.#keep.get(channel).catch(() => this.#drafts.peek(channel));
-    if (this.#reads.get(channel) !== turn || this.#unwritten.has(channel)) return;
+  /** Reloads a draft that another tab has saved or sent. Unsaved typing in this tab wins. */
+  async onBroadcast(channel: Id): Promise<void> {
+    const token = {};
+    this.#reads.set(channel, token);
+    const draft = await this.#storage.get(channel).catch(() => this.#drafts.peek(channel));
+    if (this.#reads.get(channel) !== token || this.#dirty.has(channel)) return;
     if (draft) this.#drafts.put(channel, draft);
     else this.#drafts.delete(channel);
   }
 
   /** Goes on with the drafts of somebody who has logged in. */
-  async open(keep: DraftKeep): Promise<void> {
-    this.#keep = keep;
+  async open(storage: DraftStorage): Promise<void> {
+    this.#storage = storage;
     // Somebody may have been faster than the disk.
-    for (const channel of this.#changed) this.#unwritten.add(channel);
-    const drafts = await keep.all();
+    for (const channel of this.#changed) this.#dirty.add(channel);
+    const drafts = await storage.all();
     for (const [channel, draft] of drafts) if (!this.#changed.has(channel)) this.#drafts.put(channel, draft);
     this.flush();
   }
@@ -80,7 +80,7 @@ export class LocalDrafts implements Drafts {
   /** They have logged out; their drafts wait for them. */
   close(): void {
     this.flush();
-    this.#keep = forgetfulDraftKeep;
+    this.#storage = noopDraftStorage;
     this.#drafts.clear();
     this.#changed.clear();
     this.#reads.clear();

@@ -1,69 +1,80 @@
-import { ApiError, unreadableFile } from "../api/api";
+import { ApiError, unreadableFileCode } from "../api/api";
 import { isSameEmoji } from "../history/block";
-import type { Place } from "../history/log";
+import type { LogPosition } from "../history/log";
 import type { Emoji, Id, Message } from "../model/types";
-import { Cell, together } from "../reactive";
-import { overlay } from "./apply-pending";
-import type { Courier, Outcome } from "./job-sender";
-import { type Keep, MemoryKeep } from "./job-storage";
-import type { Complaint, Draft, Outbox, Pending } from "./outbox";
-import { afterFailure, type Deed, due, errorOf, inOrder, isDoubtful, type Job, laneOf, newKey, wakeAt } from "./queue";
+import { batch, Cell } from "../reactive";
+import { applyPending } from "./apply-pending";
+import type { JobResult, JobSender } from "./job-sender";
+import { type JobStorage, MemoryJobStorage } from "./job-storage";
+import type { Draft, FailedAction, Outbox, PendingMessage } from "./outbox";
+import {
+  afterFailure,
+  deserializeError,
+  dueJobs,
+  isNonceExpired,
+  type Job,
+  type JobAction,
+  laneOf,
+  newKey,
+  nextDueTime,
+  sortJobs,
+} from "./queue";
 
-export interface OutboxWorld {
-  readonly courier: Courier;
-  /** Whether there is a line to the server. */
+export interface OutboxDeps {
+  readonly sender: JobSender;
+  /** Whether the gateway is connected. */
   isOpen(): boolean;
   /** Where a channel's log stands. */
-  head(channel: Id): Place;
+  head(channel: Id): LogPosition;
   /** The most bytes that a file may have. */
   fileLimit(): number;
-  /** A job is done, and this came of it. */
-  settled(outcome: Outcome): void;
+  /** Receives a finished job's result. */
+  onDone(outcome: JobResult): void;
   /** Runs the task when no other tab runs one. */
-  alone(task: () => Promise<void>): Promise<void>;
+  withLock(task: () => Promise<void>): Promise<void>;
   /** Tells the other tabs that the queue has changed. */
-  tell(news: News): void;
+  broadcast(woken: OutboxBroadcast): void;
 }
 
-/** A message between tabs. `done`: the job with this key has finished with this outcome. */
-export interface News {
-  readonly done?: { readonly key: string; readonly outcome: Outcome };
+/** A message between tabs, also of different versions, so the field names must stay. `done` names a finished job. */
+export interface OutboxBroadcast {
+  readonly done?: { readonly key: string; readonly outcome: JobResult };
 }
 
-interface Work {
-  readonly control: AbortController;
+interface InFlight {
+  readonly controller: AbortController;
   readonly sent: Cell<number>;
 }
 
-const longestPause = 30_000;
-/** So long later messages wait for an upload: a small file and the words about it keep their order. */
-const headStart = 1000;
+const maxBackoffMs = 30_000;
+/** Later messages wait this long for an upload, so that a small file and its caption keep their order. */
+const uploadHeadStartMs = 1000;
 
 /** The queue of what this browser has for the server, and the one who works it off. */
 export class LocalOutbox implements Outbox {
-  readonly #world: OutboxWorld;
-  #keep: Keep = new MemoryKeep();
+  readonly #deps: OutboxDeps;
+  #storage: JobStorage = new MemoryJobStorage();
   readonly #jobs = new Cell<readonly Job[]>([]);
-  readonly #working = new Cell<ReadonlyMap<string, Work>>(new Map());
+  readonly #inFlight = new Cell<ReadonlyMap<string, InFlight>>(new Map());
   /** Messages that the gateway has shown already, though nobody has said yet that they are stored. */
   readonly #echoed = new Cell<ReadonlySet<string>>(new Set());
   /** The jobs that the database will hold in a moment; null for those that will be gone. */
   readonly #unwritten = new Map<string, Job | null>();
   readonly #blobs = new Map<string, Blob>();
-  /** Lanes in which something went wrong that passes, with how often, and until when they rest. */
-  readonly #pauses = new Map<string, { times: number; until: number }>();
+  /** The lanes that are backing off after transient failures. */
+  readonly #backoffs = new Map<string, { failures: number; until: number }>();
   /** Lanes whose upload has used up its head start. */
   readonly #slow = new Set<string>();
-  #turn: Promise<void> | undefined;
-  #stir = () => {};
+  #draining: Promise<void> | undefined;
+  #wake = () => {};
   #timer: ReturnType<typeof setTimeout> | undefined;
   #lastWritten = 0;
 
-  constructor(world: OutboxWorld) {
-    this.#world = world;
+  constructor(deps: OutboxDeps) {
+    this.#deps = deps;
   }
 
-  pending(channel: Id): readonly Pending[] {
+  pending(channel: Id): readonly PendingMessage[] {
     const echoed = this.#echoed.get();
     return this.#jobs
       .get()
@@ -75,7 +86,7 @@ export class LocalOutbox implements Outbox {
   /** The channel's messages with what was done to them here. */
   overlay(channel: Id, messages: readonly Message[]): readonly Message[] {
     const jobs = this.#jobs.get().filter((job) => job.channel === channel);
-    return overlay(messages, jobs);
+    return applyPending(messages, jobs);
   }
 
   send(channel: Id, draft: Draft, silent = false): void {
@@ -116,38 +127,38 @@ export class LocalOutbox implements Outbox {
     const job = this.#find(key);
     if (!job) return;
     const { refusal, notBefore, ...anew } = job;
-    this.#pauses.delete(laneOf(job));
-    this.#put(this.#checked(anew as Job));
+    this.#backoffs.delete(laneOf(job));
+    this.#put(this.#validate(anew as Job));
   }
 
-  takeBack(key: string): Pending | undefined {
+  cancel(key: string): PendingMessage | undefined {
     const job = this.#find(key);
     if (job?.deed !== "send") return undefined;
-    const work = this.#working.get().get(key);
+    const inFlight = this.#inFlight.get().get(key);
     const size = job.files.reduce((sum, file) => sum + file.size, 0);
     // Once all is on its way the message may be stored, whatever we do.
-    if (work && (size === 0 || work.sent.get() >= size)) return undefined;
+    if (inFlight && (size === 0 || inFlight.sent.get() >= size)) return undefined;
     const pending = this.#pendingOf(job);
-    work?.control.abort();
+    inFlight?.controller.abort();
     this.#drop(job);
     return pending;
   }
 
-  complaint(message: Id): Complaint | null {
+  failedAction(message: Id): FailedAction | null {
     for (const job of this.#jobs.get()) {
       if (job.deed === "send" || job.message !== message || !job.refusal) continue;
-      const error = errorOf(job.refusal);
-      return job.deed === "edit" ? { error, deed: job.deed, text: job.content } : { error, deed: job.deed };
+      const error = deserializeError(job.refusal);
+      return job.deed === "edit" ? { error, action: job.deed, text: job.content } : { error, action: job.deed };
     }
     return null;
   }
 
-  again(message: Id): void {
-    for (const job of this.#refusedOf(message)) this.retry(job.key);
+  retryAction(message: Id): void {
+    for (const job of this.#failedJobsOf(message)) this.retry(job.key);
   }
 
-  forget(message: Id): void {
-    for (const job of this.#refusedOf(message)) this.#drop(job);
+  discardAction(message: Id): void {
+    for (const job of this.#failedJobsOf(message)) this.#drop(job);
   }
 
   /** The gateway shows a message of one's own: it stands in the channel now. It is not stored before that was answered. */
@@ -155,11 +166,10 @@ export class LocalOutbox implements Outbox {
     if (this.#find(nonce)) this.#echoed.update((keys) => new Set([...keys, nonce]));
   }
 
-  /** Another tab has news. */
-  async heard({ done }: News): Promise<void> {
+  async onBroadcast({ done }: OutboxBroadcast): Promise<void> {
     if (done) {
-      together(() => {
-        this.#world.settled(done.outcome);
+      batch(() => {
+        this.#deps.onDone(done.outcome);
         this.#jobs.update((jobs) => jobs.filter(({ key }) => key !== done.key));
       });
     }
@@ -168,53 +178,53 @@ export class LocalOutbox implements Outbox {
   }
 
   /** Goes on with what somebody who has logged in has left. */
-  async open(keep: Keep): Promise<void> {
-    this.#keep = keep;
+  async open(storage: JobStorage): Promise<void> {
+    this.#storage = storage;
     // Somebody may have been faster than the disk.
-    for (const job of this.#jobs.get()) this.#writeDown(job, true);
+    for (const job of this.#jobs.get()) this.#persist(job, true);
     await this.#read();
     this.run();
   }
 
   /** They have logged out; what was not sent waits for them. */
   close(): void {
-    for (const { control } of this.#working.get().values()) control.abort();
+    for (const { controller } of this.#inFlight.get().values()) controller.abort();
     clearTimeout(this.#timer);
-    this.#keep = new MemoryKeep();
+    this.#storage = new MemoryJobStorage();
     this.#unwritten.clear();
     this.#blobs.clear();
-    this.#pauses.clear();
+    this.#backoffs.clear();
     this.#slow.clear();
     this.#jobs.set([]);
   }
 
-  /** There is a line again: what failed for want of one need not wait any longer. */
+  /** Clears the backoffs after a reconnect. */
   connected(): void {
-    this.#pauses.clear();
+    this.#backoffs.clear();
     this.run();
   }
 
-  /** Works off what is due, unless there is no line or another tab does it already. */
+  /** Sends the due jobs, unless disconnected or another tab is sending. */
   run(): void {
-    this.#stir();
-    if (this.#turn || !this.#world.isOpen()) return;
+    this.#wake();
+    if (this.#draining || !this.#deps.isOpen()) return;
     if (this.#due().length === 0) {
-      this.#plan();
+      this.#schedule();
       return;
     }
-    this.#turn = this.#world
-      .alone(async () => {
+    this.#draining = this.#deps
+      .withLock(async () => {
         await this.#read();
-        await this.#workOff();
+        await this.#drain();
       })
       .then(
         () => {
-          this.#turn = undefined;
+          this.#draining = undefined;
           // Something may have come while the turn was given up.
           this.run();
         },
         () => {
-          this.#turn = undefined;
+          this.#draining = undefined;
           this.#timer = setTimeout(() => this.run(), 1000);
         },
       );
@@ -224,48 +234,48 @@ export class LocalOutbox implements Outbox {
     return this.#jobs.get().find((job) => job.key === key);
   }
 
-  #refusedOf(message: Id): Job[] {
+  #failedJobsOf(message: Id): Job[] {
     return this.#jobs.get().filter((job) => job.deed !== "send" && job.message === message && job.refusal);
   }
 
-  #add(channel: Id, deed: Deed): void {
+  #add(channel: Id, action: JobAction): void {
     this.#lastWritten = Math.max(Date.now(), this.#lastWritten + 1);
     const job: Job = {
       key: newKey(),
       channel,
       writtenAt: this.#lastWritten,
-      place: this.#world.head(channel),
-      ...deed,
+      place: this.#deps.head(channel),
+      ...action,
     };
-    this.#put(this.#checked(job));
+    this.#put(this.#validate(job));
   }
 
-  /** A file that the server would not take is refused here, before a byte of it is kept or sent. */
-  #checked(job: Job): Job {
-    if (job.deed !== "send" || job.files.every(({ size }) => size <= this.#world.fileLimit())) return job;
+  /** Fails a job whose file is too large, before any of it is stored or sent. */
+  #validate(job: Job): Job {
+    if (job.deed !== "send" || job.files.every(({ size }) => size <= this.#deps.fileLimit())) return job;
     return { ...job, refusal: { status: 413, code: 40005, message: "Request entity too large", fields: {} } };
   }
 
   /** Shows a job as it is now, and writes it down. */
   #put(job: Job): void {
     const isNew = !this.#find(job.key);
-    this.#jobs.update((jobs) => inOrder([...jobs.filter(({ key }) => key !== job.key), job]));
-    this.#writeDown(job, isNew);
+    this.#jobs.update((jobs) => sortJobs([...jobs.filter(({ key }) => key !== job.key), job]));
+    this.#persist(job, isNew);
   }
 
-  /** `isNew`: the bytes of its files are to be written, too. */
-  #writeDown(job: Job, isNew: boolean): void {
+  /** `isNew`: the files' bytes are written too. */
+  #persist(job: Job, isNew: boolean): void {
     const files = new Map<string, Blob>();
     if (isNew && job.deed === "send" && !job.refusal) {
       for (const { key } of job.files) files.set(key, this.#blobs.get(key) as Blob);
     }
-    void this.#write(job.key, job, () => this.#keep.put(job, files));
+    void this.#write(job.key, job, () => this.#storage.put(job, files));
   }
 
   #drop(job: Job): void {
     this.#jobs.update((jobs) => jobs.filter(({ key }) => key !== job.key));
     if (job.deed === "send") for (const { key } of job.files) this.#blobs.delete(key);
-    void this.#write(job.key, null, () => this.#keep.delete(job));
+    void this.#write(job.key, null, () => this.#storage.delete(job));
   }
 
   async #write(key: string, job: Job | null, write: () => Promise<void>): Promise<void> {
@@ -276,27 +286,27 @@ export class LocalOutbox implements Outbox {
     } catch {
       // The disk is full, or the database is gone: it lives as long as this page.
     }
-    this.#world.tell({});
+    this.#deps.broadcast({});
     this.run();
   }
 
   async #read(): Promise<void> {
-    const kept = new Map<string, Job>();
+    const stored = new Map<string, Job>();
     try {
-      for (const job of await this.#keep.all()) kept.set(job.key, job);
+      for (const job of await this.#storage.all()) stored.set(job.key, job);
     } catch {
       return; // The jobs known here carry on.
     }
     for (const [key, job] of this.#unwritten) {
-      if (job) kept.set(key, job);
-      else kept.delete(key);
+      if (job) stored.set(key, job);
+      else stored.delete(key);
     }
-    this.#jobs.set(inOrder(kept.values()));
-    void this.#bringFiles();
+    this.#jobs.set(sortJobs(stored.values()));
+    void this.#loadFiles();
   }
 
-  /** Files that were added before a reload, or in another tab: to be shown, and to be taken back. */
-  async #bringFiles(): Promise<void> {
+  /** Loads the files of jobs from another tab or an earlier page load, for previews and for `cancel`. */
+  async #loadFiles(): Promise<void> {
     for (const job of this.#jobs.get()) {
       if (job.deed !== "send" || job.files.every(({ key }) => this.#blobs.has(key))) continue;
       try {
@@ -311,67 +321,67 @@ export class LocalOutbox implements Outbox {
 
   #due(): Job[] {
     const now = Date.now();
-    const keys = this.#working.get();
+    const keys = this.#inFlight.get();
     const busy = new Set(this.#jobs.get().flatMap((job) => (keys.has(job.key) ? [laneOf(job)] : [])));
-    for (const [lane, { until }] of this.#pauses) if (until > now) busy.add(lane);
-    return due(this.#jobs.get(), busy, this.#slow, now);
+    for (const [lane, { until }] of this.#backoffs) if (until > now) busy.add(lane);
+    return dueJobs(this.#jobs.get(), busy, this.#slow, now);
   }
 
-  /** One job a lane at a time, until nothing is due. */
-  async #workOff(): Promise<void> {
-    const under = new Set<Promise<void>>();
+  /** Runs one job per lane at a time, until none is due. */
+  async #drain(): Promise<void> {
+    const running = new Set<Promise<void>>();
     for (;;) {
-      if (this.#world.isOpen()) {
+      if (this.#deps.isOpen()) {
         for (const job of this.#due()) {
-          const work = this.#work(job).finally(() => under.delete(work));
-          under.add(work);
+          const inFlight = this.#runJob(job).finally(() => running.delete(inFlight));
+          running.add(inFlight);
         }
       }
-      if (under.size === 0) return;
+      if (running.size === 0) return;
       // A job that waits for its time must not wait for a long upload as well.
-      this.#plan();
-      const news = new Promise<void>((stir) => {
-        this.#stir = stir;
+      this.#schedule();
+      const woken = new Promise<void>((wake) => {
+        this.#wake = wake;
       });
-      await Promise.race([news, ...under]);
+      await Promise.race([woken, ...running]);
     }
   }
 
-  async #work(job: Job): Promise<void> {
-    const work: Work = { control: new AbortController(), sent: new Cell(0) };
-    const { signal } = work.control;
-    this.#working.update((working) => new Map([...working, [job.key, work]]));
-    const { courier } = this.#world;
-    const late = setTimeout(() => this.#letPass(job), headStart);
+  async #runJob(job: Job): Promise<void> {
+    const inFlight: InFlight = { controller: new AbortController(), sent: new Cell(0) };
+    const { signal } = inFlight.controller;
+    this.#inFlight.update((working) => new Map([...working, [job.key, inFlight]]));
+    const { sender } = this.#deps;
+    const timer = setTimeout(() => this.#markSlow(job), uploadHeadStartMs);
     try {
-      const found = isDoubtful(job, Date.now()) ? await courier.find(job) : undefined;
+      const found = isNonceExpired(job, Date.now()) ? await sender.findInLog(job) : undefined;
       const files = job.deed === "send" && !found ? await this.#filesOf(job) : [];
       const outcome = found
         ? { t: "MESSAGE_CREATE", d: found }
-        : await courier.deliver(job, files, (bytes) => work.sent.set(bytes), signal);
-      this.#pauses.delete(laneOf(job));
+        : await sender.deliver(job, files, (bytes) => inFlight.sent.set(bytes), signal);
+      this.#backoffs.delete(laneOf(job));
       this.#slow.delete(laneOf(job));
-      together(() => {
-        this.#world.settled(outcome);
+      batch(() => {
+        this.#deps.onDone(outcome);
         this.#stop(job);
         this.#drop(job);
       });
-      this.#world.tell({ done: { key: job.key, outcome } });
+      this.#deps.broadcast({ done: { key: job.key, outcome } });
     } catch (error) {
       this.#stop(job);
       if (!signal.aborted) this.#failed(job, error);
     }
-    clearTimeout(late);
+    clearTimeout(timer);
   }
 
-  #letPass(job: Job): void {
+  #markSlow(job: Job): void {
     if (laneOf(job) === job.channel) return;
     this.#slow.add(laneOf(job));
-    this.#stir();
+    this.#wake();
   }
 
   #stop(job: Job): void {
-    this.#working.update((working) => new Map([...working].filter(([key]) => key !== job.key)));
+    this.#inFlight.update((working) => new Map([...working].filter(([key]) => key !== job.key)));
     this.#echoed.update((keys) => (keys.has(job.key) ? new Set([...keys].filter((key) => key !== job.key)) : keys));
   }
 
@@ -382,9 +392,9 @@ export class LocalOutbox implements Outbox {
     } else if (next) {
       this.#put(next);
     } else {
-      const times = (this.#pauses.get(laneOf(job))?.times ?? 0) + 1;
-      this.#pauses.set(laneOf(job), { times, until: Date.now() + Math.min(longestPause, 500 * 2 ** times) });
-      this.#letPass(job);
+      const failures = (this.#backoffs.get(laneOf(job))?.failures ?? 0) + 1;
+      this.#backoffs.set(laneOf(job), { failures, until: Date.now() + Math.min(maxBackoffMs, 500 * 2 ** failures) });
+      this.#markSlow(job);
     }
   }
 
@@ -401,42 +411,42 @@ export class LocalOutbox implements Outbox {
             .catch(() => false))
         )
           return blob;
-        const bytes = await this.#keep.file(key).catch(() => undefined);
-        if (!bytes) throw new ApiError(-1, unreadableFile, "The file cannot be read.");
+        const bytes = await this.#storage.file(key).catch(() => undefined);
+        if (!bytes) throw new ApiError(-1, unreadableFileCode, "The file cannot be read.");
         return new File([bytes], name, { type });
       }),
     );
   }
 
-  /** Comes back when something is due that has to wait. */
-  #plan(): void {
+  /** Sets the timer for the next delayed job. */
+  #schedule(): void {
     clearTimeout(this.#timer);
     const now = Date.now();
-    const pauses = [...this.#pauses.values()].flatMap(({ until }) => (until > now ? [until] : []));
-    const next = Math.min(wakeAt(this.#jobs.get(), now), ...pauses);
+    const backoffs = [...this.#backoffs.values()].flatMap(({ until }) => (until > now ? [until] : []));
+    const next = Math.min(nextDueTime(this.#jobs.get(), now), ...backoffs);
     // Longer than a day is longer than a timer counts.
     if (Number.isFinite(next)) this.#timer = setTimeout(() => this.run(), Math.min(next - now, 86_400_000));
   }
 
-  #pendingOf(job: Job & { deed: "send" }): Pending {
-    const work = this.#working.get().get(job.key);
-    let sent = work?.sent.get() ?? 0;
+  #pendingOf(job: Job & { deed: "send" }): PendingMessage {
+    const inFlight = this.#inFlight.get().get(job.key);
+    let sent = inFlight?.sent.get() ?? 0;
     const files = job.files.map((file) => {
       const progress = file.size === 0 ? 1 : Math.min(1, Math.max(0, sent / file.size));
       sent -= file.size;
       const blob = this.#blobs.get(file.key);
       return { ...file, progress, ...(blob && { blob }) };
     });
-    const answered = job.reply?.message;
+    const repliedTo = job.reply?.message;
     return {
       key: job.key,
       channel: job.channel,
       content: job.content,
-      reply: answered
+      reply: repliedTo
         ? {
-            message: answered.id,
-            author: answered.author.global_name || answered.author.username,
-            excerpt: answered.content.slice(0, 200),
+            message: repliedTo.id,
+            author: repliedTo.author.global_name || repliedTo.author.username,
+            excerpt: repliedTo.content.slice(0, 200),
             mention: job.reply?.mention ?? false,
           }
         : null,
@@ -444,9 +454,9 @@ export class LocalOutbox implements Outbox {
       ...(job.forward && { forward: job.forward }),
       ...(job.silent && { silent: true }),
       writtenAt: job.writtenAt,
-      state: job.refusal ? "failed" : work ? "sending" : "waits",
+      state: job.refusal ? "failed" : inFlight ? "sending" : "waits",
       until: !job.refusal && job.notBefore && job.notBefore > Date.now() ? job.notBefore : null,
-      error: job.refusal ? errorOf(job.refusal) : null,
+      error: job.refusal ? deserializeError(job.refusal) : null,
     };
   }
 }

@@ -12,8 +12,8 @@ export interface OutgoingFile {
   readonly blob?: Blob;
 }
 
-/** A message that is not yet known to be stored. It has the place at the end of its channel, in the order of writing. */
-export interface Pending {
+/** A message that the server has not confirmed. It shows at the end of its channel, in the order of writing. */
+export interface PendingMessage {
   /** The nonce: it never changes, so that a repeated try is one message. */
   readonly key: string;
   readonly channel: Id;
@@ -24,7 +24,7 @@ export interface Pending {
   readonly forward?: Message;
   readonly silent?: boolean;
   readonly writtenAt: number;
-  /** `waits`: for the line or for its turn. `failed`: the server refused it; it stays until it is sent or taken back. */
+  /** `waits`: queued or offline. `failed`: rejected by the server; it stays until it is retried or cancelled. */
   readonly state: "waits" | "sending" | "failed";
   /** The server said to wait until then (milliseconds since 1970), as in slow mode. It goes out by itself. */
   readonly until: number | null;
@@ -43,30 +43,30 @@ export interface Draft {
   readonly reply?: { message: Message; mention: boolean };
 }
 
-/** Why an edit, deletion or reaction of one's own did not take. `text`: what an edit was to say, so that it is not lost. */
-export interface Complaint {
+/** A rejected edit, deletion or reaction. `text` is the edit's content, so that it is not lost. */
+export interface FailedAction {
   readonly error: Error;
-  readonly deed: "edit" | "remove" | "react";
+  readonly action: "edit" | "remove" | "react";
   readonly text?: string;
 }
 
 /** The actions taken here that the server has not stored yet. They survive a reload and a closed tab, and happen once each, in order, except that a slow upload holds up only later uploads. */
 export interface Outbox {
-  pending(channel: Id): readonly Pending[];
+  pending(channel: Id): readonly PendingMessage[];
   /** `silent`: it notifies nobody. */
   send(channel: Id, draft: Draft, silent?: boolean): void;
   /** Passes a message on to a channel, as it is when it is sent. */
   forward(channel: Id, message: Message): void;
   retry(key: string): void;
-  /** Gives back what was written, so that it can go into the field again; undefined when it is too late for that. */
-  takeBack(key: string): Pending | undefined;
+  /** Removes a message from the queue and returns it. Returns undefined if it may be stored already. */
+  cancel(key: string): PendingMessage | undefined;
   edit(message: Message, content: string): void;
   /** Deletes the message; it is gone from the screen at once. */
   remove(message: Message): void;
   /** Adds or takes back one's own reaction. `emoji`: the character, or `name:id`. */
   react(message: Message, emoji: string, add: boolean): void;
-  /** Returns the error that a message shows for a failed action, until the action is repeated or forgotten. */
-  complaint(message: Id): Complaint | null;
-  again(message: Id): void;
-  forget(message: Id): void;
+  /** Returns a message's failed action, until that is retried or discarded. */
+  failedAction(message: Id): FailedAction | null;
+  retryAction(message: Id): void;
+  discardAction(message: Id): void;
 }

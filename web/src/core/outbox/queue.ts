@@ -1,9 +1,9 @@
 import { ApiError } from "../api/api";
-import type { Place } from "../history/log";
+import type { LogPosition } from "../history/log";
 import type { Emoji, Id, Message } from "../model/types";
 
-/** A file as it is kept: its bytes lie apart, under its key. */
-export interface KeptFile {
+/** A file's metadata. Its bytes are stored separately, under `key`. */
+export interface StoredFile {
   readonly key: string;
   readonly name: string;
   readonly size: number;
@@ -11,7 +11,7 @@ export interface KeptFile {
   readonly description?: string;
 }
 
-/** A person's action that the server does not have yet. It is plain data: it lies in the database, and other tabs read it. */
+/** An action that the server has not confirmed. It is stored in IndexedDB and read by other versions, so the field names must stay. */
 export type Job = {
   /** The nonce of a message; never changes. */
   readonly key: string;
@@ -19,18 +19,18 @@ export type Job = {
   /** Milliseconds since 1970; the order of the queue. */
   readonly writtenAt: number;
   /** Where the channel's log stood at that moment: what became of the job stands behind it. */
-  readonly place: Place;
+  readonly place: LogPosition;
   /** The server said to wait until then. */
   readonly notBefore?: number;
-  readonly refusal?: Refusal;
-} & Deed;
+  readonly refusal?: StoredError;
+} & JobAction;
 
-export type Deed =
+export type JobAction =
   | {
       readonly deed: "send";
       readonly content: string;
       readonly reply: { readonly message: Message; readonly mention: boolean } | null;
-      readonly files: readonly KeptFile[];
+      readonly files: readonly StoredFile[];
       /** The message that this one passes on. */
       readonly forward?: Message;
       readonly silent?: boolean;
@@ -40,13 +40,13 @@ export type Deed =
   | { readonly deed: "react"; readonly message: Id; readonly emoji: Emoji; readonly add: boolean };
 
 /** An `ApiError` as plain data. */
-export type Refusal = Pick<ApiError, "status" | "code" | "message" | "fields"> & { readonly retryAfter?: number };
+export type StoredError = Pick<ApiError, "status" | "code" | "message" | "fields"> & { readonly retryAfter?: number };
 
-export function refusalOf({ status, code, message, fields, retryAfter }: ApiError): Refusal {
+export function serializeError({ status, code, message, fields, retryAfter }: ApiError): StoredError {
   return { status, code, message, fields, ...(retryAfter !== undefined && { retryAfter }) };
 }
 
-export function errorOf({ status, code, message, fields, retryAfter }: Refusal): ApiError {
+export function deserializeError({ status, code, message, fields, retryAfter }: StoredError): ApiError {
   return new ApiError(status, code, message, fields, retryAfter);
 }
 
@@ -55,8 +55,8 @@ export function newKey(): string {
   return Date.now().toString(36) + Math.random().toString(36).slice(2, 14);
 }
 
-/** In the order of writing; of two tabs that wrote in one millisecond, always the same one first. */
-export function inOrder(jobs: Iterable<Job>): Job[] {
+/** Sorts by time of writing, and by key when two tabs wrote in the same millisecond. */
+export function sortJobs(jobs: Iterable<Job>): Job[] {
   return [...jobs].sort((a, b) => a.writtenAt - b.writtenAt || (a.key < b.key ? -1 : 1));
 }
 
@@ -69,7 +69,12 @@ export function laneOf(job: Job): string {
  * The jobs to begin now. Within a channel each waits for the one before it, with two exceptions: a refused job lets all others pass, and
  * uploads in a `slow` lane let text pass. `busy` lanes begin nothing.
  */
-export function due(jobs: readonly Job[], busy: ReadonlySet<string>, slow: ReadonlySet<string>, now: number): Job[] {
+export function dueJobs(
+  jobs: readonly Job[],
+  busy: ReadonlySet<string>,
+  slow: ReadonlySet<string>,
+  now: number,
+): Job[] {
   const taken = new Set<string>();
   return jobs.filter((job) => {
     if (job.refusal) return false;
@@ -81,18 +86,18 @@ export function due(jobs: readonly Job[], busy: ReadonlySet<string>, slow: Reado
   });
 }
 
-/** When the next job is due that was told to wait; infinite when there is none. */
-export function wakeAt(jobs: readonly Job[], now: number): number {
+/** The time at which the next delayed job is due, or infinite. */
+export function nextDueTime(jobs: readonly Job[], now: number): number {
   const times = jobs.flatMap(({ notBefore, refusal }) => (!refusal && notBefore && notBefore > now ? [notBefore] : []));
   return Math.min(...times, Number.POSITIVE_INFINITY);
 }
 
-/** The server remembers nonces for ten minutes. A message that is older may be stored under its nonce without being recognised. */
-const nonceLife = 9 * 60_000;
+/** The server remembers nonces for ten minutes, and would store an older message twice. */
+const nonceTtlMs = 9 * 60_000;
 
-/** Whether the log has to be asked first if the message is there already. */
-export function isDoubtful(job: Job, now: number): boolean {
-  return job.deed === "send" && now - job.writtenAt > nonceLife;
+/** Whether the log must be searched for the message before it is sent again. */
+export function isNonceExpired(job: Job, now: number): boolean {
+  return job.deed === "send" && now - job.writtenAt > nonceTtlMs;
 }
 
 /** Decides the fate of a failed job: it waits (undefined), is dropped because nothing is left to do, or is changed. */
@@ -104,5 +109,5 @@ export function afterFailure(job: Job, error: unknown, now: number): Job | "done
   if (error.status === 429) return { ...job, notBefore: now + (error.retryAfter ?? 1) * 1000 };
   if (error.status === 0 || error.status === 401 || error.status >= 500) return undefined;
   const isUndone = job.deed === "remove" || (job.deed === "react" && !job.add);
-  return isUndone && error.status === 404 ? "done" : { ...job, refusal: refusalOf(error) };
+  return isUndone && error.status === 404 ? "done" : { ...job, refusal: serializeError(error) };
 }

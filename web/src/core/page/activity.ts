@@ -1,20 +1,20 @@
-const longAway = 600_000;
+const idleAfterMs = 600_000;
 
-/** Tells whether somebody sits at the page: nobody does who has neither moved nor typed for ten minutes. */
-export function watchAttendance(told: (present: boolean) => void): void {
+/** Reports whether the user is active. Ten minutes without pointer or key input count as idle. */
+export function watchActivity(onChange: (isActive: boolean) => void): void {
   let last = Date.now();
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const look = () => {
-    const rest = last + longAway - Date.now();
-    timer = rest > 0 ? setTimeout(look, rest) : undefined;
-    told(rest > 0);
+  const check = () => {
+    const rest = last + idleAfterMs - Date.now();
+    timer = rest > 0 ? setTimeout(check, rest) : undefined;
+    onChange(rest > 0);
   };
-  const stir = () => {
+  const onInput = () => {
     last = Date.now();
-    if (timer === undefined) look();
+    if (timer === undefined) check();
   };
   for (const name of ["pointermove", "pointerdown", "keydown", "wheel"]) {
-    addEventListener(name, stir, { passive: true, capture: true });
+    addEventListener(name, onInput, { passive: true, capture: true });
   }
-  look();
+  check();
 }

@@ -1,42 +1,39 @@
 import type { Message } from "../model/types";
-import type { LocalNotices } from "../notifications/local-notifications";
-import { Speaker } from "../notifications/notifier";
+import type { LocalNotifications } from "../notifications/local-notifications";
+import { Notifier } from "../notifications/notifier";
 import type { Cell } from "../reactive";
-import type { Memory } from "../store/memory-store";
-import { watchAttendance } from "./activity";
-import { Worker } from "./service-worker";
+import type { MemoryStore } from "../store/memory-store";
+import { watchActivity } from "./activity";
+import { ServiceWorkerClient } from "./service-worker";
 import { watchSleep } from "./sleep";
 
-interface Page {
-  readonly store: Memory;
-  readonly notices: LocalNotices;
+interface BackgroundDeps {
+  readonly store: MemoryStore;
+  readonly notifications: LocalNotifications;
   readonly upgrade: Cell<(() => void) | null>;
-  /** Whether somebody sits at the page. */
-  attended(present: boolean): void;
-  /** The machine has slept. */
-  woken(): void;
+  onActivity(present: boolean): void;
+  onWake(): void;
 }
 
-/** The helpers that work beside the page. They load later, as reading the first channel does not need them. */
-export class Companions {
-  readonly #worker: Worker;
-  readonly #speaker: Speaker;
+/** The service worker, the notifier, and idle and sleep detection. They load after the first channel. */
+export class BackgroundServices {
+  readonly #worker: ServiceWorkerClient;
+  readonly #notifier: Notifier;
 
-  constructor({ store, notices, upgrade, attended, woken }: Page) {
-    this.#worker = new Worker(upgrade);
-    this.#speaker = new Speaker(store, notices, (title, options) => this.#worker.notify(title, options));
-    void this.#worker.start((address) => notices.open(address));
-    watchAttendance(attended);
-    watchSleep(woken);
+  constructor({ store, notifications, upgrade, onActivity, onWake }: BackgroundDeps) {
+    this.#worker = new ServiceWorkerClient(upgrade);
+    this.#notifier = new Notifier(store, notifications, (title, options) => this.#worker.notify(title, options));
+    void this.#worker.start((path) => notifications.open(path));
+    watchActivity(onActivity);
+    watchSleep(onWake);
   }
 
-  /** A message has come. */
-  hear(message: Message): void {
-    this.#speaker.hear(message);
+  onMessage(message: Message): void {
+    this.#notifier.onMessage(message);
   }
 
-  /** The server may have been upgraded: looks whether there is a newer page. */
-  look(): void {
-    this.#worker.look();
+  /** Checks for a newer client, since the server may have been upgraded. */
+  checkForUpdate(): void {
+    this.#worker.checkForUpdate();
   }
 }

@@ -1,7 +1,6 @@
-/** Says that the first screen is drawn. */
-export let settle = (): void => {};
+export let markFirstPaint = (): void => {};
 
-/** Ends when the first screen is drawn. Work that can wait does so, and leaves the processor and the network to that screen. */
-export const settled = new Promise<void>((done) => {
-  settle = done;
+/** Resolves when the first screen is painted. Work that can wait leaves the CPU and the network to that screen. */
+export const firstPaint = new Promise<void>((resolve) => {
+  markFirstPaint = resolve;
 });

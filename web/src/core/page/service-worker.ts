@@ -1,12 +1,9 @@
 import type { Cell } from "../reactive";
 
-const address = "/sw.js";
+const scriptUrl = "/sw.js";
 
-/**
- * The page's side of the service worker (worker/sw.ts): registers it, and offers a newer version when one waits. There is none on plain
- * HTTP; there a newer version is known by the name of its script.
- */
-export class Worker {
+/** Registers the service worker (worker/sw.ts) and offers updates. Plain HTTP has none; there a changed script name reveals an update. */
+export class ServiceWorkerClient {
   readonly #upgrade: Cell<(() => void) | null>;
   #registration: ServiceWorkerRegistration | undefined;
 
@@ -21,9 +18,9 @@ export class Worker {
       if (typeof data?.open === "string") open(data.open);
     });
     try {
-      const registration = await container.register(trusted(address));
+      const registration = await container.register(trustedScriptUrl(scriptUrl));
       this.#registration = registration;
-      const offer = () => this.#offer(registration, container);
+      const offer = () => this.#offerUpdate(registration, container);
       offer();
       // A page that was loading while the first worker took over has been missed by it.
       void container.ready.then(({ active }) => container.controller || active?.postMessage("claim"));
@@ -35,8 +32,7 @@ export class Worker {
     }
   }
 
-  /** Looks whether the server has a newer version by now. */
-  look(): void {
+  checkForUpdate(): void {
     (this.#registration?.update() ?? this.#comparePage()).catch(() => {});
   }
 
@@ -55,8 +51,8 @@ export class Worker {
     return true;
   }
 
-  /** The first version ever has nothing to take over from. */
-  #offer({ waiting }: ServiceWorkerRegistration, container: ServiceWorkerContainer): void {
+  /** The first installation replaces nothing, so it offers no update. */
+  #offerUpdate({ waiting }: ServiceWorkerRegistration, container: ServiceWorkerContainer): void {
     if (!waiting || !container.controller) return;
     this.#upgrade.set(() => {
       // Another tab has asked already, so no change of the controller will follow.
@@ -68,9 +64,9 @@ export class Worker {
   }
 }
 
-/** Where Trusted Types are enforced, an address of a script has to come from a policy. */
-function trusted(url: string): string {
-  const rules = { createScriptURL: (given: string) => (given === address ? given : "") };
+/** Trusted Types require a script URL to come from a policy. */
+function trustedScriptUrl(url: string): string {
+  const rules = { createScriptURL: (given: string) => (given === scriptUrl ? given : "") };
   const policy = window.trustedTypes?.createPolicy("worker", rules);
   return (policy ? policy.createScriptURL(url) : url) as string;
 }

@@ -1,16 +1,16 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { ApiError } from "../api/api";
-import { Derived } from "../reactive";
+import { Computed } from "../reactive";
 import { QueryCache } from "./cache";
 
 /** A cache whose clock, pauses and line the test moves. */
-function world() {
+function setup() {
   const pauses: number[] = [];
   const state = { now: 1000, online: Promise.resolve() as Promise<void> };
   const cache = new QueryCache({
     now: () => state.now,
-    pause: async (milliseconds) => {
+    sleep: async (milliseconds) => {
       pauses.push(milliseconds);
     },
     online: () => state.online,
@@ -21,27 +21,27 @@ function world() {
 const settled = () => new Promise<void>((done) => setTimeout(done, 0));
 
 test("many askers are one request, and a stale answer shows while the next one comes", async () => {
-  const { cache, state } = world();
+  const { cache, state } = setup();
   let asked = 0;
   const fetch = async () => {
     asked += 1;
     return asked;
   };
-  assert.equal(cache.answer("a", fetch).data, undefined);
-  cache.answer("a", fetch);
+  assert.equal(cache.get("a", fetch).data, undefined);
+  cache.get("a", fetch);
   await settled();
-  assert.deepEqual([cache.answer("a", fetch), asked], [{ data: 1, error: undefined, loading: false }, 1]);
+  assert.deepEqual([cache.get("a", fetch), asked], [{ data: 1, error: undefined, loading: false }, 1]);
   state.now += 30_000;
-  assert.equal(cache.answer("a", fetch).data, 1);
+  assert.equal(cache.get("a", fetch).data, 1);
   await settled();
-  assert.deepEqual([cache.answer("a", fetch).data, asked], [2, 2]);
+  assert.deepEqual([cache.get("a", fetch).data, asked], [2, 2]);
 });
 
 test("a view that wants the newest always does not ask for ever", async () => {
-  const { cache } = world();
+  const { cache } = setup();
   let asked = 0;
-  const shown = new Derived(() =>
-    cache.answer(
+  const shown = new Computed(() =>
+    cache.get(
       "a",
       async () => {
         asked += 1;
@@ -49,33 +49,33 @@ test("a view that wants the newest always does not ask for ever", async () => {
       0,
     ),
   );
-  shown.watch(() => shown.get());
+  shown.subscribe(() => shown.get());
   for (let turn = 0; turn < 5; turn += 1) await settled();
   assert.equal(asked, 1);
 });
 
 test("failures are tried again with growing pauses; a refusal is not", async () => {
-  const { cache, pauses } = world();
+  const { cache, pauses } = setup();
   let asked = 0;
   const failing = async (): Promise<string> => {
     asked += 1;
     if (asked < 3) throw new ApiError(0, 0, "no answer");
     return "here";
   };
-  cache.answer("a", failing);
+  cache.get("a", failing);
   await settled();
-  assert.deepEqual([cache.answer("a", failing).data, pauses], ["here", [1000, 2000]]);
+  assert.deepEqual([cache.get("a", failing).data, pauses], ["here", [1000, 2000]]);
   const refused = async (): Promise<string> => {
     throw new ApiError(403, 50001, "no access");
   };
-  cache.answer("b", refused);
+  cache.get("b", refused);
   await settled();
-  assert.equal(cache.answer("b", refused).error?.message, "no access");
+  assert.equal(cache.get("b", refused).error?.message, "no access");
   assert.equal(pauses.length, 2);
 });
 
 test("nothing is asked without a line, and what is on the screen is asked again when it is invalid", async () => {
-  const { cache, state } = world();
+  const { cache, state } = setup();
   let connect = () => {};
   state.online = new Promise((done) => {
     connect = done;
@@ -85,8 +85,8 @@ test("nothing is asked without a line, and what is on the screen is asked again 
     asked += 1;
     return asked;
   };
-  const shown = new Derived(() => cache.answer("bans/1", fetch).data);
-  const end = shown.watch(() => shown.get());
+  const shown = new Computed(() => cache.get("bans/1", fetch).data);
+  const end = shown.subscribe(() => shown.get());
   await settled();
   assert.equal(asked, 0);
   connect();

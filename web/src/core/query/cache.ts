@@ -1,55 +1,54 @@
 import { ApiError } from "../api/api";
 import { Cell } from "../reactive";
-import type { Answer, Queries } from "./queries";
+import type { Queries, QueryResult } from "./queries";
 
 interface Query {
-  readonly answer: Cell<Answer<unknown>>;
+  readonly result: Cell<QueryResult<unknown>>;
   fetch: (signal: AbortSignal) => Promise<unknown>;
-  /** The request that is under way, with its repetitions. */
+  /** The request in flight, with its retries. */
   running: AbortController | undefined;
   /** Until when the answer counts as fresh. */
   freshUntil: number;
-  askedAt: number;
+  usedAt: number;
 }
 
-/** The cache's dependencies; tests have their own. */
-export interface QueryWorld {
+/** The cache's dependencies, which tests replace. */
+export interface QueryCacheDeps {
   now(): number;
-  /** Ends after so many milliseconds. */
-  pause(milliseconds: number): Promise<void>;
-  /** Ends when there is a line again; at once when there is one. */
+  sleep(milliseconds: number): Promise<void>;
+  /** Resolves when the browser is online. */
   online(): Promise<void>;
 }
 
-const unasked: Answer<unknown> = { data: undefined, error: undefined, loading: true };
-const staleAfterUsually = 30_000;
-/** An answer counts as fresh for a moment at least: what shows it asks again as soon as it comes. */
-const freshAtLeast = 1000;
-/** So long an answer is kept that nobody looks at. */
-const keptFor = 300_000;
-const tries = 4;
+const initialResult: QueryResult<unknown> = { data: undefined, error: undefined, loading: true };
+const defaultStaleAfterMs = 30_000;
+/** A result stays fresh for at least this long, because its arrival makes the component read it again. */
+const minFreshMs = 1000;
+/** An unused result is dropped after this long. */
+const gcTimeMs = 300_000;
+const maxAttempts = 4;
 
 export class QueryCache implements Queries {
   readonly #queries = new Map<string, Query>();
-  readonly #world: QueryWorld;
+  readonly #deps: QueryCacheDeps;
 
-  constructor(world: QueryWorld) {
-    this.#world = world;
+  constructor(deps: QueryCacheDeps) {
+    this.#deps = deps;
   }
 
-  answer<T>(key: string, fetch: (signal: AbortSignal) => Promise<T>, staleAfter = staleAfterUsually): Answer<T> {
-    const now = this.#world.now();
+  get<T>(key: string, fetch: (signal: AbortSignal) => Promise<T>, staleAfter = defaultStaleAfterMs): QueryResult<T> {
+    const now = this.#deps.now();
     let query = this.#queries.get(key);
     if (!query) {
       this.#sweep(now);
-      query = { answer: new Cell(unasked), fetch, running: undefined, freshUntil: 0, askedAt: now };
+      query = { result: new Cell(initialResult), fetch, running: undefined, freshUntil: 0, usedAt: now };
       this.#queries.set(key, query);
     }
     query.fetch = fetch;
-    query.askedAt = now;
+    query.usedAt = now;
     if (now >= query.freshUntil && !query.running) this.#start(query, staleAfter);
     // The key stands for one kind of answer; that is the caller's promise.
-    return query.answer.get() as Answer<T>;
+    return query.result.get() as QueryResult<T>;
   }
 
   invalidate(prefix: string): void {
@@ -59,23 +58,23 @@ export class QueryCache implements Queries {
       // The request in flight was made before the change.
       query.running?.abort();
       query.running = undefined;
-      if (query.answer.isWatched) this.#start(query, staleAfterUsually);
+      if (query.result.hasSubscribers) this.#start(query, defaultStaleAfterMs);
     }
   }
 
   set<T>(key: string, data: T): void {
-    const now = this.#world.now();
-    const answer: Answer<unknown> = { data, error: undefined, loading: false };
+    const now = this.#deps.now();
+    const result: QueryResult<unknown> = { data, error: undefined, loading: false };
     const query = this.#queries.get(key);
     if (query) {
       query.running?.abort();
       query.running = undefined;
-      query.freshUntil = now + staleAfterUsually;
-      query.answer.set(answer);
+      query.freshUntil = now + defaultStaleAfterMs;
+      query.result.set(result);
     } else {
       const fetch = () => Promise.resolve(data);
-      const fresh = now + staleAfterUsually;
-      this.#queries.set(key, { answer: new Cell(answer), fetch, running: undefined, freshUntil: fresh, askedAt: now });
+      const fresh = now + defaultStaleAfterMs;
+      this.#queries.set(key, { result: new Cell(result), fetch, running: undefined, freshUntil: fresh, usedAt: now });
     }
   }
 
@@ -86,27 +85,27 @@ export class QueryCache implements Queries {
   }
 
   #start(query: Query, staleAfter: number): void {
-    const control = new AbortController();
-    query.running = control;
+    const controller = new AbortController();
+    query.running = controller;
     // Whoever asks is computing a value at this moment, and nothing may change under it.
     queueMicrotask(async () => {
-      const end = (change: Partial<Answer<unknown>>) => {
-        if (query.running !== control) return;
+      const end = (change: Partial<QueryResult<unknown>>) => {
+        if (query.running !== controller) return;
         query.running = undefined;
-        query.freshUntil = this.#world.now() + Math.max(staleAfter, freshAtLeast);
-        query.answer.update((answer) => ({ ...answer, error: undefined, ...change, loading: false }));
+        query.freshUntil = this.#deps.now() + Math.max(staleAfter, minFreshMs);
+        query.result.update((result) => ({ ...result, error: undefined, ...change, loading: false }));
       };
-      if (query.running === control)
-        query.answer.update((answer) => (answer.loading ? answer : { ...answer, loading: true }));
-      for (let attempt = 1; query.running === control; attempt += 1) {
+      if (query.running === controller)
+        query.result.update((result) => (result.loading ? result : { ...result, loading: true }));
+      for (let attempt = 1; query.running === controller; attempt += 1) {
         try {
-          await this.#world.online();
-          if (query.running !== control) return;
-          end({ data: await query.fetch(control.signal) });
+          await this.#deps.online();
+          if (query.running !== controller) return;
+          end({ data: await query.fetch(controller.signal) });
         } catch (error) {
-          const pause = pauseAfter(error, attempt);
-          if (pause === undefined) end({ error: error instanceof Error ? error : new Error(String(error)) });
-          else await this.#world.pause(pause);
+          const delay = retryDelay(error, attempt);
+          if (delay === undefined) end({ error: error instanceof Error ? error : new Error(String(error)) });
+          else await this.#deps.sleep(delay);
         }
       }
     });
@@ -114,16 +113,16 @@ export class QueryCache implements Queries {
 
   #sweep(now: number): void {
     for (const [key, query] of this.#queries) {
-      if (now - query.askedAt < keptFor || query.answer.isWatched) continue;
+      if (now - query.usedAt < gcTimeMs || query.result.hasSubscribers) continue;
       query.running?.abort();
       this.#queries.delete(key);
     }
   }
 }
 
-/** Milliseconds until the next try; undefined when another try would end alike. */
-function pauseAfter(error: unknown, attempt: number): number | undefined {
-  if (!(error instanceof ApiError) || attempt >= tries) return undefined;
+/** Returns the milliseconds until the next attempt, or undefined if retrying would not help. */
+function retryDelay(error: unknown, attempt: number): number | undefined {
+  if (!(error instanceof ApiError) || attempt >= maxAttempts) return undefined;
   if (error.retryAfter !== undefined) return error.retryAfter * 1000;
   return error.status === 0 || error.status >= 500 ? 500 * 2 ** attempt : undefined;
 }

@@ -1,18 +1,18 @@
-/** The state of a query: the last answer stays while a newer one is fetched. */
-export interface Answer<T> {
+/** A query's state. The previous data stays during a refetch. */
+export interface QueryResult<T> {
   readonly data: T | undefined;
   readonly error: Error | undefined;
   readonly loading: boolean;
 }
 
 /**
- * Answers to questions, by key. One request a key at a time, however many ask; an answer older than `staleAfter` (milliseconds, 30,000 unless
- * told) shows and is fetched anew; a failed request is tried again with growing pauses, and waits while there is no line.
+ * A stale-while-revalidate cache with one request per key at a time. Data is stale after `staleAfter` (30,000 ms by default). Failed
+ * requests are retried with backoff, and wait while offline.
  */
 export interface Queries {
-  /** To be read in a view through `useQuery` (ui/query.ts). */
-  answer<T>(key: string, fetch: (signal: AbortSignal) => Promise<T>, staleAfter?: number): Answer<T>;
-  /** Marks all keys that begin so as stale; those on the screen are fetched at once. */
+  /** Components call it through `useQuery` (ui/query.ts). */
+  get<T>(key: string, fetch: (signal: AbortSignal) => Promise<T>, staleAfter?: number): QueryResult<T>;
+  /** Marks the keys with this prefix as stale, and refetches those on screen. */
   invalidate(prefix: string): void;
   set<T>(key: string, data: T): void;
 }

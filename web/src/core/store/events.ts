@@ -1,5 +1,5 @@
 import { isEphemeral } from "../history/ephemeral";
-import { loggedEvent, type Place } from "../history/log";
+import { asLogEvent, type LogPosition } from "../history/log";
 import { isAfter } from "../model/ids";
 import {
   type Channel,
@@ -19,24 +19,24 @@ import {
   type User,
   type VoiceState,
 } from "../model/types";
-import { together } from "../reactive";
+import { batch } from "../reactive";
 import { liveTablesOf } from "./live-tables";
-import type { Memory } from "./memory-store";
-import { calls } from "./mentions";
+import type { MemoryStore } from "./memory-store";
+import { mentionsUser } from "./mentions";
 import type { Table } from "./table";
 import type { GuildCreate, Ready, WirePresence } from "./wire";
 
 type OfGuild<T> = T & { guild_id: Id };
 
 /** The store update for each event. An event that is not listed changes nothing in the store. */
-const changes: Record<string, (store: Memory, d: never) => void> = {
+const reducers: Record<string, (store: MemoryStore, d: never) => void> = {
   READY(store, d: Ready) {
     store.clear();
     store.me.set(d.user);
     store.session.set(d.session_id ?? "");
     store.origin.set(d.resume_gateway_url?.replace(/^ws(.*?)\/*$/, "http$1") ?? "");
-    learn(store, d.user);
-    for (const user of d.users) learn(store, user);
+    putUser(store, d.user);
+    for (const user of d.users) putUser(store, user);
     store.settings.set(d.user_settings);
     for (const [name, table] of liveTablesOf(store)) {
       for (const [key, row] of d.saved_tables?.[name] ?? []) table.put(key, row);
@@ -57,11 +57,11 @@ const changes: Record<string, (store: Memory, d: never) => void> = {
     replace(store.roles(d.id), d.roles);
   },
   GUILD_DELETE(store, d: { id: Id; unavailable?: boolean }) {
-    if (d.unavailable) store.guilds.change(d.id, (guild) => ({ ...guild, unavailable: true }));
+    if (d.unavailable) store.guilds.update(d.id, (guild) => ({ ...guild, unavailable: true }));
     else dropGuild(store, d.id);
   },
   GUILD_EMOJIS_UPDATE(store, d: OfGuild<Pick<Guild, "emojis">>) {
-    store.guilds.change(d.guild_id, (guild) => ({ ...guild, emojis: d.emojis }));
+    store.guilds.update(d.guild_id, (guild) => ({ ...guild, emojis: d.emojis }));
   },
 
   GUILD_ROLE_CREATE: putRole,
@@ -77,14 +77,14 @@ const changes: Record<string, (store: Memory, d: never) => void> = {
 
   GUILD_MEMBER_ADD(store, d: OfGuild<Member>) {
     putMember(store, d.guild_id, d);
-    store.guilds.change(d.guild_id, (guild) => ({ ...guild, member_count: (guild.member_count ?? 0) + 1 }));
+    store.guilds.update(d.guild_id, (guild) => ({ ...guild, member_count: (guild.member_count ?? 0) + 1 }));
   },
   GUILD_MEMBER_UPDATE(store, d: OfGuild<Member>) {
     putMember(store, d.guild_id, d);
   },
   GUILD_MEMBER_REMOVE(store, d: { guild_id: Id; user: User }) {
     store.members(d.guild_id).delete(d.user.id);
-    store.guilds.change(d.guild_id, (guild) => ({
+    store.guilds.update(d.guild_id, (guild) => ({
       ...guild,
       member_count: Math.max(1, (guild.member_count ?? 1) - 1),
     }));
@@ -96,7 +96,7 @@ const changes: Record<string, (store: Memory, d: never) => void> = {
     const { member_count } = d;
     // Only the list of everybody online has a count. Whoever it leaves out has gone.
     if (member_count !== undefined && d.chunk_index === 0) {
-      store.guilds.change(d.guild_id, (guild) => ({ ...guild, member_count }));
+      store.guilds.update(d.guild_id, (guild) => ({ ...guild, member_count }));
       for (const [id] of store.members(d.guild_id).entries()) store.presences.delete(id);
     }
     for (const member of d.members) putMember(store, d.guild_id, member);
@@ -108,7 +108,7 @@ const changes: Record<string, (store: Memory, d: never) => void> = {
   CHANNEL_DELETE(store, d: Channel) {
     dropChannel(store, d.id);
     const place = d.guild_id ?? "";
-    store.places.change(place, (ids) => ids.filter((id) => id !== d.id));
+    store.channelIds.update(place, (ids) => ids.filter((id) => id !== d.id));
   },
   THREAD_CREATE: putThread,
   THREAD_UPDATE: putThread,
@@ -117,52 +117,52 @@ const changes: Record<string, (store: Memory, d: never) => void> = {
   },
   THREAD_LIST_SYNC(store, d: OfGuild<{ channel_ids?: Id[]; threads: Channel[]; members: { id: Id }[] }>) {
     const threads = d.threads.map((thread) => ({ ...thread, member: d.members.find(({ id }) => id === thread.id) }));
-    replaceThreads(store, d.channel_ids ?? store.places.peek(d.guild_id) ?? [], threads);
+    replaceThreads(store, d.channel_ids ?? store.channelIds.peek(d.guild_id) ?? [], threads);
   },
   THREAD_MEMBERS_UPDATE(store, d: { id: Id; added_members?: { user_id: Id }[]; removed_member_ids?: Id[] }) {
     const me = store.me.get()?.id ?? "";
     const member = d.added_members?.find(({ user_id }) => user_id === me);
-    if (member || d.removed_member_ids?.includes(me)) store.channels.change(d.id, (thread) => ({ ...thread, member }));
+    if (member || d.removed_member_ids?.includes(me)) store.channels.update(d.id, (thread) => ({ ...thread, member }));
   },
   THREAD_MEMBER_UPDATE(store, d: { id: Id }) {
-    store.channels.change(d.id, (thread) => ({ ...thread, member: d }));
+    store.channels.update(d.id, (thread) => ({ ...thread, member: d }));
   },
 
   CHANNEL_PINS_UPDATE(store, d: { channel_id: Id; last_pin_timestamp: string | null }) {
-    store.channels.change(d.channel_id, (channel) => ({ ...channel, last_pin_timestamp: d.last_pin_timestamp }));
+    store.channels.update(d.channel_id, (channel) => ({ ...channel, last_pin_timestamp: d.last_pin_timestamp }));
   },
   CHANNEL_RECIPIENT_ADD(store, d: { channel_id: Id; user: User }) {
-    learn(store, d.user);
-    store.channels.change(d.channel_id, (channel) => ({
+    putUser(store, d.user);
+    store.channels.update(d.channel_id, (channel) => ({
       ...channel,
       recipients: [...(channel.recipients ?? []).filter(({ id }) => id !== d.user.id), d.user],
     }));
   },
   CHANNEL_RECIPIENT_REMOVE(store, d: { channel_id: Id; user: User }) {
-    store.channels.change(d.channel_id, (channel) => ({
+    store.channels.update(d.channel_id, (channel) => ({
       ...channel,
       recipients: (channel.recipients ?? []).filter(({ id }) => id !== d.user.id),
     }));
   },
 
   MESSAGE_CREATE(store, d: Message & { member?: Omit<Member, "user"> }) {
-    if (!isByWebhook(d)) learn(store, d.author);
+    if (!isByWebhook(d)) putUser(store, d.author);
     if (isEphemeral(d)) return;
     if (d.guild_id && d.member) putMember(store, d.guild_id, { ...d.member, user: d.author });
     stopTyping(store, d.channel_id, d.author.id);
     const head = store.heads.peek(d.channel_id);
     if (head && isAfter(d.id, head.last)) {
       store.heads.put(d.channel_id, { ...head, last: d.id });
-      store.threadSizes.change(d.channel_id, (size) => size + 1);
+      store.threadSizes.update(d.channel_id, (size) => size + 1);
     }
     countMessage(store, d);
   },
 
   MESSAGE_DELETE(store, d: { id: Id; channel_id: Id }) {
-    callNoMore(store, d.channel_id, [d.id]);
+    removeMentions(store, d.channel_id, [d.id]);
   },
   MESSAGE_DELETE_BULK(store, d: { ids: Id[]; channel_id: Id }) {
-    callNoMore(store, d.channel_id, d.ids);
+    removeMentions(store, d.channel_id, d.ids);
   },
 
   TYPING_START(store, d: { channel_id: Id; guild_id?: Id; user_id: Id; member?: Member }) {
@@ -187,14 +187,14 @@ const changes: Record<string, (store: Memory, d: never) => void> = {
 
   USER_UPDATE(store, d: OwnUser) {
     store.me.set(d);
-    learn(store, d);
+    putUser(store, d);
   },
   USER_SETTINGS_UPDATE(store, d: Settings) {
     store.settings.update((settings) => ({ ...settings, ...d }));
   },
 
   MESSAGE_ACK(store, d: { channel_id: Id; message_id: Id; mention_count?: number }) {
-    store.calling.delete(d.channel_id);
+    store.mentionIds.delete(d.channel_id);
     store.readStates.put(d.channel_id, { last_message_id: d.message_id, mention_count: d.mention_count ?? 0 });
   },
   READ_RECEIPT(store, d: Receipt & { channel_id: Id }) {
@@ -208,29 +208,28 @@ const changes: Record<string, (store: Memory, d: never) => void> = {
   },
 };
 
-/** Makes the store what it is after an event. */
-export function apply(store: Memory, t: string, d: unknown): void {
-  const change = changes[t] as ((store: Memory, d: unknown) => void) | undefined;
-  const event = loggedEvent(t, d);
-  together(() => {
+export function applyEvent(store: MemoryStore, t: string, d: unknown): void {
+  const change = reducers[t] as ((store: MemoryStore, d: unknown) => void) | undefined;
+  const event = asLogEvent(t, d);
+  batch(() => {
     change?.(store, d);
     for (const [, table] of liveTablesOf(store)) table.on[t]?.(table, d as never);
     if (!event) return;
     const { channel_id: channel, seq, epoch } = event.d;
     if (t.startsWith("MESSAGE_DELETE")) {
-      store.threadSizes.change(channel, (size) => Math.max(0, size - ((d as { ids?: Id[] }).ids?.length ?? 1)));
+      store.threadSizes.update(channel, (size) => Math.max(0, size - ((d as { ids?: Id[] }).ids?.length ?? 1)));
     }
-    store.heads.change(channel, (head) => (isLater({ seq, epoch }, head) ? { ...head, seq, epoch } : undefined));
+    store.heads.update(channel, (head) => (isLater({ seq, epoch }, head) ? { ...head, seq, epoch } : undefined));
   });
 }
 
-export function stopTyping(store: Memory, channel: Id, user: Id): void {
-  store.typists.change(channel, (typists) =>
+export function stopTyping(store: MemoryStore, channel: Id, user: Id): void {
+  store.typists.update(channel, (typists) =>
     typists.includes(user) ? typists.filter((id) => id !== user) : undefined,
   );
 }
 
-export function putReceipt(store: Memory, channel: Id, receipt: Receipt): void {
+export function putReceipt(store: MemoryStore, channel: Id, receipt: Receipt): void {
   const { user_id, message_id, timestamp } = receipt;
   const known = store.receipts(channel).peek(user_id);
   if (known && !isAfter(message_id, known.message_id)) return;
@@ -238,19 +237,19 @@ export function putReceipt(store: Memory, channel: Id, receipt: Receipt): void {
 }
 
 /** Marks a channel as read up to a message, as the server will. */
-export function markRead(store: Memory, channel: Id, message: Id): void {
-  store.calling.delete(channel);
+export function markRead(store: MemoryStore, channel: Id, message: Id): void {
+  store.mentionIds.delete(channel);
   store.readStates.put(channel, { last_message_id: message, mention_count: 0 });
 }
 
-/** Remembers a person as they are now. Nobody is told when nothing has changed. */
-export function learn(store: Memory, user: User): void {
+/** Stores a user. Subscribers are notified only if a field has changed. */
+export function putUser(store: MemoryStore, user: User): void {
   const known = store.users.peek(user.id);
   const keys = Object.keys(user) as (keyof User)[];
   if (!known || keys.some((key) => known[key] !== user[key])) store.users.put(user.id, { ...known, ...user });
 }
 
-function countMessage(store: Memory, message: Message): void {
+function countMessage(store: MemoryStore, message: Message): void {
   const me = store.me.get();
   const channel = store.channels.peek(message.channel_id);
   if (!me || !channel) return;
@@ -260,39 +259,39 @@ function countMessage(store: Memory, message: Message): void {
   }
   if (store.relationships.peek(message.author.id)?.type === RelationshipType.blocked) return;
   const roles = channel.guild_id ? (store.members(channel.guild_id).peek(me.id)?.roles ?? []) : [];
-  if (!calls(message, me.id, roles, channel.type)) return;
+  if (!mentionsUser(message, me.id, roles, channel.type)) return;
   const state = store.readStates.peek(channel.id) ?? { last_message_id: store.readUpTo(channel.id), mention_count: 0 };
   if (!isAfter(message.id, state.last_message_id)) return;
   store.readStates.put(channel.id, { ...state, mention_count: state.mention_count + 1 });
-  store.calling.put(channel.id, [...(store.calling.peek(channel.id) ?? []), message.id]);
+  store.mentionIds.put(channel.id, [...(store.mentionIds.peek(channel.id) ?? []), message.id]);
 }
 
-/** These messages are gone: they do not count as mentions any more. */
-function callNoMore(store: Memory, channel: Id, messages: readonly Id[]): void {
+/** Deleted messages no longer count as mentions. */
+function removeMentions(store: MemoryStore, channel: Id, messages: readonly Id[]): void {
   const state = store.readStates.peek(channel);
-  const calling = store.calling.peek(channel) ?? [];
-  const left = calling.filter((id) => !messages.includes(id));
-  if (!state || left.length === calling.length) return;
-  store.calling.put(channel, left);
-  const fewer = calling.length - left.length;
+  const mentionIds = store.mentionIds.peek(channel) ?? [];
+  const left = mentionIds.filter((id) => !messages.includes(id));
+  if (!state || left.length === mentionIds.length) return;
+  store.mentionIds.put(channel, left);
+  const fewer = mentionIds.length - left.length;
   store.readStates.put(channel, { ...state, mention_count: Math.max(0, state.mention_count - fewer) });
 }
 
-function putGuild(store: Memory, d: GuildCreate | { id: Id; unavailable: true }): void {
+function putGuild(store: MemoryStore, d: GuildCreate | { id: Id; unavailable: true }): void {
   if (!("channels" in d)) {
     store.guilds.put(d.id, { ...unknownGuild, ...store.guilds.peek(d.id), id: d.id, unavailable: true });
     return;
   }
   store.guilds.put(d.id, guildOnly(d));
   replace(store.roles(d.id), d.roles);
-  const kept = new Set(d.channels.map(({ id }) => id));
-  for (const id of store.places.peek(d.id) ?? []) if (!kept.has(id)) dropChannel(store, id);
-  store.places.put(d.id, [...kept]);
+  const ids = new Set(d.channels.map(({ id }) => id));
+  for (const id of store.channelIds.peek(d.id) ?? []) if (!ids.has(id)) dropChannel(store, id);
+  store.channelIds.put(d.id, [...ids]);
   for (const channel of d.channels) putChannel(store, { ...channel, guild_id: d.id });
-  replaceThreads(store, [...kept], d.threads ?? []);
+  replaceThreads(store, [...ids], d.threads ?? []);
   for (const member of d.members) putMember(store, d.id, member);
   for (const presence of d.presences) putPresence(store, presence);
-  for (const id of kept) store.stageTopics.delete(id);
+  for (const id of ids) store.stageTopics.delete(id);
   for (const stage of d.stage_instances ?? []) putStage(store, stage);
   dropVoices(store, d.id);
   for (const state of d.voice_states) putVoice(store, { ...state, guild_id: d.id });
@@ -316,51 +315,51 @@ function guildOnly(d: Guild & Partial<GuildCreate>): Guild {
   return guild;
 }
 
-function dropGuild(store: Memory, guild: Id): void {
-  for (const id of store.places.peek(guild) ?? []) dropChannel(store, id);
-  store.places.delete(guild);
+function dropGuild(store: MemoryStore, guild: Id): void {
+  for (const id of store.channelIds.peek(guild) ?? []) dropChannel(store, id);
+  store.channelIds.delete(guild);
   store.guilds.delete(guild);
   store.roles(guild).clear();
   store.members(guild).clear();
 }
 
 /** Updates of a thread do not say whether the person has joined it, so that is kept. */
-function putThread(store: Memory, thread: Channel): void {
+function putThread(store: MemoryStore, thread: Channel): void {
   const whole = { ...store.channels.peek(thread.id), ...thread };
-  // A foreseen change names few keys, and its thread may be gone.
+  // An optimistic update has few keys, and its thread may be gone.
   if (!whole.parent_id) return;
   putChannel(store, whole);
   if (thread.message_count !== undefined) store.threadSizes.put(thread.id, thread.message_count);
 }
 
 /** Makes these the only active threads of the channels. */
-function replaceThreads(store: Memory, parents: readonly Id[], threads: readonly Channel[]): void {
-  const kept = new Set(threads.map(({ id }) => id));
+function replaceThreads(store: MemoryStore, parents: readonly Id[], threads: readonly Channel[]): void {
+  const ids = new Set(threads.map(({ id }) => id));
   for (const { id, thread_metadata } of parents.flatMap((parent) => store.threadsOf(parent))) {
-    if (!kept.has(id) && !thread_metadata?.archived) dropChannel(store, id);
+    if (!ids.has(id) && !thread_metadata?.archived) dropChannel(store, id);
   }
   for (const thread of threads) putThread(store, { member: undefined, ...thread });
 }
 
-function putChannel(store: Memory, channel: Channel): void {
-  const index = channel.thread_metadata ? store.threads : store.places;
+function putChannel(store: MemoryStore, channel: Channel): void {
+  const index = channel.thread_metadata ? store.threads : store.channelIds;
   const place = (channel.thread_metadata ? channel.parent_id : channel.guild_id) ?? "";
   const ids = index.peek(place) ?? [];
   if (!ids.includes(channel.id)) index.put(place, [...ids, channel.id]);
   store.channels.put(channel.id, channel);
-  for (const user of channel.recipients ?? []) learn(store, user);
+  for (const user of channel.recipients ?? []) putUser(store, user);
   const { last_message_id: last = null, last_seq: seq = 0, epoch = 0 } = channel;
   const head = store.heads.peek(channel.id);
   if (!head || isLater({ seq, epoch }, head)) store.heads.put(channel.id, { last, seq, epoch });
 }
 
-function isLater(a: Place, b: Place): boolean {
+function isLater(a: LogPosition, b: LogPosition): boolean {
   return a.epoch > b.epoch || (a.epoch === b.epoch && a.seq > b.seq);
 }
 
-function dropChannel(store: Memory, id: Id): void {
+function dropChannel(store: MemoryStore, id: Id): void {
   for (const thread of store.threads.peek(id) ?? []) dropChannel(store, thread);
-  store.threads.change(store.channels.peek(id)?.parent_id ?? "", (ids) => ids.filter((one) => one !== id));
+  store.threads.update(store.channels.peek(id)?.parent_id ?? "", (ids) => ids.filter((one) => one !== id));
   for (const table of [
     store.channels,
     store.threads,
@@ -368,17 +367,17 @@ function dropChannel(store: Memory, id: Id): void {
     store.heads,
     store.readStates,
     store.typists,
-    store.calling,
+    store.mentionIds,
   ])
     table.delete(id);
 }
 
-function putRole(store: Memory, d: { guild_id: Id; role: Role }): void {
+function putRole(store: MemoryStore, d: { guild_id: Id; role: Role }): void {
   store.roles(d.guild_id).put(d.role.id, d.role);
 }
 
-function putMember(store: Memory, guild: Id, member: Member): void {
-  learn(store, member.user);
+function putMember(store: MemoryStore, guild: Id, member: Member): void {
+  putUser(store, member.user);
   const { user, roles, nick, avatar, joined_at, communication_disabled_until } = member;
   const known = store.members(guild).peek(user.id);
   const next: Member = { user, roles, nick, joined_at };
@@ -388,7 +387,7 @@ function putMember(store: Memory, guild: Id, member: Member): void {
   store.members(guild).put(user.id, next);
 }
 
-function putPresence(store: Memory, d: WirePresence): void {
+function putPresence(store: MemoryStore, d: WirePresence): void {
   const custom = d.activities.find(({ type }) => type === 4);
   const text = custom ? [custom.emoji?.name, custom.state].filter(Boolean).join(" ") : null;
   const presence: Presence = { status: d.status, text: text || null };
@@ -398,7 +397,7 @@ function putPresence(store: Memory, d: WirePresence): void {
   else store.presences.put(d.user.id, presence);
 }
 
-function putVoice(store: Memory, { member, ...state }: VoiceState & { member?: Member }): void {
+function putVoice(store: MemoryStore, { member, ...state }: VoiceState & { member?: Member }): void {
   if (state.guild_id && member) putMember(store, state.guild_id, member);
   const key = `${state.guild_id ?? ""} ${state.user_id}`;
   if (state.channel_id) store.voiceStates.put(key, state);
@@ -406,29 +405,29 @@ function putVoice(store: Memory, { member, ...state }: VoiceState & { member?: M
 }
 
 /** Forgets the voice states of a guild or a call. */
-function dropVoices(store: Memory, place: Id): void {
+function dropVoices(store: MemoryStore, place: Id): void {
   for (const [key, state] of store.voiceStates.entries()) {
     if ((state.guild_id ?? state.channel_id) === place) store.voiceStates.delete(key);
   }
 }
 
-function putCall(store: Memory, d: { channel_id: Id; ringing: Id[]; voice_states?: VoiceState[] }): void {
+function putCall(store: MemoryStore, d: { channel_id: Id; ringing: Id[]; voice_states?: VoiceState[] }): void {
   store.ringing.put(d.channel_id, d.ringing);
   for (const state of d.voice_states ?? []) putVoice(store, state);
 }
 
-function putStage(store: Memory, d: StageInstance): void {
+function putStage(store: MemoryStore, d: StageInstance): void {
   store.stageTopics.put(d.channel_id, d.topic);
 }
 
-function putRelationship(store: Memory, relationship: Relationship): void {
-  learn(store, relationship.user);
+function putRelationship(store: MemoryStore, relationship: Relationship): void {
+  putUser(store, relationship.user);
   store.relationships.put(relationship.id, relationship);
 }
 
 /** Makes the table hold these, and nothing else. */
 function replace<V extends { id: Id }>(table: Table<V>, list: readonly V[]): void {
-  const kept = new Set(list.map(({ id }) => id));
-  for (const [id] of [...table.entries()]) if (!kept.has(id)) table.delete(id);
+  const ids = new Set(list.map(({ id }) => id));
+  for (const [id] of [...table.entries()]) if (!ids.has(id)) table.delete(id);
   for (const value of list) table.put(value.id, value);
 }

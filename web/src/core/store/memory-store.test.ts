@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { Permission } from "../model/permissions";
 import type { Channel, Member, Message, Role, User } from "../model/types";
-import { apply } from "./events";
-import { Memory } from "./memory-store";
+import { applyEvent } from "./events";
+import { MemoryStore } from "./memory-store";
 import { snapshot } from "./snapshot";
 import type { GuildCreate, Ready } from "./wire";
 
@@ -53,80 +53,80 @@ function message(channel_id: string, more: Partial<Message> = {}): Message {
   return { id: String(lastId), channel_id, author: ada, type: 0, flags: 0, ...lists, ...plain, ...more };
 }
 
-function world(): Memory {
-  const store = new Memory();
-  apply(store, "READY", ready);
+function setup(): MemoryStore {
+  const store = new MemoryStore();
+  applyEvent(store, "READY", ready);
   return store;
 }
 
 test("channels stand as the list shows them, and hidden ones do not", () => {
-  const store = world();
+  const store = setup();
   const ids = () => store.channelsOf("5").map(({ id }) => id);
   assert.deepEqual(ids(), ["13", "20", "11", "10", "12"]);
-  apply(store, "CHANNEL_DELETE", channel("13"));
-  apply(store, "CHANNEL_CREATE", channel("15", { position: 0 }));
+  applyEvent(store, "CHANNEL_DELETE", channel("13"));
+  applyEvent(store, "CHANNEL_CREATE", channel("15", { position: 0 }));
   assert.deepEqual(ids(), ["15", "20", "11", "10", "12"]);
-  apply(store, "GUILD_ROLE_UPDATE", { guild_id: "5", role: role("5", 0n) });
+  applyEvent(store, "GUILD_ROLE_UPDATE", { guild_id: "5", role: role("5", 0n) });
   assert.deepEqual(ids(), []);
 });
 
 test("names and colours come from the guild, then from everywhere", () => {
-  const store = world();
+  const store = setup();
   assert.deepEqual([store.nameOf("1", "5"), store.colorOf("1", "5")], ["me", 255]);
-  apply(store, "GUILD_ROLE_DELETE", { guild_id: "5", role_id: "7" });
-  apply(store, "GUILD_MEMBER_UPDATE", { guild_id: "5", ...member(me, ["8"]), nick: "Mimi" });
+  applyEvent(store, "GUILD_ROLE_DELETE", { guild_id: "5", role_id: "7" });
+  applyEvent(store, "GUILD_MEMBER_UPDATE", { guild_id: "5", ...member(me, ["8"]), nick: "Mimi" });
   assert.deepEqual([store.nameOf("1", "5"), store.nameOf("1"), store.colorOf("1", "5")], ["Mimi", "me", 9]);
 });
 
 test("every count has its message", () => {
-  const store = world();
+  const store = setup();
   const guildCalls = () => store.unread({ guild: "5" });
   assert.deepEqual([guildCalls(), store.unread("direct")], Array(2).fill({ unread: false, mentions: 0 }));
 
   const first = message("10", { mentions: [me] });
-  apply(store, "MESSAGE_CREATE", first);
-  apply(store, "MESSAGE_CREATE", message("14", { mentions: [me] }));
+  applyEvent(store, "MESSAGE_CREATE", first);
+  applyEvent(store, "MESSAGE_CREATE", message("14", { mentions: [me] }));
   assert.deepEqual(guildCalls(), { unread: true, mentions: 1 }, "what cannot be seen does not count");
-  apply(store, "MESSAGE_DELETE", { id: first.id, channel_id: "10" });
+  applyEvent(store, "MESSAGE_DELETE", { id: first.id, channel_id: "10" });
   assert.equal(guildCalls().mentions, 0);
 
-  apply(store, "MESSAGE_CREATE", message("30"));
+  applyEvent(store, "MESSAGE_CREATE", message("30"));
   assert.deepEqual(store.unread("direct"), { unread: true, mentions: 1 });
   assert.equal(store.unread("direct"), store.unread({ channel: "30" }), "equal ones are one object");
-  apply(store, "MESSAGE_CREATE", message("30", { author: me }));
+  applyEvent(store, "MESSAGE_CREATE", message("30", { author: me }));
   assert.deepEqual(store.unread("direct"), { unread: false, mentions: 0 }, "who writes has read");
 
   store.guildSettings.put("5", { guild_id: "5", muted: true });
-  apply(store, "MESSAGE_CREATE", message("11"));
+  applyEvent(store, "MESSAGE_CREATE", message("11"));
   assert.equal(guildCalls().unread, false);
-  apply(store, "MESSAGE_CREATE", message("11", { mention_everyone: true }));
+  applyEvent(store, "MESSAGE_CREATE", message("11", { mention_everyone: true }));
   assert.deepEqual(guildCalls(), { unread: false, mentions: 1 });
-  apply(store, "GUILD_DELETE", { id: "5" });
+  applyEvent(store, "GUILD_DELETE", { id: "5" });
   assert.deepEqual(guildCalls(), { unread: false, mentions: 0 });
 });
 
 test("what was written before one joined does not wait", () => {
-  const store = world();
+  const store = setup();
   const old = channel("16", { last_message_id: "1000" });
-  apply(store, "CHANNEL_CREATE", old);
+  applyEvent(store, "CHANNEL_CREATE", old);
   assert.equal(store.unread({ channel: "16" }).unread, false);
 });
 
 test("a guild that cannot be reached keeps its name, and comes back whole", () => {
-  const store = world();
-  apply(store, "GUILD_DELETE", { id: "5", unavailable: true });
+  const store = setup();
+  applyEvent(store, "GUILD_DELETE", { id: "5", unavailable: true });
   assert.deepEqual([store.guilds.get("5")?.name, store.guilds.get("5")?.unavailable], ["Club", true]);
-  apply(store, "GUILD_CREATE", { ...guild, unavailable: false });
+  applyEvent(store, "GUILD_CREATE", { ...guild, unavailable: false });
   assert.equal(store.guilds.get("5")?.unavailable, undefined);
-  apply(store, "READY", { ...ready, guilds: [{ id: "5", unavailable: true }] });
+  applyEvent(store, "READY", { ...ready, guilds: [{ id: "5", unavailable: true }] });
   assert.equal(store.guilds.get("5")?.unavailable, true);
 });
 
 test("what is kept for the next start brings the same about", () => {
-  const store = world();
-  apply(store, "MESSAGE_CREATE", message("10", { mentions: [me], seq: 4, epoch: 2 }));
-  const again = new Memory();
-  apply(again, "READY", JSON.parse(JSON.stringify(snapshot(store))));
+  const store = setup();
+  applyEvent(store, "MESSAGE_CREATE", message("10", { mentions: [me], seq: 4, epoch: 2 }));
+  const again = new MemoryStore();
+  applyEvent(again, "READY", JSON.parse(JSON.stringify(snapshot(store))));
   assert.deepEqual(snapshot(again), snapshot(store));
   assert.equal(again.origin.get(), "https://chat.example");
   assert.deepEqual(again.unread({ guild: "5" }), { unread: true, mentions: 1 });
@@ -138,17 +138,17 @@ const thread = (id: string, more: Partial<Channel> = {}) =>
   channel(id, { type: 11, parent_id: "10", message_count: 0, thread_metadata: details, ...more });
 
 test("a thread calls only those who joined it, survives a snapshot, and goes with its channel", () => {
-  const store = world();
-  apply(store, "THREAD_CREATE", thread("40"));
-  apply(store, "MESSAGE_CREATE", message("40"));
+  const store = setup();
+  applyEvent(store, "THREAD_CREATE", thread("40"));
+  applyEvent(store, "MESSAGE_CREATE", message("40"));
   assert.equal(store.unread({ guild: "5" }).unread, false);
-  apply(store, "THREAD_MEMBERS_UPDATE", { id: "40", added_members: [{ user_id: "1" }] });
-  apply(store, "THREAD_UPDATE", { id: "40", name: "ropes" });
-  const next = new Memory();
-  apply(next, "READY", snapshot(store));
+  applyEvent(store, "THREAD_MEMBERS_UPDATE", { id: "40", added_members: [{ user_id: "1" }] });
+  applyEvent(store, "THREAD_UPDATE", { id: "40", name: "ropes" });
+  const next = new MemoryStore();
+  applyEvent(next, "READY", snapshot(store));
   assert.deepEqual([next.unread({ guild: "5" }).unread, next.threadSizes.get("40")], [true, 1]);
-  assert.equal(next.channelsOf("5").length, world().channelsOf("5").length);
-  apply(next, "THREAD_LIST_SYNC", {
+  assert.equal(next.channelsOf("5").length, setup().channelsOf("5").length);
+  applyEvent(next, "THREAD_LIST_SYNC", {
     guild_id: "5",
     channel_ids: ["10"],
     threads: [thread("41")],
@@ -158,35 +158,35 @@ test("a thread calls only those who joined it, survives a snapshot, and goes wit
     next.followedThreads("10").map(({ id }) => id),
     ["41"],
   );
-  apply(next, "CHANNEL_DELETE", channel("10"));
+  applyEvent(next, "CHANNEL_DELETE", channel("10"));
   assert.equal(next.channels.get("41"), undefined);
 });
 
 test("a thread has its channel's permissions, and its own for sending", () => {
-  const store = world();
+  const store = setup();
   const maySend = () => Boolean(store.permissions({ channel: "40" }) & Permission.sendMessages);
-  apply(store, "THREAD_CREATE", thread("40"));
+  applyEvent(store, "THREAD_CREATE", thread("40"));
   assert.equal(maySend(), false);
-  apply(store, "GUILD_ROLE_UPDATE", { guild_id: "5", role: role("7", Permission.sendInThreads) });
+  applyEvent(store, "GUILD_ROLE_UPDATE", { guild_id: "5", role: role("7", Permission.sendInThreads) });
   assert.equal(maySend(), true);
-  apply(store, "THREAD_UPDATE", thread("40", { thread_metadata: { ...details, locked: true } }));
+  applyEvent(store, "THREAD_UPDATE", thread("40", { thread_metadata: { ...details, locked: true } }));
   assert.equal(maySend(), false);
-  apply(store, "THREAD_CREATE", thread("41", { parent_id: "14" }));
+  applyEvent(store, "THREAD_CREATE", thread("41", { parent_id: "14" }));
   assert.equal(store.permissions({ channel: "41" }), 0n);
 });
 
 test("a category's mute reaches its threads until it ends, and a live table is saved and emptied", () => {
-  const store = world();
+  const store = setup();
   const mute = (end_time: string) =>
-    apply(store, "USER_GUILD_SETTINGS_UPDATE", {
+    applyEvent(store, "USER_GUILD_SETTINGS_UPDATE", {
       guild_id: "5",
       channel_overrides: [{ channel_id: "20", muted: true, mute_config: { end_time } }],
     });
   mute("2001-01-01T00:00:00Z");
   assert.equal(store.isMuted(thread("40")), false);
   mute("2999-01-01T00:00:00Z");
-  apply(store, "READY", snapshot(store));
+  applyEvent(store, "READY", snapshot(store));
   assert.deepEqual([store.isMuted(thread("40")), store.isMuted(channel("13"))], [true, false]);
-  apply(store, "READY", ready);
+  applyEvent(store, "READY", ready);
   assert.equal(store.guildSettings.size, 0);
 });

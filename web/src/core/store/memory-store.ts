@@ -8,7 +8,7 @@ import {
   type Id,
   isVoice,
   type Member,
-  type NoticeChoice,
+  type NotificationSettings,
   type OwnUser,
   type Presence,
   type ReadState,
@@ -20,9 +20,9 @@ import {
   type User,
   type VoiceState,
 } from "../model/types";
-import { Cell, Derived, sameList, type Value } from "../reactive";
+import { Cell, Computed, shallowEqual, type Value } from "../reactive";
 import { LiveTables } from "./live-tables";
-import { isMuting } from "./muting";
+import { isMuteActive } from "./muting";
 import type { Store } from "./store";
 import { Table } from "./table";
 
@@ -33,28 +33,28 @@ export interface Head {
   readonly epoch: number;
 }
 
-/** How much calls the person in a place. Equal ones are one object, so that views are not drawn again for nothing. */
-export interface Calls {
+/** Equal states share one object, so that components do not re-render needlessly. */
+export interface UnreadState {
   readonly unread: boolean;
   readonly mentions: number;
 }
 
-const knownCalls = new Map<string, Calls>();
+const unreadStates = new Map<string, UnreadState>();
 
-function callsOf(unread: boolean, mentions: number): Calls {
+function unreadState(unread: boolean, mentions: number): UnreadState {
   const key = `${unread} ${mentions}`;
-  let known = knownCalls.get(key);
+  let known = unreadStates.get(key);
   if (!known) {
     known = { unread, mentions };
-    knownCalls.set(key, known);
+    unreadStates.set(key, known);
   }
   return known;
 }
 
-const noId: readonly Id[] = [];
+const noIds: readonly Id[] = [];
 
-/** The tables of the store, and what follows from them. Only `store/events.ts` writes them. */
-export class Memory extends LiveTables implements Store {
+/** The store's tables and derived values. Only `store/events.ts` writes them. */
+export class MemoryStore extends LiveTables implements Store {
   readonly me = new Cell<OwnUser | undefined>(undefined);
   readonly origin = new Cell("");
   readonly session = new Cell("");
@@ -72,39 +72,39 @@ export class Memory extends LiveTables implements Store {
   readonly ringing = new Table<readonly Id[]>();
   readonly stageTopics = new Table<string>();
   /** The channels of each guild, and under "" the direct messages. */
-  readonly places = new Table<readonly Id[]>();
+  readonly channelIds = new Table<readonly Id[]>();
   /** The known threads of each channel. */
   readonly threads = new Table<readonly Id[]>();
   readonly threadSizes = new Table<number>();
-  /** The messages that are counted as mentions, as far as they have come since READY: one that is deleted calls nobody. */
-  readonly calling = new Table<readonly Id[]>();
-  /** Moves on while one is timed out somewhere: rights follow from the clock as well. */
-  readonly moment = new Cell(0);
+  /** The messages counted as mentions since READY, so that a deletion can lower the count. */
+  readonly mentionIds = new Table<readonly Id[]>();
+  /** Ticks while the user is timed out in any guild, because permissions then depend on the time. */
+  readonly permissionClock = new Cell(0);
 
   readonly #roles = new Map<Id, Table<Role>>();
   readonly #members = new Map<Id, Table<Member>>();
   readonly #receipts = new Map<Id, Table<Receipt>>();
-  readonly #rights = new Map<Id, Derived<bigint>>();
-  readonly #lists = new Map<Id, Derived<readonly Channel[]>>();
-  readonly #calls = new Map<Id, Derived<Calls>>();
-  readonly #direct = new Derived(() => this.#sortDirect(), sameList);
+  readonly #permissions = new Map<Id, Computed<bigint>>();
+  readonly #lists = new Map<Id, Computed<readonly Channel[]>>();
+  readonly #unread = new Map<Id, Computed<UnreadState>>();
+  readonly #direct = new Computed(() => this.#sortDirect(), shallowEqual);
 
-  readonly guildOrder: Value<readonly Id[]> = new Derived(() => this.#orderGuilds(), sameList);
+  readonly guildOrder: Value<readonly Id[]> = new Computed(() => this.#orderGuilds(), shallowEqual);
 
   roles(guild: Id): Table<Role> {
-    return madeOnce(this.#roles, guild, () => new Table());
+    return getOrCreate(this.#roles, guild, () => new Table());
   }
 
   members(guild: Id): Table<Member> {
-    return madeOnce(this.#members, guild, () => new Table());
+    return getOrCreate(this.#members, guild, () => new Table());
   }
 
   receipts(channel: Id): Table<Receipt> {
-    return madeOnce(this.#receipts, channel, () => new Table());
+    return getOrCreate(this.#receipts, channel, () => new Table());
   }
 
   typing(channel: Id): readonly Id[] {
-    return this.typists.get(channel) ?? noId;
+    return this.typists.get(channel) ?? noIds;
   }
 
   lastMessage(channel: Id): Id | null {
@@ -118,11 +118,11 @@ export class Memory extends LiveTables implements Store {
   }
 
   channelsOf(guild: Id): readonly Channel[] {
-    return madeOnce(this.#lists, guild, () => new Derived(() => this.#listChannels(guild), sameList)).get();
+    return getOrCreate(this.#lists, guild, () => new Computed(() => this.#listChannels(guild), shallowEqual)).get();
   }
 
   threadsOf(channel: Id): readonly Channel[] {
-    return (this.threads.get(channel) ?? noId).flatMap((id) => this.channels.get(id) ?? []);
+    return (this.threads.get(channel) ?? noIds).flatMap((id) => this.channels.get(id) ?? []);
   }
 
   followedThreads(channel: Id): readonly Channel[] {
@@ -135,8 +135,9 @@ export class Memory extends LiveTables implements Store {
 
   permissions(place: { channel: Id } | { guild: Id }): bigint {
     const id = "channel" in place ? place.channel : place.guild;
-    const rights = () => new Derived(() => ("channel" in place ? this.#rightsInChannel(id) : this.#rightsInGuild(id)));
-    return madeOnce(this.#rights, "channel" in place ? id : `guild ${id}`, rights).get();
+    const permissions = () =>
+      new Computed(() => ("channel" in place ? this.#channelPermissions(id) : this.#guildPermissions(id)));
+    return getOrCreate(this.#permissions, "channel" in place ? id : `guild ${id}`, permissions).get();
   }
 
   nameOf(user: Id, guild?: Id): string {
@@ -150,7 +151,7 @@ export class Memory extends LiveTables implements Store {
     return name || recipients.map(({ id }) => this.nameOf(id)).join(", ") || this.nameOf(this.me.get()?.id ?? "");
   }
 
-  faceOf(user: User, guild?: Id): User {
+  displayUser(user: User, guild?: Id): User {
     const known = this.users.get(user.id) ?? user;
     const { nick, avatar } = (guild && this.members(guild).get(user.id)) || {};
     if (!guild || !(nick || avatar)) return known;
@@ -165,13 +166,17 @@ export class Memory extends LiveTables implements Store {
     return colored.sort(byRank)[0]?.color ?? 0;
   }
 
-  unread(place: { channel: Id } | { guild: Id } | "direct"): Calls {
-    if (place !== "direct" && "channel" in place) return this.#callsIn(place.channel);
+  unread(place: { channel: Id } | { guild: Id } | "direct"): UnreadState {
+    if (place !== "direct" && "channel" in place) return this.#unreadInChannel(place.channel);
     const guild = place === "direct" ? "" : place.guild;
-    return madeOnce(this.#calls, guild, () => new Derived(() => this.#countCalls(guild))).get();
+    return getOrCreate(this.#unread, guild, () => new Computed(() => this.#unreadInGuild(guild))).get();
   }
 
-  choicesFor({ id, parent_id: parent, guild_id: guild = "" }: Channel): readonly (NoticeChoice | undefined)[] {
+  notificationSettings({
+    id,
+    parent_id: parent,
+    guild_id: guild = "",
+  }: Channel): readonly (NotificationSettings | undefined)[] {
     const overrides = this.guildSettings.get(guild)?.channel_overrides;
     return [id, parent, parent && this.channels.get(parent)?.parent_id].map((place) =>
       overrides?.find(({ channel_id }) => channel_id === place),
@@ -179,15 +184,15 @@ export class Memory extends LiveTables implements Store {
   }
 
   isMuted(channel: Channel): boolean {
-    return [...this.choicesFor(channel), this.guildSettings.get(channel.guild_id ?? "")].some(isMuting);
+    return [...this.notificationSettings(channel), this.guildSettings.get(channel.guild_id ?? "")].some(isMuteActive);
   }
 
-  /** Looks whether a time-out has ended. */
-  look(now: number): void {
+  /** Recomputes permissions in case a timeout has ended. */
+  expireTimeouts(now: number): void {
     const ends = [...this.guilds.entries()].map(([id]) =>
       Date.parse(this.self(id)?.communication_disabled_until ?? ""),
     );
-    if (ends.some((end) => end > this.moment.get())) this.moment.set(now);
+    if (ends.some((end) => end > this.permissionClock.get())) this.permissionClock.set(now);
   }
 
   /** Forgets everything, as when somebody logs out. */
@@ -201,29 +206,29 @@ export class Memory extends LiveTables implements Store {
   }
 
   #sortDirect(): readonly Channel[] {
-    const found = (this.places.get("") ?? noId).flatMap((id) => this.channels.get(id) ?? []);
+    const found = (this.channelIds.get("") ?? noIds).flatMap((id) => this.channels.get(id) ?? []);
     const last = (channel: Channel) => this.heads.get(channel.id)?.last ?? channel.id;
     return found.sort((a, b) => compareIds(last(b), last(a)));
   }
 
-  #countCalls(guild: Id): Calls {
+  #unreadInGuild(guild: Id): UnreadState {
     let unread = false;
     let mentions = 0;
     const channels = guild ? this.channelsOf(guild) : this.directChannels();
     for (const channel of channels.flatMap((one) => [one, ...this.followedThreads(one.id)])) {
-      const calls = this.#callsIn(channel.id);
-      unread ||= calls.unread && !this.isMuted(channel);
-      mentions += calls.mentions;
+      const state = this.#unreadInChannel(channel.id);
+      unread ||= state.unread && !this.isMuted(channel);
+      mentions += state.mentions;
     }
-    return callsOf(unread, mentions);
+    return unreadState(unread, mentions);
   }
 
-  #callsIn(id: Id): Calls {
+  #unreadInChannel(id: Id): UnreadState {
     const channel = this.channels.get(id);
-    if (!channel || !(this.permissions({ channel: id }) & Permission.viewChannel)) return callsOf(false, 0);
+    if (!channel || !(this.permissions({ channel: id }) & Permission.viewChannel)) return unreadState(false, 0);
     const state = this.readStates.get(id);
     const mentions = state?.mention_count ?? 0;
-    return callsOf(mentions > 0 || isAfter(this.heads.get(id)?.last, this.readUpTo(id)), mentions);
+    return unreadState(mentions > 0 || isAfter(this.heads.get(id)?.last, this.readUpTo(id)), mentions);
   }
 
   /** The last message that the person has read. What was written before they joined does not wait for them. */
@@ -235,13 +240,13 @@ export class Memory extends LiveTables implements Store {
     return joined ? idAt(Date.parse(joined)) : null;
   }
 
-  #rightsInGuild(id: Id): bigint {
+  #guildPermissions(id: Id): bigint {
     const guild = this.guilds.get(id);
     const self = this.self(id);
     return guild && self ? guildPermissions(guild, self, (role) => this.roles(id).get(role)) : 0n;
   }
 
-  #rightsInChannel(id: Id): bigint {
+  #channelPermissions(id: Id): bigint {
     const channel = this.channels.get(id);
     if (!channel) return 0n;
     if (!channel.guild_id) {
@@ -251,16 +256,16 @@ export class Memory extends LiveTables implements Store {
     }
     const self = this.self(channel.guild_id);
     if (!self) return 0n;
-    this.moment.get();
+    this.permissionClock.get();
     const base = this.permissions({ guild: channel.guild_id });
     const thread = channel.thread_metadata;
-    const ruling = thread ? this.channels.get(channel.parent_id ?? "") : channel;
-    if (!ruling) return 0n;
-    return channelPermissions(base, channel.guild_id, self, ruling.permission_overwrites ?? [], serverNow(), thread);
+    const source = thread ? this.channels.get(channel.parent_id ?? "") : channel;
+    if (!source) return 0n;
+    return channelPermissions(base, channel.guild_id, self, source.permission_overwrites ?? [], serverNow(), thread);
   }
 
   #listChannels(guild: Id): readonly Channel[] {
-    const all = (this.places.get(guild) ?? noId).flatMap((id) => this.channels.get(id) ?? []);
+    const all = (this.channelIds.get(guild) ?? noIds).flatMap((id) => this.channels.get(id) ?? []);
     const seen = all
       .filter(({ id }) => this.permissions({ channel: id }) & Permission.viewChannel)
       .sort((a, b) => Number(isVoice(a)) - Number(isVoice(b)) || byPosition(a, b));
@@ -282,7 +287,7 @@ export class Memory extends LiveTables implements Store {
   }
 }
 
-function madeOnce<V>(map: Map<Id, V>, key: Id, make: () => V): V {
+function getOrCreate<V>(map: Map<Id, V>, key: Id, make: () => V): V {
   let value = map.get(key);
   if (value === undefined) {
     value = make();

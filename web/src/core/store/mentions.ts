@@ -1,13 +1,13 @@
 import { ChannelType, type Id, type Message } from "../model/types";
 
-/** Whether a message calls somebody who has these roles: by name, by a role, with everyone, or because it is a direct one. */
-export function calls(message: Message, person: Id, roles: readonly Id[], channelType: number): boolean {
-  if (message.author.id === person) return false;
+/** Whether a message mentions the user: by name, by role, by `@everyone`, or as a direct message. */
+export function mentionsUser(message: Message, user: Id, roles: readonly Id[], channelType: number): boolean {
+  if (message.author.id === user) return false;
   return (
     channelType === ChannelType.direct ||
     channelType === ChannelType.group ||
     message.mention_everyone ||
-    message.mentions.some(({ id }) => id === person) ||
+    message.mentions.some(({ id }) => id === user) ||
     message.mention_roles.some((role) => roles.includes(role))
   );
 }

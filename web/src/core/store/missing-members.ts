@@ -1,49 +1,48 @@
 import type { Id } from "../model/types";
-import type { Memory } from "./memory-store";
+import type { MemoryStore } from "./memory-store";
 
-const pause = 50;
-/** So many people one question names. */
-const most = 100;
+const batchDelayMs = 50;
+const batchSize = 100;
 
 /** Asks for the members of large guilds whose messages are read: their names and colours in the guild came with nothing else. */
 export class MissingMembers {
-  readonly #store: Memory;
-  readonly #ask: (guild: Id, users: Id[]) => Promise<void>;
-  /** By guild, so that nobody is asked for twice who is not there any more. */
-  readonly #asked = new Map<Id, Set<Id>>();
-  readonly #due = new Map<Id, Set<Id>>();
+  readonly #store: MemoryStore;
+  readonly #request: (guild: Id, users: Id[]) => Promise<void>;
+  /** The ids requested so far, by guild, so that a member who has left is requested only once. */
+  readonly #requested = new Map<Id, Set<Id>>();
+  readonly #queued = new Map<Id, Set<Id>>();
 
-  constructor(store: Memory, ask: (guild: Id, users: Id[]) => Promise<void>) {
+  constructor(store: MemoryStore, request: (guild: Id, users: Id[]) => Promise<void>) {
     this.#store = store;
-    this.#ask = ask;
+    this.#request = request;
   }
 
   need(guild: Id, users: Iterable<Id>): void {
-    const asked = this.#asked.get(guild) ?? new Set();
-    this.#asked.set(guild, asked);
-    const due = this.#due.get(guild) ?? new Set();
+    const requested = this.#requested.get(guild) ?? new Set();
+    this.#requested.set(guild, requested);
+    const queued = this.#queued.get(guild) ?? new Set();
     for (const user of users) {
-      if (asked.has(user) || this.#store.members(guild).peek(user)) continue;
-      asked.add(user);
-      due.add(user);
+      if (requested.has(user) || this.#store.members(guild).peek(user)) continue;
+      requested.add(user);
+      queued.add(user);
     }
-    if (due.size === 0 || this.#due.has(guild)) return;
-    this.#due.set(guild, due);
-    setTimeout(() => this.#send(guild), pause);
+    if (queued.size === 0 || this.#queued.has(guild)) return;
+    this.#queued.set(guild, queued);
+    setTimeout(() => this.#send(guild), batchDelayMs);
   }
 
   clear(): void {
-    this.#asked.clear();
-    this.#due.clear();
+    this.#requested.clear();
+    this.#queued.clear();
   }
 
   #send(guild: Id): void {
-    const users = [...(this.#due.get(guild) ?? [])];
-    this.#due.delete(guild);
-    for (let index = 0; index < users.length; index += most) {
-      const some = users.slice(index, index + most);
-      this.#ask(guild, some).catch(() => {
-        for (const user of some) this.#asked.get(guild)?.delete(user);
+    const users = [...(this.#queued.get(guild) ?? [])];
+    this.#queued.delete(guild);
+    for (let index = 0; index < users.length; index += batchSize) {
+      const some = users.slice(index, index + batchSize);
+      this.#request(guild, some).catch(() => {
+        for (const user of some) this.#requested.get(guild)?.delete(user);
       });
     }
   }

@@ -1,8 +1,8 @@
 import { now } from "../i18n/times";
-import type { NoticeChoice } from "../model/types";
+import type { NotificationSettings } from "../model/types";
 
-/** Whether a mute is in force. A view that reads it is drawn again within 30 seconds of its end. */
-export function isMuting(choice: NoticeChoice | undefined): boolean {
-  const end = choice?.mute_config?.end_time;
-  return choice?.muted === true && (!end || Date.parse(end) > now.get());
+/** A component that calls it re-renders within 30 seconds of the mute's end. */
+export function isMuteActive(settings: NotificationSettings | undefined): boolean {
+  const end = settings?.mute_config?.end_time;
+  return settings?.muted === true && (!end || Date.parse(end) > now.get());
 }

@@ -1,18 +1,18 @@
 import type { Id, User } from "../model/types";
 import { liveTablesOf } from "./live-tables";
-import type { Memory } from "./memory-store";
+import type { MemoryStore } from "./memory-store";
 import type { GuildCreate, Ready } from "./wire";
 
 /** Where it lies. Another number, when what the store reads from READY changes: then the old one is not read. */
 export const snapshotKey = "ready 1";
-/** So many members of a guild are kept: enough to name those who have written lately. */
-const mostMembers = 250;
+/** This many members of a guild are saved, enough to name recent authors. */
+const maxMembers = 250;
 
 /** The store as a READY that would bring it about: what shows at the next start, before the server has said anything. */
-export function snapshot(store: Memory): Ready | undefined {
+export function snapshot(store: MemoryStore): Ready | undefined {
   const user = store.me.get();
   if (!user) return undefined;
-  const channels = (place: Id, index = store.places) =>
+  const channels = (place: Id, index = store.channelIds) =>
     (index.peek(place) ?? []).flatMap((id) => {
       const channel = store.channels.peek(id);
       if (!channel) return [];
@@ -29,12 +29,12 @@ export function snapshot(store: Memory): Ready | undefined {
   }
   const guilds = [...store.guilds.values()].map((guild): GuildCreate => {
     const self = store.members(guild.id).peek(user.id);
-    const members = [...store.members(guild.id).values()].slice(0, mostMembers);
+    const members = [...store.members(guild.id).values()].slice(0, maxMembers);
     return {
       ...guild,
       roles: [...store.roles(guild.id).values()],
       channels: channels(guild.id),
-      threads: (store.places.peek(guild.id) ?? []).flatMap((id) => channels(id, store.threads)),
+      threads: (store.channelIds.peek(guild.id) ?? []).flatMap((id) => channels(id, store.threads)),
       members: self && !members.includes(self) ? [self, ...members] : members,
       presences: [],
       voice_states: [],

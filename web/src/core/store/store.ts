@@ -3,7 +3,7 @@ import type {
   Guild,
   Id,
   Member,
-  NoticeChoice,
+  NotificationSettings,
   OwnUser,
   Presence,
   ReadState,
@@ -62,8 +62,8 @@ export interface Store extends LiveTables {
   threadsOf(channel: Id): readonly Channel[];
   /** Its active threads that the person has joined. */
   followedThreads(channel: Id): readonly Channel[];
-  /** The notification choices for a channel, its parent and its parent's category, in that order. */
-  choicesFor(channel: Channel): readonly (NoticeChoice | undefined)[];
+  /** The settings of a channel, its parent and its parent's category, in that order. */
+  notificationSettings(channel: Channel): readonly (NotificationSettings | undefined)[];
   /** Direct messages, the last one written in first. */
   directChannels(): readonly Channel[];
   /** Returns the person's permissions in a channel, or in a guild outside of its channels. */
@@ -73,8 +73,8 @@ export interface Store extends LiveTables {
   colorOf(user: Id, guild?: Id): number;
   /** A channel's name, or the names of the people in a conversation without one. */
   titleOf(channel: Channel): string;
-  /** The person with the name and avatar that they have in a guild, for `Face`. */
-  faceOf(user: User, guild?: Id): User;
-  /** Whether there is something unread, and how many messages call the person. Only what one can still view counts. */
+  /** Returns the user with their nickname and avatar in a guild. */
+  displayUser(user: User, guild?: Id): User;
+  /** The unread state and mention count. Only channels that the user can view count. */
   unread(place: { channel: Id } | { guild: Id } | "direct"): { unread: boolean; mentions: number };
 }

@@ -1,9 +1,6 @@
-import { Cell, together } from "../reactive";
+import { batch, Cell } from "../reactive";
 
-/**
- * Objects of one kind by key. Whoever reads one key hears of that one alone; whoever reads `values` or `size` hears of each change.
- * An object is replaced, never changed in place.
- */
+/** Immutable rows by key. `get` subscribes to one key; `values`, `entries` and `size` subscribe to every change. */
 export class Table<V> {
   readonly #cells = new Map<string, Cell<V | undefined>>();
   readonly #rows = new Map<string, V>();
@@ -41,28 +38,28 @@ export class Table<V> {
   put(key: string, value: V): void {
     if (Object.is(this.#rows.get(key), value)) return;
     this.#rows.set(key, value);
-    this.#told(key, value);
+    this.#notify(key, value);
   }
 
-  /** Puts in what the function makes of the present value; undefined leaves all as it is. */
-  change(key: string, next: (value: V) => V | undefined): void {
+  /** Replaces an existing row with the function's result. Undefined leaves it unchanged. */
+  update(key: string, next: (value: V) => V | undefined): void {
     const value = this.#rows.get(key);
     const made = value === undefined ? undefined : next(value);
     if (made !== undefined) this.put(key, made);
   }
 
   delete(key: string): void {
-    if (this.#rows.delete(key)) this.#told(key, undefined);
+    if (this.#rows.delete(key)) this.#notify(key, undefined);
   }
 
   clear(): void {
-    together(() => {
+    batch(() => {
       for (const key of [...this.#rows.keys()]) this.delete(key);
     });
   }
 
-  #told(key: string, value: V | undefined): void {
-    together(() => {
+  #notify(key: string, value: V | undefined): void {
+    batch(() => {
       this.#cells.get(key)?.set(value);
       this.#changes.update((count) => count + 1);
     });

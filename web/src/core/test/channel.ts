@@ -1,6 +1,6 @@
 import type { Api } from "../api/api";
 import { ApiError } from "../api/api";
-import type { Logged } from "../history/block";
+import type { LogEvent } from "../history/block";
 import { compareIds } from "../model/ids";
 import type { Emoji, Id, Message } from "../model/types";
 
@@ -12,22 +12,22 @@ export class FakeChannel {
   readonly id = "1";
   epoch = 1;
   messages: Message[] = [];
-  log: Logged[] = [];
+  log: LogEvent[] = [];
   /** The requests made, in order. */
-  asked: string[] = [];
+  requests: string[] = [];
   fail = 0;
   /** The events that fit into a page of the log. */
-  pageRoom = Number.POSITIVE_INFINITY;
+  logPageSize = Number.POSITIVE_INFINITY;
   #gate = Promise.resolve();
   #next = 1000;
 
   readonly api: Api = {
-    get: (path, query = {}) => this.#answer(path, query),
-    getOpen: (path, query = {}) => this.#answer(path, query),
-    post: (path, body) => this.#answer(path, body),
-    put: (path, body) => this.#answer(path, body),
-    patch: (path, body) => this.#answer(path, body),
-    delete: (path, body) => this.#answer(path, body),
+    get: (path, query = {}) => this.#respond(path, query),
+    getPublic: (path, query = {}) => this.#respond(path, query),
+    post: (path, body) => this.#respond(path, body),
+    put: (path, body) => this.#respond(path, body),
+    patch: (path, body) => this.#respond(path, body),
+    delete: (path, body) => this.#respond(path, body),
   };
 
   get seq(): number {
@@ -43,56 +43,56 @@ export class FakeChannel {
     return release;
   }
 
-  write(content: string, more: Partial<Message> = {}): Logged {
+  write(content: string, more: Partial<Message> = {}): LogEvent {
     this.#next += 1;
     const message = { ...blank, id: String(this.#next), channel_id: this.id, content, ...more };
-    const event = this.#tell("MESSAGE_CREATE", { ...message });
+    const event = this.#append("MESSAGE_CREATE", { ...message });
     this.messages.push({ ...message, seq: event.d.seq, epoch: event.d.epoch });
     return event;
   }
 
-  edit(id: Id, content: string): Logged {
+  edit(id: Id, content: string): LogEvent {
     const index = this.messages.findIndex((message) => message.id === id);
     const message = { ...(this.messages[index] as Message), content };
     this.messages[index] = message;
     const { reactions, ...told } = message;
-    return this.#tell("MESSAGE_UPDATE", told);
+    return this.#append("MESSAGE_UPDATE", told);
   }
 
-  remove(id: Id): Logged {
+  remove(id: Id): LogEvent {
     this.messages = this.messages.filter((message) => message.id !== id);
-    return this.#tell("MESSAGE_DELETE", { id });
+    return this.#append("MESSAGE_DELETE", { id });
   }
 
-  react(id: Id, user: Id, name = "x"): Logged {
+  react(id: Id, user: Id, name = "x"): LogEvent {
     const emoji: Emoji = { id: null, name };
     const message = this.messages.find((one) => one.id === id) as Message;
     const reaction = message.reactions?.[0];
     message.reactions = [{ emoji, count: (reaction?.count ?? 0) + 1, me: reaction?.me || user === "me" }];
-    return this.#tell("MESSAGE_REACTION_ADD", { message_id: id, user_id: user, emoji });
+    return this.#append("MESSAGE_REACTION_ADD", { message_id: id, user_id: user, emoji });
   }
 
-  #tell(t: string, d: object): Logged {
+  #append(t: string, d: object): LogEvent {
     const event = { t, d: { ...d, channel_id: this.id, seq: this.seq + 1, epoch: this.epoch } };
     this.log.push(event);
     return event;
   }
 
-  async #answer<T>(path: string, given: unknown): Promise<T> {
-    this.asked.push(path);
+  async #respond<T>(path: string, given: unknown): Promise<T> {
+    this.requests.push(path);
     if (this.fail > 0) {
       this.fail -= 1;
       throw new ApiError(0, 0, "no answer");
     }
-    const answer = JSON.stringify(this.#look(path, given as Record<string, string>));
+    const response = JSON.stringify(this.#route(path, given as Record<string, string>));
     await this.#gate;
-    return JSON.parse(answer);
+    return JSON.parse(response);
   }
 
-  #look(path: string, query: Record<string, string>): unknown {
+  #route(path: string, query: Record<string, string>): unknown {
     if (path === "/channels/events") {
       const { channels } = query as unknown as { channels: { id: Id; after_seq: number; epoch: number }[] };
-      return { channels: channels.map((wish) => ({ id: wish.id, ...this.#events(wish) })) };
+      return { channels: channels.map((cursor) => ({ id: cursor.id, ...this.#events(cursor) })) };
     }
     const id = path.match(/\/messages\/(\d+)$/)?.[1];
     if (id) return this.messages.find((message) => message.id === id);
@@ -102,7 +102,7 @@ export class FakeChannel {
   #events({ after_seq: after, epoch }: { after_seq: number; epoch: number }): object {
     const rolled = epoch < this.epoch ? { rolled_back_to: Math.min(after, this.seq) } : {};
     const all = this.log.filter(({ d }) => d.seq > after);
-    const events = all.slice(0, this.pageRoom);
+    const events = all.slice(0, this.logPageSize);
     const has_more = events.length < all.length;
     return { events, last_seq: this.seq, epoch: this.epoch, truncated: false, has_more, ...rolled };
   }
@@ -141,7 +141,7 @@ const blank: Message = {
   flags: 0,
 };
 
-/** Ends when all that could go on has gone on. */
-export function settled(): Promise<void> {
+/** Resolves after all pending promise callbacks have run. */
+export function flushPromises(): Promise<void> {
   return new Promise((done) => setTimeout(done, 0));
 }

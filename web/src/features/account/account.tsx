@@ -1,28 +1,28 @@
 import { type FormEvent, type MouseEvent, useState } from "react";
-import { accountWords } from "words/account";
-import { loadMethods } from "../../core/account/auth-methods";
+import { accountStrings } from "strings/account";
+import { fetchAuthMethods } from "../../core/account/auth-methods";
 import { ApiError } from "../../core/api/api";
-import { reason } from "../../core/i18n/error-messages";
+import { errorMessage } from "../../core/i18n/error-messages";
 import { client } from "../../core/start";
-import { lazily, Part } from "../../ui/boundary";
+import { Boundary, lazy } from "../../ui/boundary";
 import { Button } from "../../ui/button";
 import { Field } from "../../ui/field";
-import { Stroked } from "../../ui/highlighted";
+import { Highlighted } from "../../ui/highlighted";
 import { Link } from "../../ui/link";
 import { useQuery } from "../../ui/query";
-import { address } from "../../ui/router";
-import { useWords } from "../../ui/strings";
+import { currentPath } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
 import { useTitle } from "../../ui/title";
 import { useValue } from "../../ui/value";
 import { userNameFrom } from "./name";
 
-export const Step = lazily(() => import("./steps").then((steps) => steps.Step));
-const CodeStep = lazily(() => import("./steps").then((steps) => steps.CodeStep));
-const OtherWays = lazily(() => import("./steps").then((steps) => steps.OtherWays));
+export const AuthStep = lazy(() => import("./steps").then((steps) => steps.AuthStep));
+const CodeStep = lazy(() => import("./steps").then((steps) => steps.CodeStep));
+const OtherLoginMethods = lazy(() => import("./steps").then((steps) => steps.OtherLoginMethods));
 
 type Mode = "login" | "register";
 
-interface AccountProps {
+interface AuthFormProps {
   start: Mode;
   /** The invitation that led here: whoever registers joins its guild. */
   invite?: string;
@@ -30,46 +30,48 @@ interface AccountProps {
   stay?: boolean;
 }
 
-/** Register and log in: one form after the other on the same card. */
-export function Account({ start, invite, stay }: AccountProps) {
+/** The registration and log-in forms. */
+export function AuthForm({ start, invite, stay }: AuthFormProps) {
   const [mode, setMode] = useState(start);
-  const words = useWords(accountWords);
+  const t = useStrings(accountStrings);
   const other = mode === "login" ? "register" : "login";
   const change = (event: MouseEvent) => {
     if (stay) event.preventDefault();
     setMode(other);
   };
-  const methods = useQuery("methods", loadMethods).data;
-  const isStep = useValue(() => address.get().startsWith("/login/"), []);
+  const methods = useQuery("methods", fetchAuthMethods).data;
+  const isStep = useValue(() => currentPath.get().startsWith("/login/"), []);
   const [ticket, setTicket] = useState<string>();
   if (isStep || ticket)
-    return <Part>{ticket ? <CodeStep ticket={ticket} onBack={() => setTicket(undefined)} /> : <Step />}</Part>;
-  const isShut =
+    return (
+      <Boundary>{ticket ? <CodeStep ticket={ticket} onBack={() => setTicket(undefined)} /> : <AuthStep />}</Boundary>
+    );
+  const isClosed =
     mode === "register" && (methods?.registration === "closed" || (methods?.registration === "invitation" && !invite));
   return (
     <>
       {mode === "login" ? (
         <LogIn onTicket={setTicket} />
       ) : (
-        !isShut && <Register {...(invite ? { invite } : {})} headline={!invite} />
+        !isClosed && <Register {...(invite ? { invite } : {})} headline={!invite} />
       )}
-      {methods && (isShut || methods.oidc || methods.email) && (
-        <Part>
-          <OtherWays methods={methods} isLogin={mode === "login"} isShut={isShut} />
-        </Part>
+      {methods && (isClosed || methods.oidc || methods.email) && (
+        <Boundary>
+          <OtherLoginMethods methods={methods} isLogin={mode === "login"} isClosed={isClosed} />
+        </Boundary>
       )}
       <p>
-        {mode === "login" ? words.haveNone : words.haveOne}{" "}
+        {mode === "login" ? t.haveNone : t.haveOne}{" "}
         <Link to={`/${other}`} onClick={change}>
-          {mode === "login" ? words.register : words.logIn}
+          {mode === "login" ? t.register : t.logIn}
         </Link>
       </p>
     </>
   );
 }
 
-/** Sends a form, and keeps what was wrong with it. */
-function useSending<K extends string>() {
+/** Validates and submits a form, and holds its errors. */
+function useSubmit<K extends string>() {
   const [errors, setErrors] = useState<Partial<Record<K | "all", string>>>({});
   const [busy, setBusy] = useState(false);
   const send = async (event: FormEvent, check: () => typeof errors, run: () => Promise<void>) => {
@@ -93,17 +95,17 @@ function useSending<K extends string>() {
 }
 
 function Register({ invite, headline }: { invite?: string; headline: boolean }) {
-  const words = useWords(accountWords);
+  const t = useStrings(accountStrings);
   const [name, setName] = useState("");
   const [password, setPassword] = useState("");
   const [chance] = useState(Math.random);
-  const { errors, setErrors, busy, send } = useSending<"name" | "password">();
-  useTitle(words.register);
+  const { errors, setErrors, busy, send } = useSubmit<"name" | "password">();
+  useTitle(t.register);
   const shown = name.trim();
   const found = userNameFrom(shown, chance);
   const check = () => ({
-    ...(shown ? {} : { name: words.nameMissing }),
-    ...([...password].length < 8 ? { password: words.passwordShort(8 - [...password].length) } : {}),
+    ...(shown ? {} : { name: t.nameMissing }),
+    ...([...password].length < 8 ? { password: t.passwordShort(8 - [...password].length) } : {}),
   });
   const register = async () => {
     try {
@@ -115,22 +117,22 @@ function Register({ invite, headline }: { invite?: string; headline: boolean }) 
       });
     } catch (error) {
       const fields = error instanceof ApiError ? error.fields : {};
-      if (fields.username) setErrors({ name: words.nameTaken(found) });
+      if (fields.username) setErrors({ name: t.nameTaken(found) });
       else if (fields.password) setErrors({ password: fields.password.message });
-      else if (error instanceof ApiError && error.status === 403) setErrors({ all: words.closed });
-      else setErrors({ all: `${words.failed}: ${reason(error)}` });
+      else if (error instanceof ApiError && error.status === 403) setErrors({ all: t.closed });
+      else setErrors({ all: `${t.failed}: ${errorMessage(error)}` });
     }
   };
   return (
     <form className="door-form" noValidate onSubmit={(event) => send(event, check, register)}>
       {headline && (
         <h1>
-          <Stroked text={words.headline} />
+          <Highlighted text={t.headline} />
         </h1>
       )}
       <Field
-        label={words.name}
-        hint={shown ? words.foundAs(found) : words.nameHint}
+        label={t.name}
+        hint={shown ? t.foundAs(found) : t.nameHint}
         error={errors.name}
         value={name}
         onChange={setName}
@@ -141,31 +143,31 @@ function Register({ invite, headline }: { invite?: string; headline: boolean }) 
         dir="auto"
       />
       <Field
-        label={words.password}
-        hint={words.passwordHint}
+        label={t.password}
+        hint={t.passwordHint}
         error={errors.password}
         type="password"
         value={password}
         onChange={setPassword}
         autoComplete="new-password"
       />
-      <Wrong text={errors.all} />
+      <FormError text={errors.all} />
       <Button submit busy={busy}>
-        {words.make}
+        {t.make}
       </Button>
     </form>
   );
 }
 
 function LogIn({ onTicket }: { onTicket(ticket: string | undefined): void }) {
-  const words = useWords(accountWords);
+  const t = useStrings(accountStrings);
   const [login, setLogin] = useState("");
   const [password, setPassword] = useState("");
-  const { errors, setErrors, busy, send } = useSending<"login" | "password">();
-  useTitle(words.logIn);
+  const { errors, setErrors, busy, send } = useSubmit<"login" | "password">();
+  useTitle(t.logIn);
   const check = () => ({
-    ...(login.trim() ? {} : { login: words.loginMissing }),
-    ...(password ? {} : { password: words.passwordMissing }),
+    ...(login.trim() ? {} : { login: t.loginMissing }),
+    ...(password ? {} : { password: t.passwordMissing }),
   });
   const logIn = async () => {
     try {
@@ -174,14 +176,14 @@ function LogIn({ onTicket }: { onTicket(ticket: string | undefined): void }) {
     } catch (error) {
       const wrong = error instanceof ApiError && error.status === 401;
       const locked = error instanceof ApiError && error.code === 20013;
-      setErrors({ all: wrong ? words.wrong : locked ? words.locked : `${words.failed}: ${reason(error)}` });
+      setErrors({ all: wrong ? t.wrong : locked ? t.locked : `${t.failed}: ${errorMessage(error)}` });
     }
   };
   return (
     <form className="door-form" noValidate onSubmit={(event) => send(event, check, logIn)}>
-      <h1>{words.welcome}</h1>
+      <h1>{t.welcome}</h1>
       <Field
-        label={words.login}
+        label={t.login}
         error={errors.login}
         value={login}
         onChange={setLogin}
@@ -190,22 +192,22 @@ function LogIn({ onTicket }: { onTicket(ticket: string | undefined): void }) {
         spellCheck={false}
       />
       <Field
-        label={words.password}
+        label={t.password}
         error={errors.password}
         type="password"
         value={password}
         onChange={setPassword}
         autoComplete="current-password"
       />
-      <Wrong text={errors.all} />
+      <FormError text={errors.all} />
       <Button submit busy={busy}>
-        {words.logIn}
+        {t.logIn}
       </Button>
     </form>
   );
 }
 
-function Wrong({ text }: { text: string | undefined }) {
+function FormError({ text }: { text: string | undefined }) {
   return (
     <p role="alert" className="wrong" hidden={!text}>
       {text}

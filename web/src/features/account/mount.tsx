@@ -1,5 +1,5 @@
 import { mount } from "../slots/slots";
-import { Step } from "./account";
+import { AuthStep } from "./account";
 
 // A mailed link, or the way back from the provider, may find somebody logged in.
 mount(
@@ -7,7 +7,7 @@ mount(
   () => (
     <main className="door">
       <div className="card">
-        <Step />
+        <AuthStep />
       </div>
     </main>
   ),

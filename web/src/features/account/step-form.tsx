@@ -1,44 +1,44 @@
 import { type ComponentProps, type FormEvent, useEffect, useRef, useState } from "react";
-import { accountWords } from "words/account";
-import { stepWords } from "words/step";
+import { accountStrings } from "strings/account";
+import { stepStrings } from "strings/step";
 import { ApiError } from "../../core/api/api";
-import { reason } from "../../core/i18n/error-messages";
-import { words } from "../../core/i18n/strings";
+import { errorMessage } from "../../core/i18n/error-messages";
+import { getStrings } from "../../core/i18n/strings";
 import { Button } from "../../ui/button";
 import { Field } from "../../ui/field";
 import { Link } from "../../ui/link";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useTitle } from "../../ui/title";
 
 /** Why a step failed, as a sentence. */
-export function complaint(error: unknown): string {
-  const say = { ...words(accountWords), ...words(stepWords) };
-  const general = `${say.failed}: ${reason(error)}`;
+export function stepError(error: unknown): string {
+  const t = { ...getStrings(accountStrings), ...getStrings(stepStrings) };
+  const general = `${t.failed}: ${errorMessage(error)}`;
   if (!(error instanceof ApiError)) return general;
-  if (error.fields.invite) return say.needsInvite;
+  if (error.fields.invite) return t.needsInvite;
   const known: Record<number, string> = {
-    403: say.closed,
-    409: say.taken,
-    424: say.providerFailed,
-    20013: say.locked,
-    50014: say.expired,
-    60008: say.wrongCode,
+    403: t.closed,
+    409: t.taken,
+    424: t.providerFailed,
+    20013: t.locked,
+    50014: t.expired,
+    60008: t.wrongCode,
   };
   return known[error.code || error.status] ?? general;
 }
 
-interface QuestionProps {
+interface StepFormProps {
   title: string;
   /** The button's label. */
-  answer: string;
+  submitLabel: string;
   start?: string;
   field: ComponentProps<typeof Field>;
   /** A string that it returns says what is wrong. */
   run(value: string): Promise<unknown>;
 }
 
-/** A form of one field. It keeps the text and says why when the server refuses. */
-export function Question({ title, answer, start = "", field, run }: QuestionProps) {
+/** A form with one field. On an error it keeps the text and shows the reason. */
+export function StepForm({ title, submitLabel, start = "", field, run }: StepFormProps) {
   const [value, setValue] = useState(start);
   const [wrong, setWrong] = useState<string>();
   const [busy, setBusy] = useState(false);
@@ -49,7 +49,7 @@ export function Question({ title, answer, start = "", field, run }: QuestionProp
     event.preventDefault();
     if (busy) return;
     setBusy(true);
-    const result = await run(value).catch(complaint);
+    const result = await run(value).catch(stepError);
     setWrong(typeof result === "string" ? result : undefined);
     setBusy(false);
   };
@@ -66,15 +66,14 @@ export function Question({ title, answer, start = "", field, run }: QuestionProp
         spellCheck={false}
       />
       <Button submit busy={busy}>
-        {answer}
+        {submitLabel}
       </Button>
     </form>
   );
 }
 
-/** The end of a step, and the way on. */
-export function Outcome({ title, text }: { title: string; text?: string }) {
-  const { next } = useWords(stepWords);
+export function StepResult({ title, text }: { title: string; text?: string }) {
+  const { next } = useStrings(stepStrings);
   useTitle(title);
   return (
     <div className="door-form" role="alert">

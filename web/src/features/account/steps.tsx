@@ -1,153 +1,162 @@
 import { useEffect, useState } from "react";
-import { accountWords } from "words/account";
-import { stepWords } from "words/step";
-import type { Methods } from "../../core/account/auth-methods";
+import { accountStrings } from "strings/account";
+import { stepStrings } from "strings/step";
+import type { AuthMethods } from "../../core/account/auth-methods";
 import { ApiError } from "../../core/api/api";
-import { addressOf, placeAt } from "../../core/routes";
+import { parseRoute, routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Link } from "../../ui/link";
-import { address, go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
+import { currentPath, navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { userNameFrom } from "./name";
-import { complaint, Outcome, Question } from "./step-form";
+import { StepForm, StepResult, stepError } from "./step-form";
 
-/** Keeps the wanted address while the tab is at the provider. */
-const wantedKey = "flux-wanted";
-const wanted = () => sessionStorage.getItem(wantedKey) ?? "/";
+/** Holds the path to return to while the tab is at the OpenID provider. */
+const returnPathKey = "flux-wanted";
+const returnPath = () => sessionStorage.getItem(returnPathKey) ?? "/";
 
-const useSay = () => ({ ...useWords(accountWords), ...useWords(stepWords) });
+const useStepStrings = () => ({ ...useStrings(accountStrings), ...useStrings(stepStrings) });
 
-/** The ways in besides a password. `isShut`: there is no form to register. */
-export function OtherWays({ methods, isLogin, isShut }: { methods: Methods; isLogin: boolean; isShut: boolean }) {
-  const words = useSay();
+/** The log-in methods besides a password. `isClosed`: there is no registration form. */
+export function OtherLoginMethods({
+  methods,
+  isLogin,
+  isClosed,
+}: {
+  methods: AuthMethods;
+  isLogin: boolean;
+  isClosed: boolean;
+}) {
+  const t = useStepStrings();
   const visitProvider = async () => {
-    sessionStorage.setItem(wantedKey, address.get());
-    location.assign((await client.begin<{ url: string }>("/auth/oidc/start", {})).url);
+    sessionStorage.setItem(returnPathKey, currentPath.get());
+    location.assign((await client.postAuth<{ url: string }>("/auth/oidc/start", {})).url);
   };
-  const openInvite = async (link: string) => go(addressOf({ at: "invite", code: link.trim().split("/").pop() ?? "" }));
+  const openInvite = async (link: string) =>
+    navigate(routePath({ at: "invite", code: link.trim().split("/").pop() ?? "" }));
   return (
     <>
-      {isShut && methods.registration === "closed" && (
+      {isClosed && methods.registration === "closed" && (
         <>
-          <h1>{words.welcome}</h1>
-          {!methods.oidc && <p>{words.closed}</p>}
+          <h1>{t.welcome}</h1>
+          {!methods.oidc && <p>{t.closed}</p>}
         </>
       )}
-      {isShut && methods.registration === "invitation" && (
-        <Question
-          title={words.byInvitation}
-          answer={words.next}
-          field={{ label: words.inviteLink, hint: words.inviteHint }}
+      {isClosed && methods.registration === "invitation" && (
+        <StepForm
+          title={t.byInvitation}
+          submitLabel={t.next}
+          field={{ label: t.inviteLink, hint: t.inviteHint }}
           run={openInvite}
         />
       )}
       {methods.oidc && (
-        <Button kind="plain" onClick={() => visitProvider().catch((error) => toast(complaint(error)))}>
-          {words.continueWith(methods.oidc)}
+        <Button kind="plain" onClick={() => visitProvider().catch((error) => toast(stepError(error)))}>
+          {t.continueWith(methods.oidc)}
         </Button>
       )}
-      {isLogin && methods.email && <Link to="/login/forgot">{words.forgot}</Link>}
+      {isLogin && methods.email && <Link to="/login/forgot">{t.forgot}</Link>}
     </>
   );
 }
 
 /** Asks for the second factor. */
 export function CodeStep({ ticket, onBack, onDone }: { ticket: string; onBack(): void; onDone?(): void }) {
-  const words = useSay();
+  const t = useStepStrings();
   return (
     <>
-      <Question
-        title={words.oneMore}
-        answer={words.logIn}
-        field={{ label: words.code, hint: words.codeHint, autoComplete: "one-time-code" }}
-        run={(code) => client.begin("/auth/mfa/totp", { ticket, code }).then(onDone)}
+      <StepForm
+        title={t.oneMore}
+        submitLabel={t.logIn}
+        field={{ label: t.code, hint: t.codeHint, autoComplete: "one-time-code" }}
+        run={(code) => client.postAuth("/auth/mfa/totp", { ticket, code }).then(onDone)}
       />
       <Button kind="quiet" onClick={onBack}>
-        {words.back}
+        {t.back}
       </Button>
     </>
   );
 }
 
 /** The screen of an address below `/login/`. */
-export function Step() {
-  const name = useValue(() => address.get().split(/[/?]/)[2], []);
-  if (name === "oidc") return <FromProvider />;
+export function AuthStep() {
+  const name = useValue(() => currentPath.get().split(/[/?]/)[2], []);
+  if (name === "oidc") return <OidcCallback />;
   if (name === "verify") return <Verify />;
   return name === "reset" ? <Reset /> : <Forgot />;
 }
 
 function Forgot() {
-  const words = useSay();
+  const t = useStepStrings();
   const [isSent, setSent] = useState(false);
-  if (isSent) return <Outcome title={words.sent} text={words.sentText} />;
+  if (isSent) return <StepResult title={t.sent} text={t.sentText} />;
   return (
     <>
-      <Question
-        title={words.forgot}
-        answer={words.sendLink}
-        field={{ label: words.login, autoComplete: "username" }}
+      <StepForm
+        title={t.forgot}
+        submitLabel={t.sendLink}
+        field={{ label: t.login, autoComplete: "username" }}
         run={(login) =>
-          client.begin("/auth/forgot", { login: login.trim().replace(/^@/, "") }).then(() => setSent(true))
+          client.postAuth("/auth/forgot", { login: login.trim().replace(/^@/, "") }).then(() => setSent(true))
         }
       />
-      <Link to="/login">{words.back}</Link>
+      <Link to="/login">{t.back}</Link>
     </>
   );
 }
 
 function Reset() {
-  const words = useSay();
+  const t = useStepStrings();
   // In the address, because the reset may log this very page out, which draws it anew.
-  const isDone = useValue(() => address.get().endsWith("?done"), []);
-  if (isDone) return <Outcome title={words.changed} text={words.changedText} />;
+  const isDone = useValue(() => currentPath.get().endsWith("?done"), []);
+  if (isDone) return <StepResult title={t.changed} text={t.changedText} />;
   const reset = async (password: string) => {
     const missing = 8 - [...password].length;
-    if (missing > 0) return words.passwordShort(missing);
-    await client.begin("/auth/reset", { token: location.hash.slice(1), password });
-    return go("/login/reset?done", true);
+    if (missing > 0) return t.passwordShort(missing);
+    await client.postAuth("/auth/reset", { token: location.hash.slice(1), password });
+    return navigate("/login/reset?done", true);
   };
   return (
     <>
-      <Question
-        title={words.choosePassword}
-        answer={words.next}
-        field={{ label: words.password, hint: words.passwordHint, type: "password", autoComplete: "new-password" }}
+      <StepForm
+        title={t.choosePassword}
+        submitLabel={t.next}
+        field={{ label: t.password, hint: t.passwordHint, type: "password", autoComplete: "new-password" }}
         run={reset}
       />
-      <Link to="/login">{words.back}</Link>
+      <Link to="/login">{t.back}</Link>
     </>
   );
 }
 
-let arrival: Promise<unknown> | undefined;
+let submission: Promise<unknown> | undefined;
 
-/** Hands in what the page was opened with. A code works once, however often the view is drawn anew. */
-function useArrival<T>(send: () => Promise<T>): { answer?: T; wrong?: string } | undefined {
+/** Submits the URL's one-time code once, however often the component renders. */
+function useSubmitOnce<T>(send: () => Promise<T>): { answer?: T; wrong?: string } | undefined {
   const [result, setResult] = useState<{ answer?: T; wrong?: string }>();
   useEffect(() => {
-    arrival ??= send();
-    arrival.then(
+    submission ??= send();
+    submission.then(
       (answer) => setResult({ answer: answer as T }),
-      (error) => setResult({ wrong: complaint(error) }),
+      (error) => setResult({ wrong: stepError(error) }),
     );
   }, [send]);
   return result;
 }
 
-const verify = () => client.begin("/auth/verify", { token: location.hash.slice(1) });
+const verify = () => client.postAuth("/auth/verify", { token: location.hash.slice(1) });
 
 function Verify() {
-  const words = useSay();
-  const result = useArrival(verify);
-  if (!result) return <h1>{words.wait}</h1>;
-  return result.wrong ? <Outcome title={words.failed} text={result.wrong} /> : <Outcome title={words.verified} />;
+  const t = useStepStrings();
+  const result = useSubmitOnce(verify);
+  if (!result) return <h1>{t.wait}</h1>;
+  return result.wrong ? <StepResult title={t.failed} text={result.wrong} /> : <StepResult title={t.verified} />;
 }
 
-interface Finish {
+interface OidcResult {
   user?: unknown;
   linked?: true;
   ticket?: string;
@@ -155,46 +164,46 @@ interface Finish {
   name?: string;
 }
 
-const arrive = () => go(wanted(), true);
+const goToReturnPath = () => navigate(returnPath(), true);
 
-async function finish(): Promise<Finish> {
+async function finish(): Promise<OidcResult> {
   const { code, state } = Object.fromEntries(new URLSearchParams(location.search));
   if (!code) throw new ApiError(424, 0, "The provider gave no code.");
-  const answer = await client.begin<Finish>("/auth/oidc/finish", { code, state });
-  if (answer.linked) go("/settings/security", true);
-  if (answer.user) arrive();
+  const answer = await client.postAuth<OidcResult>("/auth/oidc/finish", { code, state });
+  if (answer.linked) navigate("/settings/security", true);
+  if (answer.user) goToReturnPath();
   return answer;
 }
 
-function FromProvider() {
-  const words = useSay();
-  const result = useArrival(finish);
-  if (result?.wrong) return <Outcome title={words.failed} text={result.wrong} />;
+function OidcCallback() {
+  const t = useStepStrings();
+  const result = useSubmitOnce(finish);
+  if (result?.wrong) return <StepResult title={t.failed} text={result.wrong} />;
   const { ticket, oidc_ticket, name = "" } = result?.answer ?? {};
-  if (ticket) return <CodeStep ticket={ticket} onBack={() => go("/login", true)} onDone={arrive} />;
-  if (!oidc_ticket) return <h1>{words.wait}</h1>;
+  if (ticket) return <CodeStep ticket={ticket} onBack={() => navigate("/login", true)} onDone={goToReturnPath} />;
+  if (!oidc_ticket) return <h1>{t.wait}</h1>;
   const register = async (shown: string) => {
     const username = userNameFrom(shown.trim(), Math.random());
-    const place = placeAt(wanted());
-    const invite = place.at === "invite" ? place.code : null;
+    const route = parseRoute(returnPath());
+    const invite = route.at === "invite" ? route.code : null;
     try {
-      await client.begin("/auth/register", { oidc_ticket, username, global_name: shown, invite });
-      return arrive();
+      await client.postAuth("/auth/register", { oidc_ticket, username, global_name: shown, invite });
+      return goToReturnPath();
     } catch (error) {
-      return error instanceof ApiError && error.fields.username ? words.nameTaken(username) : complaint(error);
+      return error instanceof ApiError && error.fields.username ? t.nameTaken(username) : stepError(error);
     }
   };
   return (
     <>
-      <Question
-        title={words.chooseName}
-        answer={words.make}
+      <StepForm
+        title={t.chooseName}
+        submitLabel={t.make}
         start={name}
-        field={{ label: words.name, hint: words.nameHint, maxLength: 32, dir: "auto" }}
+        field={{ label: t.name, hint: t.nameHint, maxLength: 32, dir: "auto" }}
         run={register}
       />
       <p>
-        {words.linkInstead} <Link to="/login">{words.logIn}</Link>
+        {t.linkInstead} <Link to="/login">{t.logIn}</Link>
       </p>
     </>
   );

@@ -1,12 +1,12 @@
-import { adminWords } from "words/admin";
-import { words } from "../../core/i18n/strings";
+import { adminStrings } from "strings/admin";
+import { getStrings } from "../../core/i18n/strings";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { copy } from "../../ui/copy";
+import { copyToClipboard } from "../../ui/copy";
 import { Dialog } from "../../ui/dialog";
-import { open } from "../../ui/dialog-host";
+import { openDialog } from "../../ui/dialog-host";
 import { Field } from "../../ui/field";
-import { when } from "./parts";
+import { formatTimestamp } from "./parts";
 
 /** An account as administrators see it in lists. */
 export interface Account {
@@ -23,28 +23,28 @@ export interface Account {
 }
 
 export function factsOf(account: Account) {
-  const say = words(adminWords);
+  const t = getStrings(adminStrings);
   return [
-    account.locked && say.locked,
+    account.locked && t.locked,
     account.lock_reason,
-    account.administrator && say.administrator,
-    account.bot && say.bot,
+    account.administrator && t.administrator,
+    account.bot && t.bot,
     account.global_name,
     account.email,
-    account.last_seen_at && say.seen(when(account.last_seen_at)),
+    account.last_seen_at && t.seen(formatTimestamp(account.last_seen_at)),
   ];
 }
 
-/** Makes a request for which the server draws a password, and shows that. */
-export async function drawPassword(path: string, body: object): Promise<void> {
+/** Makes a request for which the server generates a password, and shows it. */
+export async function generatePassword(path: string, body: object): Promise<void> {
   const { username, password } = await client.api.post<Account & { password: string }>(path, body);
-  const say = words(adminWords);
-  open((close) => (
-    <Dialog title={say.passwordOf(username)} isFirm onClose={close}>
-      <Field label={say.password} hint={say.passwordOnce} value={password} readOnly />
+  const t = getStrings(adminStrings);
+  openDialog((close) => (
+    <Dialog title={t.passwordOf(username)} ignoreBackdrop onClose={close}>
+      <Field label={t.password} hint={t.passwordOnce} value={password} readOnly />
       <div className="answers">
-        <Button icon="copy" onClick={() => copy(password, say.copied)} data-autofocus>
-          {say.copy}
+        <Button icon="copy" onClick={() => copyToClipboard(password, t.copied)} data-autofocus>
+          {t.copy}
         </Button>
       </div>
     </Dialog>

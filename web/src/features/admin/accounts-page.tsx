@@ -1,40 +1,40 @@
 import { useState } from "react";
-import { adminWords } from "words/admin";
+import { adminStrings } from "strings/admin";
 import { Field, Select } from "../../ui/field";
 import { Link } from "../../ui/link";
-import { useWords } from "../../ui/strings";
-import { type Account, drawPassword, factsOf } from "./account";
+import { useStrings } from "../../ui/strings";
+import { type Account, factsOf, generatePassword } from "./account";
 import { Paged, Prompt, Row } from "./parts";
-import { useSettled } from "./requests";
+import { useDebounced } from "./requests";
 
 /** Finds and makes accounts. */
 export function AccountsPage() {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   const [text, setText] = useState("");
   const [filter, setFilter] = useState("");
-  const query = useSettled(text.trim());
+  const query = useDebounced(text.trim());
   return (
     <div className="sheet">
       <div className="admin-fields">
-        <Field type="search" label={words.findAccount} value={text} onChange={setText} />
+        <Field type="search" label={t.findAccount} value={text} onChange={setText} />
         <Select
-          label={words.show}
+          label={t.show}
           value={filter}
           onChange={setFilter}
           options={[
-            { value: "", label: words.all },
-            { value: "active", label: words.active_in_day },
+            { value: "", label: t.all },
+            { value: "active", label: t.active_in_day },
             ...(["people", "bots", "administrators", "locked"] as const).map((value) => ({
               value,
-              label: words[value],
+              label: t[value],
             })),
           ]}
         />
         <Prompt
-          label={words.newAccount}
-          field={words.username}
-          answer={words.make}
-          onAnswer={(username) => drawPassword("/admin/users", { username })}
+          label={t.newAccount}
+          field={t.username}
+          submitLabel={t.make}
+          onSubmit={(username) => generatePassword("/admin/users", { username })}
         />
       </div>
       <Paged<Account> path="/admin/users" query={{ query, filter }}>

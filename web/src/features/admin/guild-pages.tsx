@@ -1,15 +1,15 @@
 import { useState } from "react";
-import { adminWords } from "words/admin";
-import type { WordsOf } from "../../core/i18n/strings";
+import { adminStrings } from "strings/admin";
+import type { StringsOf } from "../../core/i18n/strings";
 import { client } from "../../core/start";
-import { AskButton } from "../../ui/confirm-button";
+import { ConfirmButton } from "../../ui/confirm-button";
 import { Field } from "../../ui/field";
 import { Link } from "../../ui/link";
-import { go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
-import { sizeText } from "../files/size";
-import { Facts, Loaded, Paged, Prompt, Row, when } from "./parts";
-import { change, useSettled } from "./requests";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
+import { formatBytes } from "../files/size";
+import { Facts, formatTimestamp, Paged, Prompt, Query, Row } from "./parts";
+import { mutate, useDebounced } from "./requests";
 
 interface Guild {
   id: string;
@@ -19,28 +19,28 @@ interface Guild {
   file_bytes: number;
 }
 
-function factsOf(guild: Guild, words: WordsOf<typeof adminWords>): string[] {
+function factsOf(guild: Guild, t: StringsOf<typeof adminStrings>): string[] {
   return [
-    `${words.owner}: ${guild.owner_name}`,
-    `${words.members}: ${guild.member_count}`,
-    `${words.files}: ${sizeText(guild.file_bytes)}`,
+    `${t.owner}: ${guild.owner_name}`,
+    `${t.members}: ${guild.member_count}`,
+    `${t.files}: ${formatBytes(guild.file_bytes)}`,
   ];
 }
 
 /** All guilds of the server. */
 export function GuildsPage() {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   const [text, setText] = useState("");
-  const query = useSettled(text.trim());
+  const query = useDebounced(text.trim());
   return (
     <div className="sheet">
-      <Field type="search" label={words.findGuild} value={text} onChange={setText} />
+      <Field type="search" label={t.findGuild} value={text} onChange={setText} />
       <Paged<Guild> path="/admin/guilds" query={{ query }}>
         {(guild) => (
           <Row
             key={guild.id}
             title={<Link to={`/admin/guilds/${guild.id}`}>{guild.name}</Link>}
-            facts={factsOf(guild, words)}
+            facts={factsOf(guild, t)}
           />
         )}
       </Paged>
@@ -50,51 +50,51 @@ export function GuildsPage() {
 
 /** One guild with its members. */
 export function GuildPage({ id }: { id: string }) {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   const path = `/admin/guilds/${id}`;
   return (
-    <Loaded<Guild> path={path}>
+    <Query<Guild> path={path}>
       {(guild) => (
         <div className="sheet">
           <section>
             <h2 dir="auto">{guild.name}</h2>
-            <Facts of={factsOf(guild, words)} />
+            <Facts of={factsOf(guild, t)} />
             <div className="start-line">
               <Prompt
-                label={words.transfer}
+                label={t.transfer}
                 subject={guild.name}
-                field={words.username}
-                hint={words.transferHint}
-                onAnswer={(owner) => client.api.patch(path, { owner })}
+                field={t.username}
+                hint={t.transferHint}
+                onSubmit={(owner) => client.api.patch(path, { owner })}
               />
               <Link className="button plain" to={`/admin/messages/${id}`}>
-                {words.oldMessages}
+                {t.oldMessages}
               </Link>
-              <AskButton
-                hard
+              <ConfirmButton
+                danger
                 icon="delete"
-                label={words.delete}
-                title={`${words.delete}: ${guild.name}`}
-                onAnswer={() => change(() => client.api.delete(path).then(() => go("/admin/guilds")))}
+                label={t.delete}
+                title={`${t.delete}: ${guild.name}`}
+                onConfirm={() => mutate(() => client.api.delete(path).then(() => navigate("/admin/guilds")))}
               >
-                <p>{words.deleteGuildHint(sizeText(guild.file_bytes))}</p>
-              </AskButton>
+                <p>{t.deleteGuildHint(formatBytes(guild.file_bytes))}</p>
+              </ConfirmButton>
             </div>
           </section>
           <section>
-            <h2>{words.members}</h2>
+            <h2>{t.members}</h2>
             <Paged<{ id: string; username: string; bot: boolean; joined_at: string }> path={`${path}/members`}>
               {(member) => (
                 <Row
                   key={member.id}
                   title={<Link to={`/admin/users/${member.id}`}>{member.username}</Link>}
-                  facts={[member.bot && words.bot, words.since(when(member.joined_at))]}
+                  facts={[member.bot && t.bot, t.since(formatTimestamp(member.joined_at))]}
                 />
               )}
             </Paged>
           </section>
         </div>
       )}
-    </Loaded>
+    </Query>
   );
 }

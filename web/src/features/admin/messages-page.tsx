@@ -1,12 +1,12 @@
 import { useEffect, useState } from "react";
-import { adminWords } from "words/admin";
+import { adminStrings } from "strings/admin";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { AskButton } from "../../ui/confirm-button";
+import { ConfirmButton } from "../../ui/confirm-button";
 import { Field, Switch } from "../../ui/field";
-import { useWords } from "../../ui/strings";
-import { Loaded } from "./parts";
-import { amount, change, useSettled, withQuery } from "./requests";
+import { useStrings } from "../../ui/strings";
+import { Query } from "./parts";
+import { mutate, parseAmount, useDebounced, withQuery } from "./requests";
 
 interface Counted {
   count: number;
@@ -21,16 +21,16 @@ function useDeletion() {
   const [deleted, setDeleted] = useState(0);
   useEffect(() => {
     if (!path) return;
-    let isWanted = true;
+    let isActive = true;
     const from = async (next: string): Promise<void> => {
       const step = await client.api.delete<{ deleted: number; cursor: string | null }>(next);
       setDeleted((count) => count + step.deleted);
-      if (step.cursor && isWanted) await from(`${path}&cursor=${step.cursor}`);
+      if (step.cursor && isActive) await from(`${path}&cursor=${step.cursor}`);
     };
     setDeleted(0);
-    void change(() => from(path)).then(() => isWanted && setPath(null));
+    void mutate(() => from(path)).then(() => isActive && setPath(null));
     return () => {
-      isWanted = false;
+      isActive = false;
     };
   }, [path]);
   return { deleted, isRunning: path !== null, start: setPath, stop: () => setPath(null) };
@@ -38,15 +38,15 @@ function useDeletion() {
 
 /** Counts messages by age, and deletes them. */
 export function MessagesPage({ guild }: { guild: string }) {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   const [days, setDays] = useState("");
   const [choice, setChoice] = useState({ user: "", guild_id: guild, channel_id: "" });
   const [pinned, setPinned] = useState(false);
   const deletion = useDeletion();
-  const seconds = amount(days, 86_400);
+  const seconds = parseAmount(days, 86_400);
   const query = { ...choice, older_than_seconds: `${seconds}`, include_pinned: `${pinned}` };
   const wanted = seconds ? withQuery("/admin/messages", query) : "";
-  const path = useSettled(wanted);
+  const path = useDebounced(wanted);
   const field = (key: keyof typeof choice, label: string) => (
     <Field
       label={label}
@@ -57,29 +57,29 @@ export function MessagesPage({ guild }: { guild: string }) {
   );
   return (
     <div className="sheet">
-      <p>{words.oldMessagesHint}</p>
+      <p>{t.oldMessagesHint}</p>
       <div className="admin-fields">
-        <Field label={words.olderThan} inputMode="decimal" value={days} onChange={setDays} />
-        {field("user", words.user)}
+        <Field label={t.olderThan} inputMode="decimal" value={days} onChange={setDays} />
+        {field("user", t.user)}
       </div>
       <div className="admin-fields">
-        {field("guild_id", words.guildId)}
-        {field("channel_id", words.channelId)}
+        {field("guild_id", t.guildId)}
+        {field("channel_id", t.channelId)}
       </div>
       <div className="options">
-        <Switch label={words.includePinned} checked={pinned} onChange={setPinned} />
+        <Switch label={t.includePinned} checked={pinned} onChange={setPinned} />
       </div>
-      {seconds !== null && !seconds && <p role="alert">{words.notNumber}</p>}
+      {seconds !== null && !seconds && <p role="alert">{t.notNumber}</p>}
       {path && path === wanted && !deletion.isRunning && (
-        <Loaded<Counted> key={path} path={path}>
-          {(found) => <Offer found={found} onAnswer={() => deletion.start(`${path}&before=${found.before}`)} />}
-        </Loaded>
+        <Query<Counted> key={path} path={path}>
+          {(found) => <DeleteOffer found={found} onConfirm={() => deletion.start(`${path}&before=${found.before}`)} />}
+        </Query>
       )}
       <div className="start-line">
-        <output>{deletion.deleted > 0 && words.deleted(deletion.deleted)}</output>
+        <output>{deletion.deleted > 0 && t.deleted(deletion.deleted)}</output>
         {deletion.isRunning && (
           <Button kind="plain" onClick={deletion.stop}>
-            {words.stop}
+            {t.stop}
           </Button>
         )}
       </div>
@@ -87,18 +87,18 @@ export function MessagesPage({ guild }: { guild: string }) {
   );
 }
 
-function Offer({ found, onAnswer }: { found: Counted; onAnswer(): void }) {
-  const words = useWords(adminWords);
+function DeleteOffer({ found, onConfirm }: { found: Counted; onConfirm(): void }) {
+  const t = useStrings(adminStrings);
   const more = found.exact ? "" : "+";
-  const counted = words.counted({ all: found.count + more, direct: found.direct_count + more });
+  const counted = t.counted({ all: found.count + more, direct: found.direct_count + more });
   return (
     <div className="start-line">
       <p>{counted}</p>
       {found.count > 0 && (
-        <AskButton hard icon="delete" label={words.deleteMessages} title={words.deleteMessages} onAnswer={onAnswer}>
+        <ConfirmButton danger icon="delete" label={t.deleteMessages} title={t.deleteMessages} onConfirm={onConfirm}>
           <p>{counted}</p>
-          <p>{words.deleteMessagesHint}</p>
-        </AskButton>
+          <p>{t.deleteMessagesHint}</p>
+        </ConfirmButton>
       )}
     </div>
   );

@@ -1,37 +1,37 @@
-import { adminEntryWords } from "words/adminEntry";
-import { adminReasonsWords } from "words/adminReasons";
-import { hear } from "../../core/event-bus";
-import { explain } from "../../core/i18n/error-messages";
-import { words } from "../../core/i18n/strings";
+import { adminEntryStrings } from "strings/adminEntry";
+import { adminReasonsStrings } from "strings/adminReasons";
+import { subscribe } from "../../core/event-bus";
+import { addErrorMessages } from "../../core/i18n/error-messages";
+import { getStrings } from "../../core/i18n/strings";
 import { client } from "../../core/start";
-import { lazily } from "../../ui/boundary";
+import { lazy } from "../../ui/boundary";
 import { Button } from "../../ui/button";
-import { open } from "../../ui/dialog-host";
-import { go } from "../../ui/router";
-import { mount, offer } from "../slots/slots";
-import { AnnouncementStrip, NoticeStrip, ReportsStrip } from "./banners";
-import { moderates, type Standing, standing } from "./server-status";
+import { openDialog } from "../../ui/dialog-host";
+import { navigate } from "../../ui/router";
+import { contribute, mount } from "../slots/slots";
+import { AnnouncementBanner, NoticeBanner, ReportsBanner } from "./banners";
+import { canModerate, type ServerStatus, serverStatus } from "./server-status";
 
-const Administration = lazily(() => import("./lazy").then((all) => all.Administration));
-const ReportDialog = lazily(() => import("./lazy").then((all) => all.ReportDialog));
-const ReportsPage = lazily(() => import("./lazy").then((all) => all.ReportsPage));
+const Administration = lazy(() => import("./lazy").then((all) => all.Administration));
+const ReportDialog = lazy(() => import("./lazy").then((all) => all.ReportDialog));
+const ReportsPage = lazy(() => import("./lazy").then((all) => all.ReportsPage));
 
 const isOther = (user: string) => user !== client.store.me.get()?.id;
 
-explain(adminReasonsWords);
-hear({
+addErrorMessages(adminReasonsStrings);
+subscribe({
   READY: () => client.queries.invalidate("admin"),
   REPORT_UPDATE: () => client.queries.invalidate("admin"),
-  ANNOUNCEMENT_UPDATE(news: Partial<Standing>) {
-    const known = standing().data;
+  ANNOUNCEMENT_UPDATE(news: Partial<ServerStatus>) {
+    const known = serverStatus().data;
     if (known) client.queries.set("admin standing", { ...known, ...news });
     else client.queries.invalidate("admin standing");
   },
 });
 
-mount("strip", AnnouncementStrip);
-mount("strip", NoticeStrip);
-mount("strip", ReportsStrip);
+mount("strip", AnnouncementBanner);
+mount("strip", NoticeBanner);
+mount("strip", ReportsBanner);
 mount("screen", Administration, ({ address }) => /^\/admin(\/|$)/.test(address));
 mount(
   "person",
@@ -41,36 +41,36 @@ mount(
       icon="flag"
       onClick={() => {
         onClose();
-        open((close) => <ReportDialog about={`/users/${user}`} guild={guild} onClose={close} />);
+        openDialog((close) => <ReportDialog about={`/users/${user}`} guild={guild} onClose={close} />);
       }}
     >
-      {words(adminEntryWords).report}
+      {getStrings(adminEntryStrings).report}
     </Button>
   ),
   ({ user }) => isOther(user),
 );
 
-offer("own-menu", () => [
-  standing().data?.administrator && {
-    label: words(adminEntryWords).administration,
+contribute("own-menu", () => [
+  serverStatus().data?.administrator && {
+    label: getStrings(adminEntryStrings).administration,
     icon: "shield",
-    run: () => go("/admin"),
+    run: () => navigate("/admin"),
   },
 ]);
-offer("message-menu", ({ message, guild }) => [
+contribute("message-menu", ({ message, guild }) => [
   isOther(message.author.id) && {
-    label: words(adminEntryWords).report,
+    label: getStrings(adminEntryStrings).report,
     icon: "flag",
     run: () =>
-      open((close) => (
+      openDialog((close) => (
         <ReportDialog about={`/channels/${message.channel_id}/messages/${message.id}`} guild={guild} onClose={close} />
       )),
   },
 ]);
-offer("guild-settings", ({ guild }) => [
-  moderates(guild) && {
+contribute("guild-settings", ({ guild }) => [
+  canModerate(guild) && {
     id: "reports",
-    label: words(adminEntryWords).reports,
+    label: getStrings(adminEntryStrings).reports,
     icon: "flag",
     view: () => <ReportsPage guild={guild} />,
   },

@@ -1,23 +1,23 @@
-import { adminWords } from "words/admin";
+import { adminStrings } from "strings/admin";
 import { Link } from "../../ui/link";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import type { Account } from "./account";
 import { Paged, Row } from "./parts";
-import { useAnswer } from "./requests";
+import { useAdminQuery } from "./requests";
 
 /** The accounts that are connected to any node. */
 export function OnlinePage() {
-  const words = useWords(adminWords);
-  const silent = useAnswer<{ silent_nodes: string[] }>("/admin/online?limit=1").data?.silent_nodes.join(", ");
+  const t = useStrings(adminStrings);
+  const silent = useAdminQuery<{ silent_nodes: string[] }>("/admin/online?limit=1").data?.silent_nodes.join(", ");
   return (
     <div className="sheet">
-      {silent && <p role="alert">{words.silent(silent)}</p>}
+      {silent && <p role="alert">{t.silent(silent)}</p>}
       <Paged<Account & { nodes: string[] }> path="/admin/online" list="users">
         {(account) => (
           <Row
             key={account.id}
             title={<Link to={`/admin/users/${account.id}`}>{account.username}</Link>}
-            facts={[account.bot && words.bot, account.global_name, ...account.nodes]}
+            facts={[account.bot && t.bot, account.global_name, ...account.nodes]}
           />
         )}
       </Paged>

@@ -1,14 +1,14 @@
 import { useState } from "react";
-import { adminWords } from "words/admin";
+import { adminStrings } from "strings/admin";
 import { language } from "../../core/i18n/strings";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { TextField } from "../../ui/field";
-import { useWords } from "../../ui/strings";
-import { sizeText } from "../files/size";
-import { Duration, Loaded, Row, when } from "./parts";
-import { change } from "./requests";
-import type { Order } from "./server-status";
+import { useStrings } from "../../ui/strings";
+import { formatBytes } from "../files/size";
+import { Duration, formatTimestamp, Query, Row } from "./parts";
+import { mutate } from "./requests";
+import type { ExpiringText } from "./server-status";
 
 const figures = [
   "people",
@@ -29,44 +29,46 @@ const path = "/admin/announcement";
 
 /** The server's totals, and the announcement. */
 export function OverviewPage() {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   const [text, setText] = useState("");
   const [seconds, setSeconds] = useState<number | null>(86_400);
   return (
     <div className="sheet">
-      <Loaded<Record<(typeof figures)[number], number>> path="/admin/statistics">
+      <Query<Record<(typeof figures)[number], number>> path="/admin/statistics">
         {(totals) => (
           <dl className="admin-figures">
             {figures.map((name) => (
               <div key={name}>
-                <dt>{words[name]}</dt>
-                <dd>{name.endsWith("bytes") ? sizeText(totals[name]) : totals[name].toLocaleString(language.get())}</dd>
+                <dt>{t[name]}</dt>
+                <dd>
+                  {name.endsWith("bytes") ? formatBytes(totals[name]) : totals[name].toLocaleString(language.get())}
+                </dd>
               </div>
             ))}
           </dl>
         )}
-      </Loaded>
+      </Query>
       <section>
-        <h2>{words.announcement}</h2>
-        <Loaded<{ announcement: Order | null }> path={path}>
+        <h2>{t.announcement}</h2>
+        <Query<{ announcement: ExpiringText | null }> path={path}>
           {({ announcement }) =>
             announcement && (
               <ul className="options">
                 <Row
                   title={announcement.text}
-                  facts={[announcement.expires_at && words.until(when(announcement.expires_at))]}
+                  facts={[announcement.expires_at && t.until(formatTimestamp(announcement.expires_at))]}
                 >
-                  <Button kind="plain" onClick={() => change(() => client.api.delete(path))}>
-                    {words.takeDown}
+                  <Button kind="plain" onClick={() => mutate(() => client.api.delete(path))}>
+                    {t.takeDown}
                   </Button>
                 </Row>
               </ul>
             )
           }
-        </Loaded>
+        </Query>
         <TextField
-          label={words.announcementText}
-          hint={words.announcementHint}
+          label={t.announcementText}
+          hint={t.announcementHint}
           maxLength={1000}
           value={text}
           onChange={setText}
@@ -75,9 +77,9 @@ export function OverviewPage() {
           <Duration value={seconds} onChange={setSeconds} />
           <Button
             disabled={!text.trim()}
-            onClick={() => change(() => client.api.put(path, { text, seconds }).then(() => setText("")))}
+            onClick={() => mutate(() => client.api.put(path, { text, seconds }).then(() => setText("")))}
           >
-            {words.announce}
+            {t.announce}
           </Button>
         </div>
       </section>

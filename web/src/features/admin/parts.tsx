@@ -1,28 +1,28 @@
 import { type ReactNode, useState } from "react";
-import { adminWords } from "words/admin";
-import { reason } from "../../core/i18n/error-messages";
-import { dateAndTime } from "../../core/i18n/times";
+import { adminStrings } from "strings/admin";
+import { errorMessage } from "../../core/i18n/error-messages";
+import { formatDateTime } from "../../core/i18n/times";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
-import { open } from "../../ui/dialog-host";
+import { openDialog } from "../../ui/dialog-host";
 import { Field, Select } from "../../ui/field";
-import { useWords } from "../../ui/strings";
-import { sizeText } from "../files/size";
-import { amount, change, megabyte, useAnswer, withQuery } from "./requests";
+import { useStrings } from "../../ui/strings";
+import { formatBytes } from "../files/size";
+import { megabyte, mutate, parseAmount, useAdminQuery, withQuery } from "./requests";
 
-export const when = (time: string) => dateAndTime(Date.parse(time));
+export const formatTimestamp = (time: string) => formatDateTime(Date.parse(time));
 
-/** Shows an answer, or why there is none. */
-export function Loaded<T>({ path, children }: { path: string; children(data: T): ReactNode }) {
-  const words = useWords(adminWords);
-  const { data, error } = useAnswer<T>(path);
-  if (error) return <p role="alert">{`${words.notLoaded}: ${reason(error)}`}</p>;
+/** Fetches a path, and renders its data or its error. */
+export function Query<T>({ path, children }: { path: string; children(data: T): ReactNode }) {
+  const t = useStrings(adminStrings);
+  const { data, error } = useAdminQuery<T>(path);
+  if (error) return <p role="alert">{`${t.notLoaded}: ${errorMessage(error)}`}</p>;
   return data ? children(data) : null;
 }
 
 export function List({ children }: { children: readonly ReactNode[] }) {
-  const words = useWords(adminWords);
-  return children.length > 0 ? <ul className="options">{children}</ul> : <p>{words.none}</p>;
+  const t = useStrings(adminStrings);
+  return children.length > 0 ? <ul className="options">{children}</ul> : <p>{t.none}</p>;
 }
 
 /** The facts that are there, in one line. */
@@ -70,12 +70,12 @@ export function Paged<T extends { id: string }>({
   query?: Record<string, string>;
   children(row: T): ReactNode;
 }) {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   const first = withQuery(path, query);
   const [place, setPlace] = useState({ first, before: "" });
   const before = place.first === first ? place.before : "";
   return (
-    <Loaded<Record<string, T[]>> path={withQuery(path, { ...query, before, limit: `${pageSize}` })}>
+    <Query<Record<string, T[]>> path={withQuery(path, { ...query, before, limit: `${pageSize}` })}>
       {(answer) => {
         const rows = answer[list] ?? [];
         const last = rows[pageSize - 1];
@@ -85,19 +85,19 @@ export function Paged<T extends { id: string }>({
             <div className="start-line">
               {before && (
                 <Button kind="plain" onClick={() => setPlace({ first, before: "" })}>
-                  {words.newest}
+                  {t.newest}
                 </Button>
               )}
               {last && (
                 <Button kind="plain" onClick={() => setPlace({ first, before: last.id })}>
-                  {words.older}
+                  {t.older}
                 </Button>
               )}
             </div>
           </>
         );
       }}
-    </Loaded>
+    </Query>
   );
 }
 
@@ -109,8 +109,8 @@ interface PromptProps {
   field: string;
   hint?: string;
   initial?: string;
-  answer?: string;
-  onAnswer(text: string): Promise<unknown>;
+  submitLabel?: string;
+  onSubmit(text: string): Promise<unknown>;
 }
 
 /** A button that asks for one line of text, and makes a change with it. */
@@ -120,7 +120,7 @@ export function Prompt(props: PromptProps) {
     <Button
       kind="plain"
       aria-label={title}
-      onClick={() => open((close) => <PromptDialog {...props} title={title} onClose={close} />)}
+      onClick={() => openDialog((close) => <PromptDialog {...props} title={title} onClose={close} />)}
     >
       {props.label}
     </Button>
@@ -133,15 +133,15 @@ function PromptDialog({
   field,
   hint,
   initial = "",
-  answer = label,
-  onAnswer,
+  submitLabel = label,
+  onSubmit,
   onClose,
 }: PromptProps & { title: string; onClose(): void }) {
   const [text, setText] = useState(initial);
   const [isBusy, setBusy] = useState(false);
   const submit = async () => {
     setBusy(true);
-    if (await change(() => onAnswer(text.trim()))) onClose();
+    if (await mutate(() => onSubmit(text.trim()))) onClose();
     setBusy(false);
   };
   return (
@@ -149,7 +149,7 @@ function PromptDialog({
       <Field label={field} hint={hint} value={text} onChange={setText} autoComplete="off" data-autofocus />
       <div className="answers">
         <Button submit busy={isBusy}>
-          {answer}
+          {submitLabel}
         </Button>
       </div>
     </Dialog>
@@ -165,22 +165,22 @@ interface QuotaProps {
 }
 
 export function QuotaRow({ title, bytes, otherwise, onSave }: QuotaProps) {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   const save = (text: string) => {
-    const quota_bytes = amount(text, megabyte);
-    if (Number.isNaN(quota_bytes)) throw new RangeError(words.notNumber);
+    const quota_bytes = parseAmount(text, megabyte);
+    if (Number.isNaN(quota_bytes)) throw new RangeError(t.notNumber);
     return onSave({ quota_bytes });
   };
   return (
-    <Row title={title} facts={[bytes === null ? otherwise : sizeText(bytes)]}>
+    <Row title={title} facts={[bytes === null ? otherwise : formatBytes(bytes)]}>
       <Prompt
-        label={words.change}
+        label={t.change}
         subject={title}
-        field={words.quotaField}
-        hint={words.emptyMeans(otherwise)}
+        field={t.quotaField}
+        hint={t.emptyMeans(otherwise)}
         initial={bytes === null ? "" : `${Number((bytes / megabyte).toFixed(2))}`}
-        answer={words.save}
-        onAnswer={save}
+        submitLabel={t.save}
+        onSubmit={save}
       />
     </Row>
   );
@@ -188,17 +188,17 @@ export function QuotaRow({ title, bytes, otherwise, onSave }: QuotaProps) {
 
 /** A time in seconds; null for no end. */
 export function Duration({ value, onChange }: { value: number | null; onChange(seconds: number | null): void }) {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   return (
     <Select
-      label={words.duration}
+      label={t.duration}
       value={`${value ?? ""}`}
       onChange={(text) => onChange(Number(text) || null)}
       options={[
-        { value: "3600", label: words.hour },
-        { value: "86400", label: words.day },
-        { value: "604800", label: words.week },
-        { value: "", label: words.ever },
+        { value: "3600", label: t.hour },
+        { value: "86400", label: t.day },
+        { value: "604800", label: t.week },
+        { value: "", label: t.ever },
       ]}
     />
   );

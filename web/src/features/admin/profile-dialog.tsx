@@ -1,12 +1,12 @@
 import { useState } from "react";
-import { adminWords } from "words/admin";
+import { adminStrings } from "strings/admin";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field, Switch, TextField } from "../../ui/field";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import type { Account } from "./account";
-import { change } from "./requests";
+import { mutate } from "./requests";
 
 export interface Profile extends Account {
   bio: string;
@@ -20,17 +20,17 @@ const pictures = ["avatar", "banner"] as const;
 
 /** Edits somebody else's profile. Only the fields that were touched are sent. */
 export function ProfileDialog({ account, onClose }: { account: Profile; onClose(): void }) {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   const [edits, setEdits] = useState<Partial<Profile>>({});
   const shown = { ...account, ...edits };
   const edit = (key: keyof Profile, value: string | null | undefined) => setEdits({ ...edits, [key]: value });
   const save = async () => {
-    if (await change(() => client.api.patch(`/admin/users/${account.id}/profile`, edits))) onClose();
+    if (await mutate(() => client.api.patch(`/admin/users/${account.id}/profile`, edits))) onClose();
   };
   return (
-    <Dialog title={`${words.editProfile}: ${account.username}`} onClose={onClose} onSubmit={save}>
+    <Dialog title={`${t.editProfile}: ${account.username}`} onClose={onClose} onSubmit={save}>
       <Field
-        label={words.username}
+        label={t.username}
         value={shown.username}
         onChange={(text) => edit("username", text)}
         autoComplete="off"
@@ -41,13 +41,13 @@ export function ProfileDialog({ account, onClose }: { account: Profile; onClose(
           {lines.map((key) => (
             <Field
               key={key}
-              label={words[key]}
+              label={t[key]}
               value={shown[key] ?? ""}
               onChange={(text) => edit(key, text || null)}
               autoComplete="off"
             />
           ))}
-          <TextField label={words.bio} maxLength={190} value={shown.bio} onChange={(text) => edit("bio", text)} />
+          <TextField label={t.bio} maxLength={190} value={shown.bio} onChange={(text) => edit("bio", text)} />
         </>
       )}
       {pictures
@@ -55,14 +55,14 @@ export function ProfileDialog({ account, onClose }: { account: Profile; onClose(
         .map((key) => (
           <div key={key} className="options">
             <Switch
-              label={words[key]}
+              label={t[key]}
               checked={edits[key] === null}
               onChange={(isOn) => edit(key, isOn ? null : undefined)}
             />
           </div>
         ))}
       <div className="answers">
-        <Button submit>{words.save}</Button>
+        <Button submit>{t.save}</Button>
       </div>
     </Dialog>
   );

@@ -1,9 +1,9 @@
-import { adminWords } from "words/admin";
+import { adminStrings } from "strings/admin";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { useWords } from "../../ui/strings";
-import { Paged, Prompt, Row, when } from "./parts";
-import { change } from "./requests";
+import { useStrings } from "../../ui/strings";
+import { formatTimestamp, Paged, Prompt, Row } from "./parts";
+import { mutate } from "./requests";
 
 export interface StoredFile {
   id: string;
@@ -17,35 +17,35 @@ const pathOf = (file: string) => `/admin/quarantine/${encodeURIComponent(file.sp
 
 /** Puts a file into quarantine, or releases one that is there. */
 export function QuarantineButton({ file, isThere }: { file: StoredFile; isThere: boolean }) {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   const [name, path] = [file.filename ?? file.id, pathOf(file.id)];
   return isThere ? (
-    <Button kind="plain" aria-label={`${words.release}: ${name}`} onClick={() => change(() => client.api.delete(path))}>
-      {words.release}
+    <Button kind="plain" aria-label={`${t.release}: ${name}`} onClick={() => mutate(() => client.api.delete(path))}>
+      {t.release}
     </Button>
   ) : (
     <Prompt
-      label={words.quarantine}
+      label={t.quarantine}
       subject={name}
-      field={words.reason}
-      hint={words.quarantineHint}
-      onAnswer={(reason) => client.api.put(path, { reason })}
+      field={t.reason}
+      hint={t.quarantineHint}
+      onSubmit={(reason) => client.api.put(path, { reason })}
     />
   );
 }
 
 export function QuarantineList() {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   return (
     <section>
-      <h2>{words.quarantined}</h2>
+      <h2>{t.quarantined}</h2>
       <div className="start-line">
         <Prompt
-          label={words.quarantineByLink}
-          field={words.fileLink}
-          hint={words.quarantineHint}
-          answer={words.quarantine}
-          onAnswer={(link) => client.api.put(pathOf(link), {})}
+          label={t.quarantineByLink}
+          field={t.fileLink}
+          hint={t.quarantineHint}
+          submitLabel={t.quarantine}
+          onSubmit={(link) => client.api.put(pathOf(link), {})}
         />
       </div>
       <Paged<StoredFile & { reason: string }> path="/admin/quarantine" list="files">
@@ -53,7 +53,7 @@ export function QuarantineList() {
           <Row
             key={file.id}
             title={file.filename ?? file.id}
-            facts={[file.username, when(file.created_at), file.reason]}
+            facts={[file.username, formatTimestamp(file.created_at), file.reason]}
           >
             <QuarantineButton file={file} isThere />
           </Row>

@@ -1,19 +1,19 @@
 import { useState } from "react";
-import { adminWords } from "words/admin";
+import { adminStrings } from "strings/admin";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
-import { Choices, Switch, TextField } from "../../ui/field";
-import { useWords } from "../../ui/strings";
+import { RadioGroup, Switch, TextField } from "../../ui/field";
+import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
-import { change } from "./requests";
+import { mutate } from "./requests";
 
 const categories = ["spam", "harassment", "illegal", "other"] as const;
 export type Category = (typeof categories)[number];
 
 /** Reports the message or the person whose path in the API is `about`. */
 export function ReportDialog({ about, guild, onClose }: { about: string; guild: string | undefined; onClose(): void }) {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   const [category, setCategory] = useState<Category>("spam");
   const [comment, setComment] = useState("");
   const [isForServer, setForServer] = useState(false);
@@ -21,34 +21,28 @@ export function ReportDialog({ about, guild, onClose }: { about: string; guild: 
     const body = { category, comment, guild_id: guild, queue: isForServer ? "server" : "guild" };
     const { queue } = await client.api.post<{ queue: string }>(`${about}/reports`, body);
     onClose();
-    toast(queue === "guild" ? words.sentToGuild : words.sentToServer);
+    toast(queue === "guild" ? t.sentToGuild : t.sentToServer);
   };
   return (
     <Dialog
-      title={about.startsWith("/users") ? words.reportPerson : words.reportMessage}
+      title={about.startsWith("/users") ? t.reportPerson : t.reportMessage}
       onClose={onClose}
-      onSubmit={() => change(send)}
+      onSubmit={() => mutate(send)}
     >
-      <Choices<Category>
-        label={words.category}
+      <RadioGroup<Category>
+        label={t.category}
         value={category}
         onChange={setCategory}
-        options={categories.map((value) => ({ value, label: words[value] }))}
+        options={categories.map((value) => ({ value, label: t[value] }))}
       />
-      <TextField
-        label={words.comment}
-        hint={words.commentHint}
-        maxLength={1000}
-        value={comment}
-        onChange={setComment}
-      />
+      <TextField label={t.comment} hint={t.commentHint} maxLength={1000} value={comment} onChange={setComment} />
       {guild && (
         <div className="options">
-          <Switch label={words.toServer} hint={words.toServerHint} checked={isForServer} onChange={setForServer} />
+          <Switch label={t.toServer} hint={t.toServerHint} checked={isForServer} onChange={setForServer} />
         </div>
       )}
       <div className="answers">
-        <Button submit>{words.send}</Button>
+        <Button submit>{t.send}</Button>
       </div>
     </Dialog>
   );

@@ -1,17 +1,17 @@
 import { useState } from "react";
-import { adminWords } from "words/admin";
+import { adminStrings } from "strings/admin";
 import { ApiError } from "../../core/api/api";
-import { show } from "../../core/overlays";
+import { showOverlay } from "../../core/overlays";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { AskButton } from "../../ui/confirm-button";
+import { ConfirmButton } from "../../ui/confirm-button";
 import { Link } from "../../ui/link";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { Tabs } from "../../ui/tabs";
 import { useValue } from "../../ui/value";
-import { Facts, Paged, Prompt, when } from "./parts";
+import { Facts, formatTimestamp, Paged, Prompt } from "./parts";
 import type { Category } from "./report-dialog";
-import { change } from "./requests";
+import { mutate } from "./requests";
 import { queuePath } from "./server-status";
 
 const states = ["open", "resolved", "dismissed"] as const;
@@ -35,15 +35,15 @@ interface Report {
 
 /** A guild's queue of reports, or without a guild the server's. */
 export function ReportsPage({ guild }: { guild?: string }) {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   const [state, setState] = useState<Report["state"]>("open");
   return (
     <div className="sheet">
       <Tabs<Report["state"]>
-        label={words.reports}
+        label={t.reports}
         value={state}
         onChange={setState}
-        tabs={states.map((value) => ({ value, label: words[value] }))}
+        tabs={states.map((value) => ({ value, label: t[value] }))}
       >
         <Paged<Report> path={queuePath(guild)} query={{ state }}>
           {(report) => <Entry key={report.id} report={report} guild={guild} />}
@@ -60,21 +60,23 @@ interface EntryProps {
 
 /** The copy is plain text and its pictures are links, so that nobody has to see them unasked. */
 function Entry({ report, guild }: EntryProps) {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   const { message, user_id: user } = report;
   const isMember = useValue(() => Boolean(guild && client.store.members(guild).get(user)), [guild, user]);
   return (
     <li className="option admin-report">
       <h2>
-        {words[report.category]}: {!guild && <Link to={`/admin/users/${user}`}>{report.username}</Link>}
+        {t[report.category]}: {!guild && <Link to={`/admin/users/${user}`}>{report.username}</Link>}
         {guild && !isMember && report.username}
         {guild && isMember && (
-          <button type="button" onClick={({ currentTarget: at }) => show({ what: "person", user, guild, at })}>
+          <button type="button" onClick={({ currentTarget: at }) => showOverlay({ type: "person", user, guild, at })}>
             {report.username}
           </button>
         )}
       </h2>
-      <Facts of={[words.reportedBy(report.reporter_name), when(report.created_at), !guild && report.guild_name]} />
+      <Facts
+        of={[t.reportedBy(report.reporter_name), formatTimestamp(report.created_at), !guild && report.guild_name]}
+      />
       {report.comment && <p dir="auto">{report.comment}</p>}
       {message && (
         <blockquote>
@@ -85,16 +87,16 @@ function Entry({ report, guild }: EntryProps) {
             </a>
           ))}
           <details>
-            <summary>{words.wholeCopy}</summary>
+            <summary>{t.wholeCopy}</summary>
             {JSON.stringify(message, null, 2)}
           </details>
         </blockquote>
       )}
       {message && guild && (
-        <Link to={`/channels/${guild}/${report.channel_id}/${report.message_id}`}>{words.goToMessage}</Link>
+        <Link to={`/channels/${guild}/${report.channel_id}/${report.message_id}`}>{t.goToMessage}</Link>
       )}
       {(report.handler_name || report.note) && (
-        <Facts of={[report.handler_name && words.handledBy(report.handler_name), report.note]} />
+        <Facts of={[report.handler_name && t.handledBy(report.handler_name), report.note]} />
       )}
       <Decisions report={report} guild={guild} />
     </li>
@@ -102,7 +104,7 @@ function Entry({ report, guild }: EntryProps) {
 }
 
 function Decisions({ report, guild }: EntryProps) {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   const update = (body: object) => client.api.patch(`${queuePath(guild)}/${report.id}`, body);
   const deleteMessage = async () => {
     await client.api
@@ -115,8 +117,8 @@ function Decisions({ report, guild }: EntryProps) {
   if (report.state !== "open") {
     return (
       <div className="start-line">
-        <Button kind="plain" onClick={() => change(() => update({ state: "open" }))}>
-          {words.reopen}
+        <Button kind="plain" onClick={() => mutate(() => update({ state: "open" }))}>
+          {t.reopen}
         </Button>
       </div>
     );
@@ -124,28 +126,26 @@ function Decisions({ report, guild }: EntryProps) {
   return (
     <div className="start-line">
       {report.message && (
-        <AskButton
-          hard
+        <ConfirmButton
+          danger
           icon="delete"
-          label={words.deleteMessage}
-          title={words.deleteMessage}
-          onAnswer={() => change(deleteMessage)}
+          label={t.deleteMessage}
+          title={t.deleteMessage}
+          onConfirm={() => mutate(deleteMessage)}
         >
-          <p>{words.deleteMessageHint}</p>
-        </AskButton>
+          <p>{t.deleteMessageHint}</p>
+        </ConfirmButton>
       )}
       <Prompt
-        label={words.resolve}
-        field={words.note}
+        label={t.resolve}
+        field={t.note}
         initial={report.note}
-        onAnswer={(note) => update({ state: "resolved", note })}
+        onSubmit={(note) => update({ state: "resolved", note })}
       />
-      <Button kind="plain" onClick={() => change(() => update({ state: "dismissed" }))}>
-        {words.dismiss}
+      <Button kind="plain" onClick={() => mutate(() => update({ state: "dismissed" }))}>
+        {t.dismiss}
       </Button>
-      {guild && (
-        <Prompt label={words.escalate} field={words.note} onAnswer={(note) => update({ escalate: true, note })} />
-      )}
+      {guild && <Prompt label={t.escalate} field={t.note} onSubmit={(note) => update({ escalate: true, note })} />}
     </div>
   );
 }

@@ -3,7 +3,7 @@ import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 
 /** An announcement or a log level. */
-export interface Order {
+export interface ExpiringText {
   id: Id;
   text: string;
   expires_at: string | null;
@@ -15,31 +15,32 @@ export interface Notice {
   created_at: string;
 }
 
-export interface Standing {
+export interface ServerStatus {
   administrator: boolean;
-  announcement: Order | null;
+  announcement: ExpiringText | null;
   /** Older nodes leave them out. */
   notices?: Notice[];
 }
 
-/** Events keep the answers below fresh, so they are seldom asked again. */
-const staleAfter = 600_000;
+/** Events keep the queries below fresh, so they are seldom refetched. */
+const staleAfterMs = 600_000;
 
-/** The person's standing on the server. */
-export const standing = () =>
-  client.queries.answer(
+/** Whether the user is an administrator, with the announcement and their notices. */
+export const serverStatus = () =>
+  client.queries.get(
     "admin standing",
-    (signal) => client.api.get<Standing>("/users/@me/server", {}, signal),
-    staleAfter,
+    (signal) => client.api.get<ServerStatus>("/users/@me/server", {}, signal),
+    staleAfterMs,
   );
 
-export const moderates = (guild: Id) => Boolean(client.store.permissions({ guild }) & Permission.manageMessages);
+export const canModerate = (guild: Id) => Boolean(client.store.permissions({ guild }) & Permission.manageMessages);
 
 /** The path of a guild's reports, or of the server's. */
 export const queuePath = (guild?: Id) => (guild ? `/guilds/${guild}/reports` : "/admin/reports");
 
 /** The open reports of a queue, counted up to two. */
 export function openReports(guild?: Id): number {
-  const ask = (signal: AbortSignal) => client.api.get<{ reports: unknown[] }>(queuePath(guild), { limit: 2 }, signal);
-  return client.queries.answer(`admin waiting ${guild}`, ask, staleAfter).data?.reports.length ?? 0;
+  const request = (signal: AbortSignal) =>
+    client.api.get<{ reports: unknown[] }>(queuePath(guild), { limit: 2 }, signal);
+  return client.queries.get(`admin waiting ${guild}`, request, staleAfterMs).data?.reports.length ?? 0;
 }

@@ -1,10 +1,10 @@
-import { adminWords } from "words/admin";
+import { adminStrings } from "strings/admin";
 import { client } from "../../core/start";
-import { Choices, Select } from "../../ui/field";
-import { useWords } from "../../ui/strings";
-import { List, Loaded, Prompt, Row, when } from "./parts";
-import { change } from "./requests";
-import type { Order } from "./server-status";
+import { RadioGroup, Select } from "../../ui/field";
+import { useStrings } from "../../ui/strings";
+import { formatTimestamp, List, Prompt, Query, Row } from "./parts";
+import { mutate } from "./requests";
+import type { ExpiringText } from "./server-status";
 
 const registration = "auth.registration";
 const levels = ["trace", "debug", "info", "notice", "warning", "error", "critical"];
@@ -13,37 +13,37 @@ const save = (key: string, value: string) => client.api.post("/admin/settings", 
 
 /** The settings that all nodes share, and the log level. */
 export function SettingsPage() {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   return (
-    <Loaded<{ settings: { key: string; value: string; default: string }[] }> path="/admin/settings">
+    <Query<{ settings: { key: string; value: string; default: string }[] }> path="/admin/settings">
       {({ settings }) => (
         <div className="sheet">
-          <Choices
-            label={words.registration}
+          <RadioGroup
+            label={t.registration}
             value={settings.find(({ key }) => key === registration)?.value ?? ""}
-            onChange={(mode) => change(() => save(registration, mode))}
+            onChange={(mode) => mutate(() => save(registration, mode))}
             options={[
-              { value: "open", label: words.anybody },
-              { value: "invitation", label: words.invited },
-              { value: "closed", label: words.nobody },
+              { value: "open", label: t.anybody },
+              { value: "invitation", label: t.invited },
+              { value: "closed", label: t.nobody },
             ]}
           />
           <LogLevel />
           <section>
-            <h2>{words.limits}</h2>
+            <h2>{t.limits}</h2>
             <List>
               {settings
                 .filter(({ key }) => key !== registration)
                 .map((setting) => (
                   <Row key={setting.key} title={setting.key} facts={[setting.value]}>
                     <Prompt
-                      label={words.change}
+                      label={t.change}
                       subject={setting.key}
-                      field={words.value}
-                      hint={words.emptyMeans(setting.default)}
+                      field={t.value}
+                      hint={t.emptyMeans(setting.default)}
                       initial={setting.value}
-                      answer={words.save}
-                      onAnswer={(value) => save(setting.key, value || setting.default)}
+                      submitLabel={t.save}
+                      onSubmit={(value) => save(setting.key, value || setting.default)}
                     />
                   </Row>
                 ))}
@@ -51,26 +51,26 @@ export function SettingsPage() {
           </section>
         </div>
       )}
-    </Loaded>
+    </Query>
   );
 }
 
 function LogLevel() {
-  const words = useWords(adminWords);
+  const t = useStrings(adminStrings);
   const path = "/admin/log-level";
   return (
-    <Loaded<{ log_level: Order | null }> path={path}>
+    <Query<{ log_level: ExpiringText | null }> path={path}>
       {({ log_level: order }) => (
         <div className="short">
           <Select
-            label={words.logLevel}
-            hint={order?.expires_at ? words.until(when(order.expires_at)) : words.logLevelHint}
+            label={t.logLevel}
+            hint={order?.expires_at ? t.until(formatTimestamp(order.expires_at)) : t.logLevelHint}
             value={order?.text ?? ""}
-            onChange={(text) => change(() => (text ? client.api.put(path, { text }) : client.api.delete(path)))}
-            options={[{ value: "", label: words.configured }, ...levels.map((value) => ({ value, label: value }))]}
+            onChange={(text) => mutate(() => (text ? client.api.put(path, { text }) : client.api.delete(path)))}
+            options={[{ value: "", label: t.configured }, ...levels.map((value) => ({ value, label: value }))]}
           />
         </div>
       )}
-    </Loaded>
+    </Query>
   );
 }

@@ -1,22 +1,22 @@
 import { useState } from "react";
-import { botWords } from "words/bot";
-import { permissionWords } from "words/permission";
-import { reason } from "../../core/i18n/error-messages";
+import { botStrings } from "strings/bot";
+import { permissionStrings } from "strings/permission";
+import { errorMessage } from "../../core/i18n/error-messages";
 import { permissionGroups } from "../../core/model/permission-groups";
 import { Permission } from "../../core/model/permissions";
 import type { Id, User } from "../../core/model/types";
-import { addressOf } from "../../core/routes";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
+import { Avatar } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { Link } from "../../ui/link";
 import { useQuery } from "../../ui/query";
-import { go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
 import { useTitle } from "../../ui/title";
-import { attempt } from "../../ui/toast";
-import { type Application, putInto } from "./applications";
-import { ChooseGuild, useRunGuilds } from "./guild-select";
+import { tryOrToast } from "../../ui/toast";
+import { type Application, addBotToGuild } from "./applications";
+import { GuildSelect, useManagedGuilds } from "./guild-select";
 
 interface AddBotProps {
   application: Id;
@@ -27,22 +27,22 @@ interface AddBotProps {
 
 /** The page behind a bot's link: whoever runs a community lets it in, and sees what it could do there. */
 export function AddBot({ application: id, permissions, guild: wanted }: AddBotProps) {
-  const words = useWords(botWords);
-  const said = useWords(permissionWords);
-  const guilds = useRunGuilds();
+  const t = useStrings(botStrings);
+  const said = useStrings(permissionStrings);
+  const guilds = useManagedGuilds();
   const [chosen, setGuild] = useState(wanted);
   const { data, error } = useQuery(`authorize/${id}`, (signal) =>
     client.api.get<{ application: Application; bot?: User }>("/oauth2/authorize", { client_id: id }, signal),
   );
   const name = data?.application.name ?? "";
-  useTitle(name ? words.wants(name) : undefined);
+  useTitle(name ? t.wants(name) : undefined);
   if (error && !data) {
     return (
       <>
-        <h1>{words.gone}</h1>
-        <p>{reason(error)}</p>
+        <h1>{t.gone}</h1>
+        <p>{errorMessage(error)}</p>
         <Link className="button plain" to="/">
-          {words.cancel}
+          {t.cancel}
         </Link>
       </>
     );
@@ -53,28 +53,28 @@ export function AddBot({ application: id, permissions, guild: wanted }: AddBotPr
   const asked = permissionGroups.flatMap(({ names }) => names).filter((one) => bits & Permission[one]);
   const add = () =>
     guild &&
-    attempt(words.notAdded, async () => {
-      await putInto(id, guild.id, permissions);
-      go(addressOf({ at: "channel", guild: guild.id }), true);
+    tryOrToast(t.notAdded, async () => {
+      await addBotToGuild(id, guild.id, permissions);
+      navigate(routePath({ at: "channel", guild: guild.id }), true);
     });
   return (
     <>
       <div className="invitation">
-        <Face user={data.bot ?? data.application.bot ?? { id, username: name }} size="big" />
-        <h1 dir="auto">{words.wants(name)}</h1>
+        <Avatar user={data.bot ?? data.application.bot ?? { id, username: name }} size="big" />
+        <h1 dir="auto">{t.wants(name)}</h1>
       </div>
-      <p>{words.wantsText}</p>
+      <p>{t.wantsText}</p>
       <ul className="asked">
-        {asked.length === 0 && <li>{words.wantsNothing}</li>}
+        {asked.length === 0 && <li>{t.wantsNothing}</li>}
         {asked.map((one) => (
           <li key={one}>{said.names[one].name}</li>
         ))}
       </ul>
       {bits & Permission.administrator ? <p className="wrong">{said.dangerAll}</p> : null}
-      {guild ? <ChooseGuild value={guild.id} onChange={setGuild} /> : <p>{words.nowhere}</p>}
-      {guild && <Button onClick={add}>{words.add}</Button>}
+      {guild ? <GuildSelect value={guild.id} onChange={setGuild} /> : <p>{t.nowhere}</p>}
+      {guild && <Button onClick={add}>{t.add}</Button>}
       <Link className="button plain" to="/">
-        {words.cancel}
+        {t.cancel}
       </Link>
     </>
   );

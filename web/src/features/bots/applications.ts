@@ -27,8 +27,8 @@ export async function newToken(application: Id): Promise<string> {
   return token;
 }
 
-/** Puts the bot into a guild, with a role of its own unless it may nothing. */
-export async function putInto(application: Id, guild: Id, permissions: string): Promise<void> {
+/** The bot gets a role of its own, unless it has no permissions. */
+export async function addBotToGuild(application: Id, guild: Id, permissions: string): Promise<void> {
   await client.api.post(`/oauth2/authorize?client_id=${application}&scope=bot`, {
     guild_id: guild,
     permissions,

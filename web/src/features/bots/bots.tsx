@@ -1,50 +1,50 @@
 import { useState } from "react";
-import { botWords } from "words/bot";
-import { reason } from "../../core/i18n/error-messages";
+import { botStrings } from "strings/bot";
+import { errorMessage } from "../../core/i18n/error-messages";
 import type { Id } from "../../core/model/types";
-import { addressOf } from "../../core/routes";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
+import { Avatar } from "../../ui/avatar";
 import { Button } from "../../ui/button";
-import { AskButton } from "../../ui/confirm-button";
-import { copy } from "../../ui/copy";
+import { ConfirmButton } from "../../ui/confirm-button";
+import { copyToClipboard } from "../../ui/copy";
 import { Dialog } from "../../ui/dialog";
-import { open } from "../../ui/dialog-host";
-import { Choices, Field } from "../../ui/field";
+import { openDialog } from "../../ui/dialog-host";
+import { Field, RadioGroup } from "../../ui/field";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
-import { go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
 import { Tabs } from "../../ui/tabs";
-import { attempt, toast } from "../../ui/toast";
-import { type Application, newToken, putInto, refreshApplications, useApplications } from "./applications";
+import { toast, tryOrToast } from "../../ui/toast";
+import { type Application, addBotToGuild, newToken, refreshApplications, useApplications } from "./applications";
 import { codeFor, type Library, libraries } from "./code";
 import { Endpoint } from "./endpoint";
-import { ChooseGuild, useRunGuilds } from "./guild-select";
+import { GuildSelect, useManagedGuilds } from "./guild-select";
 import { bitsOf, type Level, levels } from "./levels";
 
-const place = (item?: Id) => addressOf({ at: "settings", page: "bots", ...(item ? { item } : {}) });
+const botsPath = (item?: Id) => routePath({ at: "settings", page: "bots", ...(item ? { item } : {}) });
 
 /** The person's bots: make one, put it into a community, start it. */
 export function Bots({ item }: { item: Id | undefined }) {
-  const words = useWords(botWords);
+  const t = useStrings(botStrings);
   const { data, error, loading } = useApplications();
   if (!data)
-    return <div aria-busy={loading}>{error && <p role="alert">{`${words.loadFailed}: ${reason(error)}`}</p>}</div>;
+    return <div aria-busy={loading}>{error && <p role="alert">{`${t.loadFailed}: ${errorMessage(error)}`}</p>}</div>;
   const application = data.find(({ id }) => id === item);
   if (application) return <Bot application={application} />;
   return (
     <div className="sheet">
-      <p>{words.text}</p>
-      {item && !loading && <p role="alert">{words.gone}</p>}
+      <p>{t.text}</p>
+      {item && !loading && <p role="alert">{t.gone}</p>}
       {data.length === 0 ? (
-        <p>{words.none}</p>
+        <p>{t.none}</p>
       ) : (
-        <ul className="options" aria-label={words.yours}>
+        <ul className="options" aria-label={t.yours}>
           {data.map((bot) => (
             <li key={bot.id}>
-              <Link className="option" to={place(bot.id)}>
-                <Face user={bot.bot ?? { id: bot.id, username: bot.name }} />
+              <Link className="option" to={botsPath(bot.id)}>
+                <Avatar user={bot.bot ?? { id: bot.id, username: bot.name }} />
                 <span dir="auto">
                   <b>{bot.name}</b>
                 </span>
@@ -55,8 +55,8 @@ export function Bots({ item }: { item: Id | undefined }) {
         </ul>
       )}
       <div className="start-line">
-        <Button icon="add" onClick={() => open((close) => <NewBot onClose={close} />)}>
-          {words.make}
+        <Button icon="add" onClick={() => openDialog((close) => <NewBot onClose={close} />)}>
+          {t.make}
         </Button>
       </div>
     </div>
@@ -64,13 +64,13 @@ export function Bots({ item }: { item: Id | undefined }) {
 }
 
 function NewBot({ onClose }: { onClose(): void }) {
-  const words = useWords(botWords);
+  const t = useStrings(botStrings);
   const [name, setName] = useState("");
   const [error, setError] = useState<string>();
   const [busy, setBusy] = useState(false);
   const make = async () => {
     if ([...name.trim()].length < 2) {
-      setError(words.nameMissing);
+      setError(t.nameMissing);
       return;
     }
     setBusy(true);
@@ -79,17 +79,17 @@ function NewBot({ onClose }: { onClose(): void }) {
       const token = await newToken(application.id);
       refreshApplications();
       onClose();
-      go(place(application.id));
-      open((close) => <Token token={token} onClose={close} />);
+      navigate(botsPath(application.id));
+      openDialog((close) => <Token token={token} onClose={close} />);
     } catch (problem) {
-      setError(`${words.notMade}: ${reason(problem)}`);
+      setError(`${t.notMade}: ${errorMessage(problem)}`);
       setBusy(false);
     }
   };
   return (
-    <Dialog title={words.make} onClose={onClose} onSubmit={make}>
+    <Dialog title={t.make} onClose={onClose} onSubmit={make}>
       <Field
-        label={words.name}
+        label={t.name}
         error={error}
         value={name}
         onChange={setName}
@@ -100,7 +100,7 @@ function NewBot({ onClose }: { onClose(): void }) {
       />
       <div className="answers">
         <Button submit busy={busy}>
-          {words.make}
+          {t.make}
         </Button>
       </div>
     </Dialog>
@@ -109,23 +109,23 @@ function NewBot({ onClose }: { onClose(): void }) {
 
 /** A token, this once. A press beside the dialog does not close it. */
 function Token({ token, onClose }: { token: string; onClose(): void }) {
-  const words = useWords(botWords);
+  const t = useStrings(botStrings);
   return (
-    <Dialog title={words.token} onClose={onClose} isFirm>
-      <p>{words.tokenOnce}</p>
+    <Dialog title={t.token} onClose={onClose} ignoreBackdrop>
+      <p>{t.tokenOnce}</p>
       <div className="invite-link">
         <input
           readOnly
-          aria-label={words.token}
+          aria-label={t.token}
           value={token}
           onFocus={(event) => event.currentTarget.select()}
           data-autofocus
         />
-        <Button onClick={() => copy(token, words.tokenCopied)}>{words.tokenCopy}</Button>
+        <Button onClick={() => copyToClipboard(token, t.tokenCopied)}>{t.tokenCopy}</Button>
       </div>
       <div className="answers">
         <Button kind="plain" onClick={onClose}>
-          {words.tokenDone}
+          {t.tokenDone}
         </Button>
       </div>
     </Dialog>
@@ -133,92 +133,92 @@ function Token({ token, onClose }: { token: string; onClose(): void }) {
 }
 
 function Bot({ application }: { application: Application }) {
-  const words = useWords(botWords);
+  const t = useStrings(botStrings);
   const { id, name, bot } = application;
   const renew = async () => {
     let token = "";
-    const isMade = await attempt(words.tokenNotMade, async () => {
+    const isMade = await tryOrToast(t.tokenNotMade, async () => {
       token = await newToken(id);
     });
-    if (isMade && token) open((close) => <Token token={token} onClose={close} />);
+    if (isMade && token) openDialog((close) => <Token token={token} onClose={close} />);
     return isMade;
   };
   const remove = () =>
-    attempt(words.notDeleted, async () => {
+    tryOrToast(t.notDeleted, async () => {
       await client.api.delete(`/applications/${id}`);
       refreshApplications();
-      go(place());
+      navigate(botsPath());
     });
   return (
     <div className="sheet">
       <div className="start-line">
-        <Face user={bot ?? { id, username: name }} size="big" />
+        <Avatar user={bot ?? { id, username: name }} size="big" />
         <div>
           <h2 dir="auto">{name}</h2>
-          <Link to={place()}>{words.back}</Link>
+          <Link to={botsPath()}>{t.back}</Link>
         </div>
       </div>
-      <PutInto application={application} />
+      <AddToGuild application={application} />
       <Code />
       <Endpoint key={id} application={application} />
       <section>
-        <h2>{words.token}</h2>
-        <p>{words.tokenLost}</p>
+        <h2>{t.token}</h2>
+        <p>{t.tokenLost}</p>
         <div className="start-line">
-          <AskButton icon="retry" label={words.tokenNew} title={words.tokenNewTitle(name)} onAnswer={renew}>
-            <p>{words.tokenLost}</p>
-          </AskButton>
-          <AskButton icon="delete" label={words.delete} title={words.deleteTitle(name)} hard onAnswer={remove}>
-            <p>{words.deleteText}</p>
-          </AskButton>
+          <ConfirmButton icon="retry" label={t.tokenNew} title={t.tokenNewTitle(name)} onConfirm={renew}>
+            <p>{t.tokenLost}</p>
+          </ConfirmButton>
+          <ConfirmButton icon="delete" label={t.delete} title={t.deleteTitle(name)} danger onConfirm={remove}>
+            <p>{t.deleteText}</p>
+          </ConfirmButton>
         </div>
       </section>
     </div>
   );
 }
 
-function PutInto({ application: { id, name } }: { application: Application }) {
-  const words = useWords(botWords);
-  const guilds = useRunGuilds();
+function AddToGuild({ application: { id, name } }: { application: Application }) {
+  const t = useStrings(botStrings);
+  const guilds = useManagedGuilds();
   const [chosen, setGuild] = useState<Id>();
   const [level, setLevel] = useState<Level>("talk");
   const guild = guilds.find((one) => one.id === chosen) ?? guilds[0];
-  const link = location.origin + addressOf({ at: "add-bot", application: id, permissions: String(bitsOf[level]) });
+  const link = location.origin + routePath({ at: "add-bot", application: id, permissions: String(bitsOf[level]) });
   const put = () =>
     guild &&
-    attempt(words.notAdded, async () => {
-      await putInto(id, guild.id, String(bitsOf[level]));
-      toast(words.added({ bot: name, guild: guild.name }), {
-        label: words.open,
-        run: () => go(addressOf({ at: "channel", guild: guild.id })),
+    tryOrToast(t.notAdded, async () => {
+      await addBotToGuild(id, guild.id, String(bitsOf[level]));
+      toast(t.added({ bot: name, guild: guild.name }), {
+        label: t.open,
+        run: () => navigate(routePath({ at: "channel", guild: guild.id })),
       });
     });
   return (
     <section>
-      <h2>{words.put}</h2>
-      <p>{guild ? words.putText : words.nowhere}</p>
-      <Choices<Level>
-        label={words.may}
+      <h2>{t.put}</h2>
+      <p>{guild ? t.putText : t.nowhere}</p>
+      <RadioGroup<Level>
+        label={t.may}
         value={level}
         onChange={setLevel}
         options={levels.map((value) => {
-          const { name: label, hint } = words.levels[value];
+          const { name: label, hint } = t.levels[value];
           return { value, label, hint };
         })}
       />
       {guild && (
         <div className="short">
-          <ChooseGuild value={guild.id} onChange={setGuild} />
+          <GuildSelect value={guild.id} onChange={setGuild} />
         </div>
       )}
       {guild && (
         <div className="start-line">
-          <Button onClick={put}>{words.add}</Button>
+          <Button onClick={put}>{t.add}</Button>
         </div>
       )}
       <p>
-        {words.putLink}{" "}
-        <button type="button" className="own-name" onClick={() => copy(link, words.putLinkCopied)}>
+        {t.putLink}{" "}
+        <button type="button" className="own-name" onClick={() => copyToClipboard(link, t.putLinkCopied)}>
           {link}
         </button>
       </p>
@@ -228,15 +228,15 @@ function PutInto({ application: { id, name } }: { application: Application }) {
 
 /** The lines with which common libraries find this server. */
 function Code() {
-  const words = useWords(botWords);
+  const t = useStrings(botStrings);
   const [library, setLibrary] = useState<Library>("discord.py");
   const code = codeFor(library, location.origin);
   return (
     <section className="bot-code">
-      <h2>{words.code}</h2>
-      <p>{words.codeText}</p>
+      <h2>{t.code}</h2>
+      <p>{t.codeText}</p>
       <Tabs<Library>
-        label={words.library}
+        label={t.library}
         value={library}
         onChange={setLibrary}
         tabs={libraries.map((value) => ({ value, label: value }))}
@@ -244,8 +244,8 @@ function Code() {
         <pre>
           <code>{code}</code>
         </pre>
-        <Button kind="plain" icon="copy" onClick={() => copy(code, words.codeCopied)}>
-          {words.copyCode}
+        <Button kind="plain" icon="copy" onClick={() => copyToClipboard(code, t.codeCopied)}>
+          {t.copyCode}
         </Button>
       </Tabs>
     </section>

@@ -1,16 +1,16 @@
 import { type FormEvent, useState } from "react";
-import { botWords } from "words/bot";
-import { reason } from "../../core/i18n/error-messages";
+import { botStrings } from "strings/bot";
+import { errorMessage } from "../../core/i18n/error-messages";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Field } from "../../ui/field";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { type Application, refreshApplications } from "./applications";
 
 /** The address at which a bot takes its interactions by HTTP, and the key that it checks them with. */
 export function Endpoint({ application }: { application: Application }) {
-  const words = useWords(botWords);
+  const t = useStrings(botStrings);
   const [url, setUrl] = useState(application.interactions_endpoint_url ?? "");
   const [error, setError] = useState<string>();
   const [busy, setBusy] = useState(false);
@@ -21,23 +21,23 @@ export function Endpoint({ application }: { application: Application }) {
     try {
       await client.api.patch(`/applications/${application.id}`, { interactions_endpoint_url: url.trim() });
       refreshApplications();
-      toast(words.endpointSaved);
+      toast(t.endpointSaved);
     } catch (problem) {
-      setError(reason(problem));
+      setError(errorMessage(problem));
     }
     setBusy(false);
   };
   return (
     <section>
-      <h2>{words.endpoint}</h2>
-      <p>{words.endpointText}</p>
+      <h2>{t.endpoint}</h2>
+      <p>{t.endpointText}</p>
       <form className="bot-endpoint" noValidate onSubmit={save}>
-        <Field label={words.applicationId} readOnly value={application.id} />
-        <Field label={words.publicKey} readOnly value={application.verify_key} />
-        <Field label={words.endpointUrl} type="url" error={error} value={url} onChange={setUrl} />
+        <Field label={t.applicationId} readOnly value={application.id} />
+        <Field label={t.publicKey} readOnly value={application.verify_key} />
+        <Field label={t.endpointUrl} type="url" error={error} value={url} onChange={setUrl} />
         <div className="start-line">
           <Button kind="plain" submit busy={busy}>
-            {words.endpointSave}
+            {t.endpointSave}
           </Button>
         </div>
       </form>

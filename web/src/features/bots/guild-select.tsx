@@ -1,13 +1,13 @@
-import { botWords } from "words/bot";
+import { botStrings } from "strings/bot";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Select } from "../../ui/field";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 
-/** The communities into which the person may put a bot. */
-export function useRunGuilds() {
+/** The guilds to which the user may add a bot. */
+export function useManagedGuilds() {
   return useValue(
     () =>
       client.store.guildOrder
@@ -18,12 +18,12 @@ export function useRunGuilds() {
   );
 }
 
-export function ChooseGuild({ value, onChange }: { value: Id; onChange(guild: Id): void }) {
-  const words = useWords(botWords);
-  const guilds = useRunGuilds();
+export function GuildSelect({ value, onChange }: { value: Id; onChange(guild: Id): void }) {
+  const t = useStrings(botStrings);
+  const guilds = useManagedGuilds();
   return (
     <Select
-      label={words.where}
+      label={t.where}
       value={value}
       onChange={onChange}
       options={guilds.map(({ id, name }) => ({ value: id, label: name }))}

@@ -1,69 +1,80 @@
-import { channelListWords } from "words/channelList";
-import { announce } from "../../core/event-bus";
+import { channelListStrings } from "strings/channelList";
+import { emit } from "../../core/event-bus";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id, isVoice } from "../../core/model/types";
-import { show } from "../../core/overlays";
-import { readList, remembered } from "../../core/persisted";
-import { channelAddress } from "../../core/routes";
+import { showOverlay } from "../../core/overlays";
+import { parseStringList, persisted } from "../../core/persisted";
+import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
-import { isMuting } from "../../core/store/muting";
-import { Button, Tool } from "../../ui/button";
+import { isMuteActive } from "../../core/store/muting";
+import { Button, IconButton } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { contextMenu } from "../../ui/press";
-import { useOrder } from "../../ui/sortable";
-import { useWords } from "../../ui/strings";
+import { useSortable } from "../../ui/sortable";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { Slot } from "../slots/slots";
 import { iconOf } from "./kind";
 
-/** The categories that are folded in this browser. */
-const folded = remembered<readonly Id[]>("folded", [], readList);
+const collapsed = persisted<readonly Id[]>("folded", [], parseStringList);
 
-const menuOf = (id: Id) => contextMenu((at) => show({ what: "channel-menu", id, at }));
+const menuOf = (id: Id) => contextMenu((at) => showOverlay({ type: "channel-menu", id, at }));
 
 /** The channels of a community that the person may view. `isPage`: nothing else is on the screen. */
 export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | undefined; isPage: boolean }) {
-  const words = useWords(channelListWords);
+  const t = useStrings(channelListStrings);
   const list = useValue(() => client.store.channelsOf(guild), [guild]);
-  const closed = useValue(() => folded.get(), []);
-  const manages = useValue(() => Boolean(client.store.permissions({ guild }) & Permission.manageChannels), [guild]);
+  const closed = useValue(() => collapsed.get(), []);
+  const canManage = useValue(() => Boolean(client.store.permissions({ guild }) & Permission.manageChannels), [guild]);
   const isHere = useValue(() => !client.store.guilds.get(guild)?.unavailable, [guild]);
-  const item = useOrder({
+  const item = useSortable({
     move: (id, spot, other) =>
-      import("./reorder").then(({ arrangeChannels, moved }) => arrangeChannels(guild, moved(list, id, spot, other))),
-    takes: (id, other) => isCategory(list, id) && !isCategory(list, other),
+      import("./reorder").then(({ reorderChannels, movesForDrop }) =>
+        reorderChannels(guild, movesForDrop(list, id, spot, other)),
+      ),
+    accepts: (id, other) => isCategory(list, id) && !isCategory(list, other),
     step: (id, by) =>
-      import("./reorder").then(({ arrangeChannels, stepped }) => arrangeChannels(guild, stepped(list, id, by))),
+      import("./reorder").then(({ reorderChannels, movesForStep }) =>
+        reorderChannels(guild, movesForStep(list, id, by)),
+      ),
   });
-  const groups = grouped(list);
+  const groups = groupByCategory(list);
 
   return (
-    <nav className="channels" aria-label={words.channels}>
+    <nav className="channels" aria-label={t.channels}>
       {groups.map(({ category, channels }) => {
-        const isFolded = category !== undefined && closed.includes(category.id);
+        const isCollapsed = category !== undefined && closed.includes(category.id);
         return (
           <section key={category?.id ?? ""} aria-label={category?.name ?? undefined}>
             {category && (
-              <h3 aria-level={isPage ? 2 : undefined} {...(manages ? item(category.id) : {})} {...menuOf(category.id)}>
-                <button type="button" aria-expanded={!isFolded} onClick={() => fold(category.id, !isFolded)}>
+              <h3
+                aria-level={isPage ? 2 : undefined}
+                {...(canManage ? item(category.id) : {})}
+                {...menuOf(category.id)}
+              >
+                <button
+                  type="button"
+                  aria-expanded={!isCollapsed}
+                  onClick={() => setCollapsed(category.id, !isCollapsed)}
+                >
                   <Icon name="down" />
                   <span dir="auto">{category.name}</span>
                 </button>
-                {manages && (
-                  <Tool
+                {canManage && (
+                  <IconButton
                     icon="add"
-                    label={words.newIn(category.name ?? "")}
-                    onClick={() => show({ what: "new-channel", guild, parent: category.id })}
+                    label={t.newIn(category.name ?? "")}
+                    onClick={() => showOverlay({ type: "new-channel", guild, parent: category.id })}
                   />
                 )}
               </h3>
             )}
             <ul>
               {channels.map((channel) => (
-                <li key={channel.id} {...(manages ? item(channel.id) : {})} {...menuOf(channel.id)}>
-                  <ChannelLink channel={channel} isOpen={open === channel.id} isFolded={isFolded} />
-                  <Threads parent={channel.id} open={open} isFolded={isFolded} />
+                <li key={channel.id} {...(canManage ? item(channel.id) : {})} {...menuOf(channel.id)}>
+                  <ChannelLink channel={channel} isOpen={open === channel.id} isCollapsed={isCollapsed} />
+                  <Threads parent={channel.id} open={open} isCollapsed={isCollapsed} />
                 </li>
               ))}
             </ul>
@@ -72,11 +83,11 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
       })}
       {isHere && list.every(({ type }) => type === ChannelType.category) && (
         <div className="nothing">
-          <b>{words.none}</b>
-          <p>{words.noneHint}</p>
-          {manages && (
-            <Button kind="plain" icon="add" onClick={() => show({ what: "new-channel", guild })}>
-              {words.makeFirst}
+          <b>{t.none}</b>
+          <p>{t.noneHint}</p>
+          {canManage && (
+            <Button kind="plain" icon="add" onClick={() => showOverlay({ type: "new-channel", guild })}>
+              {t.makeFirst}
             </Button>
           )}
         </div>
@@ -86,7 +97,7 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
 }
 
 /** The threads below a channel: those that the person follows, and the open one. */
-function Threads({ parent, open, isFolded }: { parent: Id; open: Id | undefined; isFolded: boolean }) {
+function Threads({ parent, open, isCollapsed }: { parent: Id; open: Id | undefined; isCollapsed: boolean }) {
   const { store } = client;
   const threads = useValue(
     () => [...new Set([...store.followedThreads(parent), ...store.threadsOf(parent).filter(({ id }) => id === open)])],
@@ -97,7 +108,7 @@ function Threads({ parent, open, isFolded }: { parent: Id; open: Id | undefined;
     <ul className="thread-links">
       {threads.map((thread) => (
         <li key={thread.id} {...menuOf(thread.id)}>
-          <ChannelLink channel={thread} isOpen={open === thread.id} isFolded={isFolded} />
+          <ChannelLink channel={thread} isOpen={open === thread.id} isCollapsed={isCollapsed} />
         </li>
       ))}
     </ul>
@@ -107,34 +118,34 @@ function Threads({ parent, open, isFolded }: { parent: Id; open: Id | undefined;
 interface ChannelLinkProps {
   channel: Channel;
   isOpen: boolean;
-  /** Its category is folded: it shows only when it is open or calls the person. */
-  isFolded: boolean;
+  /** In a collapsed category a channel shows only when it is open or unread. */
+  isCollapsed: boolean;
 }
 
-function ChannelLink({ channel, isOpen, isFolded }: ChannelLinkProps) {
-  const words = useWords(channelListWords);
+function ChannelLink({ channel, isOpen, isCollapsed }: ChannelLinkProps) {
+  const t = useStrings(channelListStrings);
   const { unread, mentions } = useValue(() => client.store.unread({ channel: channel.id }), [channel.id]);
-  const isMuted = useValue(() => client.store.choicesFor(channel).some(isMuting), [channel]);
+  const isMuted = useValue(() => client.store.notificationSettings(channel).some(isMuteActive), [channel]);
   const hasDraft = useValue(() => client.drafts.has(channel.id), [channel.id]);
-  const calls = mentions > 0;
+  const isMentioned = mentions > 0;
   const isNew = unread && !isMuted;
-  if (isFolded && !isOpen && !calls && !isNew) return null;
+  if (isCollapsed && !isOpen && !isMentioned && !isNew) return null;
   const icon = iconOf(channel);
   const notes = [
-    icon === "lock" && words.locked,
-    isVoice(channel) && words.voice,
-    isMuted && words.muted,
-    calls ? words.mentions(mentions) : isNew && words.unread,
-    hasDraft && !isOpen && words.draft,
+    icon === "lock" && t.locked,
+    isVoice(channel) && t.voice,
+    isMuted && t.muted,
+    isMentioned ? t.mentions(mentions) : isNew && t.unread,
+    hasDraft && !isOpen && t.draft,
   ].filter(Boolean);
   return (
     <>
       <Link
-        to={channelAddress(channel)}
-        className={`channel ${isNew ? "unread" : ""} ${calls ? "called" : ""} ${isMuted ? "muted" : ""}`}
+        to={channelPath(channel)}
+        className={`channel ${isNew ? "unread" : ""} ${isMentioned ? "called" : ""} ${isMuted ? "muted" : ""}`}
         aria-current={isOpen ? "page" : undefined}
         draggable={false}
-        onClick={(event) => event.ctrlKey || event.metaKey || event.shiftKey || announce("CHANNEL_PRESSED", channel)}
+        onClick={(event) => event.ctrlKey || event.metaKey || event.shiftKey || emit("CHANNEL_PRESSED", channel)}
       >
         <Icon name={icon} />
         <span className="name" dir="auto">
@@ -142,7 +153,7 @@ function ChannelLink({ channel, isOpen, isFolded }: ChannelLinkProps) {
         </span>
         {notes.length > 0 && <span className="hidden">, {notes.join(", ")}</span>}
         {hasDraft && !isOpen && <Icon name="edit" />}
-        {calls && (
+        {isMentioned && (
           <span className="count" aria-hidden="true">
             {mentions > 99 ? "99+" : mentions}
           </span>
@@ -158,7 +169,7 @@ interface Group {
   channels: Channel[];
 }
 
-function grouped(list: readonly Channel[]): Group[] {
+function groupByCategory(list: readonly Channel[]): Group[] {
   const groups: Group[] = [{ category: undefined, channels: [] }];
   for (const channel of list) {
     if (channel.type === ChannelType.category) groups.push({ category: channel, channels: [] });
@@ -171,6 +182,6 @@ function isCategory(list: readonly Channel[], id: Id): boolean {
   return list.find((channel) => channel.id === id)?.type === ChannelType.category;
 }
 
-function fold(category: Id, isFolded: boolean): void {
-  folded.update((all) => [...all.filter((id) => id !== category), ...(isFolded ? [category] : [])].slice(-500));
+function setCollapsed(category: Id, isCollapsed: boolean): void {
+  collapsed.update((all) => [...all.filter((id) => id !== category), ...(isCollapsed ? [category] : [])].slice(-500));
 }

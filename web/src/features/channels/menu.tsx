@@ -1,24 +1,24 @@
-import { channelWords } from "words/channel";
+import { channelStrings } from "strings/channel";
 import { markRead, saveChannelSettings } from "../../core/actions";
 import { deleteChannel } from "../../core/deletions";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id } from "../../core/model/types";
-import { show } from "../../core/overlays";
-import { addressOf, channelAddress } from "../../core/routes";
+import { showOverlay } from "../../core/overlays";
+import { channelPath, routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { isMuting } from "../../core/store/muting";
-import { copy } from "../../ui/copy";
-import { Ask } from "../../ui/dialog";
-import { open } from "../../ui/dialog-host";
+import { isMuteActive } from "../../core/store/muting";
+import { copyToClipboard } from "../../ui/copy";
+import { ConfirmDialog } from "../../ui/dialog";
+import { openDialog } from "../../ui/dialog-host";
 import { Menu } from "../../ui/menu";
 import type { Anchor } from "../../ui/popover";
-import { go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useOffered } from "../slots/slots";
-import { stepped } from "./order";
-import { arrangeChannels } from "./reorder";
+import { useContributions } from "../slots/slots";
+import { movesForStep } from "./order";
+import { reorderChannels } from "./reorder";
 
 interface ChannelMenuProps {
   id: Id;
@@ -28,57 +28,57 @@ interface ChannelMenuProps {
 
 /** The menu of a channel or a category. */
 export function ChannelMenu({ id, at, onClose }: ChannelMenuProps) {
-  const words = useWords(channelWords);
+  const t = useStrings(channelStrings);
   const channel = useValue(() => client.store.channels.get(id), [id]);
   const guild = channel?.guild_id;
-  const rights = useValue(() => client.store.permissions({ channel: id }), [id]);
-  const isMuted = useValue(() => isMuting(channel && client.store.choicesFor(channel)[0]), [channel]);
-  const manages = Boolean(rights & Permission.manageChannels);
+  const permissions = useValue(() => client.store.permissions({ channel: id }), [id]);
+  const isMuted = useValue(() => isMuteActive(channel && client.store.notificationSettings(channel)[0]), [channel]);
+  const manages = Boolean(permissions & Permission.manageChannels);
   const arranges = useValue(
     () => Boolean(guild && client.store.permissions({ guild }) & Permission.manageChannels),
     [guild],
   );
-  const offered = useOffered("channel-menu", { channel: id, guild });
+  const contributed = useContributions("channel-menu", { channel: id, guild });
   if (!channel || !guild) return null;
   const isCategory = channel.type === ChannelType.category;
-  const move = (by: -1 | 1) => arrangeChannels(guild, stepped(client.store.channelsOf(guild), id, by));
+  const move = (by: -1 | 1) => reorderChannels(guild, movesForStep(client.store.channelsOf(guild), id, by));
 
   const mute = () => saveChannelSettings(channel, { muted: !isMuted, mute_config: null });
   return (
     <Menu
-      label={words.menuOf(channel.name ?? "")}
+      label={t.menuOf(channel.name ?? "")}
       at={at}
       onClose={onClose}
       items={[
-        !isCategory && { label: words.read, icon: "check", run: () => attempt(words.notRead, () => markRead([id])) },
-        { label: isMuted ? words.unmute : words.mute, icon: "bellOff", run: () => attempt(words.notKept, mute) },
-        ...offered,
-        "line",
+        !isCategory && { label: t.read, icon: "check", run: () => tryOrToast(t.notRead, () => markRead([id])) },
+        { label: isMuted ? t.unmute : t.mute, icon: "bellOff", run: () => tryOrToast(t.notKept, mute) },
+        ...contributed,
+        "separator",
         !isCategory &&
-          Boolean(rights & Permission.createInvites) && {
-            label: words.invite,
+          Boolean(permissions & Permission.createInvites) && {
+            label: t.invite,
             icon: "personAdd",
-            run: () => show({ what: "invite", guild, channel: id }),
+            run: () => showOverlay({ type: "invite", guild, channel: id }),
           },
         !isCategory && {
-          label: words.copy,
+          label: t.copy,
           icon: "link",
-          run: () => copy(location.origin + channelAddress(channel), words.copied),
+          run: () => copyToClipboard(location.origin + channelPath(channel), t.copied),
         },
-        "line",
+        "separator",
         manages && {
-          label: words.edit,
+          label: t.edit,
           icon: "settings",
-          run: () => go(addressOf({ at: "guild-settings", guild, page: "channels", item: id })),
+          run: () => navigate(routePath({ at: "guild-settings", guild, page: "channels", item: id })),
         },
-        arranges && { label: words.up, icon: "up", shortcut: "Alt+↑", run: () => move(-1) },
-        arranges && { label: words.down, icon: "down", shortcut: "Alt+↓", run: () => move(1) },
-        "line",
+        arranges && { label: t.up, icon: "up", shortcut: "Alt+↑", run: () => move(-1) },
+        arranges && { label: t.down, icon: "down", shortcut: "Alt+↓", run: () => move(1) },
+        "separator",
         manages && {
-          label: words.delete,
+          label: t.delete,
           icon: "delete",
-          hard: true,
-          run: () => open((close) => <DeleteChannel channel={channel} onClose={close} />),
+          danger: true,
+          run: () => openDialog((close) => <DeleteChannel channel={channel} onClose={close} />),
         },
       ]}
     />
@@ -86,11 +86,17 @@ export function ChannelMenu({ id, at, onClose }: ChannelMenuProps) {
 }
 
 function DeleteChannel({ channel, onClose }: { channel: Channel; onClose(): void }) {
-  const words = useWords(channelWords);
-  const remove = () => void attempt(words.notDeleted, () => deleteChannel(channel));
+  const t = useStrings(channelStrings);
+  const remove = () => void tryOrToast(t.notDeleted, () => deleteChannel(channel));
   return (
-    <Ask title={words.deleteTitle(channel.name ?? "")} answer={words.delete} hard onAnswer={remove} onClose={onClose}>
-      <p>{channel.type === ChannelType.category ? words.deleteCategoryText : words.deleteText}</p>
-    </Ask>
+    <ConfirmDialog
+      title={t.deleteTitle(channel.name ?? "")}
+      confirmLabel={t.delete}
+      danger
+      onConfirm={remove}
+      onClose={onClose}
+    >
+      <p>{channel.type === ChannelType.category ? t.deleteCategoryText : t.deleteText}</p>
+    </ConfirmDialog>
   );
 }

@@ -1,15 +1,15 @@
 import { useState } from "react";
-import { channelWords } from "words/channel";
-import { reason } from "../../core/i18n/error-messages";
+import { channelStrings } from "strings/channel";
+import { errorMessage } from "../../core/i18n/error-messages";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id } from "../../core/model/types";
-import { channelAddress } from "../../core/routes";
+import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
-import { Choices, Field, Switch } from "../../ui/field";
-import { go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
+import { Field, RadioGroup, Switch } from "../../ui/field";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
 
 type Kind = "text" | "voice" | "stage";
 
@@ -21,7 +21,7 @@ interface NewChannelProps {
 }
 
 export function NewChannel({ guild, parent, kind, onClose }: NewChannelProps) {
-  const words = useWords(channelWords);
+  const t = useStrings(channelStrings);
   const [name, setName] = useState("");
   const [type, setType] = useState<Kind>("text");
   const [isPrivate, setPrivate] = useState(false);
@@ -31,7 +31,7 @@ export function NewChannel({ guild, parent, kind, onClose }: NewChannelProps) {
   const make = async () => {
     if (busy) return;
     if (!name.trim()) {
-      setError(words.nameMissing);
+      setError(t.nameMissing);
       return;
     }
     setBusy(true);
@@ -48,18 +48,18 @@ export function NewChannel({ guild, parent, kind, onClose }: NewChannelProps) {
         ...(parent ? { parent_id: parent } : {}),
         ...(isPrivate ? { permission_overwrites: hidden } : {}),
       });
-      client.foresee("CHANNEL_CREATE", { ...channel, guild_id: guild });
+      client.applyOptimistic("CHANNEL_CREATE", { ...channel, guild_id: guild });
       onClose();
-      if (!isCategory) go(channelAddress({ id: channel.id, guild_id: guild }));
+      if (!isCategory) navigate(channelPath({ id: channel.id, guild_id: guild }));
     } catch (problem) {
-      setError(`${words.notMade}: ${reason(problem)}`);
+      setError(`${t.notMade}: ${errorMessage(problem)}`);
       setBusy(false);
     }
   };
   return (
-    <Dialog title={isCategory ? words.newCategory : words.newChannel} onClose={onClose} onSubmit={make}>
+    <Dialog title={isCategory ? t.newCategory : t.newChannel} onClose={onClose} onSubmit={make}>
       <Field
-        label={words.name}
+        label={t.name}
         error={error}
         value={name}
         onChange={setName}
@@ -69,23 +69,23 @@ export function NewChannel({ guild, parent, kind, onClose }: NewChannelProps) {
         data-autofocus
       />
       {!isCategory && (
-        <Choices<Kind>
-          label={words.kind}
+        <RadioGroup<Kind>
+          label={t.kind}
           value={type}
           onChange={setType}
           options={[
-            { value: "text", label: words.text, hint: words.textHint },
-            { value: "voice", label: words.voiceKind, hint: words.voiceHint },
-            { value: "stage", label: words.stage, hint: words.stageHint },
+            { value: "text", label: t.text, hint: t.textHint },
+            { value: "voice", label: t.voiceKind, hint: t.voiceHint },
+            { value: "stage", label: t.stage, hint: t.stageHint },
           ]}
         />
       )}
       <div className="options">
-        <Switch label={words.private} hint={words.privateHint} checked={isPrivate} onChange={setPrivate} />
+        <Switch label={t.private} hint={t.privateHint} checked={isPrivate} onChange={setPrivate} />
       </div>
       <div className="answers">
         <Button submit busy={busy}>
-          {isCategory ? words.makeCategory : words.make}
+          {isCategory ? t.makeCategory : t.make}
         </Button>
       </div>
     </Dialog>

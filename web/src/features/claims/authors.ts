@@ -16,14 +16,14 @@ export interface Claim {
 
 /** The unclaimed authors with a text in their name. To be read in a view. */
 export function authorsOf(guild: Id, query = "") {
-  return client.queries.answer(`claims/${guild}/authors/${query}`, (signal) =>
+  return client.queries.get(`claims/${guild}/authors/${query}`, (signal) =>
     client.api.get<Author[]>(`/guilds/${guild}/imported-authors`, { query, limit: 8 }, signal),
   );
 }
 
 /** The person's own waiting claim; for an administrator, everybody's. To be read in a view. */
 export function claimsOf(guild: Id) {
-  return client.queries.answer(`claims/${guild}/waiting`, (signal) =>
+  return client.queries.get(`claims/${guild}/waiting`, (signal) =>
     client.api.get<Claim[]>(`/guilds/${guild}/author-claims`, {}, signal),
   );
 }

@@ -1,16 +1,16 @@
-import { claimWords } from "words/claim";
-import { words } from "../../core/i18n/strings";
-import { lazily } from "../../ui/boundary";
-import { open } from "../../ui/dialog-host";
-import { offer } from "../slots/slots";
+import { claimStrings } from "strings/claim";
+import { getStrings } from "../../core/i18n/strings";
+import { lazy } from "../../ui/boundary";
+import { openDialog } from "../../ui/dialog-host";
+import { contribute } from "../slots/slots";
 import { authorsOf } from "./authors";
 
-const Claims = lazily(() => import("./claims").then((room) => room.Claims));
+const Claims = lazy(() => import("./claims").then((module) => module.Claims));
 
-offer("guild-menu", ({ guild }) => [
+contribute("guild-menu", ({ guild }) => [
   Boolean(authorsOf(guild).data?.length) && {
-    label: words(claimWords).title,
+    label: getStrings(claimStrings).title,
     icon: "person",
-    run: () => open((close) => <Claims guild={guild} onClose={close} />),
+    run: () => openDialog((close) => <Claims guild={guild} onClose={close} />),
   },
 ]);

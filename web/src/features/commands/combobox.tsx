@@ -1,52 +1,52 @@
 import { type ComponentProps, type KeyboardEvent, useId, useLayoutEffect, useRef, useState } from "react";
 import type { Emoji } from "../../core/model/types";
 import { Field } from "../../ui/field";
-import { position } from "../../ui/placement";
-import { Glyph } from "../emoji/glyph";
+import { positionElement } from "../../ui/placement";
+import { EmojiGlyph } from "../emoji/glyph";
 import type { Choice } from "./types";
 
-type ComboProps = ComponentProps<typeof Field> & {
+type ComboboxProps = ComponentProps<typeof Field> & {
   choices: readonly Choice[];
   /** Any text is a value, so Enter takes a choice only after an arrow key has marked it. */
-  isFree?: boolean;
+  allowsFreeText?: boolean;
   onChoose(choice: Choice): void;
 };
 
 /** A field with a list of choices. The list is a popover, so that no dialog or message clips it. */
-export function Combo({ choices, isFree, onChoose, onChange, onFocus, onBlur, ...field }: ComboProps) {
+export function Combobox({ choices, allowsFreeText, onChoose, onChange, onFocus, onBlur, ...field }: ComboboxProps) {
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
   const list = useRef<HTMLDivElement>(null);
-  const [isWanted, setWanted] = useState(false);
+  const [isExpanded, setExpanded] = useState(false);
   const [step, setStep] = useState<number>();
-  const isOpen = isWanted && choices.length > 0;
-  const marked = Math.min(step ?? (isFree ? -1 : 0), choices.length - 1);
+  const isOpen = isExpanded && choices.length > 0;
+  const highlighted = Math.min(step ?? (allowsFreeText ? -1 : 0), choices.length - 1);
   useLayoutEffect(() => {
     const [from, popover] = [input.current, list.current];
     if (!from || !popover) return;
-    const follow = () => position(popover, from.getBoundingClientRect(), "start");
+    const follow = () => positionElement(popover, from.getBoundingClientRect(), "start");
     popover.style.width = `${from.offsetWidth}px`;
     popover.togglePopover(true);
     follow();
-    popover.children[marked]?.scrollIntoView({ block: "nearest" });
+    popover.children[highlighted]?.scrollIntoView({ block: "nearest" });
     addEventListener("scroll", follow, true);
     return () => removeEventListener("scroll", follow, true);
   });
 
   const choose = (choice: Choice) => {
-    setWanted(false);
+    setExpanded(false);
     setStep(undefined);
     onChoose(choice);
   };
   const key = (event: KeyboardEvent) => {
-    const current = isOpen ? choices[marked] : undefined;
+    const current = isOpen ? choices[highlighted] : undefined;
     if (event.key === "Tab" && current && (field.value || step !== undefined)) return choose(current);
     if (event.key === "ArrowDown" || event.key === "ArrowUp") {
-      const next = event.key === "ArrowDown" ? marked + 1 : Math.max(marked, 0) - 1;
+      const next = event.key === "ArrowDown" ? highlighted + 1 : Math.max(highlighted, 0) - 1;
       if (isOpen) setStep((next + choices.length) % choices.length);
-      setWanted(true);
+      setExpanded(true);
     } else if (event.key === "Enter" && current) choose(current);
-    else if (event.key === "Escape" && isOpen) setWanted(false);
+    else if (event.key === "Escape" && isOpen) setExpanded(false);
     else return;
     event.preventDefault();
     event.stopPropagation();
@@ -61,19 +61,19 @@ export function Combo({ choices, isFree, onChoose, onChange, onFocus, onBlur, ..
         aria-autocomplete="list"
         aria-expanded={isOpen}
         aria-controls={isOpen ? id : undefined}
-        aria-activedescendant={isOpen && marked >= 0 ? id + marked : undefined}
+        aria-activedescendant={isOpen && highlighted >= 0 ? id + highlighted : undefined}
         onKeyDown={key}
-        onClick={() => setWanted(true)}
+        onClick={() => setExpanded(true)}
         onFocus={(event) => {
-          setWanted(Boolean(isFree));
+          setExpanded(Boolean(allowsFreeText));
           onFocus?.(event);
         }}
         onBlur={(event) => {
-          setWanted(false);
+          setExpanded(false);
           onBlur?.(event);
         }}
         onChange={(text) => {
-          setWanted(true);
+          setExpanded(true);
           setStep(undefined);
           onChange?.(text);
         }}
@@ -96,10 +96,10 @@ export function Combo({ choices, isFree, onChoose, onChange, onFocus, onBlur, ..
               id={id + index}
               role="option"
               tabIndex={-1}
-              aria-selected={index === marked}
+              aria-selected={index === highlighted}
               onClick={() => choose(choice)}
             >
-              <Sign emoji={choice.emoji} />
+              <OptionEmoji emoji={choice.emoji} />
               <b dir="auto">{choice.label}</b>
               {choice.description && <small dir="auto">{choice.description}</small>}
             </div>
@@ -110,7 +110,6 @@ export function Combo({ choices, isFree, onChoose, onChange, onFocus, onBlur, ..
   );
 }
 
-/** The emoji of a button or a choice. */
-export function Sign({ emoji }: { emoji: Emoji | undefined }) {
-  return emoji && <Glyph emoji={emoji.id ? `${emoji.name || "emoji"}:${emoji.id}` : emoji.name} />;
+export function OptionEmoji({ emoji }: { emoji: Emoji | undefined }) {
+  return emoji && <EmojiGlyph emoji={emoji.id ? `${emoji.name || "emoji"}:${emoji.id}` : emoji.name} />;
 }

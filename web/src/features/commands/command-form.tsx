@@ -1,9 +1,9 @@
 import type { KeyboardEvent } from "react";
-import { commandWords } from "words/command";
-import { Button, Tool } from "../../ui/button";
-import { useWords } from "../../ui/strings";
+import { commandStrings } from "strings/command";
+import { Button, IconButton } from "../../ui/button";
+import { useStrings } from "../../ui/strings";
 import { dataOf, type Entry } from "./entries";
-import { InputField, SuggestingField, useForm } from "./form";
+import { AutocompleteField, InputField, useForm } from "./form";
 import { filesOf, inputOfOption, optionsOf } from "./inputs";
 import { interact } from "./interact";
 import { perform } from "./perform";
@@ -19,7 +19,7 @@ interface CommandFormProps {
 
 /** A command's options. It stands inside the composer's form, so it takes Enter itself. */
 export function CommandForm({ entry, target, onDone, onCancel }: CommandFormProps) {
-  const words = useWords(commandWords);
+  const t = useStrings(commandStrings);
   const inputs = entry.options.map(inputOfOption);
   const typed = inputs.find(({ kind }) => kind !== "menu" && kind !== "files");
   const form = useForm(
@@ -52,12 +52,12 @@ export function CommandForm({ entry, target, onDone, onCancel }: CommandFormProp
       <header>
         <b dir="auto">/{entry.title}</b>
         <small dir="auto">{entry.description}</small>
-        <Tool icon="close" label={words.cancel} shortcut="Esc" onClick={onCancel} />
+        <IconButton icon="close" label={t.cancel} shortcut="Esc" onClick={onCancel} />
       </header>
       <div className="command-fields" ref={form.element}>
         {inputs.map((input) =>
           input.autocomplete ? (
-            <SuggestingField key={input.key} {...form.propsOf(input)} suggest={(text) => suggest(input.key, text)} />
+            <AutocompleteField key={input.key} {...form.propsOf(input)} suggest={(text) => suggest(input.key, text)} />
           ) : (
             <InputField key={input.key} {...form.propsOf(input)} />
           ),
@@ -70,7 +70,7 @@ export function CommandForm({ entry, target, onDone, onCancel }: CommandFormProp
           </p>
         )}
         <Button busy={form.busy} onClick={form.submit}>
-          {words.run}
+          {t.run}
         </Button>
       </div>
     </section>

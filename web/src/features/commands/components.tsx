@@ -1,36 +1,36 @@
 import { type ReactNode, useEffect, useState } from "react";
-import { commandWords } from "words/command";
+import { commandStrings } from "strings/command";
 import { serverNow } from "../../core/clock";
 import { timeOf } from "../../core/model/ids";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Icon } from "../../ui/icon";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { pathOf } from "../files/path";
 import { Markdown } from "../markdown/markdown";
 import type { Slots } from "../slots/slots";
-import { Sign } from "./combobox";
-import { inputOfComponent, presetOf, problemOf, type Value } from "./inputs";
+import { OptionEmoji } from "./combobox";
+import { defaultValueOf, inputOfComponent, type Value, validateInput } from "./inputs";
 import { MenuField } from "./menu-field";
-import { performOrSay } from "./perform";
+import { performOrToast } from "./perform";
 import { type Component, ComponentType, InteractionType, type Picture } from "./types";
 
-type PartProps = Slots["message"] & { part: Component };
+type BotComponentProps = Slots["message"] & { part: Component };
 
 /** Milliseconds in which a bot can fill a deferred answer. */
-const tokenLife = 15 * 60_000;
+const tokenTtlMs = 15 * 60_000;
 
 /** A deferred answer that has no content yet. */
 export function Thinking({ message }: Slots["message"]) {
-  const words = useWords(commandWords);
-  const end = timeOf(message.id) + tokenLife;
+  const t = useStrings(commandStrings);
+  const end = timeOf(message.id) + tokenTtlMs;
   const [isOver, setOver] = useState(() => serverNow() > end);
   useEffect(() => {
     const timer = setTimeout(() => setOver(true), Math.max(0, end - serverNow()));
     return () => clearTimeout(timer);
   }, [end]);
-  return <p className="component-thinking">{isOver ? words.silent : words.thinking}</p>;
+  return <p className="component-thinking">{isOver ? t.silent : t.thinking}</p>;
 }
 
 /** The buttons, menus and layout of a message. */
@@ -44,16 +44,16 @@ export function Components(props: Slots["message"]) {
   );
 }
 
-function send({ message, guild, part }: PartProps, values?: Value): Promise<boolean> {
+function send({ message, guild, part }: BotComponentProps, values?: Value): Promise<boolean> {
   const target = { application: message.application_id ?? message.author.id, channel: message.channel_id, guild };
-  return performOrSay(target, {
+  return performOrToast(target, {
     type: InteractionType.component,
     message_id: message.id,
     data: { custom_id: part.custom_id, values },
   });
 }
 
-function ComponentView(props: PartProps): ReactNode {
+function ComponentView(props: BotComponentProps): ReactNode {
   const { part, guild, message } = props;
   const inside = part.components?.map((one) => <ComponentView key={one.id} {...props} part={one} />);
   switch (part.type) {
@@ -95,11 +95,11 @@ function ComponentView(props: PartProps): ReactNode {
     case ComponentType.container: {
       const color = part.accent_color?.toString(16).padStart(6, "0");
       return (
-        <Veil isOn={part.spoiler}>
+        <Spoiler isOn={part.spoiler}>
           <div className="components component-box" style={{ borderInlineStartColor: color && `#${color}` }}>
             {inside}
           </div>
-        </Veil>
+        </Spoiler>
       );
     }
     default:
@@ -108,18 +108,18 @@ function ComponentView(props: PartProps): ReactNode {
   }
 }
 
-function ComponentButton(props: PartProps) {
+function ComponentButton(props: BotComponentProps) {
   const { style, label, emoji, url, disabled, custom_id } = props.part;
-  const face = (
+  const content = (
     <>
-      <Sign emoji={emoji} />
+      <OptionEmoji emoji={emoji} />
       {label}
     </>
   );
   if (url && !disabled && /^https?:\/\//i.test(url)) {
     return (
       <a className="button plain" href={url} title={url} target="_blank" rel="noopener noreferrer">
-        {face}
+        {content}
         <Icon name="link" />
       </a>
     );
@@ -132,18 +132,18 @@ function ComponentButton(props: PartProps) {
       disabled={disabled || !custom_id}
       onClick={() => send(props)}
     >
-      {face}
+      {content}
     </Button>
   );
 }
 
 /** A menu of exactly one choice sends it at once. Any other has a button. */
-function ComponentMenu(props: PartProps) {
-  const words = useWords(commandWords);
+function ComponentMenu(props: BotComponentProps) {
+  const t = useStrings(commandStrings);
   const { part, guild, message } = props;
   const input = { ...inputOfComponent(part), required: part.min_values !== 0 };
   const isSingle = input.required && part.max_values === 1;
-  const [value, setValue] = useState<Value>(() => presetOf(part));
+  const [value, setValue] = useState<Value>(() => defaultValueOf(part));
   const [error, setError] = useState<string>();
   const change = async (next: Value) => {
     setValue(next);
@@ -151,7 +151,7 @@ function ComponentMenu(props: PartProps) {
     if (isSingle && next.length > 0 && !(await send(props, next))) setValue(value);
   };
   const submit = () => {
-    const problem = problemOf(input, value);
+    const problem = validateInput(input, value);
     return problem ? setError(problem) : send(props, value);
   };
   return (
@@ -165,7 +165,7 @@ function ComponentMenu(props: PartProps) {
       />
       {!isSingle && (
         <Button kind="plain" disabled={part.disabled} onClick={submit}>
-          {words.submit}
+          {t.submit}
         </Button>
       )}
     </>
@@ -174,29 +174,29 @@ function ComponentMenu(props: PartProps) {
 
 /** A picture from another server is only a link, because loading it would tell its owner who reads here. */
 function Media({ media, description, spoiler }: Picture) {
-  const words = useWords(commandWords);
+  const t = useStrings(commandStrings);
   const own = useValue(() => client.store.origin.get(), []);
   if (!media || !URL.canParse(media.url)) return null;
   const { origin, host, href, pathname } = new URL(media.url);
   const isOwn = origin === own && pathname.startsWith("/attachments/");
   return (
-    <Veil isOn={spoiler}>
+    <Spoiler isOn={spoiler}>
       <a href={isOwn ? pathname : href} target="_blank" rel="noopener noreferrer">
         {isOwn ? (
-          <img className="component-picture" src={pathname} alt={description || words.picture} />
+          <img className="component-picture" src={pathname} alt={description || t.picture} />
         ) : (
-          words.pictureOn(host)
+          t.pictureOn(host)
         )}
       </a>
-    </Veil>
+    </Spoiler>
   );
 }
 
-function Veil({ isOn, children }: { isOn: boolean | undefined; children: ReactNode }) {
-  const words = useWords(commandWords);
+function Spoiler({ isOn, children }: { isOn: boolean | undefined; children: ReactNode }) {
+  const t = useStrings(commandStrings);
   return isOn ? (
     <details>
-      <summary>{words.spoiler}</summary>
+      <summary>{t.spoiler}</summary>
       {children}
     </details>
   ) : (

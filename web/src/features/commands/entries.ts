@@ -32,7 +32,7 @@ function leaves(command: Command, path: readonly Option[] = []): Entry[] {
 export type Match = Entry & { rest: string };
 
 /** The entries that a text with a leading slash may mean, best first. Words after a whole name are its `rest`. */
-export function matching(commands: readonly Command[], text: string): Match[] {
+export function matchCommands(commands: readonly Command[], text: string): Match[] {
   const typed = text.slice(1).toLowerCase();
   const rank = ({ title }: Entry) =>
     [`${typed} `.startsWith(`${title} `), title.startsWith(typed), title.includes(` ${typed}`)].indexOf(true);
@@ -46,11 +46,14 @@ export function matching(commands: readonly Command[], text: string): Match[] {
 }
 
 /** The bots' commands and the built-in ones that match. A whole name comes first, and of two alike, the bot's. */
-export function offered(commands: readonly Command[], text: string): (Match | { title: keyof typeof builtIns })[] {
+export function suggestCommands(
+  commands: readonly Command[],
+  text: string,
+): (Match | { title: keyof typeof builtIns })[] {
   const typed = text.slice(1).toLowerCase();
   const own = (Object.keys(builtIns) as (keyof typeof builtIns)[]).filter((name) => name.startsWith(typed));
   const isWhole = ({ title }: { title: string }) => Number(`${typed} `.startsWith(`${title} `));
-  return [...matching(commands, text), ...own.map((title) => ({ title }))].sort((a, b) => isWhole(b) - isWhole(a));
+  return [...matchCommands(commands, text), ...own.map((title) => ({ title }))].sort((a, b) => isWhole(b) - isWhole(a));
 }
 
 /** The `data` of an interaction, with the options inside their subcommand and group. */

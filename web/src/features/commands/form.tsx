@@ -1,10 +1,10 @@
 import { useEffect, useId, useRef, useState } from "react";
-import { commandWords } from "words/command";
+import { commandStrings } from "strings/command";
 import { Field, Switch, TextField } from "../../ui/field";
-import { useWords } from "../../ui/strings";
-import { Combo } from "./combobox";
-import { choiceOf, type Input, problemOf, type Values } from "./inputs";
-import type { Outcome } from "./interact";
+import { useStrings } from "../../ui/strings";
+import { Combobox } from "./combobox";
+import { choiceOf, type Input, type Values, validateInput } from "./inputs";
+import type { InteractionResult } from "./interact";
 import { type InputProps, MenuField } from "./menu-field";
 import type { Choice } from "./types";
 
@@ -15,33 +15,33 @@ export function useForm(
   place: InputProps["place"],
   send: (values: Values) => Promise<string | undefined>,
 ) {
-  const words = useWords(commandWords);
+  const t = useStrings(commandStrings);
   const element = useRef<HTMLDivElement>(null);
   const [values, setValues] = useState(preset);
-  const [refusals, setRefusals] = useState(0);
+  const [failedSubmits, setFailedSubmits] = useState(0);
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
   useEffect(() => {
     element.current
-      ?.querySelector<HTMLElement>(refusals > 0 ? ".bad :is(input, textarea)" : "input, textarea")
+      ?.querySelector<HTMLElement>(failedSubmits > 0 ? ".bad :is(input, textarea)" : "input, textarea")
       ?.focus();
-  }, [refusals]);
-  const wrong = (input: Input) => problemOf(input, values.get(input.key) ?? []);
+  }, [failedSubmits]);
+  const wrong = (input: Input) => validateInput(input, values.get(input.key) ?? []);
   return {
     element,
     values,
     busy,
     problem,
     propsOf: (input: Input): InputProps => ({
-      input: input.required || input.kind === "switch" ? input : { ...input, label: words.optional(input.label) },
+      input: input.required || input.kind === "switch" ? input : { ...input, label: t.optional(input.label) },
       place,
       value: values.get(input.key) ?? [],
-      error: refusals > 0 ? wrong(input) : undefined,
+      error: failedSubmits > 0 ? wrong(input) : undefined,
       onChange: (value) => setValues((all) => new Map(all).set(input.key, value)),
     }),
     async submit() {
       if (busy) return;
-      if (inputs.some(wrong)) return setRefusals(refusals + 1);
+      if (inputs.some(wrong)) return setFailedSubmits(failedSubmits + 1);
       setBusy(true);
       setProblem(undefined);
       setProblem(await send(values));
@@ -64,7 +64,7 @@ export function InputField(props: InputProps) {
     case "menu":
       return <MenuField {...props} />;
     case "boxes":
-      return <Boxes {...props} />;
+      return <CheckboxGroup {...props} />;
     case "switch":
       return (
         <div className="options">
@@ -87,7 +87,7 @@ export function InputField(props: InputProps) {
   }
 }
 
-function Boxes({
+function CheckboxGroup({
   input: { label, hint, choices = [], max_values: most, required },
   value,
   error,
@@ -124,17 +124,17 @@ function Boxes({
 }
 
 /** An option with autocomplete. It shows a suggestion's name and sends its value. */
-export function SuggestingField({
+export function AutocompleteField({
   input,
   value,
   error,
   onChange,
   suggest,
-}: InputProps & { suggest(text: string): Promise<Outcome> }) {
-  const words = useWords(commandWords);
+}: InputProps & { suggest(text: string): Promise<InteractionResult> }) {
+  const t = useStrings(commandStrings);
   const [chosen, setChosen] = useState<Choice>();
   const [hasFocus, setFocus] = useState(false);
-  const [outcome, setOutcome] = useState<Outcome>({});
+  const [outcome, setOutcome] = useState<InteractionResult>({});
   const text = chosen?.label ?? value.join();
   const latest = useRef(suggest);
   latest.current = suggest;
@@ -148,11 +148,11 @@ export function SuggestingField({
     };
   }, [hasFocus, chosen, text]);
   return (
-    <Combo
-      isFree
+    <Combobox
+      allowsFreeText
       dir="auto"
       label={input.label}
-      hint={outcome.problem ? words.noSuggestions : input.hint}
+      hint={outcome.problem ? t.noSuggestions : input.hint}
       error={error}
       value={text}
       choices={outcome.choices?.map(choiceOf) ?? []}

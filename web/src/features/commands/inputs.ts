@@ -1,5 +1,5 @@
-import { commandWords } from "words/command";
-import { words } from "../../core/i18n/strings";
+import { commandStrings } from "strings/command";
+import { getStrings } from "../../core/i18n/strings";
 import { descriptionOf, nameOf } from "./entries";
 import { type Choice, type Component, ComponentType, type NamedValue, type Option, OptionType } from "./types";
 
@@ -50,7 +50,7 @@ const ofComponents: Shapes = {
 export const choiceOf = (choice: NamedValue): Choice => ({ value: String(choice.value), label: nameOf(choice) });
 
 export function inputOfOption(option: Option): Input {
-  const { yes, no } = words(commandWords);
+  const { yes, no } = getStrings(commandStrings);
   const [kind, ...sources] = ofOptions[option.type] ?? ["text" as const];
   const choices =
     option.type === OptionType.boolean
@@ -76,7 +76,7 @@ export const fieldOf = (outer: Component): Component => outer.component ?? outer
 export function inputOfComponent(outer: Component): Input {
   const field = fieldOf(outer);
   const [kind, ...sources] = ofComponents[field.type] ?? ([field.style === 2 ? "paragraph" : "text"] as const);
-  const label = outer.label || field.label || field.placeholder || words(commandWords).choose;
+  const label = outer.label || field.label || field.placeholder || getStrings(commandStrings).choose;
   return {
     ...field,
     key: field.custom_id ?? "",
@@ -88,8 +88,8 @@ export function inputOfComponent(outer: Component): Input {
   };
 }
 
-/** The content that the bot gave to a field. */
-export function presetOf(field: Component): string[] {
+/** The value that the bot has preset. */
+export function defaultValueOf(field: Component): string[] {
   if (field.value || field.default) return [field.value ?? "true"];
   return (
     field.options?.filter((one) => one.default).map(({ value }) => value) ??
@@ -101,9 +101,9 @@ export function presetOf(field: Component): string[] {
 /** Takes a decimal comma too, except where it may separate thousands. */
 const numberOf = (text: string) => (text.trim() ? Number(text.replace(/,(?!\d{3}\b)/, ".")) : Number.NaN);
 
-/** The reason why a field cannot be sent, in the person's language. */
-export function problemOf(input: Input, value: Value): string | undefined {
-  const say = words(commandWords);
+/** Returns the field's error in the user's language, if any. */
+export function validateInput(input: Input, value: Value): string | undefined {
+  const t = getStrings(commandStrings);
   const {
     min_values = 1,
     max_values = 1,
@@ -113,19 +113,19 @@ export function problemOf(input: Input, value: Value): string | undefined {
     max_value = 2 ** 53,
   } = input;
   const [first] = value;
-  if (first === undefined) return input.required ? say.missing : undefined;
-  if (value.length < min_values) return say.fewest(min_values);
-  if (value.length > max_values) return say.most(max_values);
+  if (first === undefined) return input.required ? t.missing : undefined;
+  if (value.length < min_values) return t.fewest(min_values);
+  if (value.length > max_values) return t.most(max_values);
   if (typeof first !== "string") return undefined;
   if (input.kind === "integer" || input.kind === "number") {
     const number = numberOf(first);
-    if (!(input.kind === "integer" ? Number.isSafeInteger(number) : Number.isFinite(number))) return say[input.kind];
-    if (number < min_value) return say.lowest(min_value);
-    if (number > max_value) return say.highest(max_value);
+    if (!(input.kind === "integer" ? Number.isSafeInteger(number) : Number.isFinite(number))) return t[input.kind];
+    if (number < min_value) return t.lowest(min_value);
+    if (number > max_value) return t.highest(max_value);
   }
   const { length } = [...first];
-  if (length < min_length) return say.shortest(min_length);
-  return length > max_length ? say.longest(max_length) : undefined;
+  if (length < min_length) return t.shortest(min_length);
+  return length > max_length ? t.longest(max_length) : undefined;
 }
 
 /** All files of a form. The server knows each by its place in this list. */
@@ -146,7 +146,7 @@ export function optionsOf(options: readonly Option[], values: Values) {
 }
 
 /** A modal's field as it is submitted. */
-export function answerOf({ type, custom_id = "" }: Component, values: Values): object {
+export function submittedField({ type, custom_id = "" }: Component, values: Values): object {
   const all = sent(values, custom_id);
   if (type === ComponentType.checkbox) return { custom_id, value: all.length > 0 };
   return type === ComponentType.textInput || type === ComponentType.radioGroup

@@ -1,12 +1,12 @@
 import { useEffect, useState } from "react";
-import { commandWords } from "words/command";
+import { commandStrings } from "strings/command";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Tool } from "../../ui/button";
+import { IconButton } from "../../ui/button";
 import { Icon } from "../../ui/icon";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { Combo } from "./combobox";
+import { Combobox } from "./combobox";
 import type { Input, Source, Value } from "./inputs";
 import type { Choice } from "./types";
 
@@ -49,7 +49,7 @@ function choicesOf(
 
 /** Chooses one or several of a list, which typing narrows. A single choice shows in the field, several show below it. */
 export function MenuField({ input, place, value, error, onChange }: InputProps) {
-  const words = useWords(commandWords);
+  const t = useStrings(commandStrings);
   const { guild } = place;
   const { choices = [], sources = [], max_values: most = 1 } = input;
   const [query, setQuery] = useState<string>();
@@ -77,12 +77,12 @@ export function MenuField({ input, place, value, error, onChange }: InputProps) 
   }, [asked, guild]);
   return (
     <div className="command-menu">
-      <Combo
+      <Combobox
         label={input.label}
-        hint={query && found.length === 0 ? words.nothing : input.hint}
+        hint={query && found.length === 0 ? t.nothing : input.hint}
         error={error}
         disabled={input.disabled}
-        placeholder={input.placeholder || words.choose}
+        placeholder={input.placeholder || t.choose}
         value={query ?? (most === 1 ? labels.join() : "")}
         choices={found}
         onFocus={(event) => {
@@ -108,9 +108,9 @@ export function MenuField({ input, place, value, error, onChange }: InputProps) 
           {labels.map((label, index) => (
             <li key={String(value[index])} dir="auto">
               {label}
-              <Tool
+              <IconButton
                 icon="close"
-                label={words.remove(label)}
+                label={t.remove(label)}
                 disabled={input.disabled}
                 onClick={() => onChange(value.filter((_, at) => at !== index))}
               />

@@ -1,30 +1,30 @@
-import { commandWords } from "words/command";
+import { commandStrings } from "strings/command";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { Markdown } from "../markdown/markdown";
 import { InputField, useForm } from "./form";
-import { answerOf, fieldOf, filesOf, inputOfComponent, presetOf } from "./inputs";
+import { defaultValueOf, fieldOf, filesOf, inputOfComponent, submittedField } from "./inputs";
 import { interact } from "./interact";
 import { InteractionType, type Modal, type Target } from "./types";
 
 /** A bot's form. It stays open until the bot has taken it. */
 export function BotModal({ modal, target, onClose }: { modal: Modal; target: Target; onClose(): void }) {
-  const words = useWords(commandWords);
+  const t = useStrings(commandStrings);
   const bot = useValue(() => client.store.nameOf(target.application, target.guild), [target]);
   const fields = modal.components.map(fieldOf).filter(({ custom_id }) => custom_id);
-  const preset = new Map(fields.map((field) => [field.custom_id ?? "", presetOf(field)]));
+  const preset = new Map(fields.map((field) => [field.custom_id ?? "", defaultValueOf(field)]));
   const form = useForm(fields.map(inputOfComponent), preset, target, async (values) => {
-    const data = { id: modal.id, components: fields.map((field) => answerOf(field, values)) };
+    const data = { id: modal.id, components: fields.map((field) => submittedField(field, values)) };
     const { problem } = await interact(target, { type: InteractionType.modal, data }, filesOf(values));
     if (!problem) onClose();
     return problem;
   });
   return (
-    <Dialog title={modal.title} isFirm onClose={onClose} onSubmit={form.submit}>
-      <p>{words.goesTo(bot)}</p>
+    <Dialog title={modal.title} ignoreBackdrop onClose={onClose} onSubmit={form.submit}>
+      <p>{t.goesTo(bot)}</p>
       <div className="command-fields" ref={form.element}>
         {modal.components.map((one) =>
           one.content ? (
@@ -41,10 +41,10 @@ export function BotModal({ modal, target, onClose }: { modal: Modal; target: Tar
       )}
       <div className="answers">
         <Button kind="plain" onClick={onClose}>
-          {words.cancel}
+          {t.cancel}
         </Button>
         <Button submit busy={form.busy}>
-          {words.submit}
+          {t.submit}
         </Button>
       </div>
     </Dialog>

@@ -1,24 +1,24 @@
-import { commandWords } from "words/command";
+import { commandStrings } from "strings/command";
 import { isEphemeral } from "../../core/history/ephemeral";
-import { words } from "../../core/i18n/strings";
+import { getStrings } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
-import { placeAt } from "../../core/routes";
+import { parseRoute } from "../../core/routes";
 import { client } from "../../core/start";
-import { lazily } from "../../ui/boundary";
+import { lazy } from "../../ui/boundary";
 import { Button } from "../../ui/button";
-import { address } from "../../ui/router";
+import { currentPath } from "../../ui/router";
 import { useValue } from "../../ui/value";
-import { mount, offer, type Slots } from "../slots/slots";
+import { contribute, mount, type Slots } from "../slots/slots";
 import { nameOf } from "./entries";
 import { commandsIn } from "./interact";
-import { performOrSay } from "./perform";
-import { Picker } from "./picker";
+import { performOrToast } from "./perform";
+import { CommandPicker } from "./picker";
 import { CommandType, InteractionType } from "./types";
 
-const Components = lazily(() => import("./components").then((views) => views.Components));
-const Thinking = lazily(() => import("./components").then((views) => views.Thinking));
-const RulesPage = lazily(() => import("./rules-page").then((view) => view.RulesPage));
+const Components = lazy(() => import("./components").then((views) => views.Components));
+const Thinking = lazy(() => import("./components").then((views) => views.Thinking));
+const RulesPage = lazy(() => import("./rules-page").then((view) => view.RulesPage));
 const loadingFlag = 128;
 
 /** The user or message commands of a channel, as items of a menu. */
@@ -30,7 +30,7 @@ function contextCommands(type: number, target_id: Id, channel: Id, guild: Id | u
       label: nameOf(named),
       icon: "bot" as const,
       run: () =>
-        performOrSay(
+        performOrToast(
           { application, channel, guild },
           { type: InteractionType.command, data: { id, version, target_id } },
         ),
@@ -40,8 +40,8 @@ function contextCommands(type: number, target_id: Id, channel: Id, guild: Id | u
 /** User commands act in the channel that is open. */
 function UserCommands({ user, guild, onClose }: Slots["person"]) {
   const items = useValue(() => {
-    const place = placeAt(address.get());
-    return place.at === "channel" && place.channel ? contextCommands(CommandType.user, user, place.channel, guild) : [];
+    const route = parseRoute(currentPath.get());
+    return route.at === "channel" && route.channel ? contextCommands(CommandType.user, user, route.channel, guild) : [];
   }, [user, guild]);
   if (items.length === 0) return null;
   return (
@@ -56,17 +56,22 @@ function UserCommands({ user, guild, onClose }: Slots["person"]) {
 }
 
 // Not lazy: Enter would send the command as a message while the code loads.
-mount("composer", Picker, ({ text }) => text.startsWith("/"));
+mount("composer", CommandPicker, ({ text }) => text.startsWith("/"));
 mount("message", Components, ({ message }) => message.components?.length);
 mount("message", Thinking, ({ message }) => message.flags & loadingFlag);
 mount("person", UserCommands);
-offer("message-menu", ({ message, guild }) =>
+contribute("message-menu", ({ message, guild }) =>
   isEphemeral(message) ? [] : contextCommands(CommandType.message, message.id, message.channel_id, guild),
 );
-offer("guild-settings", ({ guild }) => {
+contribute("guild-settings", ({ guild }) => {
   const needed = Permission.manageGuild | Permission.manageRoles;
   if ((client.store.permissions({ guild }) & needed) !== needed) return [];
   return [
-    { id: "commands", label: words(commandWords).commands, icon: "bot", view: () => <RulesPage guild={guild} /> },
+    {
+      id: "commands",
+      label: getStrings(commandStrings).commands,
+      icon: "bot",
+      view: () => <RulesPage guild={guild} />,
+    },
   ];
 });

@@ -1,24 +1,24 @@
 import { useEffect, useId, useLayoutEffect, useState } from "react";
-import { commandWords } from "words/command";
-import { Face } from "../../ui/avatar";
-import { useWords } from "../../ui/strings";
+import { commandStrings } from "strings/command";
+import { Avatar } from "../../ui/avatar";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import type { Slots } from "../slots/slots";
 import { CommandForm } from "./command-form";
-import { dataOf, type Match, offered } from "./entries";
+import { dataOf, type Match, suggestCommands } from "./entries";
 import { commandsIn, refreshCommands } from "./interact";
-import { performOrSay } from "./perform";
+import { performOrToast } from "./perform";
 import { InteractionType } from "./types";
 
-/** Milliseconds for which Enter waits for the list of commands. */
-const patience = 5000;
+/** Enter waits this long for the list of commands. */
+const loadTimeoutMs = 5000;
 
 /** The commands that match a text with a leading slash, and then the chosen one's options. A text that matches none is a message. */
-export function Picker({ channel, guild, text, setText, field, onSent }: Slots["composer"]) {
-  const words = useWords(commandWords);
+export function CommandPicker({ channel, guild, text, setText, field, onSent }: Slots["composer"]) {
+  const t = useStrings(commandStrings);
   const id = useId();
   const { data, loading } = useValue(() => commandsIn(channel), [channel]);
-  const entries = useValue(() => offered(data?.application_commands ?? [], text), [data, text]);
+  const entries = useValue(() => suggestCommands(data?.application_commands ?? [], text), [data, text]);
   const [chosen, setChosen] = useState<Match>();
   const [mark, setMark] = useState({ text, index: 0 });
   const [closedAt, setClosedAt] = useState<string>();
@@ -38,7 +38,7 @@ export function Picker({ channel, guild, text, setText, field, onSent }: Slots["
     if (!("command" in entry)) return setText(`/${entry.title} `);
     if (entry.options.length > 0) return setChosen(entry);
     finish();
-    performOrSay(targetOf(entry), { type: InteractionType.command, data: dataOf(entry, []) });
+    performOrToast(targetOf(entry), { type: InteractionType.command, data: dataOf(entry, []) });
   };
 
   useLayoutEffect(() => {
@@ -74,7 +74,7 @@ export function Picker({ channel, guild, text, setText, field, onSent }: Slots["
         field.form?.requestSubmit();
         setHeldAt(undefined);
       },
-      loading ? patience : 0,
+      loading ? loadTimeoutMs : 0,
     );
     return () => clearTimeout(timer);
   }, [heldAt, text, loading, field]);
@@ -102,7 +102,7 @@ export function Picker({ channel, guild, text, setText, field, onSent }: Slots["
       role="listbox"
       tabIndex={0}
       id={id}
-      aria-label={words.commands}
+      aria-label={t.commands}
       onMouseDown={(event) => event.preventDefault()}
     >
       {entries.map((entry, index) => {
@@ -118,10 +118,10 @@ export function Picker({ channel, guild, text, setText, field, onSent }: Slots["
             aria-selected={entry === current}
             onClick={() => choose(entry)}
           >
-            {application && <Face user={application.bot} size="little" />}
+            {application && <Avatar user={application.bot} size="little" />}
             <b dir="auto">/{entry.title}</b>
-            <small dir="auto">{"command" in entry ? entry.description : words.builtIns[entry.title]}</small>
-            <small dir="auto">{command ? application?.name : words.builtIn}</small>
+            <small dir="auto">{"command" in entry ? entry.description : t.builtIns[entry.title]}</small>
+            <small dir="auto">{command ? application?.name : t.builtIn}</small>
           </div>
         );
       })}

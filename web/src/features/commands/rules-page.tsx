@@ -1,14 +1,14 @@
 import { useState } from "react";
-import { commandWords } from "words/command";
-import { reason } from "../../core/i18n/error-messages";
+import { commandStrings } from "strings/command";
+import { errorMessage } from "../../core/i18n/error-messages";
 import { ChannelType, type Id } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Tool } from "../../ui/button";
+import { IconButton } from "../../ui/button";
 import { Select, Switch } from "../../ui/field";
-import { Unsaved, useEdit } from "../../ui/form-edits";
+import { UnsavedBar, useFormEdits } from "../../ui/form-edits";
 import { useQuery } from "../../ui/query";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { nameOf } from "./entries";
 import { labelOf, MenuField } from "./menu-field";
@@ -23,14 +23,14 @@ interface RuleSet {
 
 /** A guild's rules about who may use which command, and where. */
 export function RulesPage({ guild }: { guild: Id }) {
-  const words = useWords(commandWords);
+  const t = useStrings(commandStrings);
   const { data, error } = useQuery(`commands/guild/${guild}`, (signal) =>
     client.api.get<Index>(`/guilds/${guild}/application-command-index`, {}, signal),
   );
   const [chosen, setChosen] = useState<Id>();
   if (!data) return <Waiting error={error} />;
   const subjects = data.applications.flatMap(({ id, name }) => [
-    { application: id, value: id, label: `${name}: ${words.all}` },
+    { application: id, value: id, label: `${name}: ${t.all}` },
     ...data.application_commands
       .filter((one) => one.application_id === id)
       .map((one) => ({
@@ -42,28 +42,28 @@ export function RulesPage({ guild }: { guild: Id }) {
   const subject = subjects.find(({ value }) => value === chosen) ?? subjects[0];
   return (
     <div className="sheet">
-      <p>{subject ? words.rulesText : words.none}</p>
-      {subject && <Select label={words.rulesFor} value={subject.value} options={subjects} onChange={setChosen} />}
+      <p>{subject ? t.rulesText : t.none}</p>
+      {subject && <Select label={t.rulesFor} value={subject.value} options={subjects} onChange={setChosen} />}
       {subject && <Rules guild={guild} application={subject.application} id={subject.value} />}
     </div>
   );
 }
 
 function Waiting({ error }: { error: Error | undefined }) {
-  const words = useWords(commandWords);
-  return error ? <p role="alert">{`${words.notLoaded}: ${reason(error)}`}</p> : <div aria-busy />;
+  const t = useStrings(commandStrings);
+  return error ? <p role="alert">{`${t.notLoaded}: ${errorMessage(error)}`}</p> : <div aria-busy />;
 }
 
 function Rules({ guild, application, id }: { guild: Id; application: Id; id: Id }) {
-  const words = useWords(commandWords);
+  const t = useStrings(commandStrings);
   const path = `/applications/${application}/guilds/${guild}/commands`;
   const { data, error } = useQuery(path, (signal) => client.api.get<RuleSet[]>(`${path}/permissions`, {}, signal));
-  const edit = useEdit(`${path}/${id}`, { permissions: data?.find((one) => one.id === id)?.permissions ?? [] });
+  const edit = useFormEdits(`${path}/${id}`, { permissions: data?.find((one) => one.id === id)?.permissions ?? [] });
   const rules = edit.value.permissions;
   const allChannels = String(BigInt(guild) - 1n);
   const labels = useValue(
-    () => rules.map((rule) => (rule.id === allChannels ? words.allChannels : labelOf(rule.id, guild))),
-    [rules, guild, words],
+    () => rules.map((rule) => (rule.id === allChannels ? t.allChannels : labelOf(rule.id, guild))),
+    [rules, guild, t],
   );
   if (!data) return <Waiting error={error} />;
 
@@ -74,7 +74,7 @@ function Rules({ guild, application, id }: { guild: Id; application: Id; id: Id 
     if (!rules.some((rule) => rule.id === subject)) change([...rules, { id: subject, type, permission: true }]);
   };
   const save = () =>
-    attempt(words.notSaved, async () => {
+    tryOrToast(t.notSaved, async () => {
       const saved = await client.api.put<RuleSet>(`${path}/${id}/permissions`, edit.value);
       client.queries.set(path, [...data.filter((one) => one.id !== id), saved]);
     });
@@ -83,20 +83,20 @@ function Rules({ guild, application, id }: { guild: Id; application: Id; id: Id 
   return (
     <>
       {rules.length === 0 ? (
-        <p>{words.noRules}</p>
+        <p>{t.noRules}</p>
       ) : (
         <ul className="options command-rules">
           {rules.map((rule, index) => (
             <li key={rule.id}>
               <Switch
                 label={labels[index] ?? ""}
-                hint={rule.permission ? words.allowed : words.denied}
+                hint={rule.permission ? t.allowed : t.denied}
                 checked={rule.permission}
                 onChange={(permission) => change(rules.map((one) => (one === rule ? { ...one, permission } : one)))}
               />
-              <Tool
+              <IconButton
                 icon="delete"
-                label={words.remove(labels[index] ?? "")}
+                label={t.remove(labels[index] ?? "")}
                 onClick={() => change(rules.filter((one) => one !== rule))}
               />
             </li>
@@ -107,8 +107,8 @@ function Rules({ guild, application, id }: { guild: Id; application: Id; id: Id 
         input={{
           key: "subject",
           kind: "menu",
-          label: words.add,
-          choices: [{ value: allChannels, label: words.allChannels }],
+          label: t.add,
+          choices: [{ value: allChannels, label: t.allChannels }],
           sources: ["roles", "channels", "users"],
           channel_types,
         }}
@@ -116,7 +116,7 @@ function Rules({ guild, application, id }: { guild: Id; application: Id; id: Id 
         value={[]}
         onChange={([subject]) => add(String(subject))}
       />
-      <Unsaved edit={edit} onSave={save} />
+      <UnsavedBar edit={edit} onSave={save} />
     </>
   );
 }

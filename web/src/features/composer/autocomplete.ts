@@ -1,15 +1,15 @@
-import { folded } from "../emoji/forms";
+import { searchTerms } from "../emoji/forms";
 
 /** The name being typed at the caret. */
-export interface Asked {
-  readonly sign: "@" | "#" | ":";
+export interface AutocompleteQuery {
+  readonly trigger: "@" | "#" | ":";
   readonly query: string;
   /** Where the sign stands. */
   readonly from: number;
 }
 
 /** Finds the name being typed, from the text before the caret; undefined if there is none. */
-export function askedAt(text: string, caret: number): Asked | undefined {
+export function queryAtCaret(text: string, caret: number): AutocompleteQuery | undefined {
   const line = text.slice(text.lastIndexOf("\n", caret - 1) + 1, caret);
   const found = /(?:^|[^\p{L}\p{N}_<:])([@#:])([\p{L}\p{N}\p{M}_.+-]{0,32})$/u.exec(line);
   const [, sign, query = ""] = found ?? [];
@@ -19,18 +19,18 @@ export function askedAt(text: string, caret: number): Asked | undefined {
   const isInCode =
     text.slice(0, caret).split("```").length % 2 === 0 || line.replaceAll("```", "").split("`").length % 2 === 0;
   if (isInCode) return undefined;
-  return { sign: sign as Asked["sign"], query, from: caret - query.length - 1 };
+  return { trigger: sign as AutocompleteQuery["trigger"], query, from: caret - query.length - 1 };
 }
 
-/** Something that can be named: `names` are what a search looks at, the one that counts most first. */
-export interface Choice {
+/** An autocomplete candidate. `names` are searched, the most important first. */
+export interface Candidate {
   readonly key: string;
   readonly names: readonly string[];
 }
 
-/** The choices that fit, the best first; among equals the order stays. A choice fits when one of its names, or a word in it, begins so. */
-export function fitting<C extends Choice>(choices: Iterable<C>, query: string, most = 8): readonly C[] {
-  const asked = folded(query).join(" ");
+/** Returns the candidates with a name or word that starts with the query, best first. The sort is stable. */
+export function bestMatches<C extends Candidate>(choices: Iterable<C>, query: string, limit = 8): readonly C[] {
+  const asked = searchTerms(query).join(" ");
   const found: { choice: C; rank: number }[] = [];
   for (const choice of choices) {
     const rank = asked === "" ? 1 : rankOf(choice, asked);
@@ -38,14 +38,14 @@ export function fitting<C extends Choice>(choices: Iterable<C>, query: string, m
   }
   return found
     .sort((a, b) => b.rank - a.rank)
-    .slice(0, most)
+    .slice(0, limit)
     .map(({ choice }) => choice);
 }
 
-function rankOf({ names }: Choice, asked: string): number {
+function rankOf({ names }: Candidate, asked: string): number {
   let best = 0;
   for (const name of names) {
-    const words = folded(name).join(" ");
+    const words = searchTerms(name).join(" ");
     if (words === asked) return 4;
     if (words.startsWith(asked)) best = Math.max(best, 3);
     else if (words.includes(` ${asked}`)) best = Math.max(best, 2);
@@ -58,7 +58,7 @@ function rankOf({ names }: Choice, asked: string): number {
  * Returns the choice that Enter or Tab takes. `shown` is the list on the screen, with the query that it answers and its marked choice. If
  * more was typed since, or the list has changed, the match for the current text counts, not the position in the old list.
  */
-export function taken<C extends Choice>(
+export function selectedCandidate<C extends Candidate>(
   now: { query: string; choices: readonly C[] },
   shown: { query: string; marked: string | undefined },
 ): C | undefined {

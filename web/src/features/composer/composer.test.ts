@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { random } from "../../../test/random";
-import { askedAt, fitting, taken } from "./autocomplete";
-import { enterSends, filesPasted, isCharacter, lengthOf, marked, marksFor } from "./keys";
-import { fromWire, type Known, toWire } from "./wire";
+import { bestMatches, queryAtCaret, selectedCandidate } from "./autocomplete";
+import { enterSends, filesPasted, formatMarkerFor, isCharacter, lengthOf, toggleFormat } from "./keys";
+import { fromWire, type MentionNames, toWire } from "./wire";
 
-const known: Known = {
+const known: MentionNames = {
   people: new Map([
     ["ann", "1"],
     ["anna", "2"],
@@ -77,8 +77,8 @@ test("what was sent can be edited, and is sent the same again", () => {
 
 test("suggestions answer to what stands before the caret", () => {
   const asked = (text: string) => {
-    const found = askedAt(text, text.length);
-    return found && `${found.sign}${found.query} ${found.from}`;
+    const found = queryAtCaret(text, text.length);
+    return found && `${found.trigger}${found.query} ${found.from}`;
   };
   assert.deepEqual(["@", "hi @ti", "(@ti", "#ge", ":jo", "one\n@Зо"].map(asked), [
     "@ 0",
@@ -92,35 +92,35 @@ test("suggestions answer to what stands before the caret", () => {
     ["", "a@b", "10:30", ":D", ":-D", "@ti ", "`@ti", "```\n@ti", "<@ti", "::jo"].map(asked),
     Array(10).fill(undefined),
   );
-  assert.equal(askedAt("@ti and more", 3)?.query, "ti");
+  assert.equal(queryAtCaret("@ti and more", 3)?.query, "ti");
 });
 
 test("the choice follows from what is typed at that moment, not from the list of a moment ago", () => {
   const people = ["Tina", "Tom", "Timo", "Martin", "Jörg"].map((name) => ({ key: name, names: [name] }));
-  const names = (query: string) => fitting(people, query).map(({ key }) => key);
+  const names = (query: string) => bestMatches(people, query).map(({ key }) => key);
   assert.deepEqual(
     [names("ti"), names("tin"), names("jor"), names("").length],
     [["Tina", "Timo"], ["Tina", "Martin"], ["Jörg"], 5],
   );
   // The list still shows what fits "t", with Tom marked; "ti" has been typed, and Tab is pressed.
-  const now = { query: "ti", choices: fitting(people, "ti") };
-  assert.equal(taken(now, { query: "t", marked: "Tom" })?.key, "Tina");
-  assert.equal(taken(now, { query: "t", marked: "Timo" })?.key, "Tina");
-  assert.equal(taken(now, { query: "ti", marked: "Timo" })?.key, "Timo");
+  const now = { query: "ti", choices: bestMatches(people, "ti") };
+  assert.equal(selectedCandidate(now, { query: "t", marked: "Tom" })?.key, "Tina");
+  assert.equal(selectedCandidate(now, { query: "t", marked: "Timo" })?.key, "Tina");
+  assert.equal(selectedCandidate(now, { query: "ti", marked: "Timo" })?.key, "Timo");
   // Somebody came into the list above the marked one: it stays the marked one.
-  const later = { query: "ti", choices: fitting([{ key: "Ti", names: ["Ti"] }, ...people], "ti") };
-  assert.equal(taken(later, { query: "ti", marked: "Timo" })?.key, "Timo");
-  assert.equal(taken({ query: "x", choices: [] }, { query: "", marked: "Tom" }), undefined);
+  const later = { query: "ti", choices: bestMatches([{ key: "Ti", names: ["Ti"] }, ...people], "ti") };
+  assert.equal(selectedCandidate(later, { query: "ti", marked: "Timo" })?.key, "Timo");
+  assert.equal(selectedCandidate({ query: "x", choices: [] }, { query: "", marked: "Tom" }), undefined);
 });
 
 test("AltGr writes letters and marks nothing", () => {
   const letter = { ...press, key: "b", ctrlKey: true };
   assert.deepEqual(
-    [marksFor(letter), marksFor({ ...letter, altKey: true }), marksFor({ ...press, key: "b" })],
+    [formatMarkerFor(letter), formatMarkerFor({ ...letter, altKey: true }), formatMarkerFor({ ...press, key: "b" })],
     ["**", undefined, undefined],
   );
-  assert.deepEqual(marked("a bold b", 2, 6, "**"), { start: 2, end: 6, text: "**bold**" });
-  assert.deepEqual(marked("a **bold** b", 4, 8, "**"), { start: 2, end: 10, text: "bold" });
+  assert.deepEqual(toggleFormat("a bold b", 2, 6, "**"), { start: 2, end: 6, text: "**bold**" });
+  assert.deepEqual(toggleFormat("a **bold** b", 4, 8, "**"), { start: 2, end: 10, text: "bold" });
 });
 
 test("text from a word processor stays text, a file from a file manager is a file", () => {

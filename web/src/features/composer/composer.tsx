@@ -1,32 +1,32 @@
 import { type KeyboardEvent, memo, type Ref, useEffect, useImperativeHandle, useMemo, useRef, useState } from "react";
-import { composerWords } from "words/composer";
-import { hear } from "../../core/event-bus";
+import { composerStrings } from "strings/composer";
+import { subscribe } from "../../core/event-bus";
 import { isEphemeral } from "../../core/history/ephemeral";
 import { Permission } from "../../core/model/permissions";
 import { type Id, MessageType } from "../../core/model/types";
-import { corrected, expand, reactionIn } from "../../core/outbox/built-in";
+import { applySubstitution, expandBuiltIn, parseReaction } from "../../core/outbox/built-in";
 import type { Draft, DraftFile } from "../../core/outbox/outbox";
 import { client } from "../../core/start";
-import { lazily, Part } from "../../ui/boundary";
-import { Button, Tool } from "../../ui/button";
+import { Boundary, lazy } from "../../ui/boundary";
+import { Button, IconButton } from "../../ui/button";
 import { Icon } from "../../ui/icon";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { withNames } from "../emoji/load";
-import { EmojiFloat } from "../emoji/popover";
-import { sizeText } from "../files/size";
+import { whenEmojiLoaded } from "../emoji/load";
+import { EmojiPopover } from "../emoji/popover";
+import { formatBytes } from "../files/size";
 import { Slot } from "../slots/slots";
-import { useInputAnywhere } from "./global-input";
+import { useGlobalInput } from "./global-input";
 import { lengthOf } from "./keys";
-import { nameableIn } from "./mentionables";
-import { sentOf } from "./options";
-import { whyBarred } from "./restrictions";
+import { mentionablesIn } from "./mentionables";
+import { emojiMarkup } from "./options";
+import { readOnlyReason } from "./restrictions";
 import { TextBox, type TextBoxHandle } from "./text-box";
-import { useTelling } from "./typing";
+import { useSendTyping } from "./typing";
 import { fromWire, toWire } from "./wire";
 
-const Chosen = lazily(() => import("../files/draft-files").then((view) => view.Chosen));
+const DraftFiles = lazy(() => import("../files/draft-files").then((view) => view.DraftFiles));
 
 interface ComposerProps {
   channel: Id;
@@ -39,25 +39,25 @@ interface ComposerProps {
   ref?: Ref<TextBoxHandle>;
 }
 
-const nothing: Draft = { content: "", files: [] };
+const emptyDraft: Draft = { content: "", files: [] };
 /** So close to the limit, the number of characters left shows. */
 const nearLimit = 200;
 
 /** Where one writes. What stands in it is the channel's draft: text, files and what it answers to. */
 export const Composer = memo(function Composer(props: ComposerProps) {
-  const barred = useValue(() => whyBarred(props.channel), [props.channel]);
-  if (barred) return <Barred why={barred} />;
-  return <Writing {...props} />;
+  const readOnly = useValue(() => readOnlyReason(props.channel), [props.channel]);
+  if (readOnly) return <ReadOnlyNotice why={readOnly} />;
+  return <ComposerForm {...props} />;
 });
 
-function Barred({ why }: { why: string }) {
-  useInputAnywhere({ onFiles: () => toast(why) });
+function ReadOnlyNotice({ why }: { why: string }) {
+  useGlobalInput({ onFiles: () => toast(why) });
   return <p className="barred">{why}</p>;
 }
 
-function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
-  const words = useWords(composerWords);
-  const nameable = useMemo(() => nameableIn(channel), [channel]);
+function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
+  const t = useStrings(composerStrings);
+  const mentionables = useMemo(() => mentionablesIn(channel), [channel]);
   const draft = useValue(() => client.drafts.get(channel), [channel]);
   const limits = useValue(() => client.limits.get(), []);
   const guild = useValue(() => client.store.channels.get(channel)?.guild_id, [channel]);
@@ -65,7 +65,7 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
     () => (client.store.permissions({ channel }) & Permission.attachFiles) !== 0n,
     [channel],
   );
-  const typed = (from: Draft) => fromWire(from.content, nameable.get().known);
+  const typed = (from: Draft) => fromWire(from.content, mentionables.get().names);
   const [text, setText] = useState(() => typed(draft));
   const [known, setKnown] = useState(draft);
   const [problem, setProblem] = useState<string>();
@@ -88,29 +88,29 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
     client.drafts.set(channel, { ...client.drafts.get(channel), ...next });
     setKnown(client.drafts.get(channel));
   };
-  const tell = useTelling(channel);
+  const sendTyping = useSendTyping(channel);
   const write = (next: string) => {
     setText(next);
     setProblem(undefined);
-    change({ content: toWire(next, nameable.get().known) });
-    if (next.trim()) tell();
+    change({ content: toWire(next, mentionables.get().names) });
+    if (next.trim()) sendTyping();
   };
 
   const add = (files: readonly File[], [folder]: readonly string[] = []) => {
-    if (!mayAddFiles) return setProblem(words.noFiles);
+    if (!mayAddFiles) return setProblem(t.noFiles);
     const fitting: DraftFile[] = [];
-    let refused = folder && words.folder(folder);
+    let refused = folder && t.folder(folder);
     for (const file of files) {
-      if (file.size > limits.fileSize) refused = words.tooLarge({ name: file.name, size: sizeText(limits.fileSize) });
-      else if (file.size === 0) refused = words.empty(file.name);
-      else if (draft.files.length + fitting.length >= limits.files) refused = words.tooMany(limits.files);
+      if (file.size > limits.fileSize) refused = t.tooLarge({ name: file.name, size: formatBytes(limits.fileSize) });
+      else if (file.size === 0) refused = t.empty(file.name);
+      else if (draft.files.length + fitting.length >= limits.files) refused = t.tooMany(limits.files);
       else fitting.push({ file });
     }
     setProblem(refused);
     if (fitting.length > 0) change({ files: [...draft.files, ...fitting] });
     box.current?.focus();
   };
-  const isDropping = useInputAnywhere({
+  const isDropping = useGlobalInput({
     onFiles: add,
     onText: (pasted) => {
       box.current?.focus();
@@ -119,42 +119,42 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
   });
   useEffect(
     () =>
-      hear({
+      subscribe({
         MENTION_PRESSED: (user: Id) => {
           box.current?.focus();
           const gap = /\S$/.test(client.drafts.get(channel).content) ? " " : "";
-          box.current?.insert(`${gap}${fromWire(`<@${user}>`, nameable.get().known)} `);
+          box.current?.insert(`${gap}${fromWire(`<@${user}>`, mentionables.get().names)} `);
         },
       }),
-    [channel, nameable],
+    [channel, mentionables],
   );
 
   /** Worked out again when sending: the names of emoji may have come since the last drawing. */
   const outgoing = () => {
-    const { text: expanded, silent } = expand(text);
-    const content = toWire(expanded, nameable.get().known);
+    const { text: expanded, silent } = expandBuiltIn(text);
+    const content = toWire(expanded, mentionables.get().names);
     return { content, silent, left: limits.text - lengthOf(content) };
   };
   const { left } = outgoing();
-  const leftLabel = left < 0 ? words.tooLong(-left) : words.leftLabel(left);
+  const leftLabel = left < 0 ? t.tooLong(-left) : t.leftLabel(left);
   const send = () => {
     const { content, silent, left } = outgoing();
     const { reply, files } = draft;
     if (content === "" && files.length === 0) return;
-    if (left < 0) return setProblem(words.tooLong(-left));
+    if (left < 0) return setProblem(t.tooLong(-left));
     if (reply || files.length > 0 || !actOnLast(channel, content)) {
       client.outbox.send(channel, { content, files, ...(reply && { reply }) }, silent);
     }
-    client.drafts.set(channel, nothing);
+    client.drafts.set(channel, emptyDraft);
     setKnown(client.drafts.get(channel));
     setText("");
-    tell.stop();
+    sendTyping.stop();
     box.current?.focus();
     onSent();
   };
   const latest = useRef(send);
   latest.current = send;
-  const sendNamed = () => withNames(text, () => latest.current());
+  const sendNamed = () => whenEmojiLoaded(text, () => latest.current());
   const sendAsFile = () => {
     const file = new File([text], "message.txt", { type: "text/plain" });
     setText("");
@@ -169,7 +169,7 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
       onEditLast();
     } else if (event.key === "Escape" && draft.reply) {
       event.preventDefault();
-      answerTo(channel, undefined);
+      setReply(channel, undefined);
     }
   };
 
@@ -183,19 +183,19 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
         sendNamed();
       }}
     >
-      {isDropping && <p className="drop">{words.drop}</p>}
-      {draft.reply && <Answering channel={channel} reply={draft.reply} />}
+      {isDropping && <p className="drop">{t.drop}</p>}
+      {draft.reply && <ReplyBar channel={channel} reply={draft.reply} />}
       {draft.files.length > 0 && (
-        <Part>
-          <Chosen files={draft.files} onChange={(files) => change({ files })} />
-        </Part>
+        <Boundary>
+          <DraftFiles files={draft.files} onChange={(files) => change({ files })} />
+        </Boundary>
       )}
       {problem && (
         <p className="problem" role="alert">
           <span>{problem}</span>
           {left < 0 && mayAddFiles && (
             <Button kind="quiet" onClick={sendAsFile}>
-              {words.asFile}
+              {t.asFile}
             </Button>
           )}
         </p>
@@ -203,14 +203,14 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
       {field && <Slot name="composer" props={{ channel, guild, text, setText: write, field, onSent }} />}
       <div className="line">
         {mayAddFiles && (
-          <Tool icon="add" label={words.addFile} shortcut="Ctrl+Shift+U" onClick={() => picker.current?.click()} />
+          <IconButton icon="add" label={t.addFile} shortcut="Ctrl+Shift+U" onClick={() => picker.current?.click()} />
         )}
         <input
           ref={picker}
           type="file"
           multiple
           hidden
-          aria-label={words.addFile}
+          aria-label={t.addFile}
           onChange={(event) => {
             add([...(event.target.files ?? [])]);
             // The same file can be chosen again.
@@ -220,9 +220,9 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
         <TextBox
           ref={box}
           channel={channel}
-          nameable={nameable}
-          label={words.message(name)}
-          placeholder={words.message(name)}
+          mentionables={mentionables}
+          label={t.message(name)}
+          placeholder={t.message(name)}
           value={text}
           onChange={write}
           onSend={sendNamed}
@@ -235,25 +235,25 @@ function Writing({ channel, name, onSent, onEditLast, ref }: ComposerProps) {
           </span>
         )}
         <Slot name="composer-tool" props={{ channel, guild }} />
-        <Tool
+        <IconButton
           icon="emoji"
-          label={words.emoji}
+          label={t.emoji}
           shortcut="Ctrl+E"
           aria-expanded={picking !== undefined}
           onClick={(event) => setPicking(picking ? undefined : event.currentTarget)}
         />
-        <button type="submit" className="send" aria-label={words.send}>
+        <button type="submit" className="send" aria-label={t.send}>
           <Icon name="send" />
         </button>
       </div>
       {picking && (
-        <EmojiFloat
+        <EmojiPopover
           // Above the whole form, so that the text stays in sight.
           at={picking}
           beside={form ?? undefined}
           guild={guild}
           channel={channel}
-          onPick={(emoji) => box.current?.insert(fromWire(sentOf(emoji), nameable.get().known))}
+          onPick={(emoji) => box.current?.insert(fromWire(emojiMarkup(emoji), mentionables.get().names))}
           onClose={() => setPicking(undefined)}
         />
       )}
@@ -266,26 +266,26 @@ function actOnLast(channel: Id, content: string): boolean {
   const timeline = client.histories.get(channel);
   const messages = timeline && !timeline.hasNewer ? timeline.messages.filter((one) => !isEphemeral(one)) : [];
   const last = messages.at(-1);
-  const emoji = reactionIn(content);
+  const emoji = parseReaction(content);
   const me = client.store.me.get()?.id;
   const own = messages.findLast(
     ({ author, type }) => author.id === me && (type === MessageType.plain || type === MessageType.reply),
   );
-  const edited = own && corrected(own.content, content);
+  const edited = own && applySubstitution(own.content, content);
   if (last && emoji) client.outbox.react(last, emoji, true);
   else if (own && edited) client.outbox.edit(own, edited);
   else return false;
   return true;
 }
 
-/** Makes the next message of a channel an answer, or none. What is written already stays. */
-export function answerTo(channel: Id, reply: Draft["reply"]): void {
+/** Sets or clears the message that a channel's draft replies to. The text stays. */
+export function setReply(channel: Id, reply: Draft["reply"]): void {
   const { content, files } = client.drafts.get(channel);
   client.drafts.set(channel, { content, files, ...(reply && { reply }) });
 }
 
-function Answering({ channel, reply }: { channel: Id; reply: NonNullable<Draft["reply"]> }) {
-  const words = useWords(composerWords);
+function ReplyBar({ channel, reply }: { channel: Id; reply: NonNullable<Draft["reply"]> }) {
+  const t = useStrings(composerStrings);
   const { author } = reply.message;
   const guild = client.store.channels.peek(channel)?.guild_id;
   const name = useValue(() => client.store.nameOf(author.id, guild), [author.id, guild]);
@@ -293,16 +293,16 @@ function Answering({ channel, reply }: { channel: Id; reply: NonNullable<Draft["
   return (
     <div className="answering">
       <Icon name="answer" />
-      <span dir="auto">{words.answering(name === "?" ? author.username : name)}</span>
+      <span dir="auto">{t.answering(name === "?" ? author.username : name)}</span>
       {!isOwn && (
-        <Tool
+        <IconButton
           icon="bell"
-          label={words.notify}
+          label={t.notify}
           aria-pressed={reply.mention}
-          onClick={() => answerTo(channel, { ...reply, mention: !reply.mention })}
+          onClick={() => setReply(channel, { ...reply, mention: !reply.mention })}
         />
       )}
-      <Tool icon="close" label={words.noAnswer} shortcut="Esc" onClick={() => answerTo(channel, undefined)} />
+      <IconButton icon="close" label={t.noAnswer} shortcut="Esc" onClick={() => setReply(channel, undefined)} />
     </div>
   );
 }

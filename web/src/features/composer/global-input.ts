@@ -16,7 +16,7 @@ const isWithin = ({ target }: Event, selector: string) =>
 const others = "input, textarea, select, video, audio, .float";
 
 /** Keeps the browser from leaving the page for a file that is dropped where nothing takes it. */
-export function refuseStrayDrops(): void {
+export function preventStrayDrops(): void {
   const refuse = (event: DragEvent) => {
     if (event.defaultPrevented || !event.dataTransfer || !hasFiles(event) || isWithin(event, "[type=file]")) return;
     event.preventDefault();
@@ -26,8 +26,8 @@ export function refuseStrayDrops(): void {
   addEventListener("drop", refuse);
 }
 
-/** Hears of typing, pasting and dropping anywhere on the page, unless a dialog is open. Returns whether files are held over the page. */
-export function useInputAnywhere(input: Input): boolean {
+/** Handles typing, pasting and dropping anywhere, unless a dialog is open. Returns whether files are being dragged over the page. */
+export function useGlobalInput(input: Input): boolean {
   const [isOver, setOver] = useState(false);
   const latest = useRef(input);
   latest.current = input;

@@ -1,5 +1,4 @@
-/** The relevant fields of a key press. */
-export interface Press {
+export interface KeyPress {
   readonly key: string;
   readonly shiftKey: boolean;
   readonly ctrlKey: boolean;
@@ -9,13 +8,13 @@ export interface Press {
 
 const marks: Readonly<Record<string, string>> = { b: "**", i: "*", u: "__" };
 
-/** The marks that Ctrl with a letter puts around a selection. Never with Alt: AltGr is Ctrl and Alt, and writes letters such as ć and €. */
-export function marksFor({ key, ctrlKey, metaKey, altKey, shiftKey }: Press): string | undefined {
+/** The Markdown marker for Ctrl+B, I or U. Never with Alt: AltGr is reported as Ctrl+Alt, and types letters such as ć and €. */
+export function formatMarkerFor({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyPress): string | undefined {
   return (ctrlKey || metaKey) && !altKey && !shiftKey ? marks[key.toLowerCase()] : undefined;
 }
 
-/** Puts marks around the selected text, or takes them away when they are there. */
-export function marked(
+/** Wraps the selection in a marker, or unwraps it. */
+export function toggleFormat(
   text: string,
   start: number,
   end: number,
@@ -29,18 +28,17 @@ export function marked(
 }
 
 /** Whether Enter sends, with this text before the caret. A touch keyboard has no Shift for a new line, and a send button beside it. */
-export function enterSends({ shiftKey, ctrlKey, metaKey }: Press, before: string, isTouch: boolean): boolean {
+export function enterSends({ shiftKey, ctrlKey, metaKey }: KeyPress, before: string, isTouch: boolean): boolean {
   if (ctrlKey || metaKey) return true;
   return !shiftKey && !isTouch && before.split("```").length % 2 === 1;
 }
 
 /** Whether a key writes a character. Space does not count: it presses buttons and scrolls. AltGr is reported as Ctrl and Alt. */
-export function isCharacter({ key, ctrlKey, altKey, metaKey }: Press): boolean {
+export function isCharacter({ key, ctrlKey, altKey, metaKey }: KeyPress): boolean {
   return (key === "Dead" || (lengthOf(key) === 1 && key !== " ")) && !metaKey && (!ctrlKey || altKey);
 }
 
-/** The contents of a clipboard. */
-export interface Clip {
+export interface ClipboardContent {
   readonly text: string;
   readonly files: readonly File[];
 }
@@ -49,7 +47,7 @@ export interface Clip {
  * The files to add when somebody pastes; none when the text is meant. Word processors and spreadsheets put a picture of the text beside it. Only
  * a file manager puts the name of the file there.
  */
-export function filesPasted({ text, files }: Clip): readonly File[] {
+export function filesPasted({ text, files }: ClipboardContent): readonly File[] {
   const lines = text.split(/\r?\n/).filter((line) => line.trim() !== "");
   const areNames = lines.every((line) =>
     files.some(

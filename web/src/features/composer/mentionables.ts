@@ -1,27 +1,27 @@
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id, type User } from "../../core/model/types";
-import { Derived } from "../../core/reactive";
+import { Computed } from "../../core/reactive";
 import { client } from "../../core/start";
-import { book } from "../emoji/load";
-import type { Choice } from "./autocomplete";
-import type { Known } from "./wire";
+import { emojiIndex } from "../emoji/load";
+import type { Candidate } from "./autocomplete";
+import type { MentionNames } from "./wire";
 
-/** Everything that can be named in a channel, and under what names. */
-export interface Nameable {
-  readonly people: readonly Person[];
-  readonly roles: readonly (Choice & { readonly id: Id; readonly color: number })[];
-  readonly channels: readonly (Choice & { readonly channel: Channel })[];
-  readonly known: Known;
+/** The users, roles, channels and emoji that can be mentioned in a channel. */
+export interface Mentionables {
+  readonly people: readonly MentionableUser[];
+  readonly roles: readonly (Candidate & { readonly id: Id; readonly color: number })[];
+  readonly channels: readonly (Candidate & { readonly channel: Channel })[];
+  readonly names: MentionNames;
 }
 
-export interface Person extends Choice {
+export interface MentionableUser extends Candidate {
   readonly user: User;
   readonly shown: string;
 }
 
-/** Computed anew only when somebody is asked for after people, roles or channels have changed. */
-export function nameableIn(channel: Id): Derived<Nameable> {
-  return new Derived<Nameable>(() => {
+/** Recomputed lazily, on the first read after members, roles or channels have changed. */
+export function mentionablesIn(channel: Id): Computed<Mentionables> {
+  return new Computed<Mentionables>(() => {
     const { store } = client;
     const { guild_id: guild, recipients = [] } = store.channels.get(channel) ?? {};
     const me = store.me.get();
@@ -31,10 +31,10 @@ export function nameableIn(channel: Id): Derived<Nameable> {
       const shown = store.nameOf(user.id, guild);
       return { key: user.id, names: [shown, user.username, user.global_name ?? ""], user, shown };
     });
-    const mayCallAll = (store.permissions({ channel }) & Permission.mentionEveryone) !== 0n;
+    const canMentionAll = (store.permissions({ channel }) & Permission.mentionEveryone) !== 0n;
     const allRoles = guild ? [...store.roles(guild).values()].filter(({ id }) => id !== guild) : [];
     const roles = allRoles
-      .filter(({ mentionable }) => mentionable || mayCallAll)
+      .filter(({ mentionable }) => mentionable || canMentionAll)
       .map(({ id, name, color }) => ({ key: id, names: [name], id, color }));
     const channels = (guild ? store.channelsOf(guild) : [])
       .filter(({ type }) => type !== ChannelType.category)
@@ -43,7 +43,7 @@ export function nameableIn(channel: Id): Derived<Nameable> {
       people,
       roles,
       channels,
-      known: {
+      names: {
         people: firstOf(people.map(({ user }) => [user.username, user.id])),
         roles: firstOf(allRoles.map(({ id, name }) => [name, id])),
         channels: firstOf(channels.map(({ channel }) => [channel.name ?? "", channel.id])),
@@ -54,7 +54,7 @@ export function nameableIn(channel: Id): Derived<Nameable> {
             .reverse()
             .flatMap((id) => (store.guilds.get(id)?.emojis ?? []).map((emoji) => [emoji.name, emoji] as const)),
         ),
-        character: (name) => book.get()?.character(name),
+        character: (name) => emojiIndex.get()?.character(name),
       },
     };
   });

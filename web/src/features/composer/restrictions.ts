@@ -1,15 +1,15 @@
-import { composerWords } from "words/composer";
+import { composerStrings } from "strings/composer";
 import { serverNow } from "../../core/clock";
-import { words } from "../../core/i18n/strings";
-import { dateAndTime } from "../../core/i18n/times";
+import { getStrings } from "../../core/i18n/strings";
+import { formatDateTime } from "../../core/i18n/times";
 import { isTimedOut, Permission } from "../../core/model/permissions";
 import { type Id, RelationshipType } from "../../core/model/types";
 import { client } from "../../core/start";
 
-/** Why one may not write in a channel; undefined when one may. To be read in a view. */
-export function whyBarred(id: Id): string | undefined {
+/** Why the user cannot send in a channel, or undefined. Read it inside `useValue`. */
+export function readOnlyReason(id: Id): string | undefined {
   const { store } = client;
-  const say = words(composerWords);
+  const t = getStrings(composerStrings);
   const channel = store.channels.get(id);
   const me = store.me.get();
   if (!channel || !me) return undefined;
@@ -17,28 +17,28 @@ export function whyBarred(id: Id): string | undefined {
   if (!guild) {
     const isBlocked =
       recipients.length === 1 && store.relationships.get(recipients[0]?.id ?? "")?.type === RelationshipType.blocked;
-    return isBlocked ? say.blocked : undefined;
+    return isBlocked ? t.blocked : undefined;
   }
   const member = store.members(guild).get(me.id);
   const until = member?.communication_disabled_until;
-  if (member && until && isTimedOut(member, serverNow())) return say.timedOut(dateAndTime(Date.parse(until)));
+  if (member && until && isTimedOut(member, serverNow())) return t.timedOut(formatDateTime(Date.parse(until)));
   return store.permissions({ channel: id }) & Permission.sendMessages
     ? undefined
     : channel.thread_metadata?.locked
-      ? say.locked
-      : say.mayNot;
+      ? t.locked
+      : t.mayNot;
 }
 
-const freeOfSlowMode = Permission.bypassSlowMode | Permission.manageMessages | Permission.manageChannels;
+const bypassesSlowMode = Permission.bypassSlowMode | Permission.manageMessages | Permission.manageChannels;
 
-/** How long a person waits between two messages there (seconds); 0 when they need not. */
-export function slowness(id: Id): number {
+/** The slow mode interval that applies to the user, or 0. */
+export function slowModeSeconds(id: Id): number {
   const seconds = client.store.channels.get(id)?.rate_limit_per_user ?? 0;
-  return seconds && !(client.store.permissions({ channel: id }) & freeOfSlowMode) ? seconds : 0;
+  return seconds && !(client.store.permissions({ channel: id }) & bypassesSlowMode) ? seconds : 0;
 }
 
-/** When one wrote there last, as far as is known (milliseconds since 1970). */
-export function lastWritten(id: Id): number {
+/** The time of the user's last known message in a channel, in milliseconds since 1970. */
+export function lastSentAt(id: Id): number {
   const me = client.store.me.get()?.id;
   const stored = client.histories.get(id)?.messages.findLast(({ author }) => author.id === me);
   const waiting = client.outbox.pending(id).at(-1);

@@ -1,17 +1,17 @@
 import { useEffect, useState } from "react";
-import { composerWords } from "words/composer";
+import { composerStrings } from "strings/composer";
 import { serverNow } from "../../core/clock";
-import { duration } from "../../core/i18n/times";
+import { formatDuration } from "../../core/i18n/times";
 import type { Id } from "../../core/model/types";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { lastWritten, slowness } from "./restrictions";
+import { lastSentAt, slowModeSeconds } from "./restrictions";
 
-/** Says that a channel is slow, and counts down until one can write again. */
-export function Slow({ channel }: { channel: Id }) {
-  const words = useWords(composerWords);
-  const seconds = useValue(() => slowness(channel), [channel]);
-  const last = useValue(() => (slowness(channel) ? lastWritten(channel) : 0), [channel]);
+/** Shows that slow mode is on, and counts down to the next message. */
+export function SlowModeIndicator({ channel }: { channel: Id }) {
+  const t = useStrings(composerStrings);
+  const seconds = useValue(() => slowModeSeconds(channel), [channel]);
+  const last = useValue(() => (slowModeSeconds(channel) ? lastSentAt(channel) : 0), [channel]);
   const [now, setNow] = useState(serverNow);
   const left = Math.ceil((last + seconds * 1000 - now) / 1000);
   const isWaiting = left > 0;
@@ -25,8 +25,8 @@ export function Slow({ channel }: { channel: Id }) {
   return (
     <span className="slow">
       {isWaiting
-        ? words.slowWait(duration(left > 60 ? Math.ceil(left / 60) * 60 : left))
-        : words.slow(duration(seconds))}
+        ? t.slowWait(formatDuration(left > 60 ? Math.ceil(left / 60) * 60 : left))
+        : t.slow(formatDuration(seconds))}
     </span>
   );
 }

@@ -9,19 +9,19 @@ import {
   useRef,
   useState,
 } from "react";
-import { composerWords } from "words/composer";
+import { composerStrings } from "strings/composer";
 import type { Id } from "../../core/model/types";
-import type { Derived } from "../../core/reactive";
+import type { Computed } from "../../core/reactive";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
+import { Avatar } from "../../ui/avatar";
 import { isTouch } from "../../ui/media";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { Glyph } from "../emoji/glyph";
-import { hasEmojiName, loadBook } from "../emoji/load";
-import { askedAt, taken } from "./autocomplete";
-import { enterSends, marked, marksFor } from "./keys";
-import type { Nameable } from "./mentionables";
+import { EmojiGlyph } from "../emoji/glyph";
+import { hasEmojiName, loadEmojiIndex } from "../emoji/load";
+import { queryAtCaret, selectedCandidate } from "./autocomplete";
+import { enterSends, formatMarkerFor, toggleFormat } from "./keys";
+import type { Mentionables } from "./mentionables";
 import { type Option, optionsFor } from "./options";
 import { fromWire } from "./wire";
 
@@ -34,7 +34,7 @@ export interface TextBoxHandle {
 
 interface TextBoxProps {
   channel: Id;
-  nameable: Derived<Nameable>;
+  mentionables: Computed<Mentionables>;
   label: string;
   placeholder?: string;
   value: string;
@@ -47,29 +47,39 @@ interface TextBoxProps {
 }
 
 /** A field that grows with its text, and suggests people, channels and emoji while they are being named. */
-export function TextBox({ channel, nameable, value, onChange, onSend, onKey, ref, label, placeholder }: TextBoxProps) {
+export function TextBox({
+  channel,
+  mentionables,
+  value,
+  onChange,
+  onSend,
+  onKey,
+  ref,
+  label,
+  placeholder,
+}: TextBoxProps) {
   const area = useRef<HTMLTextAreaElement>(null);
   const [caret, setCaret] = useState(0);
   /** Escape has closed the list for what begins there. */
   const [closedAt, setClosedAt] = useState<number>();
   const [markedKey, setMarked] = useState<string>();
   const id = useId();
-  const words = useWords(composerWords);
+  const t = useStrings(composerStrings);
 
-  const asked = useMemo(() => askedAt(value, caret), [value, caret]);
-  const isOpen = asked !== undefined && asked.from !== closedAt;
-  const sign = isOpen ? asked.sign : undefined;
-  const query = isOpen ? asked.query : "";
+  const typed = useMemo(() => queryAtCaret(value, caret), [value, caret]);
+  const isOpen = typed !== undefined && typed.from !== closedAt;
+  const sign = isOpen ? typed.trigger : undefined;
+  const query = isOpen ? typed.query : "";
   const options = useValue<readonly Option[]>(
-    () => (sign ? optionsFor({ sign, query, from: 0 }, nameable.get(), channel) : []),
-    [sign, query, nameable, channel],
+    () => (sign ? optionsFor({ trigger: sign, query, from: 0 }, mentionables.get(), channel) : []),
+    [sign, query, mentionables, channel],
   );
   const current = options.find(({ key }) => key === markedKey) ?? options[0];
-  useMembersNamed(channel, sign === "@" ? query : "");
-  const needsBook = sign === ":" || hasEmojiName(value);
+  useMemberSearch(channel, sign === "@" ? query : "");
+  const needsEmojiIndex = sign === ":" || hasEmojiName(value);
   useEffect(() => {
-    if (needsBook) loadBook().catch(() => {});
-  }, [needsBook]);
+    if (needsEmojiIndex) loadEmojiIndex().catch(() => {});
+  }, [needsEmojiIndex]);
 
   useImperativeHandle(ref, () => ({
     focus: () => {
@@ -85,7 +95,7 @@ export function TextBox({ channel, nameable, value, onChange, onSend, onKey, ref
   }));
 
   const choose = (option: Option, from: number) => {
-    const text = fromWire(option.sent, nameable.get().known);
+    const text = fromWire(option.sent, mentionables.get().names);
     area.current?.setSelectionRange(from, area.current.selectionStart);
     type(area.current, `${text} `);
     setMarked(undefined);
@@ -102,16 +112,16 @@ export function TextBox({ channel, nameable, value, onChange, onSend, onKey, ref
         return event.preventDefault();
       }
       if (event.key === "Escape") {
-        setClosedAt(asked.from);
+        setClosedAt(typed.from);
         return event.preventDefault();
       }
     }
     if ((event.key === "Enter" || event.key === "Tab") && !event.shiftKey && !event.ctrlKey && !event.metaKey) {
       // The field's current text counts; the list on the screen may be older.
-      const now = askedAt(text, selectionStart);
+      const now = queryAtCaret(text, selectionStart);
       if (now && now.from !== closedAt) {
-        const choices = optionsFor(now, nameable.get(), channel);
-        const option = taken({ query: now.query, choices }, { query, marked: current?.key });
+        const choices = optionsFor(now, mentionables.get(), channel);
+        const option = selectedCandidate({ query: now.query, choices }, { query, marked: current?.key });
         if (option) {
           choose(option, now.from);
           return event.preventDefault();
@@ -120,9 +130,9 @@ export function TextBox({ channel, nameable, value, onChange, onSend, onKey, ref
     }
     onKey?.(event);
     if (event.defaultPrevented) return;
-    const mark = marksFor(event.nativeEvent);
+    const mark = formatMarkerFor(event.nativeEvent);
     if (mark && selectionStart !== selectionEnd) {
-      const next = marked(text, selectionStart, selectionEnd, mark);
+      const next = toggleFormat(text, selectionStart, selectionEnd, mark);
       event.currentTarget.setSelectionRange(next.start, next.end);
       type(event.currentTarget, next.text);
       event.currentTarget.setSelectionRange(next.start, next.start + next.text.length);
@@ -155,7 +165,7 @@ export function TextBox({ channel, nameable, value, onChange, onSend, onKey, ref
         onKeyDown={key}
       />
       {isOpen && options.length > 0 && (
-        <div className="suggestions" role="listbox" id={`${id}list`} aria-label={words.suggestions}>
+        <div className="suggestions" role="listbox" id={`${id}list`} aria-label={t.suggestions}>
           {options.map((option) => (
             // biome-ignore lint/a11y/useKeyWithClickEvents: the keys of the field choose
             // biome-ignore lint/a11y/useFocusableInteractive: the focus stays in the field
@@ -166,9 +176,9 @@ export function TextBox({ channel, nameable, value, onChange, onSend, onKey, ref
               aria-selected={option === current}
               // The field keeps the focus, and with it the keyboard of a phone.
               onPointerDown={(event) => event.preventDefault()}
-              onClick={() => choose(option, asked.from)}
+              onClick={() => choose(option, typed.from)}
             >
-              <Sign option={option} />
+              <OptionIcon option={option} />
               <b dir="auto">{option.title}</b>
               {option.detail && <small dir="auto">{option.detail}</small>}
             </div>
@@ -179,13 +189,13 @@ export function TextBox({ channel, nameable, value, onChange, onSend, onKey, ref
   );
 }
 
-function Sign({ option }: { option: Option }): ReactNode {
-  if (option.user) return <Face user={option.user} size="little" />;
-  return option.emoji ? <Glyph emoji={option.emoji} /> : null;
+function OptionIcon({ option }: { option: Option }): ReactNode {
+  if (option.user) return <Avatar user={option.user} size="little" />;
+  return option.emoji ? <EmojiGlyph emoji={option.emoji} /> : null;
 }
 
-/** Of a large guild only some members are known here: the server is asked for those whose name begins so. */
-function useMembersNamed(channel: Id, query: string): void {
+/** A large guild's members are only partly loaded, so the server is searched by name prefix. */
+function useMemberSearch(channel: Id, query: string): void {
   useEffect(() => {
     const guild = client.store.channels.peek(channel)?.guild_id;
     if (!query || !guild || !client.store.guilds.peek(guild)?.large) return;

@@ -1,20 +1,20 @@
 import { useState } from "react";
-import { groupWords } from "words/group";
+import { groupStrings } from "strings/group";
 import { type Channel, type Id, RelationshipType } from "../../core/model/types";
-import { addressOf } from "../../core/routes";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
+import { Avatar } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field } from "../../ui/field";
 import { Link } from "../../ui/link";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { mostPeople, setRecipient, startGroup } from "./group-actions";
+import { maxRecipients, setRecipient, startGroup } from "./group-actions";
 
 /** Chooses friends to add to a group, or for a new one. */
 export function ChooseFriends({ group, onClose }: { group?: Channel; onClose(): void }) {
-  const words = useWords(groupWords);
+  const t = useStrings(groupStrings);
   const [query, setQuery] = useState("");
   const [chosen, setChosen] = useState<readonly Id[]>([]);
   const [isBusy, setBusy] = useState(false);
@@ -31,8 +31,8 @@ export function ChooseFriends({ group, onClose }: { group?: Channel; onClose(): 
     ({ user, name }) =>
       chosen.includes(user.id) || `${name} ${user.username}`.toLowerCase().includes(query.toLowerCase()),
   );
-  const room = mostPeople - 1 - present.length - chosen.length;
-  const title = group ? words.add : words.make;
+  const room = maxRecipients - 1 - present.length - chosen.length;
+  const title = group ? t.add : t.make;
   const submit = async () => {
     const users = friends.map(({ user }) => user).filter(({ id }) => chosen.includes(id));
     setBusy(true);
@@ -42,19 +42,19 @@ export function ChooseFriends({ group, onClose }: { group?: Channel; onClose(): 
   };
   return (
     <Dialog title={title} onSubmit={submit} onClose={onClose}>
-      <Field label={words.find} hint={words.room(room)} value={query} onChange={setQuery} data-autofocus />
+      <Field label={t.find} hint={t.room(room)} value={query} onChange={setQuery} data-autofocus />
       {shown.length === 0 ? (
         <p>
-          {words.noFriends}{" "}
-          <Link to={addressOf({ at: "friends" })} onClick={onClose}>
-            {words.toFriends}
+          {t.noFriends}{" "}
+          <Link to={routePath({ at: "friends" })} onClick={onClose}>
+            {t.toFriends}
           </Link>
         </p>
       ) : (
         <div className="options group-friends">
           {shown.map(({ user, name }) => (
             <label key={user.id} className="option">
-              <Face user={user} size="little" />
+              <Avatar user={user} size="little" />
               <span dir="auto">{name}</span>
               <input
                 type="checkbox"

@@ -1,23 +1,23 @@
-import { groupWords } from "words/group";
-import { foreseen } from "../../core/actions";
-import { words } from "../../core/i18n/strings";
+import { groupStrings } from "strings/group";
+import { optimistic } from "../../core/actions";
+import { getStrings } from "../../core/i18n/strings";
 import type { Channel, Id, User } from "../../core/model/types";
-import { channelAddress } from "../../core/routes";
+import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
-import { go } from "../../ui/router";
-import { attempt } from "../../ui/toast";
+import { navigate } from "../../ui/router";
+import { tryOrToast } from "../../ui/toast";
 
-export const mostPeople = 10;
+export const maxRecipients = 10;
 
 /** Adds a friend to a group, or removes somebody, and shows it at once. Answers whether it worked. */
 export function setRecipient(channel_id: Id, user: User, isIn: boolean): Promise<boolean> {
   const path = `/channels/${channel_id}/recipients/${user.id}`;
   const added = ["CHANNEL_RECIPIENT_ADD", { channel_id, user }] as const;
   const removed = ["CHANNEL_RECIPIENT_REMOVE", { channel_id, user }] as const;
-  return attempt(words(groupWords).notChanged, () =>
+  return tryOrToast(getStrings(groupStrings).notChanged, () =>
     isIn
-      ? foreseen([added], [removed], () => client.api.put(path))
-      : foreseen([removed], [added], () => client.api.delete(path)),
+      ? optimistic([added], [removed], () => client.api.put(path))
+      : optimistic([removed], [added], () => client.api.delete(path)),
   );
 }
 
@@ -27,8 +27,8 @@ export function changeGroup(
   change: { name?: string | null; icon?: string | null; owner?: Id },
 ): Promise<boolean> {
   const { name = group.name, owner: owner_id = group.owner_id } = change;
-  return attempt(words(groupWords).notChanged, () =>
-    foreseen([["CHANNEL_UPDATE", { ...group, name, owner_id }]], [["CHANNEL_UPDATE", group]], () =>
+  return tryOrToast(getStrings(groupStrings).notChanged, () =>
+    optimistic([["CHANNEL_UPDATE", { ...group, name, owner_id }]], [["CHANNEL_UPDATE", group]], () =>
       client.api.patch(`/channels/${group.id}`, change),
     ),
   );
@@ -36,9 +36,9 @@ export function changeGroup(
 
 /** Starts a group with these friends, and goes there. */
 export function startGroup(friends: readonly User[]): Promise<boolean> {
-  return attempt(words(groupWords).notMade, async () => {
+  return tryOrToast(getStrings(groupStrings).notMade, async () => {
     const group = await client.api.post<Channel>("/users/@me/channels", { recipients: friends.map(({ id }) => id) });
-    if (!client.store.channels.peek(group.id)) client.foresee("CHANNEL_CREATE", group);
-    go(channelAddress(group));
+    if (!client.store.channels.peek(group.id)) client.applyOptimistic("CHANNEL_CREATE", group);
+    navigate(channelPath(group));
   });
 }

@@ -1,10 +1,10 @@
 import { type Channel, ChannelType } from "../../core/model/types";
-import { show } from "../../core/overlays";
+import { showOverlay } from "../../core/overlays";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
+import { Avatar } from "../../ui/avatar";
 import { useValue } from "../../ui/value";
-import { Group } from "./group-avatar";
-import { MenuTool, openGroup } from "./tools";
+import { GroupAvatar } from "./group-avatar";
+import { ConversationMenuButton, openGroup } from "./tools";
 
 /** Who a conversation is with, above its messages. */
 export function DirectTitle({ channel }: { channel: Channel }) {
@@ -15,27 +15,30 @@ export function DirectTitle({ channel }: { channel: Channel }) {
   if (!user) {
     return (
       <>
-        <Group channel={channel} />
+        <GroupAvatar channel={channel} />
         <h1 dir="auto">
           <button type="button" onClick={() => openGroup(channel.id)}>
             {name}
           </button>
         </h1>
         <p dir="auto">{channel.name && client.store.titleOf({ ...channel, name: null })}</p>
-        <MenuTool channel={channel} />
+        <ConversationMenuButton channel={channel} />
       </>
     );
   }
   return (
     <>
-      <Face user={user} size="little" status={presence?.status ?? "offline"} />
+      <Avatar user={user} size="little" status={presence?.status ?? "offline"} />
       <h1 dir="auto">
-        <button type="button" onClick={(event) => show({ what: "person", user: user.id, at: event.currentTarget })}>
+        <button
+          type="button"
+          onClick={(event) => showOverlay({ type: "person", user: user.id, at: event.currentTarget })}
+        >
           {name}
         </button>
       </h1>
       <p dir="auto">{presence?.text}</p>
-      <MenuTool channel={channel} />
+      <ConversationMenuButton channel={channel} />
     </>
   );
 }

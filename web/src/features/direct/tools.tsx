@@ -1,46 +1,46 @@
-import { directWords } from "words/direct";
-import { groupWords } from "words/group";
-import { words } from "../../core/i18n/strings";
+import { directStrings } from "strings/direct";
+import { groupStrings } from "strings/group";
+import { getStrings } from "../../core/i18n/strings";
 import type { Channel, Id } from "../../core/model/types";
-import { show } from "../../core/overlays";
+import { showOverlay } from "../../core/overlays";
 import { client } from "../../core/start";
-import { lazily } from "../../ui/boundary";
-import { Tool } from "../../ui/button";
-import { open } from "../../ui/dialog-host";
+import { lazy } from "../../ui/boundary";
+import { IconButton } from "../../ui/button";
+import { openDialog } from "../../ui/dialog-host";
 import type { MenuItems } from "../../ui/menu";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { ChooseFriends } from "./choose-friends";
-import { mostPeople } from "./group-actions";
+import { maxRecipients } from "./group-actions";
 
-const GroupDialog = lazily(() => import("./group").then((room) => room.GroupDialog));
+const GroupDialog = lazy(() => import("./group").then((module) => module.GroupDialog));
 
 /** Opens the menu of the conversation that is shown: a phone has no right button. */
-export function MenuTool({ channel }: { channel: Channel }) {
-  const words = useWords(directWords);
+export function ConversationMenuButton({ channel }: { channel: Channel }) {
+  const t = useStrings(directStrings);
   return (
-    <Tool
+    <IconButton
       icon="more"
-      label={words.menuOf(client.store.titleOf(channel))}
+      label={t.menuOf(client.store.titleOf(channel))}
       aria-haspopup="menu"
-      onClick={(event) => show({ what: "conversation-menu", id: channel.id, at: event.currentTarget })}
+      onClick={(event) => showOverlay({ type: "conversation-menu", id: channel.id, at: event.currentTarget })}
     />
   );
 }
 
 /** The items that a group adds to that menu. */
 export function groupItems(group: Channel): MenuItems {
-  const say = words(groupWords);
+  const t = getStrings(groupStrings);
   return [
-    { label: say.about, icon: "members", run: () => openGroup(group.id) },
+    { label: t.about, icon: "members", run: () => openGroup(group.id) },
     {
-      label: say.add,
+      label: t.add,
       icon: "personAdd",
-      disabled: (group.recipients?.length ?? 0) + 1 >= mostPeople,
-      run: () => open((close) => <ChooseFriends group={group} onClose={close} />),
+      disabled: (group.recipients?.length ?? 0) + 1 >= maxRecipients,
+      run: () => openDialog((close) => <ChooseFriends group={group} onClose={close} />),
     },
   ];
 }
 
 export function openGroup(id: Id): void {
-  open((close) => <GroupDialog id={id} onClose={close} />);
+  openDialog((close) => <GroupDialog id={id} onClose={close} />);
 }

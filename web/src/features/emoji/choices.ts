@@ -2,11 +2,11 @@ import { language } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
-import type { Book, Entry } from "./emoji-index";
-import { folded, toned } from "./forms";
+import type { EmojiIndex, Entry } from "./emoji-index";
+import { searchTerms, withTone } from "./forms";
 
 /** An emoji as the picker shows it. `emoji`: the character, or `name:id` for one that a community has made. */
-export interface Shown {
+export interface EmojiOption {
   readonly emoji: string;
   readonly name: string;
   /** How it is written between colons. */
@@ -18,15 +18,15 @@ export interface Shown {
 /** Emoji have names in English and German only. */
 const nameOf = (entry: Entry) => (language.get() === "de" ? entry.de : entry.en);
 
-export function shownEntry(entry: Entry, tone: string): Shown {
-  return { emoji: toned(entry, tone), name: nameOf(entry), short: entry.short[0] ?? "" };
+export function toOption(entry: Entry, tone: string): EmojiOption {
+  return { emoji: withTone(entry, tone), name: nameOf(entry), short: entry.short[0] ?? "" };
 }
 
 /** The emoji that communities have made and one may use there, the community's own first. To be read in a view. */
 export function customEmoji(
   guild: Id | undefined,
   channel?: Id,
-): readonly { guild: Id; name: string; emoji: readonly Shown[] }[] {
+): readonly { guild: Id; name: string; emoji: readonly EmojiOption[] }[] {
   const { store } = client;
   const mayUseOthers =
     !guild || (store.permissions(channel ? { channel } : { guild }) & Permission.useOtherEmoji) !== 0n;
@@ -41,15 +41,24 @@ export function customEmoji(
 }
 
 /** Returns the emoji that match a search. The communities' own come first, as they are fewer and more relevant. */
-export function search(question: string, book: Book, custom: readonly Shown[], tone: string): readonly Shown[] {
-  const asked = folded(question).join("");
-  const own = custom.filter(({ name }) => asked && folded(name).join("").includes(asked));
-  return [...own, ...book.search(question).map((entry) => shownEntry(entry, tone))];
+export function search(
+  query: string,
+  index: EmojiIndex,
+  custom: readonly EmojiOption[],
+  tone: string,
+): readonly EmojiOption[] {
+  const asked = searchTerms(query).join("");
+  const own = custom.filter(({ name }) => asked && searchTerms(name).join("").includes(asked));
+  return [...own, ...index.search(query).map((entry) => toOption(entry, tone))];
 }
 
 /** An emoji that was used before: a character, or one of a community that is still there. */
-export function usedBefore(emoji: string, book: Book | undefined, custom: readonly Shown[]): Shown | undefined {
+export function optionForRecent(
+  emoji: string,
+  index: EmojiIndex | undefined,
+  custom: readonly EmojiOption[],
+): EmojiOption | undefined {
   if (/:\d+$/.test(emoji)) return custom.find((own) => own.emoji === emoji);
-  const entry = book?.of(emoji);
+  const entry = index?.of(emoji);
   return { emoji, name: entry ? nameOf(entry) : emoji, short: entry?.short[0] ?? "" };
 }

@@ -1,4 +1,4 @@
-import { folded, toned, tones } from "./forms";
+import { searchTerms, tones, withTone } from "./forms";
 /** An emoji of Unicode. `short` are the names that people type between colons; the first is the usual one. */
 export interface Entry {
   readonly char: string;
@@ -11,7 +11,7 @@ export interface Entry {
 }
 
 /** All emoji, group by group in Unicode's order. */
-export class Book {
+export class EmojiIndex {
   readonly groups: readonly (readonly Entry[])[];
   readonly #all: readonly Entry[];
   readonly #short = new Map<string, Entry>();
@@ -41,7 +41,7 @@ export class Book {
   character(name: string): string | undefined {
     const [, base = name, tone = "0"] = /^(.+)_tone([1-5])$/.exec(name) ?? [];
     const found = this.named(base);
-    return found && toned(found, tones[Number(tone)] ?? "");
+    return found && withTone(found, tones[Number(tone)] ?? "");
   }
 
   /** Returns the entry for a character, whatever its skin tone. */
@@ -50,34 +50,34 @@ export class Book {
   }
 
   /** Emoji whose names have a word for each word of the question, the best ones first. */
-  search(question: string, most = 64): readonly Entry[] {
-    const asked = folded(question);
-    if (asked.length === 0) return [];
+  search(query: string, limit = 64): readonly Entry[] {
+    const terms = searchTerms(query);
+    if (terms.length === 0) return [];
     const found: { entry: Entry; rank: number }[] = [];
     for (const entry of this.#all) {
-      const rank = rankOf(entry, asked);
+      const rank = rankOf(entry, terms);
       if (rank > 0) found.push({ entry, rank });
     }
     return found
       .sort((a, b) => b.rank - a.rank)
-      .slice(0, most)
+      .slice(0, limit)
       .map(({ entry }) => entry);
   }
 }
 
 function entry(line: string): Entry {
   const [char = "", en = "", de = "", short = "", tones = ""] = line.split("\t");
-  const words = folded(`${en} ${de} ${short}`);
+  const words = searchTerms(`${en} ${de} ${short}`);
   return { char, en, de, short: short.split(" "), hasTones: tones !== "", words };
 }
 
 /** 3: it is called so; 2: its names have words that begin so; 1: it has them somewhere in a word; 0: it lacks one. */
-function rankOf({ short, words }: Entry, asked: readonly string[]): number {
-  const whole = asked.join("_");
+function rankOf({ short, words }: Entry, terms: readonly string[]): number {
+  const whole = terms.join("_");
   if (short.includes(whole)) return 4;
   if (short.some((name) => name.startsWith(whole))) return 3;
-  if (asked.every((part) => words.some((word) => word.startsWith(part)))) return 2;
-  return asked.every((part) => part.length > 2 && words.some((word) => word.includes(part))) ? 1 : 0;
+  if (terms.every((part) => words.some((word) => word.startsWith(part)))) return 2;
+  return terms.every((part) => part.length > 2 && words.some((word) => word.includes(part))) ? 1 : 0;
 }
 
 function bare(char: string): string {

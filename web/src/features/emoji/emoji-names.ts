@@ -1,5 +1,5 @@
 import lines from "emoji-names";
-import { Book } from "./emoji-index";
+import { EmojiIndex } from "./emoji-index";
 
-/** Every emoji of Unicode. `loadBook` loads this file. */
-export const all = new Book(lines);
+/** Every emoji of Unicode. `loadEmojiIndex` loads this file. */
+export const all = new EmojiIndex(lines);

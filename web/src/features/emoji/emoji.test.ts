@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import lines from "emoji-names";
-import { Book } from "./emoji-index";
-import { toned } from "./forms";
-import { counted, ranked } from "./frequent";
+import { EmojiIndex } from "./emoji-index";
+import { withTone } from "./forms";
+import { countUse, rankByUse } from "./frequent";
 
-const book = new Book(lines);
+const book = new EmojiIndex(lines);
 const chars = (question: string) => book.search(question).map(({ char }) => char);
 
 test("emoji are found by English and German words, by short names, and by parts of words", () => {
@@ -31,16 +31,16 @@ test("emoji are found by English and German words, by short names, and by parts 
 
 test("skin tones go where they belong", () => {
   const tone = "\u{1f3fd}";
-  const wear = (char: string) => toned(book.of(char) ?? { char, hasTones: false }, tone);
+  const wear = (char: string) => withTone(book.of(char) ?? { char, hasTones: false }, tone);
   assert.deepEqual(["👍", "👩‍🚀", "☝️", "😂", "🤝"].map(wear), ["👍🏽", "👩🏽‍🚀", "☝🏽", "😂", "🤝🏽"]);
   assert.equal(book.of("👍🏽")?.char, "👍");
 });
 
 test("what is used often comes first, and what was used long ago makes room", () => {
   let counts = {};
-  for (let times = 0; times < 300; times += 1) counts = counted(counts, times < 150 ? "🏔️" : "🎿");
-  assert.deepEqual(ranked(counts).slice(0, 3), ["🎿", "🏔️", "👍"]);
-  assert.deepEqual(ranked({}).length, 8);
+  for (let times = 0; times < 300; times += 1) counts = countUse(counts, times < 150 ? "🏔️" : "🎿");
+  assert.deepEqual(rankByUse(counts).slice(0, 3), ["🎿", "🏔️", "👍"]);
+  assert.deepEqual(rankByUse({}).length, 8);
 });
 
 test("Discord's names are known beside GitHub's, and win where the two differ", () => {

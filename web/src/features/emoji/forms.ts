@@ -1,7 +1,7 @@
 import type { Entry } from "./emoji-index";
 
 /** Words in small letters without accents: whoever types "gruss" or "gruß" finds both. */
-export function folded(text: string): readonly string[] {
+export function searchTerms(text: string): readonly string[] {
   return text
     .normalize("NFD")
     .replace(/\p{M}/gu, "")
@@ -14,7 +14,6 @@ export function folded(text: string): readonly string[] {
 /** Skin tones, from light to dark; the first is none. */
 export const tones = ["", "\u{1f3fb}", "\u{1f3fc}", "\u{1f3fd}", "\u{1f3fe}", "\u{1f3ff}"] as const;
 
-/** The emoji with a skin tone, if it can have one. */
-export function toned({ char, hasTones }: Pick<Entry, "char" | "hasTones">, tone: string): string {
+export function withTone({ char, hasTones }: Pick<Entry, "char" | "hasTones">, tone: string): string {
   return hasTones && tone ? char.replace(/(\p{Emoji_Modifier_Base})\ufe0f?/gu, `$1${tone}`) : char;
 }

@@ -1,5 +1,5 @@
 /** An emoji: a character, or the picture of one that a community has made (`name:id`). */
-export function Glyph({ emoji }: { emoji: string }) {
+export function EmojiGlyph({ emoji }: { emoji: string }) {
   const [, name, id] = /^(.+):(\d+)$/.exec(emoji) ?? [];
   if (!id) return <span className="glyph">{emoji}</span>;
   return <img className="glyph" src={`/emojis/${id}.webp`} alt={`:${name}:`} draggable={false} />;

@@ -1,14 +1,14 @@
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from "react";
-import { emojiPickerWords } from "words/emojiPicker";
+import { emojiPickerStrings } from "strings/emojiPicker";
 import type { Id } from "../../core/model/types";
 import { Button } from "../../ui/button";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { customEmoji, type Shown, search, shownEntry, usedBefore } from "./choices";
+import { customEmoji, type EmojiOption, optionForRecent, search, toOption } from "./choices";
 import { tones } from "./forms";
-import { chooseTone, tone as chosenTone, often, used } from "./frequent";
-import { Glyph } from "./glyph";
-import { loadBook, book as loadedBook } from "./load";
+import { tone as chosenTone, frequentEmoji, recordEmojiUse, setTone } from "./frequent";
+import { EmojiGlyph } from "./glyph";
+import { emojiIndex, loadEmojiIndex } from "./load";
 
 interface EmojiPickerProps {
   /** The character, or `name:id` for one that a community has made. */
@@ -23,26 +23,26 @@ interface EmojiPickerProps {
 
 interface Section {
   readonly title: string;
-  readonly emoji: readonly Shown[];
+  readonly emoji: readonly EmojiOption[];
 }
 
 const columns = 8;
-const signs = ["😀", "👋", "🐻", "🍎", "🚲", "⚽", "💡", "❤️", "🏁"];
+const tabIcons = ["😀", "👋", "🐻", "🍎", "🚲", "⚽", "💡", "❤️", "🏁"];
 
 /**
  * Chooses an emoji: by search in English and German, by group, or among those often used. What shows is computed from the tab and the search as
  * they are now, so that no answer can come too late.
  */
 export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPickerProps) {
-  const words = useWords(emojiPickerWords);
-  const book = useValue(() => loadedBook.get(), []);
+  const t = useStrings(emojiPickerStrings);
+  const loaded = useValue(() => emojiIndex.get(), []);
   const custom = useValue(() => (plain ? [] : customEmoji(guild, channel)), [plain, guild, channel]);
-  const favourites = useValue(() => often(), []);
+  const favourites = useValue(() => frequentEmoji(), []);
   const tone = useValue(() => chosenTone(), []);
   const [failed, setFailed] = useState(false);
-  const [asked, setAsked] = useState("");
+  const [query, setQuery] = useState("");
   const [tab, setTab] = useState(0);
-  const [over, setOver] = useState<Shown>();
+  const [over, setOver] = useState<EmojiOption>();
   const grid = useRef<HTMLDivElement>(null);
   const field = useRef<HTMLInputElement>(null);
   /** The search that Enter confirmed before the names were loaded. */
@@ -51,7 +51,7 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
 
   const load = () => {
     setFailed(false);
-    loadBook().catch(() => setFailed(true));
+    loadEmojiIndex().catch(() => setFailed(true));
   };
   useEffect(load, []);
   useEffect(() => {
@@ -61,29 +61,29 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
 
   const all = custom.flatMap(({ emoji }) => emoji);
   const sections: Section[] = [];
-  if (asked.trim()) {
-    if (book) sections.push({ title: words.found, emoji: search(asked, book, all, tone) });
+  if (query.trim()) {
+    if (loaded) sections.push({ title: t.found, emoji: search(query, loaded, all, tone) });
   } else {
     if (tab === 0) {
-      const known = favourites.flatMap((emoji) => usedBefore(emoji, book, all) ?? []);
-      sections.push({ title: words.often, emoji: known });
+      const known = favourites.flatMap((emoji) => optionForRecent(emoji, loaded, all) ?? []);
+      sections.push({ title: t.often, emoji: known });
       const own = custom.find((one) => one.guild === guild);
       if (own) sections.push({ title: own.name, emoji: own.emoji });
     }
-    if (tab === Object.keys(words.groups).length)
+    if (tab === Object.keys(t.groups).length)
       sections.push(...custom.map(({ name, emoji }) => ({ title: name, emoji })));
-    const group = book?.groups[tab];
-    if (group) sections.push({ title: words.groups[tab] ?? "", emoji: group.map((entry) => shownEntry(entry, tone)) });
+    const group = loaded?.groups[tab];
+    if (group) sections.push({ title: t.groups[tab] ?? "", emoji: group.map((entry) => toOption(entry, tone)) });
   }
 
   const pick = (emoji: string, more: boolean) => {
-    used(emoji);
+    recordEmojiUse(emoji);
     onPick(emoji);
     if (!more) onClose();
   };
   useEffect(() => {
-    if (!book) return;
-    const first = early.current === asked && sections[0]?.emoji[0];
+    if (!loaded) return;
+    const first = early.current === query && sections[0]?.emoji[0];
     early.current = undefined;
     if (first) pick(first.emoji, false);
   });
@@ -94,8 +94,8 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
     const forward = getComputedStyle(event.currentTarget).direction === "rtl" ? -1 : 1;
     if (inField && event.key === "Enter") {
       const first = sections[0]?.emoji[0];
-      if (asked.trim() && first) pick(first.emoji, event.shiftKey);
-      else if (asked.trim() && !book) early.current = asked;
+      if (query.trim() && first) pick(first.emoji, event.shiftKey);
+      else if (query.trim() && !loaded) early.current = query;
     } else if (inField && event.key !== "ArrowDown") return;
     else if (!inField && now < 0) return;
     else if (event.key === "ArrowDown") below(buttons, now)?.focus();
@@ -117,28 +117,28 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
         ref={field}
         className="search"
         type="search"
-        placeholder={words.search}
-        aria-label={words.search}
-        value={asked}
-        onChange={(event) => setAsked(event.target.value)}
+        placeholder={t.search}
+        aria-label={t.search}
+        value={query}
+        onChange={(event) => setQuery(event.target.value)}
       />
-      <div className="emoji-tabs" role="tablist" aria-label={words.emoji}>
-        {[...Object.values(words.groups), ...(all.length > 0 ? [words.custom] : [])].map((name, index) => (
+      <div className="emoji-tabs" role="tablist" aria-label={t.emoji}>
+        {[...Object.values(t.groups), ...(all.length > 0 ? [t.custom] : [])].map((name, index) => (
           <button
             key={name}
             type="button"
             role="tab"
             id={`${id}tab${index}`}
-            aria-selected={!asked && tab === index}
+            aria-selected={!query && tab === index}
             aria-controls={`${id}panel`}
             aria-label={name}
             title={name}
             onClick={() => {
-              setAsked("");
+              setQuery("");
               setTab(index);
             }}
           >
-            <Glyph emoji={signs[index] ?? all[0]?.emoji ?? ""} />
+            <EmojiGlyph emoji={tabIcons[index] ?? all[0]?.emoji ?? ""} />
           </button>
         ))}
       </div>
@@ -156,19 +156,19 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
                   onPointerEnter={() => setOver(shown)}
                   onFocus={() => setOver(shown)}
                 >
-                  <Glyph emoji={shown.emoji} />
+                  <EmojiGlyph emoji={shown.emoji} />
                 </button>
               ))}
             </div>
           </section>
         ))}
-        {asked.trim() && book && sections[0]?.emoji.length === 0 && <output>{words.nothing}</output>}
-        {!book && !failed && <output>{words.loading}</output>}
+        {query.trim() && loaded && sections[0]?.emoji.length === 0 && <output>{t.nothing}</output>}
+        {!loaded && !failed && <output>{t.loading}</output>}
         {failed && (
           <p role="alert">
-            <span>{words.failed}</span>
+            <span>{t.failed}</span>
             <Button kind="quiet" onClick={load}>
-              {words.again}
+              {t.again}
             </Button>
           </p>
         )}
@@ -177,20 +177,15 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
         {over && (
           <>
             <b>
-              <Glyph emoji={over.emoji} />
+              <EmojiGlyph emoji={over.emoji} />
             </b>
             <span className="name">{over.name}</span>
             <span className="short">{over.short && `:${over.short}:`}</span>
           </>
         )}
-        <select
-          className="tone"
-          aria-label={words.tone}
-          value={tone}
-          onChange={(event) => chooseTone(event.target.value)}
-        >
+        <select className="tone" aria-label={t.tone} value={tone} onChange={(event) => setTone(event.target.value)}>
           {tones.map((tone, index) => (
-            <option key={tone} value={tone} aria-label={words.tones[index]}>
+            <option key={tone} value={tone} aria-label={t.tones[index]}>
               {`✋${tone}`}
             </option>
           ))}

@@ -1,13 +1,13 @@
-import { emojiWords } from "words/emoji";
+import { emojiStrings } from "strings/emoji";
 import type { Id } from "../../core/model/types";
-import { lazily, Part } from "../../ui/boundary";
+import { Boundary, lazy } from "../../ui/boundary";
 import type { Anchor } from "../../ui/popover";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 
-const Float = lazily(() => import("../../ui/popover").then((view) => view.Float));
-const Picker = lazily(() => import("./picker").then((view) => view.EmojiPicker));
+const Popover = lazy(() => import("../../ui/popover").then((view) => view.Popover));
+const Picker = lazy(() => import("./picker").then((view) => view.EmojiPicker));
 
-interface EmojiFloatProps {
+interface EmojiPopoverProps {
   at: Anchor;
   beside?: Element | undefined;
   onPick(emoji: string): void;
@@ -17,16 +17,16 @@ interface EmojiFloatProps {
   plain?: boolean;
 }
 
-/** The emoji picker over the page, loaded when it is first wanted. */
-export function EmojiFloat({ at, beside, onClose, ...picker }: EmojiFloatProps) {
-  const words = useWords(emojiWords);
+/** The lazily loaded emoji picker in a popover. */
+export function EmojiPopover({ at, beside, onClose, ...picker }: EmojiPopoverProps) {
+  const t = useStrings(emojiStrings);
   return (
-    <Part>
-      <Float label={words.emoji} at={at} beside={beside} side="end" onClose={onClose}>
-        <Part waiting={<div className="emoji" aria-busy="true" />}>
+    <Boundary>
+      <Popover label={t.emoji} at={at} beside={beside} side="end" onClose={onClose}>
+        <Boundary fallback={<div className="emoji" aria-busy="true" />}>
           <Picker {...picker} onClose={onClose} />
-        </Part>
-      </Float>
-    </Part>
+        </Boundary>
+      </Popover>
+    </Boundary>
   );
 }

@@ -1,20 +1,20 @@
 import { useState } from "react";
-import { fileWords } from "words/file";
+import { fileStrings } from "strings/file";
 import type { Attachment } from "../../core/model/types";
-import { lazily, Part } from "../../ui/boundary";
-import { open } from "../../ui/dialog-host";
+import { Boundary, lazy } from "../../ui/boundary";
+import { openDialog } from "../../ui/dialog-host";
 import { Icon } from "../../ui/icon";
-import { useWords } from "../../ui/strings";
-import { tip } from "../../ui/tooltip";
-import { boxFor, isCovered, kindOf } from "./kind";
+import { useStrings } from "../../ui/strings";
+import { tooltip } from "../../ui/tooltip";
+import { fitWithin, isSpoiler, kindOf } from "./kind";
 import { pathOf } from "./path";
-import { sizeText } from "./size";
+import { formatBytes } from "./size";
 
-const Blur = lazily(() => import("./blur").then((view) => view.Blur));
-const Viewer = lazily(() => import("./viewer").then((view) => view.Viewer));
+const Blur = lazy(() => import("./blur").then((view) => view.Blur));
+const Lightbox = lazy(() => import("./viewer").then((view) => view.Lightbox));
 
 /** One picture may have this much room; several share it. */
-const mostRoom = { width: 380, height: 320 };
+const maxSize = { width: 380, height: 320 };
 
 /** The files of a message: pictures first, side by side when there are several. */
 export function Attachments({ files: named }: { files: readonly Attachment[] }) {
@@ -22,10 +22,10 @@ export function Attachments({ files: named }: { files: readonly Attachment[] }) 
   const pictures = files.filter((file) => kindOf(file) === "picture");
   const others = files.filter((file) => kindOf(file) !== "picture");
   const view = (start: number) =>
-    open((close) => (
-      <Part>
-        <Viewer pictures={pictures} start={start} onClose={close} />
-      </Part>
+    openDialog((close) => (
+      <Boundary>
+        <Lightbox pictures={pictures} start={start} onClose={close} />
+      </Boundary>
     ));
   return (
     <>
@@ -50,18 +50,18 @@ interface PictureProps {
 }
 
 function Picture({ file, isAlone, onOpen }: PictureProps) {
-  const words = useWords(fileWords);
+  const t = useStrings(fileStrings);
   const [state, setState] = useState<"loading" | "there" | "missing">("loading");
-  const [isHidden, setHidden] = useState(isCovered(file.filename));
-  const { width, height } = boxFor(file.width ?? 1, file.height ?? 1, mostRoom);
+  const [isHidden, setHidden] = useState(isSpoiler(file.filename));
+  const { width, height } = fitWithin(file.width ?? 1, file.height ?? 1, maxSize);
   // Its place is kept from the beginning, so that nothing moves when it comes, or when it does not.
   const style = isAlone ? { width, aspectRatio: `${width} / ${height}` } : undefined;
-  const name = file.description || words.openPicture(file.filename);
+  const name = file.description || t.openPicture(file.filename);
   if (state === "missing") {
     return (
       <div className="picture missing" style={style}>
         <Icon name="image" />
-        <span>{words.missing}</span>
+        <span>{t.missing}</span>
       </div>
     );
   }
@@ -70,13 +70,13 @@ function Picture({ file, isAlone, onOpen }: PictureProps) {
       type="button"
       className={`picture ${state} ${isHidden ? "covered" : ""}`}
       style={style}
-      aria-label={isHidden ? words.covered : name}
+      aria-label={isHidden ? t.covered : name}
       onClick={() => (isHidden ? setHidden(false) : onOpen())}
     >
       {state === "loading" && file.placeholder && (
-        <Part onBroken={() => {}}>
+        <Boundary onError={() => {}}>
           <Blur hash={file.placeholder} />
-        </Part>
+        </Boundary>
       )}
       <img
         src={file.url}
@@ -92,10 +92,10 @@ function Picture({ file, isAlone, onOpen }: PictureProps) {
 }
 
 function Other({ file }: { file: Attachment }) {
-  const words = useWords(fileWords);
-  const [isHidden, setHidden] = useState(isCovered(file.filename));
+  const t = useStrings(fileStrings);
+  const [isHidden, setHidden] = useState(isSpoiler(file.filename));
   const kind = kindOf(file);
-  const { width, height } = boxFor(file.width || 16, file.height || 9, mostRoom);
+  const { width, height } = fitWithin(file.width || 16, file.height || 9, maxSize);
   const size = file.width ? { width, aspectRatio: `${width} / ${height}` } : { aspectRatio: "16 / 9" };
   if (isHidden) {
     return (
@@ -106,7 +106,7 @@ function Other({ file }: { file: Attachment }) {
         onClick={() => setHidden(false)}
       >
         <Icon name="eye" />
-        {words.covered}
+        {t.covered}
       </button>
     );
   }
@@ -127,7 +127,7 @@ function Other({ file }: { file: Attachment }) {
     return (
       <figure className="sound">
         <figcaption>
-          <b>{file.filename}</b> <small>{sizeText(file.size)}</small>
+          <b>{file.filename}</b> <small>{formatBytes(file.size)}</small>
         </figcaption>
         {/* biome-ignore lint/a11y/useMediaCaption: people send sounds without captions */}
         <audio controls preload="metadata" src={file.url} aria-label={file.description || file.filename} />
@@ -138,7 +138,7 @@ function Other({ file }: { file: Attachment }) {
 }
 
 function FileCard({ file }: { file: Attachment }) {
-  const words = useWords(fileWords);
+  const t = useStrings(fileStrings);
   return (
     <div className="file">
       <Icon name="file" />
@@ -146,9 +146,9 @@ function FileCard({ file }: { file: Attachment }) {
         <a href={file.url} target="_blank" rel="noopener noreferrer" download={file.filename} dir="auto">
           {file.filename}
         </a>
-        <small>{file.description ?? sizeText(file.size)}</small>
+        <small>{file.description ?? formatBytes(file.size)}</small>
       </div>
-      <a className="tool" href={file.url} download={file.filename} {...tip(words.download(file.filename))}>
+      <a className="tool" href={file.url} download={file.filename} {...tooltip(t.download(file.filename))}>
         <Icon name="download" />
       </a>
     </div>

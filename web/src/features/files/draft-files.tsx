@@ -1,26 +1,25 @@
 import { useEffect, useState } from "react";
-import { uploadWords } from "words/upload";
+import { uploadStrings } from "strings/upload";
 import type { DraftFile } from "../../core/outbox/outbox";
-import { Button, Tool } from "../../ui/button";
+import { Button, IconButton } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
-import { open } from "../../ui/dialog-host";
+import { openDialog } from "../../ui/dialog-host";
 import { Switch, TextField } from "../../ui/field";
 import { Icon } from "../../ui/icon";
-import { useWords } from "../../ui/strings";
-import { byType, coveredName, isCovered } from "./kind";
-import { sizeText } from "./size";
+import { useStrings } from "../../ui/strings";
+import { byType, isSpoiler, withSpoilerPrefix } from "./kind";
+import { formatBytes } from "./size";
 
-interface ChosenProps {
+interface DraftFilesProps {
   files: readonly DraftFile[];
   onChange(files: readonly DraftFile[]): void;
 }
 
-/** The files that will go with the next message. */
-export function Chosen({ files, onChange }: ChosenProps) {
-  const words = useWords(uploadWords);
+export function DraftFiles({ files, onChange }: DraftFilesProps) {
+  const t = useStrings(uploadStrings);
   const describe = (chosen: DraftFile) =>
-    open((close) => (
-      <Describe
+    openDialog((close) => (
+      <DescriptionDialog
         chosen={chosen}
         onClose={close}
         onSave={(next) => onChange(files.map((other) => (other === chosen ? next : other)))}
@@ -38,13 +37,13 @@ export function Chosen({ files, onChange }: ChosenProps) {
               {name}
             </p>
             <p>
-              <small>{sizeText(size)}</small>
+              <small>{formatBytes(size)}</small>
             </p>
             <div className="tools">
-              <Tool icon="edit" label={words.describe(name)} onClick={() => describe(chosen)} />
-              <Tool
+              <IconButton icon="edit" label={t.describe(name)} onClick={() => describe(chosen)} />
+              <IconButton
                 icon="close"
-                label={words.remove(name)}
+                label={t.remove(name)}
                 onClick={() => onChange(files.filter((other) => other !== chosen))}
               />
             </div>
@@ -73,18 +72,18 @@ export function Preview({ file }: { file: Blob }) {
   );
 }
 
-interface DescribeProps {
+interface DescriptionDialogProps {
   chosen: DraftFile;
   onSave(chosen: DraftFile): void;
   onClose(): void;
 }
 
-function Describe({ chosen: { file, description = "" }, onSave, onClose }: DescribeProps) {
-  const words = useWords(uploadWords);
+function DescriptionDialog({ chosen: { file, description = "" }, onSave, onClose }: DescriptionDialogProps) {
+  const t = useStrings(uploadStrings);
   const [text, setText] = useState(description);
-  const [covered, setCovered] = useState(isCovered(file.name));
+  const [covered, setCovered] = useState(isSpoiler(file.name));
   const save = () => {
-    const name = coveredName(file.name, covered);
+    const name = withSpoilerPrefix(file.name, covered);
     const named = name === file.name ? file : new File([file], name, { type: file.type });
     onSave({ file: named, ...(text.trim() && { description: text.trim() }) });
     onClose();
@@ -92,18 +91,18 @@ function Describe({ chosen: { file, description = "" }, onSave, onClose }: Descr
   return (
     <Dialog title={file.name} onClose={onClose} onSubmit={save}>
       <TextField
-        label={words.description}
-        hint={words.descriptionHint}
+        label={t.description}
+        hint={t.descriptionHint}
         value={text}
         maxLength={1024}
         onChange={setText}
         data-autofocus
       />
       <div className="options">
-        <Switch label={words.cover} hint={words.coverHint} checked={covered} onChange={setCovered} />
+        <Switch label={t.cover} hint={t.coverHint} checked={covered} onChange={setCovered} />
       </div>
       <div className="answers">
-        <Button submit>{words.save}</Button>
+        <Button submit>{t.save}</Button>
       </div>
     </Dialog>
   );

@@ -2,7 +2,7 @@ import type { Attachment } from "../../core/model/types";
 
 export type Kind = "picture" | "video" | "sound" | "file";
 
-const endings: readonly (readonly [RegExp, Kind])[] = [
+const extensions: readonly (readonly [RegExp, Kind])[] = [
   [/\.(?:png|jpe?g|gif|webp|avif)$/i, "picture"],
   [/\.(?:mp4|webm|mov|m4v)$/i, "video"],
   [/\.(?:mp3|ogg|oga|opus|wav|m4a|flac|aac)$/i, "sound"],
@@ -15,7 +15,7 @@ export function kindOf({
   width,
   height,
 }: Pick<Attachment, "filename" | "content_type" | "width" | "height">): Kind {
-  const kind = type ? byType(type) : (endings.find(([ending]) => ending.test(filename))?.[1] ?? "file");
+  const kind = type ? byType(type) : (extensions.find(([ending]) => ending.test(filename))?.[1] ?? "file");
   return kind === "picture" && !(width && height) ? "file" : kind;
 }
 
@@ -25,19 +25,19 @@ export function byType(type: string): Kind {
   return type.startsWith("audio/") ? "sound" : "file";
 }
 
-/** People cover a file by its name, as in Discord. */
-const cover = "SPOILER_";
+/** A file name with this prefix marks a spoiler, as in Discord. */
+const spoilerPrefix = "SPOILER_";
 
-export const isCovered = (name: string): boolean => name.startsWith(cover);
-export const coveredName = (name: string, covered: boolean): string =>
-  (covered ? cover : "") + (isCovered(name) ? name.slice(cover.length) : name);
+export const isSpoiler = (name: string): boolean => name.startsWith(spoilerPrefix);
+export const withSpoilerPrefix = (name: string, covered: boolean): string =>
+  (covered ? spoilerPrefix : "") + (isSpoiler(name) ? name.slice(spoilerPrefix.length) : name);
 
-/** The box of a picture that fits into the given one, never larger than the picture itself. */
-export function boxFor(
+/** Scales a size down to fit `max`, never up. */
+export function fitWithin(
   width: number,
   height: number,
-  most: { width: number; height: number },
+  max: { width: number; height: number },
 ): { width: number; height: number } {
-  const share = Math.min(1, most.width / width, most.height / height);
+  const share = Math.min(1, max.width / width, max.height / height);
   return { width: Math.max(1, Math.round(width * share)), height: Math.max(1, Math.round(height * share)) };
 }

@@ -1,13 +1,12 @@
-import { uploadWords } from "words/upload";
+import { uploadStrings } from "strings/upload";
 import type { OutgoingFile } from "../../core/outbox/outbox";
 import { Icon } from "../../ui/icon";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { Preview } from "./draft-files";
-import { sizeText } from "./size";
+import { formatBytes } from "./size";
 
-/** The files of a message that is on its way, and how far they are. */
-export function Outgoing({ files, isSending }: { files: readonly OutgoingFile[]; isSending: boolean }) {
-  const words = useWords(uploadWords);
+export function UploadProgress({ files, isSending }: { files: readonly OutgoingFile[]; isSending: boolean }) {
+  const t = useStrings(uploadStrings);
   return (
     <>
       {files.map((file) => (
@@ -15,7 +14,7 @@ export function Outgoing({ files, isSending }: { files: readonly OutgoingFile[];
           {file.blob?.type.startsWith("image/") ? <Preview file={file.blob} /> : <Icon name="file" />}
           <div>
             <b dir="auto">{file.name}</b>
-            <small>{isSending ? sizeText(file.size) : `${sizeText(file.size)}, ${words.waits}`}</small>
+            <small>{isSending ? formatBytes(file.size) : `${formatBytes(file.size)}, ${t.waits}`}</small>
             {isSending && (
               <div
                 className="bar"

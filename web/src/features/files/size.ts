@@ -1,7 +1,7 @@
 import { language } from "../../core/i18n/strings";
 
 /** "48 KB", "1.2 MB" */
-export function sizeText(bytes: number): string {
+export function formatBytes(bytes: number): string {
   const units = ["B", "KB", "MB", "GB"];
   const step = Math.min(units.length - 1, Math.floor(Math.log(Math.max(1, bytes)) / Math.log(1024)));
   const amount = bytes / 1024 ** step;

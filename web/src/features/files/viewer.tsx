@@ -1,16 +1,16 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useRef, useState } from "react";
-import { fileViewerWords } from "words/fileViewer";
+import { fileViewerStrings } from "strings/fileViewer";
 import type { Attachment } from "../../core/model/types";
-import { Tool } from "../../ui/button";
+import { IconButton } from "../../ui/button";
 import { Icon } from "../../ui/icon";
-import { useFocusReturn } from "../../ui/popover";
-import { useWords } from "../../ui/strings";
-import { tip } from "../../ui/tooltip";
+import { useRestoreFocus } from "../../ui/popover";
+import { useStrings } from "../../ui/strings";
+import { tooltip } from "../../ui/tooltip";
 import { Blur } from "./blur";
-import { boxFor } from "./kind";
-import { moved, whole, type Zoom, zoomed } from "./zoom";
+import { fitWithin } from "./kind";
+import { noZoom, pan, type Zoom, zoomAt } from "./zoom";
 
-interface ViewerProps {
+interface LightboxProps {
   pictures: readonly Attachment[];
   start: number;
   onClose(): void;
@@ -18,14 +18,14 @@ interface ViewerProps {
 
 const step = 1.5;
 
-/** Pictures over the whole page: arrows go from one to the next, plus, minus, the wheel and two fingers zoom. */
-export function Viewer({ pictures, start, onClose }: ViewerProps) {
-  const words = useWords(fileViewerWords);
+/** A full-page image viewer. Arrow keys switch images; plus, minus, the wheel and pinching zoom. */
+export function Lightbox({ pictures, start, onClose }: LightboxProps) {
+  const t = useStrings(fileViewerStrings);
   const dialog = useRef<HTMLDialogElement>(null);
   const [at, setAt] = useState(start);
-  const [zoom, setZoom] = useState(whole);
-  const fingers = useRef(new Map<number, { x: number; y: number }>());
-  useFocusReturn(dialog);
+  const [zoom, setZoom] = useState(noZoom);
+  const pointers = useRef(new Map<number, { x: number; y: number }>());
+  useRestoreFocus(dialog);
   useLayoutEffect(() => {
     const element = dialog.current;
     element?.showModal();
@@ -34,18 +34,18 @@ export function Viewer({ pictures, start, onClose }: ViewerProps) {
 
   const picture = pictures[at];
   const view = { width: window.innerWidth, height: window.innerHeight };
-  const size = boxFor(picture?.width ?? 1, picture?.height ?? 1, {
+  const size = fitWithin(picture?.width ?? 1, picture?.height ?? 1, {
     width: view.width * 0.94,
     height: view.height * 0.84,
   });
-  const resize = (factor: number, point = { x: 0, y: 0 }) => setZoom((now) => zoomed(now, factor, point, size, view));
+  const resize = (factor: number, point = { x: 0, y: 0 }) => setZoom((now) => zoomAt(now, factor, point, size, view));
   const fromMiddle = ({ clientX, clientY }: { clientX: number; clientY: number }) => ({
     x: clientX - view.width / 2,
     y: clientY - view.height / 2,
   });
   const go = (by: number) => {
     setAt((at + by + pictures.length) % pictures.length);
-    setZoom(whole);
+    setZoom(noZoom);
   };
 
   const latest = useRef(resize);
@@ -67,26 +67,26 @@ export function Viewer({ pictures, start, onClose }: ViewerProps) {
     else if (event.key === "ArrowLeft" && pictures.length > 1) go(-forward);
     else if (event.key === "+" || event.key === "=") resize(step);
     else if (event.key === "-") resize(1 / step);
-    else if (event.key === "0") setZoom(whole);
+    else if (event.key === "0") setZoom(noZoom);
     else return;
     event.preventDefault();
   };
 
   const drag = (event: PointerEvent) => {
-    const before = fingers.current.get(event.pointerId);
+    const before = pointers.current.get(event.pointerId);
     if (!before) return;
     const now = { x: event.clientX, y: event.clientY };
-    const other = [...fingers.current].find(([id]) => id !== event.pointerId)?.[1];
-    fingers.current.set(event.pointerId, now);
+    const other = [...pointers.current].find(([id]) => id !== event.pointerId)?.[1];
+    pointers.current.set(event.pointerId, now);
     if (other) {
       const factor =
         Math.hypot(now.x - other.x, now.y - other.y) / Math.max(1, Math.hypot(before.x - other.x, before.y - other.y));
       resize(factor, fromMiddle({ clientX: (now.x + other.x) / 2, clientY: (now.y + other.y) / 2 }));
     } else {
-      setZoom((zoom: Zoom) => moved(zoom, now.x - before.x, now.y - before.y, size, view));
+      setZoom((zoom: Zoom) => pan(zoom, now.x - before.x, now.y - before.y, size, view));
     }
   };
-  const lift = (event: PointerEvent) => fingers.current.delete(event.pointerId);
+  const lift = (event: PointerEvent) => pointers.current.delete(event.pointerId);
 
   if (!picture) return null;
   return (
@@ -110,31 +110,29 @@ export function Viewer({ pictures, start, onClose }: ViewerProps) {
         style={{ ...size, transform: `translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.scale})` }}
         onPointerDown={(event) => {
           event.currentTarget.setPointerCapture(event.pointerId);
-          fingers.current.set(event.pointerId, { x: event.clientX, y: event.clientY });
+          pointers.current.set(event.pointerId, { x: event.clientX, y: event.clientY });
         }}
         onPointerMove={drag}
         onPointerUp={lift}
         onPointerCancel={lift}
-        onDoubleClick={(event) => (zoom.scale > 1 ? setZoom(whole) : resize(3, fromMiddle(event)))}
+        onDoubleClick={(event) => (zoom.scale > 1 ? setZoom(noZoom) : resize(3, fromMiddle(event)))}
       >
         <Blur hash={picture.placeholder} />
         <img src={picture.url} alt={picture.description || picture.filename} draggable={false} />
       </div>
       <header>
         <p dir="auto">{picture.description || picture.filename}</p>
-        {pictures.length > 1 && (
-          <small aria-live="polite">{words.position({ now: at + 1, all: pictures.length })}</small>
-        )}
-        <Tool icon="add" label={words.larger} shortcut="+" onClick={() => resize(step)} />
-        <a className="tool" href={picture.url} download={picture.filename} {...tip(words.downloadThis)}>
+        {pictures.length > 1 && <small aria-live="polite">{t.position({ now: at + 1, all: pictures.length })}</small>}
+        <IconButton icon="add" label={t.larger} shortcut="+" onClick={() => resize(step)} />
+        <a className="tool" href={picture.url} download={picture.filename} {...tooltip(t.downloadThis)}>
           <Icon name="download" />
         </a>
-        <Tool icon="close" label={words.close} shortcut="Esc" onClick={onClose} data-autofocus />
+        <IconButton icon="close" label={t.close} shortcut="Esc" onClick={onClose} data-autofocus />
       </header>
       {pictures.length > 1 && (
         <>
-          <Tool className="before" icon="back" label={words.previous} shortcut="←" onClick={() => go(-1)} />
-          <Tool className="after" icon="forward" label={words.next} shortcut="→" onClick={() => go(1)} />
+          <IconButton className="before" icon="back" label={t.previous} shortcut="←" onClick={() => go(-1)} />
+          <IconButton className="after" icon="forward" label={t.next} shortcut="→" onClick={() => go(1)} />
         </>
       )}
     </dialog>

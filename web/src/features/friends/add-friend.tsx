@@ -1,18 +1,18 @@
 import { useState } from "react";
-import { friendWords } from "words/friend";
+import { friendStrings } from "strings/friend";
 import { ApiError } from "../../core/api/api";
-import { reason } from "../../core/i18n/error-messages";
+import { errorMessage } from "../../core/i18n/error-messages";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { copy } from "../../ui/copy";
+import { copyToClipboard } from "../../ui/copy";
 import { Field } from "../../ui/field";
-import { Said } from "../../ui/live-region";
-import { useWords } from "../../ui/strings";
+import { LiveRegion } from "../../ui/live-region";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 
 /** Asks somebody by name, whom one shares nothing with yet. */
 export function AddFriend() {
-  const words = useWords(friendWords);
+  const t = useStrings(friendStrings);
   const own = useValue(() => client.store.me.get()?.username ?? "", []);
   const [name, setName] = useState("");
   const [error, setError] = useState<string>();
@@ -21,7 +21,7 @@ export function AddFriend() {
   const ask = async () => {
     const username = name.trim().replace(/^@/, "").toLowerCase();
     setAsked(undefined);
-    setError(username ? undefined : words.nameMissing);
+    setError(username ? undefined : t.nameMissing);
     if (!username || busy) return;
     setBusy(true);
     try {
@@ -30,10 +30,10 @@ export function AddFriend() {
       setName("");
     } catch (problem) {
       const code = problem instanceof ApiError ? problem.code : 0;
-      if (code === 80004 || code === 10013 || code === 50035) setError(words.nobody(username));
-      else if (code === 80000 || code === 80001) setError(words.closed(username));
-      else if (code === 80003) setError(words.oneself);
-      else setError(`${words.failed}: ${reason(problem)}`);
+      if (code === 80004 || code === 10013 || code === 50035) setError(t.nobody(username));
+      else if (code === 80000 || code === 80001) setError(t.closed(username));
+      else if (code === 80003) setError(t.oneself);
+      else setError(`${t.failed}: ${errorMessage(problem)}`);
     } finally {
       setBusy(false);
     }
@@ -48,8 +48,8 @@ export function AddFriend() {
       }}
     >
       <Field
-        label={words.name}
-        hint={words.addHint}
+        label={t.name}
+        hint={t.addHint}
         error={error}
         value={name}
         onChange={setName}
@@ -59,12 +59,12 @@ export function AddFriend() {
         spellCheck={false}
       />
       <Button submit busy={busy}>
-        {words.ask}
+        {t.ask}
       </Button>
-      <Said>{asked && words.asked(asked)}</Said>
+      <LiveRegion>{asked && t.asked(asked)}</LiveRegion>
       <p>
-        {words.yours}{" "}
-        <button type="button" className="own-name" onClick={() => copy(own, words.copied)}>
+        {t.yours}{" "}
+        <button type="button" className="own-name" onClick={() => copyToClipboard(own, t.copied)}>
           @{own}
         </button>
       </p>

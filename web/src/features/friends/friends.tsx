@@ -1,22 +1,22 @@
 import { useState } from "react";
-import { friendWords } from "words/friend";
+import { friendStrings } from "strings/friend";
 import { type Relationship, RelationshipType } from "../../core/model/types";
-import { befriend, directWith, unrelate } from "../../core/relationships";
-import { addressOf } from "../../core/routes";
+import { addFriend, openDirectChannel, removeRelationship } from "../../core/relationships";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
-import { Tool } from "../../ui/button";
+import { Avatar } from "../../ui/avatar";
+import { IconButton } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { MenuButton } from "../../ui/menu";
-import { go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
 import { Tabs } from "../../ui/tabs";
 import { useTitle } from "../../ui/title";
-import { attempt } from "../../ui/toast";
-import { tip } from "../../ui/tooltip";
+import { tryOrToast } from "../../ui/toast";
+import { tooltip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
-import { personMenu } from "../avatars/user-handlers";
+import { userMenuProps } from "../avatars/user-handlers";
 import { AddFriend } from "./add-friend";
 
 const tabs = ["online", "all", "pending", "blocked", "add"] as const;
@@ -24,28 +24,28 @@ type Tab = (typeof tabs)[number];
 
 /** Friends, requests of both sides, and whom one has blocked. */
 export function Friends({ back }: { back: string }) {
-  const words = useWords(friendWords);
+  const t = useStrings(friendStrings);
   const all = useValue(() => [...client.store.relationships.values()], []);
   const [chosen, setTab] = useState<Tab>();
   const [query, setQuery] = useState("");
-  useTitle(words.friends);
+  useTitle(t.friends);
   const asks = all.filter(({ type }) => type === RelationshipType.incoming).length;
   const tab =
     chosen ?? (asks > 0 ? "pending" : all.some(({ type }) => type === RelationshipType.friend) ? "online" : "add");
   return (
     <>
       <header>
-        <Link className="tool only-phone" to={back} {...tip(words.friends)}>
+        <Link className="tool only-phone" to={back} {...tooltip(t.friends)}>
           <Icon name="back" />
         </Link>
         <Icon name="members" />
-        <h1>{words.friends}</h1>
+        <h1>{t.friends}</h1>
       </header>
       <Tabs<Tab>
-        label={words.tabs}
+        label={t.tabs}
         value={tab}
         onChange={setTab}
-        tabs={tabs.map((value) => ({ value, label: words[value], count: value === "pending" ? asks : 0 }))}
+        tabs={tabs.map((value) => ({ value, label: t[value], count: value === "pending" ? asks : 0 }))}
       >
         {tab === "add" ? <AddFriend /> : <FriendList tab={tab} all={all} query={query} onQuery={setQuery} />}
       </Tabs>
@@ -61,7 +61,7 @@ interface FriendListProps {
 }
 
 function FriendList({ tab, all, query, onQuery }: FriendListProps) {
-  const words = useWords(friendWords);
+  const t = useStrings(friendStrings);
   const shown = useValue(() => {
     const { presences, nameOf } = {
       presences: client.store.presences,
@@ -74,27 +74,27 @@ function FriendList({ tab, all, query, onQuery }: FriendListProps) {
       .filter(({ id, user }) => `${nameOf(id)} ${user.username}`.toLowerCase().includes(wanted))
       .sort((a, b) => a.type - b.type || nameOf(a.id).localeCompare(nameOf(b.id)));
   }, [tab, all, query]);
-  const { name: title, hint } = words.none[tab];
+  const { name: title, hint } = t.none[tab];
   return (
     <>
       {(tab === "all" || query) && (
         <input
           type="search"
           className="search"
-          aria-label={words.find}
-          placeholder={words.find}
+          aria-label={t.find}
+          placeholder={t.find}
           value={query}
           onChange={(event) => onQuery(event.target.value)}
         />
       )}
       {shown.length === 0 ? (
         <div className="nothing">
-          <b>{query ? words.notFound : title}</b>
+          <b>{query ? t.notFound : title}</b>
           {!query && <p>{hint}</p>}
         </div>
       ) : (
         <>
-          <h2>{words.count({ name: words[tab], count: shown.length })}</h2>
+          <h2>{t.count({ name: t[tab], count: shown.length })}</h2>
           <ul className="friends">
             {shown.map((relationship) => (
               <Friend key={relationship.id} relationship={relationship} />
@@ -113,51 +113,53 @@ function belongs(tab: Tab, type: number, isHere: boolean): boolean {
 }
 
 function Friend({ relationship: { id, type, user } }: { relationship: Relationship }) {
-  const words = useWords(friendWords);
+  const t = useStrings(friendStrings);
   const presence = useValue(() => client.store.presences.get(id), [id]);
   const name = useValue(() => client.store.nameOf(id), [id]);
   const known = useValue(() => client.store.users.get(id) ?? user, [id, user]);
-  const change = (deed: () => Promise<void>) => () => attempt(words.notChanged, deed);
+  const change = (action: () => Promise<void>) => () => tryOrToast(t.notChanged, action);
   const write = () =>
-    attempt(words.notOpened, async () => go(addressOf({ at: "channel", guild: null, channel: await directWith(id) })));
+    tryOrToast(t.notOpened, async () =>
+      navigate(routePath({ at: "channel", guild: null, channel: await openDirectChannel(id) })),
+    );
   const isFriend = type === RelationshipType.friend;
   const below =
     type === RelationshipType.incoming
-      ? words.incoming
+      ? t.incoming
       : type === RelationshipType.outgoing
-        ? words.outgoing
+        ? t.outgoing
         : presence?.text || `@${known.username}`;
   return (
     <li>
-      <Link className="person" to={addressOf({ at: "person", user: id })} {...personMenu(id)}>
-        <Face user={known} status={isFriend ? (presence?.status ?? "offline") : undefined} />
+      <Link className="person" to={routePath({ at: "person", user: id })} {...userMenuProps(id)}>
+        <Avatar user={known} status={isFriend ? (presence?.status ?? "offline") : undefined} />
         <span className="who-name">
           <b dir="auto">{name}</b>
           <small dir="auto">{below}</small>
         </span>
       </Link>
-      {isFriend && <Tool icon="direct" label={words.write(name)} onClick={write} />}
+      {isFriend && <IconButton icon="direct" label={t.write(name)} onClick={write} />}
       {isFriend && (
         <MenuButton
-          label={words.more(name)}
+          label={t.more(name)}
           items={() => [
-            { label: words.profile, icon: "person", run: () => go(addressOf({ at: "person", user: id })) },
-            "line",
-            { label: words.remove, icon: "close", hard: true, run: change(() => unrelate(known)) },
+            { label: t.profile, icon: "person", run: () => navigate(routePath({ at: "person", user: id })) },
+            "separator",
+            { label: t.remove, icon: "close", danger: true, run: change(() => removeRelationship(known)) },
           ]}
         />
       )}
       {type === RelationshipType.incoming && (
-        <Tool icon="check" label={words.accept(name)} onClick={change(() => befriend(known))} />
+        <IconButton icon="check" label={t.accept(name)} onClick={change(() => addFriend(known))} />
       )}
       {type === RelationshipType.incoming && (
-        <Tool icon="close" label={words.decline(name)} onClick={change(() => unrelate(known))} />
+        <IconButton icon="close" label={t.decline(name)} onClick={change(() => removeRelationship(known))} />
       )}
       {type === RelationshipType.outgoing && (
-        <Tool icon="close" label={words.withdraw(name)} onClick={change(() => unrelate(known))} />
+        <IconButton icon="close" label={t.withdraw(name)} onClick={change(() => removeRelationship(known))} />
       )}
       {type === RelationshipType.blocked && (
-        <Tool icon="close" label={words.unblock(name)} onClick={change(() => unrelate(known))} />
+        <IconButton icon="close" label={t.unblock(name)} onClick={change(() => removeRelationship(known))} />
       )}
     </li>
   );

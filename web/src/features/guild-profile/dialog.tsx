@@ -1,38 +1,38 @@
 import { useState } from "react";
-import { guildProfileWords } from "words/guildProfile";
+import { guildProfileStrings } from "strings/guildProfile";
 import { Permission } from "../../core/model/permissions";
 import type { Id, Member } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
+import { Avatar } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field } from "../../ui/field";
 import { PictureField } from "../../ui/picture-field";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 
 /** Edits the name and the picture that a person has in one community. */
 export function ProfileDialog({ guild, onClose }: { guild: Id; onClose(): void }) {
-  const words = useWords(guildProfileWords);
+  const t = useStrings(guildProfileStrings);
   const me = useValue(() => client.store.me.get(), []);
   const member = useValue(() => me && client.store.members(guild).get(me.id), [guild, me]);
-  const rights = useValue(() => client.store.permissions({ guild }), [guild]);
+  const permissions = useValue(() => client.store.permissions({ guild }), [guild]);
   const [changes, setChanges] = useState<{ nick?: string; avatar?: string | null }>({});
   if (!me || !member) return null;
-  const mayRename = Boolean(rights & (Permission.changeNickname | Permission.manageNicknames));
+  const mayRename = Boolean(permissions & (Permission.changeNickname | Permission.manageNicknames));
   const { nick, avatar } = { ...member, ...changes };
   const save = () =>
-    attempt(words.notSaved, async () => {
+    tryOrToast(t.notSaved, async () => {
       const saved = await client.api.patch<Member>(`/guilds/${guild}/members/@me`, changes);
-      client.foresee("GUILD_MEMBER_UPDATE", { ...saved, guild_id: guild });
+      client.applyOptimistic("GUILD_MEMBER_UPDATE", { ...saved, guild_id: guild });
       onClose();
     });
   return (
-    <Dialog title={words.title} onClose={onClose}>
+    <Dialog title={t.title} onClose={onClose}>
       <Field
-        label={words.name}
-        hint={mayRename ? words.nameHint : words.fixedName}
+        label={t.name}
+        hint={mayRename ? t.nameHint : t.fixedName}
         value={nick ?? ""}
         onChange={(name) => setChanges({ ...changes, nick: name })}
         onKeyDown={({ key }) => key === "Enter" && save()}
@@ -44,7 +44,7 @@ export function ProfileDialog({ guild, onClose }: { guild: Id; onClose(): void }
         data-autofocus
       />
       <PictureField
-        label={words.picture}
+        label={t.picture}
         width={512}
         height={512}
         isRound
@@ -56,11 +56,11 @@ export function ProfileDialog({ guild, onClose }: { guild: Id; onClose(): void }
             <img src={changes.avatar} alt="" />
           </span>
         ) : (
-          <Face user={avatar ? { ...me, avatar, avatar_guild: guild } : me} size="big" />
+          <Avatar user={avatar ? { ...me, avatar, avatar_guild: guild } : me} size="big" />
         )}
       </PictureField>
       <div className="answers">
-        <Button onClick={save}>{words.save}</Button>
+        <Button onClick={save}>{t.save}</Button>
       </div>
     </Dialog>
   );

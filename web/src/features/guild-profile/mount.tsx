@@ -1,15 +1,15 @@
-import { guildProfileWords } from "words/guildProfile";
-import { words } from "../../core/i18n/strings";
-import { lazily } from "../../ui/boundary";
-import { open } from "../../ui/dialog-host";
-import { offer } from "../slots/slots";
+import { guildProfileStrings } from "strings/guildProfile";
+import { getStrings } from "../../core/i18n/strings";
+import { lazy } from "../../ui/boundary";
+import { openDialog } from "../../ui/dialog-host";
+import { contribute } from "../slots/slots";
 
-const ProfileDialog = lazily(async () => (await import("./dialog")).ProfileDialog);
+const ProfileDialog = lazy(async () => (await import("./dialog")).ProfileDialog);
 
-offer("guild-menu", ({ guild }) => [
+contribute("guild-menu", ({ guild }) => [
   {
-    label: words(guildProfileWords).title,
+    label: getStrings(guildProfileStrings).title,
     icon: "person",
-    run: () => open((close) => <ProfileDialog guild={guild} onClose={close} />),
+    run: () => openDialog((close) => <ProfileDialog guild={guild} onClose={close} />),
   },
 ]);

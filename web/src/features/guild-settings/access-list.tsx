@@ -1,15 +1,15 @@
 import { useId, useState } from "react";
-import { guildSettingsWords } from "words/guildSettings";
-import { permissionWords } from "words/permission";
-import { channelPermissionNames, dangerous } from "../../core/model/permission-groups";
+import { guildSettingsStrings } from "strings/guildSettings";
+import { permissionStrings } from "strings/permission";
+import { channelPermissionNames, dangerousPermissions } from "../../core/model/permission-groups";
 import { Permission } from "../../core/model/permissions";
 import type { Guild, Id, Overwrite } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Icon } from "../../ui/icon";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { type Answer, answered, answerOf, replaced } from "./overwrites";
+import { type OverwriteState, stateOf, withOverwrite, withState } from "./overwrites";
 import { useRoles } from "./roles-page";
 
 interface AccessListProps {
@@ -21,20 +21,20 @@ interface AccessListProps {
 
 /** The roles and people for whom a channel has rules of its own. */
 export function AccessList({ guild, list, disabled, onChange }: AccessListProps) {
-  const words = useWords(guildSettingsWords);
+  const t = useStrings(guildSettingsStrings);
   const everyone = list.find(({ id }) => id === guild.id) ?? { id: guild.id, type: 0, allow: "0", deny: "0" };
   const others = list.filter(({ id }) => id !== guild.id);
   return (
     <section>
-      <h2>{words.access}</h2>
-      <p>{words.accessText}</p>
+      <h2>{t.access}</h2>
+      <p>{t.accessText}</p>
       {[everyone, ...others].map((overwrite) => (
         <Rules
           key={overwrite.id}
           guild={guild}
           overwrite={overwrite}
           disabled={disabled}
-          onChange={(next) => onChange(replaced(list, next))}
+          onChange={(next) => onChange(withOverwrite(list, next))}
           {...(overwrite.id === guild.id
             ? {}
             : { onRemove: () => onChange(list.filter(({ id }) => id !== overwrite.id)) })}
@@ -55,11 +55,11 @@ interface RulesProps {
   onRemove?: () => void;
 }
 
-const answers: readonly Answer[] = ["allow", "follow", "deny"];
+const answers: readonly OverwriteState[] = ["allow", "follow", "deny"];
 
 function Rules({ guild, overwrite, disabled, onChange, onRemove }: RulesProps) {
-  const words = useWords(guildSettingsWords);
-  const said = useWords(permissionWords);
+  const t = useStrings(guildSettingsStrings);
+  const said = useStrings(permissionStrings);
   const id = useId();
   const name = useValue(() => {
     if (overwrite.id === guild.id) return undefined;
@@ -67,8 +67,8 @@ function Rules({ guild, overwrite, disabled, onChange, onRemove }: RulesProps) {
     return overwrite.type === 0 ? store.roles(guild.id).get(overwrite.id)?.name : store.nameOf(overwrite.id, guild.id);
   }, [overwrite.id, overwrite.type, guild.id]);
   const mine = useValue(() => client.store.permissions({ guild: guild.id }), [guild.id]);
-  const shown = name ?? words.everyone;
-  const set = channelPermissionNames.filter((one) => answerOf(overwrite, Permission[one]) !== "follow").length;
+  const shown = name ?? t.everyone;
+  const set = channelPermissionNames.filter((one) => stateOf(overwrite, Permission[one]) !== "follow").length;
   return (
     <details className="rules" open={overwrite.id !== guild.id && set === 0}>
       <summary>
@@ -77,7 +77,7 @@ function Rules({ guild, overwrite, disabled, onChange, onRemove }: RulesProps) {
         <Icon name="down" />
       </summary>
       {channelPermissionNames.map((one) => {
-        const now = answerOf(overwrite, Permission[one]);
+        const now = stateOf(overwrite, Permission[one]);
         const { name: label, hint: meaning } = said.names[one];
         return (
           <fieldset key={one} disabled={disabled || !(mine & Permission[one])}>
@@ -85,18 +85,18 @@ function Rules({ guild, overwrite, disabled, onChange, onRemove }: RulesProps) {
               {label}
               <small>
                 {meaning}
-                {dangerous.has(one) && <span className="danger"> {said.danger}</span>}
+                {dangerousPermissions.has(one) && <span className="danger"> {said.danger}</span>}
               </small>
             </legend>
             <div className="answers-of-three">
               {answers.map((answer) => (
-                <label key={answer} className={answer} title={words[answer]}>
+                <label key={answer} className={answer} title={t[answer]}>
                   <input
                     type="radio"
                     name={`${id}${one}`}
-                    aria-label={words[answer]}
+                    aria-label={t[answer]}
                     checked={now === answer}
-                    onChange={() => onChange(answered(overwrite, Permission[one], answer))}
+                    onChange={() => onChange(withState(overwrite, Permission[one], answer))}
                   />
                 </label>
               ))}
@@ -106,7 +106,7 @@ function Rules({ guild, overwrite, disabled, onChange, onRemove }: RulesProps) {
       })}
       {onRemove && !disabled && (
         <Button kind="quiet" icon="close" onClick={onRemove}>
-          {words.removeAccess(shown)}
+          {t.removeAccess(shown)}
         </Button>
       )}
     </details>
@@ -121,7 +121,7 @@ interface AddAccessProps {
 
 /** A field that finds roles and members by name. */
 function AddAccess({ guild, known, onAdd }: AddAccessProps) {
-  const words = useWords(guildSettingsWords);
+  const t = useStrings(guildSettingsStrings);
   const id = useId();
   const [typed, setTyped] = useState("");
   const roles = useRoles(guild.id);
@@ -147,11 +147,11 @@ function AddAccess({ guild, known, onAdd }: AddAccessProps) {
   };
   return (
     <div className="field short">
-      <label htmlFor={id}>{words.addAccess}</label>
+      <label htmlFor={id}>{t.addAccess}</label>
       <input
         id={id}
         type="search"
-        placeholder={words.chooseWhom}
+        placeholder={t.chooseWhom}
         autoComplete="off"
         value={typed}
         onChange={(event) => search(event.target.value)}

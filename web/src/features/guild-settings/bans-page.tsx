@@ -1,13 +1,13 @@
 import { useState } from "react";
-import { guildSettingsWords } from "words/guildSettings";
-import { reason } from "../../core/i18n/error-messages";
+import { guildSettingsStrings } from "strings/guildSettings";
+import { errorMessage } from "../../core/i18n/error-messages";
 import type { Guild, User } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
+import { Avatar } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { useQuery } from "../../ui/query";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 
 interface Ban {
   reason: string | null;
@@ -18,14 +18,14 @@ const page = 100;
 
 /** Who cannot come back, and the way to let them. */
 export function BansPage({ guild }: { guild: Guild }) {
-  const words = useWords(guildSettingsWords);
-  const [most, setMost] = useState(page);
-  const key = `bans/${guild.id}/${most}`;
+  const t = useStrings(guildSettingsStrings);
+  const [limit, setLimit] = useState(page);
+  const key = `bans/${guild.id}/${limit}`;
   const { data, error } = useQuery(key, (signal) =>
-    client.api.get<Ban[]>(`/guilds/${guild.id}/bans`, { limit: Math.min(1000, most) }, signal),
+    client.api.get<Ban[]>(`/guilds/${guild.id}/bans`, { limit: Math.min(1000, limit) }, signal),
   );
-  const pardon = (user: User) =>
-    attempt(words.notPardoned, async () => {
+  const unban = (user: User) =>
+    tryOrToast(t.notPardoned, async () => {
       await client.api.delete(`/guilds/${guild.id}/bans/${user.id}`);
       client.queries.set(
         key,
@@ -34,29 +34,29 @@ export function BansPage({ guild }: { guild: Guild }) {
     });
   return (
     <div className="sheet">
-      <p>{words.bansText}</p>
-      {error && !data && <p role="alert">{`${words.loadFailed}: ${reason(error)}`}</p>}
-      {data?.length === 0 && <p>{words.noBans}</p>}
+      <p>{t.bansText}</p>
+      {error && !data && <p role="alert">{`${t.loadFailed}: ${errorMessage(error)}`}</p>}
+      {data?.length === 0 && <p>{t.noBans}</p>}
       {data && data.length > 0 && (
         <ul className="options">
           {data.map(({ user, reason: why }) => (
             <li className="option" key={user.id}>
-              <Face user={user} />
+              <Avatar user={user} />
               <span dir="auto">
                 <b>{user.global_name || user.username}</b>
-                <small>{why || words.noReason}</small>
+                <small>{why || t.noReason}</small>
               </span>
-              <Button kind="plain" onClick={() => pardon(user)} aria-label={words.pardonOf(user.username)}>
-                {words.pardon}
+              <Button kind="plain" onClick={() => unban(user)} aria-label={t.pardonOf(user.username)}>
+                {t.pardon}
               </Button>
             </li>
           ))}
         </ul>
       )}
-      {data && data.length >= most && most < 1000 && (
+      {data && data.length >= limit && limit < 1000 && (
         <div className="start-line">
-          <Button kind="plain" onClick={() => setMost(most + page)}>
-            {words.more}
+          <Button kind="plain" onClick={() => setLimit(limit + page)}>
+            {t.more}
           </Button>
         </div>
       )}

@@ -1,21 +1,21 @@
 import { useState } from "react";
-import { guildSettingsWords } from "words/guildSettings";
+import { guildSettingsStrings } from "strings/guildSettings";
 import { deleteChannel } from "../../core/deletions";
-import { duration } from "../../core/i18n/times";
+import { formatDuration } from "../../core/i18n/times";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Guild, isVoice } from "../../core/model/types";
-import { addressOf } from "../../core/routes";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { AskButton } from "../../ui/confirm-button";
+import { ConfirmButton } from "../../ui/confirm-button";
 import { Field, Select, Switch, TextField } from "../../ui/field";
-import { Unsaved, useEdit } from "../../ui/form-edits";
+import { UnsavedBar, useFormEdits } from "../../ui/form-edits";
 import { Link } from "../../ui/link";
-import { go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { AccessList } from "./access-list";
-import { closed, isPrivate } from "./overwrites";
+import { isPrivate, withPrivacy } from "./overwrites";
 import { save } from "./saving";
 
 /** The choices for slow mode, in seconds. */
@@ -23,7 +23,7 @@ const slowModes = [0, 5, 10, 30, 60, 300, 900, 3600, 21_600];
 
 /** A channel's name, what it is for, and who may do what in it. */
 export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel }) {
-  const words = useWords(guildSettingsWords);
+  const t = useStrings(guildSettingsStrings);
   const [error, setError] = useState<string>();
   const me = useValue(() => client.store.me.get()?.id ?? "", []);
   const mayAccess = useValue(
@@ -34,7 +34,7 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
     () => client.store.channelsOf(guild.id).filter(({ type }) => type === ChannelType.category),
     [guild.id],
   );
-  const edit = useEdit(`channel ${channel.id}`, {
+  const edit = useFormEdits(`channel ${channel.id}`, {
     name: channel.name ?? "",
     topic: channel.topic ?? "",
     parent_id: channel.parent_id ?? "",
@@ -47,11 +47,11 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
   const { value } = edit;
   const isCategory = channel.type === ChannelType.category;
   const isText = channel.type === ChannelType.text || channel.type === ChannelType.news;
-  const list = addressOf({ at: "guild-settings", guild: guild.id, page: "channels" });
+  const list = routePath({ at: "guild-settings", guild: guild.id, page: "channels" });
   const access = value.permission_overwrites;
   const submit = async () => {
     if (!value.name.trim()) {
-      setError(words.nameMissing);
+      setError(t.nameMissing);
       return false;
     }
     setError(undefined);
@@ -61,14 +61,14 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
       ...("topic" in changes && { topic: changes.topic?.trim() || null }),
       ...("parent_id" in changes && { parent_id: changes.parent_id || null }),
     };
-    return save(words.notSaved, `/channels/${channel.id}`, channel, body, (next) => [
+    return save(t.notSaved, `/channels/${channel.id}`, channel, body, (next) => [
       "CHANNEL_UPDATE",
       { ...next, guild_id: guild.id },
     ]);
   };
   const remove = () => {
-    void attempt(words.notDeleted, () => deleteChannel(channel));
-    go(list);
+    void tryOrToast(t.notDeleted, () => deleteChannel(channel));
+    navigate(list);
   };
   const isStage = channel.type === ChannelType.stage;
   const mostPeople = isStage ? 10_000 : 99;
@@ -79,10 +79,10 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
   return (
     <div className="sheet">
       <p>
-        <Link to={list}>{words.allChannels}</Link>
+        <Link to={list}>{t.allChannels}</Link>
       </p>
       <Field
-        label={words.name}
+        label={t.name}
         error={error}
         value={value.name}
         onChange={(name) => edit.change({ name })}
@@ -92,8 +92,8 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
       />
       {isText && (
         <TextField
-          label={words.topic}
-          hint={words.topicHint}
+          label={t.topic}
+          hint={t.topicHint}
           value={value.topic}
           onChange={(topic) => edit.change({ topic })}
           maxLength={1024}
@@ -103,11 +103,11 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
       {!isCategory && (
         <div className="short">
           <Select
-            label={words.category}
+            label={t.category}
             value={value.parent_id}
             onChange={(parent_id) => edit.change({ parent_id })}
             options={[
-              { value: "", label: words.noCategory },
+              { value: "", label: t.noCategory },
               ...categories.map(({ id, name }) => ({ value: id, label: name ?? "" })),
             ]}
           />
@@ -116,13 +116,13 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
       {isText && (
         <div className="short">
           <Select
-            label={words.slow}
-            hint={words.slowHint}
+            label={t.slow}
+            hint={t.slowHint}
             value={slow}
             onChange={(seconds) => edit.change({ rate_limit_per_user: Number(seconds) })}
             options={[...new Set([...slowModes, Number(slow)])].map((seconds) => ({
               value: String(seconds),
-              label: seconds ? duration(seconds) : words.slowOff,
+              label: seconds ? formatDuration(seconds) : t.slowOff,
             }))}
           />
         </div>
@@ -131,8 +131,8 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
         <>
           <div className="short">
             <Select
-              label={words.bitrate}
-              hint={words.bitrateHint}
+              label={t.bitrate}
+              hint={t.bitrateHint}
               value={String(value.bitrate)}
               onChange={(bits) => edit.change({ bitrate: Number(bits) })}
               options={bitrates.map((bits) => ({ value: String(bits), label: `${bits / 1000} kbit/s` }))}
@@ -140,8 +140,8 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
           </div>
           <div className="short">
             <Field
-              label={words.userLimit}
-              hint={words.userLimitHint(mostPeople)}
+              label={t.userLimit}
+              hint={t.userLimitHint(mostPeople)}
               inputMode="numeric"
               value={value.user_limit || ""}
               onChange={(text) => edit.change({ user_limit: Math.min(mostPeople, Number(text.replace(/\D/g, ""))) })}
@@ -151,19 +151,14 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
       )}
       <div className="options">
         {!isCategory && (
-          <Switch
-            label={words.adult}
-            hint={words.adultHint}
-            checked={value.nsfw}
-            onChange={(nsfw) => edit.change({ nsfw })}
-          />
+          <Switch label={t.adult} hint={t.adultHint} checked={value.nsfw} onChange={(nsfw) => edit.change({ nsfw })} />
         )}
         <Switch
-          label={words.private}
-          hint={words.privateHint}
+          label={t.private}
+          hint={t.privateHint}
           checked={isPrivate(access, guild.id)}
           disabled={!mayAccess}
-          onChange={(isClosed) => edit.change({ permission_overwrites: closed(access, guild.id, me, isClosed) })}
+          onChange={(isClosed) => edit.change({ permission_overwrites: withPrivacy(access, guild.id, me, isClosed) })}
         />
       </div>
       <AccessList
@@ -173,17 +168,17 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
         onChange={(permission_overwrites) => edit.change({ permission_overwrites })}
       />
       <div className="start-line">
-        <AskButton
+        <ConfirmButton
           icon="delete"
-          label={words.deleteChannel}
-          title={words.deleteChannelTitle(channel.name ?? "")}
-          hard
-          onAnswer={remove}
+          label={t.deleteChannel}
+          title={t.deleteChannelTitle(channel.name ?? "")}
+          danger
+          onConfirm={remove}
         >
-          <p>{words.deleteChannelText}</p>
-        </AskButton>
+          <p>{t.deleteChannelText}</p>
+        </ConfirmButton>
       </div>
-      <Unsaved edit={edit} onSave={submit} />
+      <UnsavedBar edit={edit} onSave={submit} />
     </div>
   );
 }

@@ -1,12 +1,12 @@
-import { guildSettingsWords } from "words/guildSettings";
+import { guildSettingsStrings } from "strings/guildSettings";
 import { type Channel, ChannelType, type Guild, type Id } from "../../core/model/types";
-import { show } from "../../core/overlays";
-import { addressOf } from "../../core/routes";
+import { showOverlay } from "../../core/overlays";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Icon, type IconName } from "../../ui/icon";
 import { Link } from "../../ui/link";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { ChannelForm } from "./channel-form";
 
@@ -20,17 +20,21 @@ export function ChannelsPage({ guild, item }: { guild: Guild; item: Id | undefin
 }
 
 function List({ guild }: { guild: Id }) {
-  const words = useWords(guildSettingsWords);
+  const t = useStrings(guildSettingsStrings);
   const channels = useValue(() => client.store.channelsOf(guild), [guild]);
   return (
     <div className="sheet">
-      <p>{words.channelsText}</p>
+      <p>{t.channelsText}</p>
       <div className="start-line">
-        <Button icon="add" onClick={() => show({ what: "new-channel", guild })}>
-          {words.newChannel}
+        <Button icon="add" onClick={() => showOverlay({ type: "new-channel", guild })}>
+          {t.newChannel}
         </Button>
-        <Button kind="plain" icon="category" onClick={() => show({ what: "new-channel", guild, kind: "category" })}>
-          {words.newCategory}
+        <Button
+          kind="plain"
+          icon="category"
+          onClick={() => showOverlay({ type: "new-channel", guild, kind: "category" })}
+        >
+          {t.newCategory}
         </Button>
       </div>
       <ul className="options">
@@ -38,7 +42,7 @@ function List({ guild }: { guild: Id }) {
           <li key={channel.id}>
             <Link
               className={channel.parent_id ? "option within" : "option"}
-              to={addressOf({ at: "guild-settings", guild, page: "channels", item: channel.id })}
+              to={routePath({ at: "guild-settings", guild, page: "channels", item: channel.id })}
             >
               <Icon name={iconOf(channel)} />
               <span dir="auto">

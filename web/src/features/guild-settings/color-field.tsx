@@ -1,6 +1,6 @@
 import type { CSSProperties } from "react";
-import { guildSettingsWords } from "words/guildSettings";
-import { useWords } from "../../ui/strings";
+import { guildSettingsStrings } from "strings/guildSettings";
+import { useStrings } from "../../ui/strings";
 
 interface ColorFieldProps {
   value: number;
@@ -10,21 +10,15 @@ interface ColorFieldProps {
 
 /** The colour of a role: one of a few that can be read well, or any. */
 export function ColorField({ value, disabled, onChange }: ColorFieldProps) {
-  const words = useWords(guildSettingsWords);
+  const t = useStrings(guildSettingsStrings);
   const now = value ? `#${value.toString(16).padStart(6, "0")}` : "";
-  const isOwn = now !== "" && !(now in words.colors);
+  const isOwn = now !== "" && !(now in t.colors);
   return (
     <fieldset className="field" disabled={disabled}>
-      <legend>{words.color}</legend>
+      <legend>{t.color}</legend>
       <div className="swatches">
-        <button
-          type="button"
-          className="none"
-          aria-label={words.noColor}
-          aria-pressed={!now}
-          onClick={() => onChange(0)}
-        />
-        {Object.entries(words.colors).map(([color, name]) => (
+        <button type="button" className="none" aria-label={t.noColor} aria-pressed={!now} onClick={() => onChange(0)} />
+        {Object.entries(t.colors).map(([color, name]) => (
           <button
             key={color}
             type="button"
@@ -36,7 +30,7 @@ export function ColorField({ value, disabled, onChange }: ColorFieldProps) {
         ))}
         <input
           type="color"
-          aria-label={words.ownColor}
+          aria-label={t.ownColor}
           className={isOwn ? "own chosen" : "own"}
           value={now || "#808080"}
           onChange={(event) => onChange(Number.parseInt(event.target.value.slice(1), 16))}

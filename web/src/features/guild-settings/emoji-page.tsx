@@ -1,37 +1,37 @@
 import { useState } from "react";
-import { guildSettingsWords } from "words/guildSettings";
-import { foreseen } from "../../core/actions";
+import { guildSettingsStrings } from "strings/guildSettings";
+import { optimistic } from "../../core/actions";
 import type { Emoji, Guild, Id } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Tool } from "../../ui/button";
+import { IconButton } from "../../ui/button";
 import { PictureField } from "../../ui/picture-field";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 
 type OwnEmoji = Emoji & { id: Id };
 
 /** The community's own emoji. */
 export function EmojiPage({ guild }: { guild: Guild }) {
-  const words = useWords(guildSettingsWords);
+  const t = useStrings(guildSettingsStrings);
   const path = `/guilds/${guild.id}/emojis`;
   const event = (emojis: readonly OwnEmoji[]) => ["GUILD_EMOJIS_UPDATE", { guild_id: guild.id, emojis }] as const;
-  const change = (next: OwnEmoji[], ask: () => Promise<unknown>) => foreseen([event(next)], [event(now())], ask);
+  const change = (next: OwnEmoji[], ask: () => Promise<unknown>) => optimistic([event(next)], [event(now())], ask);
   const now = () => client.store.guilds.peek(guild.id)?.emojis ?? [];
   const add = (image: string | null) =>
     image &&
-    attempt(words.notAdded, async () => {
+    tryOrToast(t.notAdded, async () => {
       const emoji = await client.api.post<OwnEmoji>(path, { name: freeName(now()), image });
-      client.foresee(...event([...now().filter(({ id }) => id !== emoji.id), emoji]));
+      client.applyOptimistic(...event([...now().filter(({ id }) => id !== emoji.id), emoji]));
     });
   const remove = (emoji: OwnEmoji) =>
-    attempt(words.notDeleted, () =>
+    tryOrToast(t.notDeleted, () =>
       change(
         now().filter(({ id }) => id !== emoji.id),
         () => client.api.delete(`${path}/${emoji.id}`),
       ),
     );
   const rename = (emoji: OwnEmoji, name: string) =>
-    attempt(words.notKept, () =>
+    tryOrToast(t.notKept, () =>
       change(
         now().map((one) => (one.id === emoji.id ? { ...one, name } : one)),
         () => client.api.patch(`${path}/${emoji.id}`, { name }),
@@ -39,10 +39,10 @@ export function EmojiPage({ guild }: { guild: Guild }) {
     );
   return (
     <div className="sheet">
-      <p>{words.emojiText}</p>
+      <p>{t.emojiText}</p>
       <PictureField
-        label={words.addEmoji}
-        hint={words.emojiNameHint}
+        label={t.addEmoji}
+        hint={t.emojiNameHint}
         width={128}
         height={128}
         hasPicture={false}
@@ -50,13 +50,13 @@ export function EmojiPage({ guild }: { guild: Guild }) {
       >
         {null}
       </PictureField>
-      {guild.emojis.length === 0 && <p>{words.noEmoji}</p>}
+      {guild.emojis.length === 0 && <p>{t.noEmoji}</p>}
       <ul className="own-emoji">
         {guild.emojis.map((emoji) => (
           <li key={emoji.id}>
             <img src={`/emojis/${emoji.id}.webp`} alt="" />
             <NameField emoji={emoji} onRename={(name) => rename(emoji, name)} />
-            <Tool icon="delete" label={words.removeEmoji(emoji.name)} onClick={() => remove(emoji)} />
+            <IconButton icon="delete" label={t.removeEmoji(emoji.name)} onClick={() => remove(emoji)} />
           </li>
         ))}
       </ul>
@@ -65,7 +65,7 @@ export function EmojiPage({ guild }: { guild: Guild }) {
 }
 
 function NameField({ emoji, onRename }: { emoji: OwnEmoji; onRename(name: string): void }) {
-  const words = useWords(guildSettingsWords);
+  const t = useStrings(guildSettingsStrings);
   const [name, setName] = useState(emoji.name);
   const keep = () => {
     if (name.length < 2) setName(emoji.name);
@@ -73,7 +73,7 @@ function NameField({ emoji, onRename }: { emoji: OwnEmoji; onRename(name: string
   };
   return (
     <input
-      aria-label={words.renameEmoji(emoji.name)}
+      aria-label={t.renameEmoji(emoji.name)}
       value={name}
       onChange={(event) => setName(event.target.value.replace(/\W/g, "").slice(0, 32))}
       onBlur={keep}

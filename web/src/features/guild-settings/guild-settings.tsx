@@ -1,22 +1,22 @@
 import type { ReactNode } from "react";
-import { guildSettingsWords } from "words/guildSettings";
+import { guildSettingsStrings } from "strings/guildSettings";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
-import { addressOf } from "../../core/routes";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { Crest } from "../../ui/avatar";
+import { GuildIcon } from "../../ui/avatar";
 import { Link } from "../../ui/link";
-import { type Page, Pages } from "../../ui/settings-layout";
-import { useWords } from "../../ui/strings";
+import { type PageDefinition, SettingsLayout } from "../../ui/settings-layout";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useOffered } from "../slots/slots";
+import { useContributions } from "../slots/slots";
 import { BansPage } from "./bans-page";
 import { ChannelsPage } from "./channels-page";
 import { EmojiPage } from "./emoji-page";
 import { InvitesPage } from "./invites-page";
 import { MembersPage } from "./members-page";
 import { OverviewPage } from "./overview-page";
-import { EndPage } from "./ownership-page";
+import { OwnershipPage } from "./ownership-page";
 import { RolesPage } from "./roles-page";
 import { AuditPage } from "./safety/audit-page";
 import { FiltersPage } from "./safety/filters-page";
@@ -33,9 +33,9 @@ interface GuildSettingsProps {
 
 /** The settings for the people who run a community. Each sees the pages that their permissions open. */
 export function GuildSettings({ guild: id, page, item, home, tools }: GuildSettingsProps) {
-  const words = useWords(guildSettingsWords);
+  const t = useStrings(guildSettingsStrings);
   const guild = useValue(() => client.store.guilds.get(id), [id]);
-  const rights = useValue(() => client.store.permissions({ guild: id }), [id]);
+  const permissions = useValue(() => client.store.permissions({ guild: id }), [id]);
   // Somebody may run a single channel without running them all.
   const runsChannel = useValue(
     () =>
@@ -44,76 +44,77 @@ export function GuildSettings({ guild: id, page, item, home, tools }: GuildSetti
   );
   const isOwner = useValue(() => client.store.me.get()?.id === guild?.owner_id, [guild?.owner_id]);
   const { manageGuild, manageRoles, manageChannels, manageEmoji, banMembers, kickMembers } = Permission;
-  const may = (any: bigint) => Boolean(rights & any);
-  const allowed = (pages: readonly (Page | false)[]) => pages.filter((one): one is Page => one !== false);
-  const offered = useOffered("guild-settings", { guild: id, item });
+  const may = (any: bigint) => Boolean(permissions & any);
+  const allowed = (pages: readonly (PageDefinition | false)[]) =>
+    pages.filter((one): one is PageDefinition => one !== false);
+  const contributed = useContributions("guild-settings", { guild: id, item });
   const groups = guild
     ? [
         {
-          title: words.community,
+          title: t.community,
           pages: allowed([
             may(manageGuild) && {
               id: "overview",
-              label: words.overview,
+              label: t.overview,
               icon: "info",
               view: () => <OverviewPage guild={guild} />,
             },
             may(manageRoles) && {
               id: "roles",
-              label: words.roles,
+              label: t.roles,
               icon: "shield",
               view: () => <RolesPage guild={guild} item={item} />,
             },
             (may(manageChannels) || runsChannel) && {
               id: "channels",
-              label: words.channels,
+              label: t.channels,
               icon: "text",
               view: () => <ChannelsPage guild={guild} item={item} />,
             },
             may(manageEmoji) && {
               id: "emoji",
-              label: words.emoji,
+              label: t.emoji,
               icon: "emoji",
               view: () => <EmojiPage guild={guild} />,
             },
             may(manageGuild) && {
               id: "invites",
-              label: words.invites,
+              label: t.invites,
               icon: "link",
               view: () => <InvitesPage guild={guild} />,
             },
-            ...offered,
+            ...contributed,
           ]),
         },
         {
-          title: words.order,
+          title: t.order,
           pages: allowed([
             may(manageRoles | kickMembers | banMembers | manageGuild) && {
               id: "members",
-              label: words.members,
+              label: t.members,
               icon: "members",
               view: () => <MembersPage guild={guild} tools={tools} />,
             },
-            may(banMembers) && { id: "bans", label: words.bans, icon: "close", view: () => <BansPage guild={guild} /> },
+            may(banMembers) && { id: "bans", label: t.bans, icon: "close", view: () => <BansPage guild={guild} /> },
             may(manageGuild) && {
               id: "filters",
-              label: words.filters,
+              label: t.filters,
               icon: "eye",
               view: () => <FiltersPage guild={id} />,
             },
             may(manageGuild | banMembers) && {
               id: "safety",
-              label: words.safety,
+              label: t.safety,
               icon: "lock",
               view: () => <SafetyPage guild={id} manages={may(manageGuild)} />,
             },
             may(Permission.viewAuditLog) && {
               id: "audit",
-              label: words.audit,
+              label: t.audit,
               icon: "clock",
               view: () => <AuditPage guild={id} />,
             },
-            isOwner && { id: "end", label: words.end, icon: "crown", view: () => <EndPage guild={guild} /> },
+            isOwner && { id: "end", label: t.end, icon: "crown", view: () => <OwnershipPage guild={guild} /> },
           ]),
         },
       ].filter(({ pages }) => pages.length > 0)
@@ -122,22 +123,22 @@ export function GuildSettings({ guild: id, page, item, home, tools }: GuildSetti
     return (
       <main className="door">
         <div className="card">
-          <h1>{words.nothing}</h1>
-          <p>{words.nothingHint}</p>
+          <h1>{t.nothing}</h1>
+          <p>{t.nothingHint}</p>
           <Link className="button plain" to="/">
-            {words.community}
+            {t.community}
           </Link>
         </div>
       </main>
     );
   }
   return (
-    <Pages
+    <SettingsLayout
       title={guild.name}
-      head={<Crest guild={guild} size="little" />}
+      head={<GuildIcon guild={guild} size="little" />}
       open={page}
       home={home}
-      addressOf={(one) => addressOf({ at: "guild-settings", guild: id, ...(one ? { page: one } : {}) })}
+      pathOf={(one) => routePath({ at: "guild-settings", guild: id, ...(one ? { page: one } : {}) })}
       groups={groups}
     />
   );

@@ -1,19 +1,19 @@
-import { guildSettingsWords } from "words/guildSettings";
-import { reason } from "../../core/i18n/error-messages";
-import { ago } from "../../core/i18n/times";
+import { guildSettingsStrings } from "strings/guildSettings";
+import { errorMessage } from "../../core/i18n/error-messages";
+import { formatRelative } from "../../core/i18n/times";
 import type { Guild, Invite } from "../../core/model/types";
-import { show } from "../../core/overlays";
-import { addressOf } from "../../core/routes";
+import { showOverlay } from "../../core/overlays";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { Button, Tool } from "../../ui/button";
-import { copy } from "../../ui/copy";
+import { Button, IconButton } from "../../ui/button";
+import { copyToClipboard } from "../../ui/copy";
 import { useQuery } from "../../ui/query";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 
 /** The links that lead into the community, with who made them and how often they were used. */
 export function InvitesPage({ guild }: { guild: Guild }) {
-  const words = useWords(guildSettingsWords);
+  const t = useStrings(guildSettingsStrings);
   const key = `guild-invites/${guild.id}`;
   // A link that was just made in the dialog shows when the page is looked at again.
   const { data, error } = useQuery(
@@ -21,8 +21,8 @@ export function InvitesPage({ guild }: { guild: Guild }) {
     (signal) => client.api.get<Invite[]>(`/guilds/${guild.id}/invites`, {}, signal),
     2000,
   );
-  const takeBack = (invite: Invite) =>
-    attempt(words.notTakenBack, async () => {
+  const revoke = (invite: Invite) =>
+    tryOrToast(t.notTakenBack, async () => {
       await client.api.delete(`/invites/${invite.code}`);
       client.queries.set(
         key,
@@ -31,23 +31,23 @@ export function InvitesPage({ guild }: { guild: Guild }) {
     });
   return (
     <div className="sheet">
-      <p>{words.invitesText}</p>
+      <p>{t.invitesText}</p>
       <div className="start-line">
-        <Button icon="personAdd" onClick={() => show({ what: "invite", guild: guild.id })}>
-          {words.makeInvite}
+        <Button icon="personAdd" onClick={() => showOverlay({ type: "invite", guild: guild.id })}>
+          {t.makeInvite}
         </Button>
       </div>
-      {error && !data && <p role="alert">{`${words.loadFailed}: ${reason(error)}`}</p>}
-      {data?.length === 0 && <p>{words.noInvites}</p>}
+      {error && !data && <p role="alert">{`${t.loadFailed}: ${errorMessage(error)}`}</p>}
+      {data?.length === 0 && <p>{t.noInvites}</p>}
       {data && data.length > 0 && (
         <ul className="options">
           {data.map((invite) => {
             const { code, inviter, channel, uses = 0, max_uses: most = 0, expires_at: end } = invite;
             const notes = [
-              inviter && words.by(inviter.global_name || inviter.username),
-              words.to(`#${channel.name}`),
-              most ? words.usedOf({ uses, most }) : words.used(uses),
-              end ? words.ends(ago(Date.parse(end))) : words.endless,
+              inviter && t.by(inviter.global_name || inviter.username),
+              t.to(`#${channel.name}`),
+              most ? t.usedOf({ uses, most }) : t.used(uses),
+              end ? t.ends(formatRelative(Date.parse(end))) : t.endless,
             ];
             return (
               <li className="option" key={code}>
@@ -55,13 +55,13 @@ export function InvitesPage({ guild }: { guild: Guild }) {
                   <b>{code}</b>
                   <small>{notes.filter(Boolean).join(" · ")}</small>
                 </span>
-                <Tool
+                <IconButton
                   icon="copy"
-                  label={`${words.copy}: ${code}`}
-                  onClick={() => copy(location.origin + addressOf({ at: "invite", code }), words.copied)}
+                  label={`${t.copy}: ${code}`}
+                  onClick={() => copyToClipboard(location.origin + routePath({ at: "invite", code }), t.copied)}
                 />
-                <Button kind="plain" onClick={() => takeBack(invite)} aria-label={words.takeBackOf(code)}>
-                  {words.takeBack}
+                <Button kind="plain" onClick={() => revoke(invite)} aria-label={t.takeBackOf(code)}>
+                  {t.takeBack}
                 </Button>
               </li>
             );

@@ -1,18 +1,18 @@
 import { type ReactNode, useEffect, useState } from "react";
-import { guildSettingsWords } from "words/guildSettings";
+import { guildSettingsStrings } from "strings/guildSettings";
 import { serverNow } from "../../core/clock";
-import { longDate } from "../../core/i18n/times";
+import { formatLongDate } from "../../core/i18n/times";
 import { isTimedOut } from "../../core/model/permissions";
 import type { Guild, Id, Member } from "../../core/model/types";
-import { addressOf } from "../../core/routes";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Select } from "../../ui/field";
 import { Link } from "../../ui/link";
-import { Rows } from "../../ui/sized-list";
-import { useWords } from "../../ui/strings";
-import { tinted } from "../../ui/tint";
+import { SizedList } from "../../ui/sized-list";
+import { useStrings } from "../../ui/strings";
+import { roleColorProps } from "../../ui/tint";
 import { useValue } from "../../ui/value";
-import { MemberFace } from "../avatars/member-avatar";
+import { MemberAvatar } from "../avatars/member-avatar";
 import { useRoles } from "./roles-page";
 
 interface MembersPageProps {
@@ -23,7 +23,7 @@ interface MembersPageProps {
 
 /** All members, to be searched by name and role. */
 export function MembersPage({ guild, tools }: MembersPageProps) {
-  const words = useWords(guildSettingsWords);
+  const t = useStrings(guildSettingsStrings);
   const [query, setQuery] = useState("");
   const [role, setRole] = useState<Id>("");
   const roles = useRoles(guild.id);
@@ -48,24 +48,21 @@ export function MembersPage({ guild, tools }: MembersPageProps) {
         <input
           type="search"
           className="search"
-          aria-label={words.find}
-          placeholder={words.find}
+          aria-label={t.find}
+          placeholder={t.find}
           value={query}
           onChange={(event) => setQuery(event.target.value)}
         />
         <Select
-          label={words.withRole}
+          label={t.withRole}
           value={role}
           onChange={setRole}
-          options={[
-            { value: "", label: words.allMembers },
-            ...roles.map(({ id, name }) => ({ value: id, label: name })),
-          ]}
+          options={[{ value: "", label: t.allMembers }, ...roles.map(({ id, name }) => ({ value: id, label: name }))]}
         />
       </div>
-      {members.length === 0 && <p>{words.noMember}</p>}
-      <Rows
-        label={words.members}
+      {members.length === 0 && <p>{t.noMember}</p>}
+      <SizedList
+        label={t.members}
         rows={members}
         keyOf={keyOf}
         heightOf={heightOf}
@@ -79,7 +76,7 @@ const keyOf = (member: Member) => member.user.id;
 const heightOf = () => 56;
 
 function Row({ guild, member, tools }: { guild: Id; member: Member; tools: ReactNode }) {
-  const words = useWords(guildSettingsWords);
+  const t = useStrings(guildSettingsStrings);
   const { user } = member;
   const name = useValue(() => client.store.nameOf(user.id, guild), [user.id, guild]);
   const color = useValue(() => client.store.colorOf(user.id, guild), [user.id, guild]);
@@ -89,17 +86,17 @@ function Row({ guild, member, tools }: { guild: Id; member: Member; tools: React
   );
   const notes = [
     `@${user.username}`,
-    isTimedOut(member, serverNow()) && words.timedOut,
+    isTimedOut(member, serverNow()) && t.timedOut,
     roles,
-    words.joined(longDate(Date.parse(member.joined_at))),
+    t.joined(formatLongDate(Date.parse(member.joined_at))),
   ];
   return (
     <div className="member-row">
-      <Link className="person" to={addressOf({ at: "person", user: user.id })}>
-        <MemberFace user={user} guild={guild} />
+      <Link className="person" to={routePath({ at: "person", user: user.id })}>
+        <MemberAvatar user={user} guild={guild} />
         <span>
           <b dir="auto">
-            <span {...tinted(color)}>{name}</span>
+            <span {...roleColorProps(color)}>{name}</span>
           </b>
           <small>{notes.filter(Boolean).join(" · ")}</small>
         </span>

@@ -1,24 +1,24 @@
 import { useState } from "react";
-import { guildSettingsWords } from "words/guildSettings";
+import { guildSettingsStrings } from "strings/guildSettings";
 import { ChannelType, type Guild } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Crest } from "../../ui/avatar";
+import { GuildIcon } from "../../ui/avatar";
 import { Field, Select, TextField } from "../../ui/field";
-import { Unsaved, useEdit } from "../../ui/form-edits";
+import { UnsavedBar, useFormEdits } from "../../ui/form-edits";
 import { PictureField } from "../../ui/picture-field";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { saveGuild } from "./saving";
 
 /** The community's name, pictures and greeting. */
 export function OverviewPage({ guild }: { guild: Guild }) {
-  const words = useWords(guildSettingsWords);
+  const t = useStrings(guildSettingsStrings);
   const [error, setError] = useState<string>();
   const channels = useValue(
     () => client.store.channelsOf(guild.id).filter(({ type }) => type === ChannelType.text),
     [guild.id],
   );
-  const edit = useEdit(`guild ${guild.id}`, {
+  const edit = useFormEdits(`guild ${guild.id}`, {
     name: guild.name,
     description: guild.description ?? "",
     icon: guild.icon,
@@ -28,7 +28,7 @@ export function OverviewPage({ guild }: { guild: Guild }) {
   const { value } = edit;
   const submit = async () => {
     if ([...value.name.trim()].length < 2) {
-      setError(words.nameMissing);
+      setError(t.nameMissing);
       return false;
     }
     setError(undefined);
@@ -38,12 +38,12 @@ export function OverviewPage({ guild }: { guild: Guild }) {
       ...("description" in changes && { description: changes.description?.trim() || null }),
       ...("system_channel_id" in changes && { system_channel_id: changes.system_channel_id || null }),
     };
-    return saveGuild(words.notSaved, guild, body);
+    return saveGuild(t.notSaved, guild, body);
   };
   return (
     <div className="sheet">
       <Field
-        label={words.name}
+        label={t.name}
         error={error}
         value={value.name}
         onChange={(name) => edit.change({ name })}
@@ -52,8 +52,8 @@ export function OverviewPage({ guild }: { guild: Guild }) {
         dir="auto"
       />
       <PictureField
-        label={words.icon}
-        hint={words.iconHint}
+        label={t.icon}
+        hint={t.iconHint}
         width={512}
         height={512}
         hasPicture={Boolean(value.icon)}
@@ -64,11 +64,11 @@ export function OverviewPage({ guild }: { guild: Guild }) {
             <img src={value.icon} alt="" />
           </span>
         ) : (
-          <Crest guild={{ ...guild, icon: value.icon }} size="big" />
+          <GuildIcon guild={{ ...guild, icon: value.icon }} size="big" />
         )}
       </PictureField>
       <PictureField
-        label={words.banner}
+        label={t.banner}
         width={1500}
         height={500}
         hasPicture={Boolean(value.banner)}
@@ -83,24 +83,24 @@ export function OverviewPage({ guild }: { guild: Guild }) {
         )}
       </PictureField>
       <TextField
-        label={words.description}
-        hint={words.descriptionHint}
+        label={t.description}
+        hint={t.descriptionHint}
         value={value.description}
         onChange={(description) => edit.change({ description })}
         maxLength={300}
         dir="auto"
       />
       <Select
-        label={words.systemChannel}
-        hint={words.systemChannelHint}
+        label={t.systemChannel}
+        hint={t.systemChannelHint}
         value={value.system_channel_id}
         onChange={(system_channel_id) => edit.change({ system_channel_id })}
         options={[
-          { value: "", label: words.noChannel },
+          { value: "", label: t.noChannel },
           ...channels.map(({ id, name }) => ({ value: id, label: `#${name}` })),
         ]}
       />
-      <Unsaved edit={edit} onSave={submit} />
+      <UnsavedBar edit={edit} onSave={submit} />
     </div>
   );
 }

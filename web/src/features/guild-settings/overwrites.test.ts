@@ -2,22 +2,22 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { Permission } from "../../core/model/permissions";
 import type { Overwrite } from "../../core/model/types";
-import { answered, answerOf, closed, isPrivate } from "./overwrites";
+import { isPrivate, stateOf, withPrivacy, withState } from "./overwrites";
 
 const empty: Overwrite = { id: "5", type: 0, allow: "0", deny: "0" };
 
 test("each permission is allowed, forbidden or left to the roles", () => {
   const { sendMessages, viewChannel } = Permission;
-  const denied = answered(answered(empty, sendMessages, "deny"), viewChannel, "allow");
-  assert.deepEqual([answerOf(denied, sendMessages), answerOf(denied, viewChannel)], ["deny", "allow"]);
-  const turned = answered(denied, sendMessages, "allow");
+  const denied = withState(withState(empty, sendMessages, "deny"), viewChannel, "allow");
+  assert.deepEqual([stateOf(denied, sendMessages), stateOf(denied, viewChannel)], ["deny", "allow"]);
+  const turned = withState(denied, sendMessages, "allow");
   assert.deepEqual([turned.allow, turned.deny], [String(sendMessages | viewChannel), "0"]);
-  assert.deepEqual(answered(answered(turned, sendMessages, "follow"), viewChannel, "follow"), empty);
+  assert.deepEqual(withState(withState(turned, sendMessages, "follow"), viewChannel, "follow"), empty);
 });
 
 test("whoever closes a channel stays in it, and what else it says stays as well", () => {
-  const list = [answered(empty, Permission.attachFiles, "deny")];
-  const shut = closed(list, "1", "me", true);
+  const list = [withState(empty, Permission.attachFiles, "deny")];
+  const shut = withPrivacy(list, "1", "me", true);
   assert.ok(isPrivate(shut, "1"));
   assert.deepEqual(
     shut.map(({ id, type }) => [id, type]),
@@ -27,7 +27,7 @@ test("whoever closes a channel stays in it, and what else it says stays as well"
       ["me", 1],
     ],
   );
-  assert.equal(answerOf(shut[2] ?? empty, Permission.viewChannel), "allow");
-  assert.ok(!isPrivate(closed(shut, "1", "me", false), "1"));
+  assert.equal(stateOf(shut[2] ?? empty, Permission.viewChannel), "allow");
+  assert.ok(!isPrivate(withPrivacy(shut, "1", "me", false), "1"));
   assert.deepEqual(shut[0], list[0]);
 });

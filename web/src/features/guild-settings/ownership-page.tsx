@@ -1,23 +1,23 @@
 import { useState } from "react";
-import { guildSettingsWords } from "words/guildSettings";
+import { guildSettingsStrings } from "strings/guildSettings";
 import type { Guild, Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { AskButton } from "../../ui/confirm-button";
+import { ConfirmButton } from "../../ui/confirm-button";
 import { Dialog } from "../../ui/dialog";
-import { open } from "../../ui/dialog-host";
+import { openDialog } from "../../ui/dialog-host";
 import { Field, Select } from "../../ui/field";
-import { go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { saveGuild } from "./saving";
 
-/** The page of owner-only actions: give the community to somebody else, or end it. */
-export function EndPage({ guild }: { guild: Guild }) {
-  const words = useWords(guildSettingsWords);
+/** The owner's page: transfer or delete the guild. */
+export function OwnershipPage({ guild }: { guild: Guild }) {
+  const t = useStrings(guildSettingsStrings);
   const [chosen, setChosen] = useState<Id>();
-  const heirs = useValue(
+  const candidates = useValue(
     () =>
       [...client.store.members(guild.id).values()]
         .filter(({ user }) => !user.bot && user.id !== guild.owner_id)
@@ -25,49 +25,49 @@ export function EndPage({ guild }: { guild: Guild }) {
         .sort((a, b) => (a.label.toLowerCase() < b.label.toLowerCase() ? -1 : 1)),
     [guild],
   );
-  const heir = heirs.find(({ value }) => value === chosen) ?? heirs[0];
-  const handOver = async () => {
-    if (!heir) return false;
-    const isDone = await saveGuild(words.notHandedOver, guild, { owner_id: heir.value });
-    if (isDone) go("/");
+  const newOwner = candidates.find(({ value }) => value === chosen) ?? candidates[0];
+  const transfer = async () => {
+    if (!newOwner) return false;
+    const isDone = await saveGuild(t.notHandedOver, guild, { owner_id: newOwner.value });
+    if (isDone) navigate("/");
     return isDone;
   };
   return (
     <div className="sheet">
       <section>
-        <h2>{words.handOver}</h2>
-        <p>{words.handOverText}</p>
-        {heir ? (
+        <h2>{t.handOver}</h2>
+        <p>{t.handOverText}</p>
+        {newOwner ? (
           <>
             <div className="short">
-              <Select label={words.newOwner} value={heir.value} onChange={setChosen} options={heirs} />
+              <Select label={t.newOwner} value={newOwner.value} onChange={setChosen} options={candidates} />
             </div>
             <div className="start-line">
-              <AskButton
+              <ConfirmButton
                 icon="crown"
-                label={words.handOver}
-                title={words.handOverTitle(heir.label)}
-                hard
-                onAnswer={handOver}
+                label={t.handOver}
+                title={t.handOverTitle(newOwner.label)}
+                danger
+                onConfirm={transfer}
               >
-                <p>{words.handOverSure}</p>
-              </AskButton>
+                <p>{t.handOverSure}</p>
+              </ConfirmButton>
             </div>
           </>
         ) : (
-          <p>{words.onlyYou}</p>
+          <p>{t.onlyYou}</p>
         )}
       </section>
       <section>
-        <h2>{words.delete}</h2>
-        <p>{words.deleteText}</p>
+        <h2>{t.delete}</h2>
+        <p>{t.deleteText}</p>
         <div className="start-line">
           <Button
             kind="plain"
             icon="delete"
-            onClick={() => open((close) => <DeleteGuild guild={guild} onClose={close} />)}
+            onClick={() => openDialog((close) => <DeleteGuild guild={guild} onClose={close} />)}
           >
-            {words.delete}
+            {t.delete}
           </Button>
         </div>
       </section>
@@ -76,24 +76,24 @@ export function EndPage({ guild }: { guild: Guild }) {
 }
 
 function DeleteGuild({ guild, onClose }: { guild: Guild; onClose(): void }) {
-  const words = useWords(guildSettingsWords);
+  const t = useStrings(guildSettingsStrings);
   const [typed, setTyped] = useState("");
   const isSure = typed.trim().toLowerCase() === guild.name.trim().toLowerCase();
   const remove = async () => {
     if (!isSure) return;
-    const isDone = await attempt(words.notDeleted, async () => {
+    const isDone = await tryOrToast(t.notDeleted, async () => {
       await client.api.delete(`/guilds/${guild.id}`);
-      client.foresee("GUILD_DELETE", { id: guild.id });
+      client.applyOptimistic("GUILD_DELETE", { id: guild.id });
     });
     if (!isDone) return;
     onClose();
-    go("/");
+    navigate("/");
   };
   return (
-    <Dialog title={words.deleteTitle(guild.name)} onClose={onClose} onSubmit={remove}>
-      <p>{words.deleteText}</p>
+    <Dialog title={t.deleteTitle(guild.name)} onClose={onClose} onSubmit={remove}>
+      <p>{t.deleteText}</p>
       <Field
-        label={words.typeName(guild.name)}
+        label={t.typeName(guild.name)}
         value={typed}
         onChange={setTyped}
         autoComplete="off"
@@ -102,7 +102,7 @@ function DeleteGuild({ guild, onClose }: { guild: Guild; onClose(): void }) {
       />
       <div className="answers">
         <Button kind="hard" submit disabled={!isSure}>
-          {words.deleteIt}
+          {t.deleteIt}
         </Button>
       </div>
     </Dialog>

@@ -1,18 +1,18 @@
-import { guildSettingsWords } from "words/guildSettings";
-import { permissionWords } from "words/permission";
+import { guildSettingsStrings } from "strings/guildSettings";
+import { permissionStrings } from "strings/permission";
 import { deleteRole } from "../../core/deletions";
-import { dangerous, permissionGroups } from "../../core/model/permission-groups";
+import { dangerousPermissions, permissionGroups } from "../../core/model/permission-groups";
 import { Permission } from "../../core/model/permissions";
 import type { Guild, Role } from "../../core/model/types";
-import { addressOf } from "../../core/routes";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { AskButton } from "../../ui/confirm-button";
+import { ConfirmButton } from "../../ui/confirm-button";
 import { Field, Switch } from "../../ui/field";
-import { Unsaved, useEdit } from "../../ui/form-edits";
+import { UnsavedBar, useFormEdits } from "../../ui/form-edits";
 import { Link } from "../../ui/link";
-import { go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { ColorField } from "./color-field";
 import { useRank } from "./roles-page";
@@ -20,42 +20,42 @@ import { save } from "./saving";
 
 /** A role's name, colour and permissions. */
 export function RoleForm({ guild, role }: { guild: Guild; role: Role }) {
-  const words = useWords(guildSettingsWords);
-  const said = useWords(permissionWords);
+  const t = useStrings(guildSettingsStrings);
+  const said = useStrings(permissionStrings);
   const rank = useRank(guild);
   const mine = useValue(() => client.store.permissions({ guild: guild.id }), [guild.id]);
   const { name, color, hoist, mentionable, permissions } = role;
-  const edit = useEdit(`role ${role.id}`, { name, color, hoist, mentionable, permissions });
+  const edit = useFormEdits(`role ${role.id}`, { name, color, hoist, mentionable, permissions });
   const { value } = edit;
   const bits = BigInt(value.permissions);
   const isEveryone = role.id === guild.id;
-  const list = addressOf({ at: "guild-settings", guild: guild.id, page: "roles" });
+  const list = routePath({ at: "guild-settings", guild: guild.id, page: "roles" });
   const isLocked = !(mine & Permission.manageRoles) || (!isEveryone && role.position >= rank);
 
   const submit = () => {
     const path = `/guilds/${guild.id}/roles/${role.id}`;
-    return save(words.notSaved, path, role, edit.changes, (next) => [
+    return save(t.notSaved, path, role, edit.changes, (next) => [
       "GUILD_ROLE_UPDATE",
       { guild_id: guild.id, role: next },
     ]);
   };
   const remove = () => {
-    void attempt(words.notDeleted, () => deleteRole(guild.id, role));
-    go(list);
+    void tryOrToast(t.notDeleted, () => deleteRole(guild.id, role));
+    navigate(list);
   };
   return (
     <div className="sheet">
       <p>
-        <Link to={list}>{words.allRoles}</Link>
+        <Link to={list}>{t.allRoles}</Link>
       </p>
-      <h2 dir="auto">{isEveryone ? words.everyone : role.name}</h2>
-      {isLocked && <p>{words.above}</p>}
-      {role.managed && <p>{words.botRole}</p>}
+      <h2 dir="auto">{isEveryone ? t.everyone : role.name}</h2>
+      {isLocked && <p>{t.above}</p>}
+      {role.managed && <p>{t.botRole}</p>}
       {!isEveryone && (
         <>
           <div className="short">
             <Field
-              label={words.name}
+              label={t.name}
               value={value.name}
               disabled={isLocked}
               onChange={(name) => edit.change({ name })}
@@ -67,15 +67,15 @@ export function RoleForm({ guild, role }: { guild: Guild; role: Role }) {
           <ColorField value={value.color} disabled={isLocked} onChange={(color) => edit.change({ color })} />
           <div className="options">
             <Switch
-              label={words.hoist}
-              hint={words.hoistHint}
+              label={t.hoist}
+              hint={t.hoistHint}
               checked={value.hoist}
               disabled={isLocked}
               onChange={(hoist) => edit.change({ hoist })}
             />
             <Switch
-              label={words.mentionable}
-              hint={words.mentionableHint}
+              label={t.mentionable}
+              hint={t.mentionableHint}
               checked={value.mentionable}
               disabled={isLocked}
               onChange={(mentionable) => edit.change({ mentionable })}
@@ -98,10 +98,10 @@ export function RoleForm({ guild, role }: { guild: Guild; role: Role }) {
                   hint={
                     <>
                       {meaning}
-                      {dangerous.has(one) && (
+                      {dangerousPermissions.has(one) && (
                         <span className="danger"> {one === "administrator" ? said.dangerAll : said.danger}</span>
                       )}
-                      {isLacking && !isLocked && ` ${words.lacking}`}
+                      {isLacking && !isLocked && ` ${t.lacking}`}
                     </>
                   }
                   checked={isOn}
@@ -115,18 +115,18 @@ export function RoleForm({ guild, role }: { guild: Guild; role: Role }) {
       ))}
       {!isEveryone && !isLocked && !role.managed && (
         <div className="start-line">
-          <AskButton
+          <ConfirmButton
             icon="delete"
-            label={words.deleteRole}
-            title={words.deleteRoleTitle(role.name)}
-            hard
-            onAnswer={remove}
+            label={t.deleteRole}
+            title={t.deleteRoleTitle(role.name)}
+            danger
+            onConfirm={remove}
           >
-            <p>{words.deleteRoleText}</p>
-          </AskButton>
+            <p>{t.deleteRoleText}</p>
+          </ConfirmButton>
         </div>
       )}
-      <Unsaved edit={edit} onSave={submit} />
+      <UnsavedBar edit={edit} onSave={submit} />
     </div>
   );
 }

@@ -1,20 +1,20 @@
-import { guildSettingsWords } from "words/guildSettings";
-import { foreseen } from "../../core/actions";
-import { words as wordsOf } from "../../core/i18n/strings";
+import { guildSettingsStrings } from "strings/guildSettings";
+import { optimistic } from "../../core/actions";
+import { getStrings } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import { rankOf } from "../../core/model/rank";
 import type { Guild, Id, Role } from "../../core/model/types";
-import { addressOf } from "../../core/routes";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { MenuButton } from "../../ui/menu";
-import { go } from "../../ui/router";
-import { reordered, type Spot, useOrder } from "../../ui/sortable";
-import { useWords } from "../../ui/strings";
-import { tinted } from "../../ui/tint";
-import { attempt } from "../../ui/toast";
+import { navigate } from "../../ui/router";
+import { type DropPosition, reorder, useSortable } from "../../ui/sortable";
+import { useStrings } from "../../ui/strings";
+import { roleColorProps } from "../../ui/tint";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { RoleForm } from "./role-form";
 
@@ -42,39 +42,39 @@ export function RolesPage({ guild, item }: { guild: Guild; item: Id | undefined 
 }
 
 function RoleList({ guild }: { guild: Guild }) {
-  const words = useWords(guildSettingsWords);
+  const t = useStrings(guildSettingsStrings);
   const roles = useRoles(guild.id);
   const rank = useRank(guild);
   const mine = useValue(() => client.store.permissions({ guild: guild.id }), [guild.id]);
   const counts = useValue(() => countsOf(guild), [guild]);
-  const place = (id: Id) => addressOf({ at: "guild-settings", guild: guild.id, page: "roles", item: id });
+  const place = (id: Id) => routePath({ at: "guild-settings", guild: guild.id, page: "roles", item: id });
   const isBelow = (id: Id) => (roles.find((role) => role.id === id)?.position ?? Number.POSITIVE_INFINITY) < rank;
-  const move = (id: Id, spot: Spot, other: Id) => {
+  const move = (id: Id, spot: DropPosition, other: Id) => {
     const [one, two] = [roles.find((role) => role.id === id), roles.find((role) => role.id === other)];
-    if (one && two && isBelow(id) && isBelow(other)) arrange(guild.id, reordered(roles, one, spot, two), roles);
+    if (one && two && isBelow(id) && isBelow(other)) reorderRoles(guild.id, reorder(roles, one, spot, two), roles);
   };
   const step = (id: Id, by: -1 | 1) => {
     const other = roles[roles.findIndex((role) => role.id === id) + by];
     if (other) move(id, by < 0 ? "before" : "after", other.id);
   };
-  const item = useOrder({ move, step });
+  const item = useSortable({ move, step });
   const make = () =>
-    attempt(words.notMade, async () => {
+    tryOrToast(t.notMade, async () => {
       // Nothing that the person could not give, and nothing that everybody may anyway.
       const role = await client.api.post<Role>(`/guilds/${guild.id}/roles`, {
-        name: words.newRoleName,
+        name: t.newRoleName,
         permissions: "0",
       });
-      client.foresee("GUILD_ROLE_CREATE", { guild_id: guild.id, role });
-      go(place(role.id));
+      client.applyOptimistic("GUILD_ROLE_CREATE", { guild_id: guild.id, role });
+      navigate(place(role.id));
     });
   return (
     <div className="sheet">
-      <p>{words.rolesText}</p>
+      <p>{t.rolesText}</p>
       <div className="start-line">
         {Boolean(mine & Permission.manageRoles) && (
           <Button icon="add" onClick={make}>
-            {words.newRole}
+            {t.newRole}
           </Button>
         )}
       </div>
@@ -85,18 +85,18 @@ function RoleList({ guild }: { guild: Guild }) {
               <Icon name={isBelow(role.id) ? "shield" : "lock"} />
               <span>
                 <b dir="auto">
-                  <span {...tinted(role.color)}>{role.name}</span>
+                  <span {...roleColorProps(role.color)}>{role.name}</span>
                 </b>
-                {counts && <small>{words.rolePeople(counts[role.id] ?? 0)}</small>}
+                {counts && <small>{t.rolePeople(counts[role.id] ?? 0)}</small>}
               </span>
               <Icon name="forward" />
             </Link>
             {isBelow(role.id) && (
               <MenuButton
-                label={words.menuOf(role.name)}
+                label={t.menuOf(role.name)}
                 items={() => [
-                  { label: words.higher, icon: "up", shortcut: "Alt+↑", run: () => step(role.id, -1) },
-                  { label: words.lower, icon: "down", shortcut: "Alt+↓", run: () => step(role.id, 1) },
+                  { label: t.higher, icon: "up", shortcut: "Alt+↑", run: () => step(role.id, -1) },
+                  { label: t.lower, icon: "down", shortcut: "Alt+↓", run: () => step(role.id, 1) },
                 ]}
               />
             )}
@@ -106,8 +106,8 @@ function RoleList({ guild }: { guild: Guild }) {
           <Link className="option" to={place(guild.id)}>
             <Icon name="members" />
             <span>
-              <b>{words.everyone}</b>
-              <small>{words.everyoneHint}</small>
+              <b>{t.everyone}</b>
+              <small>{t.everyoneHint}</small>
             </span>
             <Icon name="forward" />
           </Link>
@@ -128,13 +128,13 @@ function countsOf(guild: Guild): Readonly<Record<Id, number>> | undefined {
 }
 
 /** Gives roles the positions of their new order; `@everyone` has position 0. */
-function arrange(guild: Id, order: readonly Role[], former: readonly Role[]): void {
+function reorderRoles(guild: Id, order: readonly Role[], previous: readonly Role[]): void {
   const next = order.map((role, index) => ({ ...role, position: order.length - index }));
-  const changed = next.filter(({ id, position }) => former.find((role) => role.id === id)?.position !== position);
-  const told = (roles: readonly Role[]) =>
+  const changed = next.filter(({ id, position }) => previous.find((role) => role.id === id)?.position !== position);
+  const events = (roles: readonly Role[]) =>
     roles.map((role) => ["GUILD_ROLE_UPDATE", { guild_id: guild, role }] as const);
-  attempt(wordsOf(guildSettingsWords).notMoved, () =>
-    foreseen(told(changed), told(former), () =>
+  tryOrToast(getStrings(guildSettingsStrings).notMoved, () =>
+    optimistic(events(changed), events(previous), () =>
       client.api.patch(
         `/guilds/${guild}/roles`,
         changed.map(({ id, position }) => ({ id, position })),

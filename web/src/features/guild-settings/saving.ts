@@ -1,5 +1,5 @@
-import { foreseen } from "../../core/actions";
-import { reason } from "../../core/i18n/error-messages";
+import { optimistic } from "../../core/actions";
+import { errorMessage } from "../../core/i18n/error-messages";
 import type { Guild } from "../../core/model/types";
 import { client } from "../../core/start";
 import { toast } from "../../ui/toast";
@@ -15,12 +15,12 @@ export async function save(
   // A picture has no address until the server has stored it.
   const shown = Object.fromEntries(Object.entries(changes).filter(([key]) => key !== "icon" && key !== "banner"));
   try {
-    await foreseen([event({ ...saved, ...shown })], [event(saved)], async () =>
-      client.foresee(...event(await client.api.patch<object>(path, changes))),
+    await optimistic([event({ ...saved, ...shown })], [event(saved)], async () =>
+      client.applyOptimistic(...event(await client.api.patch<object>(path, changes))),
     );
     return true;
   } catch (error) {
-    toast(`${failed}: ${reason(error)}`);
+    toast(`${failed}: ${errorMessage(error)}`);
     return false;
   }
 }

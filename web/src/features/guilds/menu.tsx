@@ -1,22 +1,22 @@
-import { guildWords } from "words/guild";
+import { guildStrings } from "strings/guild";
 import { markRead, saveGuildSettings } from "../../core/actions";
 import { Permission } from "../../core/model/permissions";
 import type { Guild, Id } from "../../core/model/types";
-import { show } from "../../core/overlays";
-import { addressOf } from "../../core/routes";
+import { showOverlay } from "../../core/overlays";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { isMuting } from "../../core/store/muting";
-import { Ask } from "../../ui/dialog";
-import { open } from "../../ui/dialog-host";
+import { isMuteActive } from "../../core/store/muting";
+import { ConfirmDialog } from "../../ui/dialog";
+import { openDialog } from "../../ui/dialog-host";
 import { Menu } from "../../ui/menu";
-import type { Side } from "../../ui/placement";
+import type { Placement } from "../../ui/placement";
 import type { Anchor } from "../../ui/popover";
-import { go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useOffered } from "../slots/slots";
-import { stepped } from "./order";
+import { useContributions } from "../slots/slots";
+import { moveGuildAction } from "./order";
 
 /** Whoever has one of these finds something in the community's settings. */
 const settings =
@@ -31,24 +31,24 @@ const settings =
 interface GuildMenuProps {
   id: Id;
   at: Anchor;
-  side?: Side;
+  side?: Placement;
   onClose(): void;
 }
 
 /** The menu of a community as a whole. */
 export function GuildMenu({ id, at, side = "beside", onClose }: GuildMenuProps) {
-  const words = useWords(guildWords);
+  const t = useStrings(guildStrings);
   const guild = useValue(() => client.store.guilds.get(id), [id]);
-  const rights = useValue(() => client.store.permissions({ guild: id }), [id]);
-  const isMuted = useValue(() => isMuting(client.store.guildSettings.get(id)), [id]);
+  const permissions = useValue(() => client.store.permissions({ guild: id }), [id]);
+  const isMuted = useValue(() => isMuteActive(client.store.guildSettings.get(id)), [id]);
   const isOwner = useValue(() => client.store.me.get()?.id === guild?.owner_id, [guild?.owner_id]);
   const order = useValue(() => client.store.guildOrder.get(), []);
-  const offered = useOffered("guild-menu", { guild: id });
-  const pages = useOffered("guild-settings", { guild: id, item: undefined });
+  const contributed = useContributions("guild-menu", { guild: id });
+  const pages = useContributions("guild-settings", { guild: id, item: undefined });
   if (!guild) return null;
-  const [up, down] = [stepped(order, id, -1), stepped(order, id, 1)];
+  const [up, down] = [moveGuildAction(order, id, -1), moveGuildAction(order, id, 1)];
 
-  const manages = (any: bigint) => Boolean(rights & any);
+  const manages = (any: bigint) => Boolean(permissions & any);
   const read = () =>
     markRead(
       client.store
@@ -64,57 +64,63 @@ export function GuildMenu({ id, at, side = "beside", onClose }: GuildMenuProps) 
       onClose={onClose}
       items={[
         manages(Permission.createInvites) && {
-          label: words.invite,
+          label: t.invite,
           icon: "personAdd",
-          run: () => show({ what: "invite", guild: id }),
+          run: () => showOverlay({ type: "invite", guild: id }),
         },
         (manages(settings) || pages.length > 0) && {
-          label: words.settings,
+          label: t.settings,
           icon: "settings",
-          run: () => go(addressOf({ at: "guild-settings", guild: id })),
+          run: () => navigate(routePath({ at: "guild-settings", guild: id })),
         },
         manages(Permission.manageChannels) && {
-          label: words.newChannel,
+          label: t.newChannel,
           icon: "add",
-          run: () => show({ what: "new-channel", guild: id }),
+          run: () => showOverlay({ type: "new-channel", guild: id }),
         },
         manages(Permission.manageChannels) && {
-          label: words.newCategory,
+          label: t.newCategory,
           icon: "category",
-          run: () => show({ what: "new-channel", guild: id, kind: "category" }),
+          run: () => showOverlay({ type: "new-channel", guild: id, kind: "category" }),
         },
-        "line",
-        { label: words.read, icon: "check", run: () => attempt(words.notRead, read) },
+        "separator",
+        { label: t.read, icon: "check", run: () => tryOrToast(t.notRead, read) },
         {
-          label: isMuted ? words.unmute : words.mute,
+          label: isMuted ? t.unmute : t.mute,
           icon: "bellOff",
-          run: () => attempt(words.notMuted, () => saveGuildSettings(id, { muted: !isMuted, mute_config: null })),
+          run: () => tryOrToast(t.notMuted, () => saveGuildSettings(id, { muted: !isMuted, mute_config: null })),
         },
-        ...offered,
-        "line",
-        up && { label: words.up, icon: "up", shortcut: "Alt+↑", run: up },
-        down && { label: words.down, icon: "down", shortcut: "Alt+↓", run: down },
-        "line",
-        !isOwner && { label: words.leave, icon: "leave", hard: true, run: () => leave(guild) },
+        ...contributed,
+        "separator",
+        up && { label: t.up, icon: "up", shortcut: "Alt+↑", run: up },
+        down && { label: t.down, icon: "down", shortcut: "Alt+↓", run: down },
+        "separator",
+        !isOwner && { label: t.leave, icon: "leave", danger: true, run: () => leave(guild) },
       ]}
     />
   );
 }
 
 function leave(guild: Guild): void {
-  open((close) => <LeaveGuild guild={guild} onClose={close} />);
+  openDialog((close) => <LeaveGuild guild={guild} onClose={close} />);
 }
 
 function LeaveGuild({ guild, onClose }: { guild: Guild; onClose(): void }) {
-  const words = useWords(guildWords);
+  const t = useStrings(guildStrings);
   const leaveNow = () =>
-    attempt(words.notLeft, async () => {
+    tryOrToast(t.notLeft, async () => {
       await client.api.delete(`/users/@me/guilds/${guild.id}`);
-      client.foresee("GUILD_DELETE", { id: guild.id });
+      client.applyOptimistic("GUILD_DELETE", { id: guild.id });
     });
   return (
-    <Ask title={words.leaveTitle(guild.name)} answer={words.leave} hard onAnswer={leaveNow} onClose={onClose}>
-      <p>{words.leaveText}</p>
-    </Ask>
+    <ConfirmDialog
+      title={t.leaveTitle(guild.name)}
+      confirmLabel={t.leave}
+      danger
+      onConfirm={leaveNow}
+      onClose={onClose}
+    >
+      <p>{t.leaveText}</p>
+    </ConfirmDialog>
   );
 }

@@ -1,28 +1,28 @@
 import { useState } from "react";
-import { guildWords } from "words/guild";
-import { reason } from "../../core/i18n/error-messages";
+import { guildStrings } from "strings/guild";
+import { errorMessage } from "../../core/i18n/error-messages";
 import type { Guild } from "../../core/model/types";
-import { addressOf } from "../../core/routes";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field } from "../../ui/field";
-import { Way } from "../../ui/option-card";
-import { go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
-import { inviteIn } from "./invite-link";
+import { OptionCard } from "../../ui/option-card";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
+import { parseInviteCode } from "./invite-link";
 
 /** Make a community, or join one by its invitation. */
 export function NewGuild({ step: first = "choose", onClose }: { step?: "make" | "join" | "choose"; onClose(): void }) {
-  const words = useWords(guildWords);
+  const t = useStrings(guildStrings);
   const [step, setStep] = useState(first);
-  if (step === "make") return <Make onClose={onClose} onBack={() => setStep("choose")} />;
-  if (step === "join") return <Join onClose={onClose} onBack={() => setStep("choose")} />;
+  if (step === "make") return <CreateGuild onClose={onClose} onBack={() => setStep("choose")} />;
+  if (step === "join") return <JoinGuild onClose={onClose} onBack={() => setStep("choose")} />;
   return (
-    <Dialog title={words.title} onClose={onClose}>
+    <Dialog title={t.title} onClose={onClose}>
       <div className="ways">
-        <Way icon="add" title={words.make} hint={words.makeHint} onClick={() => setStep("make")} first />
-        <Way icon="link" title={words.join} hint={words.linkHint(exampleLink())} onClick={() => setStep("join")} />
+        <OptionCard icon="add" title={t.make} hint={t.makeHint} onClick={() => setStep("make")} first />
+        <OptionCard icon="link" title={t.join} hint={t.linkHint(exampleLink())} onClick={() => setStep("join")} />
       </div>
     </Dialog>
   );
@@ -37,16 +37,16 @@ interface StepProps {
   onBack(): void;
 }
 
-function Make({ onClose, onBack }: StepProps) {
-  const words = useWords(guildWords);
+function CreateGuild({ onClose, onBack }: StepProps) {
+  const t = useStrings(guildStrings);
   const me = client.store.me.get();
-  const [name, setName] = useState(me ? words.suggestion(me.global_name || me.username) : "");
+  const [name, setName] = useState(me ? t.suggestion(me.global_name || me.username) : "");
   const [error, setError] = useState<string>();
   const [busy, setBusy] = useState(false);
   const make = async () => {
     if (busy) return;
     if ([...name.trim()].length < 2) {
-      setError(words.nameMissing);
+      setError(t.nameMissing);
       return;
     }
     setBusy(true);
@@ -55,17 +55,17 @@ function Make({ onClose, onBack }: StepProps) {
         name: name.trim(),
       });
       onClose();
-      go(addressOf({ at: "channel", guild: guild.id }));
+      navigate(routePath({ at: "channel", guild: guild.id }));
     } catch (problem) {
-      setError(`${words.notMade}: ${reason(problem)}`);
+      setError(`${t.notMade}: ${errorMessage(problem)}`);
       setBusy(false);
     }
   };
   return (
-    <Dialog title={words.makeTitle} onClose={onClose} onSubmit={make}>
+    <Dialog title={t.makeTitle} onClose={onClose} onSubmit={make}>
       <Field
-        label={words.name}
-        hint={words.nameHint}
+        label={t.name}
+        hint={t.nameHint}
         error={error}
         value={name}
         onChange={setName}
@@ -77,34 +77,34 @@ function Make({ onClose, onBack }: StepProps) {
       />
       <div className="answers">
         <Button kind="plain" onClick={onBack}>
-          {words.back}
+          {t.back}
         </Button>
         <Button submit busy={busy}>
-          {words.makeIt}
+          {t.makeIt}
         </Button>
       </div>
     </Dialog>
   );
 }
 
-function Join({ onClose, onBack }: StepProps) {
-  const words = useWords(guildWords);
+function JoinGuild({ onClose, onBack }: StepProps) {
+  const t = useStrings(guildStrings);
   const [link, setLink] = useState("");
   const [error, setError] = useState<string>();
   const look = () => {
-    const code = inviteIn(link);
+    const code = parseInviteCode(link);
     if (!code) {
-      setError(words.linkWrong);
+      setError(t.linkWrong);
       return;
     }
     onClose();
-    go(addressOf({ at: "invite", code }));
+    navigate(routePath({ at: "invite", code }));
   };
   return (
-    <Dialog title={words.join} onClose={onClose} onSubmit={look}>
+    <Dialog title={t.join} onClose={onClose} onSubmit={look}>
       <Field
-        label={words.link}
-        hint={words.linkHint(exampleLink())}
+        label={t.link}
+        hint={t.linkHint(exampleLink())}
         error={error}
         value={link}
         onChange={setLink}
@@ -114,9 +114,9 @@ function Join({ onClose, onBack }: StepProps) {
       />
       <div className="answers">
         <Button kind="plain" onClick={onBack}>
-          {words.back}
+          {t.back}
         </Button>
-        <Button submit>{words.look}</Button>
+        <Button submit>{t.look}</Button>
       </div>
     </Dialog>
   );

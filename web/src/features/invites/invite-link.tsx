@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from "react";
-import { inviteLinkWords } from "words/inviteLink";
-import { reason } from "../../core/i18n/error-messages";
+import { inviteLinkStrings } from "strings/inviteLink";
+import { errorMessage } from "../../core/i18n/error-messages";
 import type { Id, Invite } from "../../core/model/types";
-import { addressOf } from "../../core/routes";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { copy } from "../../ui/copy";
-import { useWords } from "../../ui/strings";
+import { copyToClipboard } from "../../ui/copy";
+import { useStrings } from "../../ui/strings";
 
 export interface Validity {
   /** Seconds; 0: it does not end. */
@@ -15,24 +15,24 @@ export interface Validity {
   readonly max_uses: number;
 }
 
-/** Unless told: long enough for a friend to read it. */
-export const usual: Validity = { max_age: 604_800, max_uses: 0 };
+/** A week is long enough for a friend to read it. */
+export const defaultValidity: Validity = { max_age: 604_800, max_uses: 0 };
 
 interface InviteLinkProps {
   guild: Id;
   channel?: Id | undefined;
   validity?: Validity;
-  onMade?(link: string): void;
+  onCreated?(link: string): void;
 }
 
 /** Makes an invitation and shows its link, to be copied or shared. */
-export function InviteLink({ guild, channel, validity = usual, onMade }: InviteLinkProps) {
-  const words = useWords(inviteLinkWords);
+export function InviteLink({ guild, channel, validity = defaultValidity, onCreated }: InviteLinkProps) {
+  const t = useStrings(inviteLinkStrings);
   const [link, setLink] = useState<string>();
   const [error, setError] = useState<string>();
   const [tries, setTries] = useState(0);
-  const made = useRef(onMade);
-  made.current = onMade;
+  const made = useRef(onCreated);
+  made.current = onCreated;
   const { max_age, max_uses } = validity;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: another try asks again
@@ -44,11 +44,11 @@ export function InviteLink({ guild, channel, validity = usual, onMade }: InviteL
       try {
         const invite = await client.api.post<Invite>(`/channels/${place}/invites`, { max_age, max_uses });
         if (!isCurrent) return;
-        const address = location.origin + addressOf({ at: "invite", code: invite.code });
+        const address = location.origin + routePath({ at: "invite", code: invite.code });
         setLink(address);
         made.current?.(address);
       } catch (problem) {
-        if (isCurrent) setError(`${words.notMade}: ${reason(problem)}`);
+        if (isCurrent) setError(`${t.notMade}: ${errorMessage(problem)}`);
       }
     };
     ask();
@@ -62,25 +62,20 @@ export function InviteLink({ guild, channel, validity = usual, onMade }: InviteL
       <div className="invite-link" role="alert">
         <p>{error}</p>
         <Button kind="plain" onClick={() => setTries(tries + 1)}>
-          {words.again}
+          {t.again}
         </Button>
       </div>
     );
   }
   return (
     <div className="invite-link">
-      <input
-        readOnly
-        aria-label={words.link}
-        value={link ?? words.making}
-        onFocus={(event) => event.currentTarget.select()}
-      />
-      <Button disabled={!link} onClick={() => link && copy(link, words.copied)}>
-        {words.copy}
+      <input readOnly aria-label={t.link} value={link ?? t.making} onFocus={(event) => event.currentTarget.select()} />
+      <Button disabled={!link} onClick={() => link && copyToClipboard(link, t.copied)}>
+        {t.copy}
       </Button>
       {"share" in navigator && matchMedia("(pointer: coarse)").matches && (
         <Button kind="plain" disabled={!link} onClick={() => link && navigator.share({ url: link }).catch(() => {})}>
-          {words.share}
+          {t.share}
         </Button>
       )}
     </div>

@@ -1,25 +1,25 @@
 import { useState } from "react";
-import { inviteWords } from "words/invite";
-import { duration } from "../../core/i18n/times";
+import { inviteStrings } from "strings/invite";
+import { formatDuration } from "../../core/i18n/times";
 import { type Id, RelationshipType, type User } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
+import { Avatar } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Select } from "../../ui/field";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { InviteLink, usual } from "./invite-link";
+import { defaultValidity, InviteLink } from "./invite-link";
 
 const ages = ["1800", "3600", "86400", "604800", "0"] as const;
 const uses = ["0", "1", "5", "10", "25", "100"] as const;
 
 /** A link to invite people with, and friends to send it to. */
 export function InvitePeople({ guild, channel, onClose }: { guild: Id; channel?: Id; onClose(): void }) {
-  const words = useWords(inviteWords);
+  const t = useStrings(inviteStrings);
   const name = useValue(() => client.store.guilds.get(guild)?.name ?? "", [guild]);
-  const [validity, setValidity] = useState(usual);
+  const [validity, setValidity] = useState(defaultValidity);
   const [link, setLink] = useState<string>();
   const friends = useValue(
     () =>
@@ -29,26 +29,26 @@ export function InvitePeople({ guild, channel, onClose }: { guild: Id; channel?:
     [guild],
   );
   return (
-    <Dialog title={words.title(name)} onClose={onClose}>
-      <p>{words.text}</p>
-      <InviteLink guild={guild} channel={channel} validity={validity} onMade={setLink} />
+    <Dialog title={t.title(name)} onClose={onClose}>
+      <p>{t.text}</p>
+      <InviteLink guild={guild} channel={channel} validity={validity} onCreated={setLink} />
       <div className="invite-choices">
         <Select
-          label={words.ends}
+          label={t.ends}
           value={String(validity.max_age)}
-          options={ages.map((value) => ({ value, label: value === "0" ? words.never : duration(Number(value)) }))}
+          options={ages.map((value) => ({ value, label: value === "0" ? t.never : formatDuration(Number(value)) }))}
           onChange={(value) => setValidity({ ...validity, max_age: Number(value) })}
         />
         <Select
-          label={words.uses}
+          label={t.uses}
           value={String(validity.max_uses)}
-          options={uses.map((value) => ({ value, label: value === "0" ? words.noLimit : words.times(Number(value)) }))}
+          options={uses.map((value) => ({ value, label: value === "0" ? t.noLimit : t.times(Number(value)) }))}
           onChange={(value) => setValidity({ ...validity, max_uses: Number(value) })}
         />
       </div>
       {friends.length > 0 && (
-        <section aria-label={words.friends}>
-          <p>{words.friends}</p>
+        <section aria-label={t.friends}>
+          <p>{t.friends}</p>
           <ul className="invite-friends">
             {friends.map((friend) => (
               <Friend key={friend.id} friend={friend} link={link} />
@@ -61,11 +61,11 @@ export function InvitePeople({ guild, channel, onClose }: { guild: Id; channel?:
 }
 
 function Friend({ friend, link }: { friend: User; link: string | undefined }) {
-  const words = useWords(inviteWords);
+  const t = useStrings(inviteStrings);
   const [sent, setSent] = useState<string>();
   const isSent = sent !== undefined && sent === link;
   const send = () =>
-    attempt(words.notSent, async () => {
+    tryOrToast(t.notSent, async () => {
       const channel = await client.api.post<{ id: Id }>("/users/@me/channels", { recipient_id: friend.id });
       if (!link) return;
       client.outbox.send(channel.id, { content: link, files: [] });
@@ -73,10 +73,10 @@ function Friend({ friend, link }: { friend: User; link: string | undefined }) {
     });
   return (
     <li>
-      <Face user={friend} size="little" />
+      <Avatar user={friend} size="little" />
       <span dir="auto">{friend.global_name || friend.username}</span>
       <Button kind="plain" disabled={!link || isSent} onClick={send}>
-        {isSent ? words.sent : words.send}
+        {isSent ? t.sent : t.send}
       </Button>
     </li>
   );

@@ -1,38 +1,38 @@
 import { type KeyboardEvent, useState } from "react";
-import { jumpWords } from "words/jump";
+import { jumpStrings } from "strings/jump";
 import { Permission } from "../../core/model/permissions";
 import type { Id, Message } from "../../core/model/types";
-import { directWith } from "../../core/relationships";
-import { channelAddress } from "../../core/routes";
+import { openDirectChannel } from "../../core/relationships";
+import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field } from "../../ui/field";
-import { go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
-import { attempt, toast } from "../../ui/toast";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
+import { toast, tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { brief } from "../markdown/excerpt";
+import { excerpt } from "../markdown/excerpt";
 import { namesIn } from "../markdown/names";
-import { Sign } from "./quick-switcher";
-import { type Target, targets } from "./targets";
+import { TargetIcon } from "./quick-switcher";
+import { findTargets, type Target } from "./targets";
 
-/** As many as one sends a thing to without being a nuisance. */
-const most = 5;
+/** The limit keeps forwarding from becoming spam. */
+const maxTargets = 5;
 
 /** Passes a message on to channels and people, with a word about it. */
 export function Forward({ message, onClose }: { message: Message; onClose(): void }) {
-  const words = useWords(jumpWords);
+  const t = useStrings(jumpStrings);
   const [typed, setTyped] = useState("");
   const [note, setNote] = useState("");
   const [now] = useState(Date.now);
   const [chosen, setChosen] = useState<readonly Target[]>([]);
-  const found = useValue(() => targets(typed.replace(/^[#@]/, ""), now, takesMessages), [typed, now]);
+  const found = useValue(() => findTargets(typed.replace(/^[#@]/, ""), now, canSendTo), [typed, now]);
   const longest = useValue(() => client.limits.get().text, []);
   const isChosen = ({ key }: Target) => chosen.some((other) => other.key === key);
   // The chosen targets stay in sight, whatever is searched for next.
   const list = [...chosen.filter(({ key }) => !found.some((target) => target.key === key)), ...found];
-  const isFull = chosen.length >= most;
+  const isFull = chosen.length >= maxTargets;
 
   const choose = (target: Target) => {
     if (isChosen(target)) setChosen(chosen.filter(({ key }) => key !== target.key));
@@ -48,9 +48,9 @@ export function Forward({ message, onClose }: { message: Message; onClose(): voi
   const send = async () => {
     if (chosen.length === 0) return;
     let channels: readonly Id[] = [];
-    const isReady = await attempt(words.notForwarded, async () => {
+    const isReady = await tryOrToast(t.notForwarded, async () => {
       channels = await Promise.all(
-        chosen.map((target) => (target.kind === "person" ? directWith(target.user.id) : target.key)),
+        chosen.map((target) => (target.kind === "person" ? openDirectChannel(target.user.id) : target.key)),
       );
     });
     if (!isReady) return;
@@ -60,15 +60,15 @@ export function Forward({ message, onClose }: { message: Message; onClose(): voi
     }
     onClose();
     const only = channels.length === 1 ? client.store.channels.peek(channels[0] as Id) : undefined;
-    toast(words.forwarded, only && { label: words.go, run: () => go(channelAddress(only)) });
+    toast(t.forwarded, only && { label: t.go, run: () => navigate(channelPath(only)) });
   };
   return (
-    <Dialog title={words.forward} className="forward" onClose={onClose} onSubmit={send}>
-      <Shown message={message} />
+    <Dialog title={t.forward} className="forward" onClose={onClose} onSubmit={send}>
+      <MessagePreview message={message} />
       <Field
-        label={words.forwardTo}
-        placeholder={words.find}
-        hint={isFull ? words.most(most) : undefined}
+        label={t.forwardTo}
+        placeholder={t.find}
+        hint={isFull ? t.most(maxTargets) : undefined}
         data-autofocus
         autoComplete="off"
         spellCheck={false}
@@ -77,10 +77,10 @@ export function Forward({ message, onClose }: { message: Message; onClose(): voi
         onKeyDown={press}
       />
       <fieldset className="forward-places">
-        <legend className="hidden">{words.places}</legend>
+        <legend className="hidden">{t.places}</legend>
         {list.map((target) => (
           <label key={target.key}>
-            <Sign target={target} />
+            <TargetIcon target={target} />
             <span className="jump-name" dir="auto">
               {target.name}
             </span>
@@ -93,15 +93,15 @@ export function Forward({ message, onClose }: { message: Message; onClose(): voi
             />
           </label>
         ))}
-        {list.length === 0 && <p>{words.none}</p>}
+        {list.length === 0 && <p>{t.none}</p>}
       </fieldset>
-      <Field label={words.note} autoComplete="off" maxLength={longest} value={note} onChange={setNote} />
+      <Field label={t.note} autoComplete="off" maxLength={longest} value={note} onChange={setNote} />
       <div className="answers">
         <Button kind="plain" onClick={onClose}>
-          {words.cancel}
+          {t.cancel}
         </Button>
         <Button submit disabled={chosen.length === 0}>
-          {words.send}
+          {t.send}
         </Button>
       </div>
     </Dialog>
@@ -109,21 +109,20 @@ export function Forward({ message, onClose }: { message: Message; onClose(): voi
 }
 
 /** The message in a line or two. */
-function Shown({ message }: { message: Message }) {
-  const words = useWords(jumpWords);
+function MessagePreview({ message }: { message: Message }) {
+  const t = useStrings(jumpStrings);
   const { content, attachments } = message.message_snapshots?.[0]?.message ?? message;
   const guild = useValue(() => client.store.channels.get(message.channel_id)?.guild_id, [message]);
-  const text = useValue(() => brief(content, namesIn(guild)), [content, guild]);
+  const text = useValue(() => excerpt(content, namesIn(guild)), [content, guild]);
   const files = (attachments ?? []).map(({ filename }) => filename).join(", ");
   return (
     <blockquote className="forward-shown" dir="auto">
-      {text || files || words.files}
+      {text || files || t.files}
     </blockquote>
   );
 }
 
-/** Whether one may write there. */
-function takesMessages(target: Target): boolean {
+function canSendTo(target: Target): boolean {
   if (target.kind !== "channel") return target.kind === "person";
   return (client.store.permissions({ channel: target.key }) & Permission.sendMessages) !== 0n;
 }

@@ -1,35 +1,35 @@
 import { type KeyboardEvent, type ReactNode, useId, useState } from "react";
-import { jumpWords } from "words/jump";
+import { jumpStrings } from "strings/jump";
 import { ChannelType } from "../../core/model/types";
-import { directWith } from "../../core/relationships";
-import { addressOf, channelAddress } from "../../core/routes";
+import { openDirectChannel } from "../../core/relationships";
+import { channelPath, routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { Crest, Face } from "../../ui/avatar";
+import { Avatar, GuildIcon } from "../../ui/avatar";
 import { Modal } from "../../ui/dialog";
 import { Icon } from "../../ui/icon";
-import { Said } from "../../ui/live-region";
-import { go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { LiveRegion } from "../../ui/live-region";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import type { Match } from "./match";
-import { type Target, targets } from "./targets";
+import { findTargets, type Target } from "./targets";
 
-/** A field that finds any channel, person or community, and goes there. */
-export function Jump({ onClose }: { onClose(): void }) {
-  const words = useWords(jumpWords);
+/** The Ctrl+K dialog, which finds any channel, user or guild. */
+export function QuickSwitcher({ onClose }: { onClose(): void }) {
+  const t = useStrings(jumpStrings);
   const id = useId();
   const [typed, setTyped] = useState("");
   const [now] = useState(Date.now);
   const [chosen, setChosen] = useState(0);
-  const list = useValue(() => targets(typed.replace(/^[#@]/, ""), now), [typed, now]);
+  const list = useValue(() => findTargets(typed.replace(/^[#@]/, ""), now), [typed, now]);
   const open = (target: Target) => {
     onClose();
-    if (target.kind === "channel") go(channelAddress(target.channel));
-    else if (target.kind === "guild") go(addressOf({ at: "channel", guild: target.guild.id }));
+    if (target.kind === "channel") navigate(channelPath(target.channel));
+    else if (target.kind === "guild") navigate(routePath({ at: "channel", guild: target.guild.id }));
     else {
-      attempt(words.notOpened, async () =>
-        go(addressOf({ at: "channel", guild: null, channel: await directWith(target.user.id) })),
+      tryOrToast(t.notOpened, async () =>
+        navigate(routePath({ at: "channel", guild: null, channel: await openDirectChannel(target.user.id) })),
       );
     }
   };
@@ -43,12 +43,12 @@ export function Jump({ onClose }: { onClose(): void }) {
   };
   const isThere = list.length > 0;
   return (
-    <Modal className="dialog jump" label={words.title} onClose={onClose}>
+    <Modal className="dialog jump" label={t.title} onClose={onClose}>
       <input
         data-autofocus
         role="combobox"
-        aria-label={words.field}
-        placeholder={words.field}
+        aria-label={t.field}
+        placeholder={t.field}
         aria-expanded={isThere}
         aria-controls={isThere ? `${id}list` : undefined}
         aria-activedescendant={isThere ? `${id}${chosen}` : undefined}
@@ -63,7 +63,7 @@ export function Jump({ onClose }: { onClose(): void }) {
         }}
       />
       {isThere ? (
-        <div role="listbox" id={`${id}list`} aria-label={words.places} tabIndex={-1}>
+        <div role="listbox" id={`${id}list`} aria-label={t.places} tabIndex={-1}>
           {list.map((target, index) => (
             // biome-ignore lint/a11y/useKeyWithClickEvents: the field hears the keys
             // biome-ignore lint/a11y/useFocusableInteractive: the focus stays in the field
@@ -75,31 +75,31 @@ export function Jump({ onClose }: { onClose(): void }) {
               onMouseMove={() => setChosen(index)}
               onClick={() => open(target)}
             >
-              <Sign target={target} />
+              <TargetIcon target={target} />
               <span className="jump-name" dir="auto">
-                <Marked text={target.name} match={target.match} />
+                <MatchHighlight text={target.name} match={target.match} />
               </span>
-              <small dir="auto">{target.near || (target.kind === "guild" ? words.community : "")}</small>
-              <Calls target={target} />
+              <small dir="auto">{target.near || (target.kind === "guild" ? t.community : "")}</small>
+              <MentionBadge target={target} />
             </div>
           ))}
         </div>
       ) : (
-        <Said className="nothing">
-          <b>{typed ? words.none : ""}</b>
-          <p>{words.noneHint}</p>
-        </Said>
+        <LiveRegion className="nothing">
+          <b>{typed ? t.none : ""}</b>
+          <p>{t.noneHint}</p>
+        </LiveRegion>
       )}
     </Modal>
   );
 }
 
-export function Sign({ target }: { target: Target }) {
-  if (target.kind === "guild") return <Crest guild={target.guild} size="little" />;
-  if (target.kind === "person") return <Face user={target.user} size="little" />;
+export function TargetIcon({ target }: { target: Target }) {
+  if (target.kind === "guild") return <GuildIcon guild={target.guild} size="little" />;
+  if (target.kind === "person") return <Avatar user={target.user} size="little" />;
   const { channel } = target;
   const peer = channel.type === ChannelType.direct ? channel.recipients?.[0] : undefined;
-  if (peer) return <Face user={peer} size="little" />;
+  if (peer) return <Avatar user={peer} size="little" />;
   const icons = {
     [ChannelType.voice]: "sound",
     [ChannelType.stage]: "stage",
@@ -109,8 +109,8 @@ export function Sign({ target }: { target: Target }) {
   return <Icon name={icons[channel.type as keyof typeof icons] ?? "text"} />;
 }
 
-function Calls({ target }: { target: Target }) {
-  const words = useWords(jumpWords);
+function MentionBadge({ target }: { target: Target }) {
+  const t = useStrings(jumpStrings);
   const count = useValue(
     () => (target.kind === "channel" ? client.store.unread({ channel: target.key }).mentions : 0),
     [target],
@@ -118,12 +118,12 @@ function Calls({ target }: { target: Target }) {
   return count > 0 ? (
     <span className="count">
       {count}
-      <span className="hidden"> {words.unread}</span>
+      <span className="hidden"> {t.unread}</span>
     </span>
   ) : null;
 }
 
-function Marked({ text, match: { marks } }: { text: string; match: Match }) {
+function MatchHighlight({ text, match: { marks } }: { text: string; match: Match }) {
   const parts: ReactNode[] = [];
   let at = 0;
   for (const [from, to] of marks) {

@@ -1,52 +1,51 @@
-import { jumpWords } from "words/jump";
+import { jumpStrings } from "strings/jump";
 import { Dialog } from "../../ui/dialog";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 
-/** The keys that do something, to be looked up. */
-export function Keys({ onClose }: { onClose(): void }) {
-  const words = useWords(jumpWords);
+export function ShortcutsDialog({ onClose }: { onClose(): void }) {
+  const t = useStrings(jumpStrings);
   return (
-    <Dialog title={words.keys} onClose={onClose}>
-      <KeyList />
+    <Dialog title={t.keys} onClose={onClose}>
+      <ShortcutList />
     </Dialog>
   );
 }
 
-export function KeyList() {
-  const words = useWords(jumpWords);
+export function ShortcutList() {
+  const t = useStrings(jumpStrings);
   const everywhere = [
-    ["Ctrl K", words.jump],
-    ["Ctrl ,", words.settingsKey],
-    ["Ctrl /", words.keysKey],
-    ["Alt ↑ ↓", words.channel],
-    ["Alt Shift ↑ ↓", words.unreadChannel],
-    ["Ctrl Alt ↑ ↓", words.guild],
-    ["Shift Esc", words.readGuild],
-    ["Alt ↑ ↓", words.move],
-    ["↑ ↓", words.list],
-    ["Ctrl Shift M", words.mute],
-    ["Ctrl Shift D", words.deafen],
-    ["Esc", words.close],
+    ["Ctrl K", t.jump],
+    ["Ctrl ,", t.settingsKey],
+    ["Ctrl /", t.keysKey],
+    ["Alt ↑ ↓", t.channel],
+    ["Alt Shift ↑ ↓", t.unreadChannel],
+    ["Ctrl Alt ↑ ↓", t.guild],
+    ["Shift Esc", t.readGuild],
+    ["Alt ↑ ↓", t.move],
+    ["↑ ↓", t.list],
+    ["Ctrl Shift M", t.mute],
+    ["Ctrl Shift D", t.deafen],
+    ["Esc", t.close],
   ] as const;
   const messages = [
-    ["Enter", words.send],
-    ["Shift Enter", words.write],
-    ["↑", words.edit],
-    ["↑ ↓", words.walk],
-    ["E R F", words.deeds],
-    ["Esc", words.readChannel],
-    ["PgUp PgDn", words.scroll],
-    ["Shift PgUp", words.firstUnread],
-    ["Ctrl E", words.emoji],
-    ["Ctrl P", words.pins],
-    ["Ctrl U", words.members],
-    ["Ctrl F", words.search],
-    ["Ctrl Shift U", words.upload],
+    ["Enter", t.send],
+    ["Shift Enter", t.write],
+    ["↑", t.edit],
+    ["↑ ↓", t.walk],
+    ["E R F", t.deeds],
+    ["Esc", t.readChannel],
+    ["PgUp PgDn", t.scroll],
+    ["Shift PgUp", t.firstUnread],
+    ["Ctrl E", t.emoji],
+    ["Ctrl P", t.pins],
+    ["Ctrl U", t.members],
+    ["Ctrl F", t.search],
+    ["Ctrl Shift U", t.upload],
   ] as const;
   return (
     <>
-      <Group title={words.keysHint} keys={everywhere} />
-      <Group title={words.inMessages} keys={messages} />
+      <Group title={t.keysHint} keys={everywhere} />
+      <Group title={t.inMessages} keys={messages} />
     </>
   );
 }
@@ -57,12 +56,12 @@ function Group({ title, keys }: { title: string; keys: readonly (readonly [strin
     <section tabIndex={0}>
       <p>{title}</p>
       <dl className="keys">
-        {keys.map(([key, deed]) => (
-          <div key={key + deed}>
+        {keys.map(([key, action]) => (
+          <div key={key + action}>
             <dt>
               <kbd>{key}</kbd>
             </dt>
-            <dd>{deed}</dd>
+            <dd>{action}</dd>
           </div>
         ))}
       </dl>

@@ -1,4 +1,4 @@
-import { weightOf } from "../../core/frecency";
+import { frecencyOf } from "../../core/frecency";
 import { type Channel, ChannelType, type Guild, RelationshipType, type User } from "../../core/model/types";
 import { client } from "../../core/start";
 import { type Match, match } from "./match";
@@ -10,24 +10,20 @@ export type Target = { key: string; name: string; near: string; match: Match } &
   | { kind: "person"; user: User }
 );
 
-const most = 12;
+const maxResults = 12;
 const none: Match = { score: 0, marks: [] };
 
 type Found = { target: Target; rank: number };
 type Fit = Match & { readonly name?: string };
 
-/**
- * Returns the targets that match the typed text, ranked by fit and by use. Without text, those that call for attention come first, then the
- * most used.
- * @param isWanted - Leaves others out, and then also shows what was never used.
- */
-export function targets(typed: string, now: number, isWanted?: (target: Target) => boolean): Target[] {
+/** Returns the matches, ranked by score and frecency. Without text, mentions come first. With a `filter`, unused targets show too. */
+export function findTargets(typed: string, now: number, filter?: (target: Target) => boolean): Target[] {
   const { store } = client;
   const found: Found[] = [];
   const add = (target: Target, names: readonly (string | null | undefined)[], extra = 0) => {
-    const use = weightOf(target.key, now);
+    const use = frecencyOf(target.key, now);
     const fit: Fit | undefined = typed ? bestOf(typed, names) : none;
-    if (!fit || (isWanted ? !isWanted(target) : !typed && use + extra === 0)) return;
+    if (!fit || (filter ? !filter(target) : !typed && use + extra === 0)) return;
     // Only what stands in the name that shows can be marked there.
     const shown = fit.name === undefined || fit.name === target.name ? fit : { ...fit, marks: [] };
     found.push({ target: { ...target, match: shown }, rank: fit.score + 0.3 * (1 - 1 / (1 + use)) + extra });
@@ -37,10 +33,14 @@ export function targets(typed: string, now: number, isWanted?: (target: Target) 
     add({ kind: "guild", key: guild.id, name: guild.name, near: "", match: none, guild }, [guild.name]);
     for (const channel of store.channelsOf(guild.id).flatMap((one) => [one, ...store.threadsOf(one.id)])) {
       if (channel.type === ChannelType.category) continue;
-      const calls = store.unread({ channel: channel.id }).mentions > 0;
+      const isMentioned = store.unread({ channel: channel.id }).mentions > 0;
       const name = channel.name ?? "";
       const names = [name, `${name} ${guild.name}`];
-      add({ kind: "channel", key: channel.id, name, near: guild.name, match: none, channel }, names, calls ? 0.2 : 0);
+      add(
+        { kind: "channel", key: channel.id, name, near: guild.name, match: none, channel },
+        names,
+        isMentioned ? 0.2 : 0,
+      );
     }
   }
   const talksWith = new Set<string>();
@@ -49,9 +49,9 @@ export function targets(typed: string, now: number, isWanted?: (target: Target) 
     if (peer) talksWith.add(peer.id);
     const name = store.titleOf(channel);
     const names = [name, ...(channel.recipients ?? []).map(({ username }) => username)];
-    const calls = store.unread({ channel: channel.id }).mentions > 0;
+    const isMentioned = store.unread({ channel: channel.id }).mentions > 0;
     const near = peer ? `@${peer.username}` : "";
-    add({ kind: "channel", key: channel.id, name, near, match: none, channel }, names, calls ? 0.3 : 0.05);
+    add({ kind: "channel", key: channel.id, name, near, match: none, channel }, names, isMentioned ? 0.3 : 0.05);
   }
   if (typed) {
     const me = store.me.get()?.id;
@@ -67,7 +67,7 @@ export function targets(typed: string, now: number, isWanted?: (target: Target) 
   }
   return found
     .sort((a, b) => b.rank - a.rank)
-    .slice(0, most)
+    .slice(0, maxResults)
     .map(({ target }) => target);
 }
 

@@ -1,20 +1,19 @@
-import { inline } from "./inline";
+import { parseInline } from "./inline";
 import type { Block } from "./tokens";
 
-/** Lists lie no deeper in one another than this. */
-const deepest = 8;
+const maxListDepth = 8;
 
 const heading = /^(#{1,3}) +(?=\S)/;
 const subtext = /^-# +(?=\S)/;
-const point = /^( {0,40})(?:[-*+]|(\d{1,9})[.)]) +(?=\S)/;
+const listMarker = /^( {0,40})(?:[-*+]|(\d{1,9})[.)]) +(?=\S)/;
 
-/** Reads what people write into tokens: blocks of lines, and the marks within them. */
-export function blocks(text: string): readonly Block[] {
-  return new Lines(text, true).read();
+/** Parses Markdown into blocks with their inline tokens. */
+export function parseBlocks(text: string): readonly Block[] {
+  return new BlockParser(text, true).read();
 }
 
 /** Each kind of line is a state: it takes the lines that belong to it, and leaves the reader at the next one. */
-class Lines {
+class BlockParser {
   readonly #text: string;
   readonly #quotes: boolean;
   #at = 0;
@@ -50,7 +49,7 @@ class Lines {
       if (lines.length === 0) return false;
       inside = lines.join("\n");
     }
-    this.#put({ type: "quote", inside: new Lines(inside, false).read() });
+    this.#put({ type: "quote", inside: new BlockParser(inside, false).read() });
     return true;
   }
 
@@ -59,7 +58,7 @@ class Lines {
     const [mark, signs] = heading.exec(line) ?? subtext.exec(line) ?? [];
     if (!mark) return false;
     this.#take();
-    const inside = inline(line.slice(mark.length).trimEnd());
+    const inside = parseInline(line.slice(mark.length).trimEnd());
     if (signs) this.#put({ type: "heading", level: signs.length as 1 | 2 | 3, inside });
     else this.#put({ type: "subtext", inside });
     return true;
@@ -70,7 +69,7 @@ class Lines {
     const entries: Entry[] = [];
     for (;;) {
       const line = this.#peek();
-      const [mark, indent = "", number] = point.exec(line) ?? [];
+      const [mark, indent = "", number] = listMarker.exec(line) ?? [];
       const last = entries.at(-1);
       if (mark) {
         if (entries.length === 0 && subtext.test(line)) break;
@@ -115,7 +114,7 @@ class Lines {
 
   #paragraph(): void {
     const text = this.#plain.join("\n");
-    if (text.trim() !== "") this.#blocks.push({ type: "paragraph", inside: inline(text) });
+    if (text.trim() !== "") this.#blocks.push({ type: "paragraph", inside: parseInline(text) });
     this.#plain = [];
   }
 
@@ -143,8 +142,8 @@ function lists(entries: readonly Entry[], depth = 1): Block[] {
   for (let index = 0; index < entries.length; ) {
     const entry = entries[index] as Entry;
     let end = index + 1;
-    while (depth < deepest && (entries[end]?.indent ?? -1) > entry.indent) end += 1;
-    const item: Block[] = [{ type: "paragraph", inside: inline(entry.lines.join("\n")) }];
+    while (depth < maxListDepth && (entries[end]?.indent ?? -1) > entry.indent) end += 1;
+    const item: Block[] = [{ type: "paragraph", inside: parseInline(entry.lines.join("\n")) }];
     if (end > index + 1) item.push(...lists(entries.slice(index + 1, end), depth + 1));
     const list = all.at(-1);
     if (list && (list.start === undefined) === (entry.number === undefined)) list.items.push(item);

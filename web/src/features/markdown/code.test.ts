@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { random } from "../../../test/random";
-import { pieces } from "./code";
+import { highlight } from "./code";
 
 const shown = (language: string, text: string) =>
-  pieces(language, text)
+  highlight(language, text)
     .filter(({ kind }) => kind)
     .map(({ kind, text }) => `${kind} ${text}`);
 
@@ -54,12 +54,12 @@ test("the pieces are the whole text, for any text, at a cost that grows with its
     for (let round = 0; round < 500; round += 1) {
       const text = Array.from({ length: any(40) }, () => parts[any(parts.length)]).join("");
       assert.equal(
-        pieces(language, text)
+        highlight(language, text)
           .map((piece) => piece.text)
           .join(""),
         text,
       );
     }
-    for (const part of parts) pieces(language, part.repeat(20_000));
+    for (const part of parts) highlight(language, part.repeat(20_000));
   }
 });

@@ -1,5 +1,5 @@
-/** A piece of code: a word of the language, a string, a comment, a number, or anything else. */
-export interface Piece {
+/** A token of source code, for syntax highlighting. */
+export interface CodeToken {
   readonly kind: "word" | "string" | "comment" | "number" | "added" | "removed" | "";
   readonly text: string;
 }
@@ -84,14 +84,14 @@ const familyOf: Readonly<Record<string, string>> = Object.fromEntries(
   }).flatMap(([family, languages]) => languages.split(" ").map((language) => [language, family])),
 );
 
-/** Cuts code into pieces that are shown in different ink. Together they are the whole text. */
-export function pieces(language: string, text: string): readonly Piece[] {
+/** Splits code into tokens, which together are the whole text. */
+export function highlight(language: string, text: string): readonly CodeToken[] {
   if (language === "diff" || language === "patch") return changes(text);
   const grammar = families[familyOf[language] ?? ""];
   if (!grammar) return [{ kind: "", text }];
-  const all: Piece[] = [];
+  const all: CodeToken[] = [];
   let end = 0;
-  const add = (kind: Piece["kind"], from: number, to: number) => {
+  const add = (kind: CodeToken["kind"], from: number, to: number) => {
     if (from > end) all.push({ kind: "", text: text.slice(end, from) });
     all.push({ kind, text: text.slice(from, to) });
     end = to;
@@ -114,7 +114,7 @@ function isWord(grammar: Grammar, word: string, text: string, at: number): boole
   return grammar.words.has(grammar.anyCase ? word.toLowerCase() : word);
 }
 
-function changes(text: string): readonly Piece[] {
+function changes(text: string): readonly CodeToken[] {
   return text.split(/(?<=\n)/).map((line) => ({
     kind: line.startsWith("+") ? "added" : line.startsWith("-") ? "removed" : line.startsWith("@@") ? "comment" : "",
     text: line,

@@ -1,4 +1,4 @@
-import { blocks } from "./blocks";
+import { parseBlocks } from "./blocks";
 import type { Block, Inline } from "./tokens";
 
 /** The names of what a text mentions. */
@@ -9,28 +9,28 @@ export interface Names {
   time(seconds: number, style: string): string;
 }
 
-/** Returns a text on one line and without markup: for answers, notices and screen readers. Spoilers stay hidden. */
-export function brief(text: string, names: Names, longest = 200): string {
-  const said = blocks(text.slice(0, longest * 4))
-    .map((block) => sayBlock(block, names))
+/** Returns one line of plain text, for replies, notifications and screen readers. Spoilers stay hidden. */
+export function excerpt(text: string, names: Names, maxLength = 200): string {
+  const plain = parseBlocks(text.slice(0, maxLength * 4))
+    .map((block) => blockText(block, names))
     .join(" ")
     .replace(/\s+/g, " ")
     .trim();
-  if (said.length <= longest) return said;
+  if (plain.length <= maxLength) return plain;
   // Not between the halves of a character.
-  const end = /[\ud800-\udbff]/.test(said[longest - 1] ?? "") ? longest - 1 : longest;
-  return `${said.slice(0, end)}…`;
+  const end = /[\ud800-\udbff]/.test(plain[maxLength - 1] ?? "") ? maxLength - 1 : maxLength;
+  return `${plain.slice(0, end)}…`;
 }
 
-function sayBlock(block: Block, names: Names): string {
+function blockText(block: Block, names: Names): string {
   if (block.type === "fence") return block.text;
-  if (block.type === "quote") return block.inside.map((inner) => sayBlock(inner, names)).join(" ");
+  if (block.type === "quote") return block.inside.map((inner) => blockText(inner, names)).join(" ");
   if (block.type === "list")
-    return block.items.map((item) => item.map((inner) => sayBlock(inner, names)).join(" ")).join(", ");
-  return say(block.inside, names);
+    return block.items.map((item) => item.map((inner) => blockText(inner, names)).join(" ")).join(", ");
+  return inlineText(block.inside, names);
 }
 
-function say(tokens: readonly Inline[], names: Names): string {
+function inlineText(tokens: readonly Inline[], names: Names): string {
   return tokens
     .map((token) => {
       switch (token.type) {
@@ -47,7 +47,7 @@ function say(tokens: readonly Inline[], names: Names): string {
         case "spoiler":
           return "▒▒▒";
         default:
-          return "inside" in token ? say(token.inside, names) : token.text;
+          return "inside" in token ? inlineText(token.inside, names) : token.text;
       }
     })
     .join("");

@@ -1,12 +1,11 @@
 import type { Inline } from "./tokens";
 
 /**
- * Reads the marks within lines as people of Discord type them. In the manner of micromark: each construct is a state with a name, tried at the
- * character that can begin it; one that fails leaves the reader where it was, and the character is a letter like others. Nothing is looked at
- * more often than a fixed number of times, so the cost grows with the length alone.
+ * Parses Discord's inline Markdown in linear time. As in micromark, each construct is a state that is tried at its first character; if it
+ * fails, the character is plain text.
  */
-export function inline(text: string): readonly Inline[] {
-  return new Reader(text).read();
+export function parseInline(text: string): readonly Inline[] {
+  return new InlineParser(text).read();
 }
 
 type Mark = "*" | "_" | "~" | "|";
@@ -18,15 +17,14 @@ interface Open {
   count: number;
 }
 
-/** No more marks wait at once, so tokens lie no deeper in one another. The oldest is given up first. */
-const mostOpen = 64;
-/** No address is longer. */
-const longestAddress = 2_048;
+/** Bounds the nesting depth. The oldest open mark is dropped first. */
+const maxOpenMarks = 64;
+const maxUrlLength = 2_048;
 
 const plain = /[^\\*_~|`<[\]@hH¯]+/y;
 const escaped = /[!-/:-@[-`{-~]/;
-const wordly = /[\p{L}\p{N}_]/u;
-const spacy = /\s/;
+const wordCharacter = /[\p{L}\p{N}_]/u;
+const whitespace = /\s/;
 const shrug = "¯\\_(ツ)_/¯";
 /** The tokens in angle brackets: people, roles, channels, emoji, times. All of them are short. */
 const angled =
@@ -38,7 +36,7 @@ const beyond = /[\s<>`\u3000-\u303f\uff00-\uff20]/;
 const destination = /\(<?https?:\/\//iy;
 const title = /(?:\s+"[^"\n]{0,300}")?\)/y;
 
-class Reader {
+class InlineParser {
   readonly #text: string;
   #at = 0;
   /** Where the text begins that has no token yet. */
@@ -59,8 +57,8 @@ class Reader {
     "[": () => this.#labelStart(),
     "]": () => this.#labelEnd(),
     "@": () => this.#everyone(),
-    h: () => this.#address(),
-    H: () => this.#address(),
+    h: () => this.#autolink(),
+    H: () => this.#autolink(),
     "¯": () => this.#shrug(),
   };
 
@@ -76,7 +74,7 @@ class Reader {
       if (state && !state()) this.#at += 1;
     }
     this.#flush();
-    return joined(this.#tokens);
+    return mergeText(this.#tokens);
   }
 
   /** `\*` is an asterisk. */
@@ -108,21 +106,22 @@ class Reader {
     const before = this.#text[start - 1] ?? " ";
     const after = this.#text[end] ?? " ";
     // `a_snake_word` and `2*3*4` are words.
-    if (kind === "_" && wordly.test(before) && wordly.test(after)) return true;
+    if (kind === "_" && wordCharacter.test(before) && wordCharacter.test(after)) return true;
     if (count === 1 && /\d/.test(before) && /\d/.test(after)) return true;
     // A mark leans on its text. A double one may have space around it, as people leave it there by mistake.
     const isDouble = count > 1;
-    const closes = !spacy.test(before) || (isDouble && this.#open.some((open) => open.kind === kind && open.count > 1));
-    const opens = !spacy.test(after) || isDouble;
+    const closes =
+      !whitespace.test(before) || (isDouble && this.#open.some((open) => open.kind === kind && open.count > 1));
+    const opens = !whitespace.test(after) || isDouble;
 
     this.#flush(start);
     this.#from = end;
-    while (count > 0 && closes && !(kind === "_" && wordly.test(after))) {
+    while (count > 0 && closes && !(kind === "_" && wordCharacter.test(after))) {
       const opener = this.#match(kind, count);
       if (!opener) break;
       count -= this.#wrap(opener, kind, count);
     }
-    if (count > 0 && opens && !(kind === "_" && wordly.test(before))) this.#wait(kind, count);
+    if (count > 0 && opens && !(kind === "_" && wordCharacter.test(before))) this.#wait(kind, count);
     else this.#tokens.push({ type: "text", text: kind.repeat(count) });
     return true;
   }
@@ -130,7 +129,7 @@ class Reader {
   /** Closes marks that wait; answers how many of the closing ones it took. */
   #wrap(opener: Open, kind: Mark, count: number): number {
     const taken = Math.min(2, count, opener.count);
-    const inside = joined(this.#tokens.splice(opener.place + 1));
+    const inside = mergeText(this.#tokens.splice(opener.place + 1));
     opener.count -= taken;
     if (opener.count > 0) {
       this.#tokens[opener.place] = { type: "text", text: kind.repeat(opener.count) };
@@ -143,7 +142,7 @@ class Reader {
   }
 
   #wait(kind: Open["kind"], count: number): void {
-    if (this.#open.length === mostOpen) this.#open.shift();
+    if (this.#open.length === maxOpenMarks) this.#open.shift();
     this.#open.push({ kind, count, place: this.#tokens.length });
     this.#tokens.push({ type: "text", text: kind.repeat(count) });
   }
@@ -200,13 +199,13 @@ class Reader {
     }
     wrapped.lastIndex = this.#at;
     const url = wrapped.exec(this.#text)?.[1];
-    if (!url || !isAddress(url)) return false;
+    if (!url || !isWebUrl(url)) return false;
     this.#put(link(url), this.#at, this.#at + url.length + 2);
     return true;
   }
 
-  /** An address that stands in the text: whole, with its underscores and brackets, but without what ends the sentence. */
-  #address(): boolean {
+  /** A bare URL, with its underscores and brackets but without trailing punctuation. */
+  #autolink(): boolean {
     const start = this.#at;
     beginning.lastIndex = start;
     if (/[a-z0-9]/i.test(this.#text[start - 1] ?? " ") || !beginning.test(this.#text)) return false;
@@ -225,7 +224,7 @@ class Reader {
       else if (!/[.,:;!?'"\]]/.test(last) && !(/[*_~|]/.test(last) && this.#waits(last))) break;
     }
     const url = this.#text.slice(start, end);
-    if (isAddress(url)) this.#put(link(url), start, end);
+    if (isWebUrl(url)) this.#put(link(url), start, end);
     // Text that only looked like an address is no place for marks either.
     else this.#at = whole;
     return true;
@@ -246,10 +245,10 @@ class Reader {
     this.#flush();
     const opener = this.#match("[", 1);
     if (!opener || opener.place === this.#tokens.length - 1) return false;
-    const inside = joined(this.#tokens.splice(opener.place + 1).map(unlinked));
+    const inside = mergeText(this.#tokens.splice(opener.place + 1).map(unlinked));
     this.#tokens.pop();
     this.#open.pop();
-    const asks = namesOther(plainText(inside), target.url);
+    const asks = isMisleading(plainText(inside), target.url);
     this.#put({ type: "link", url: target.url, inside, asks }, this.#at, target.end);
     return true;
   }
@@ -262,7 +261,7 @@ class Reader {
     let end = start + 1;
     for (; end < this.#text.length; end += 1) {
       const char = this.#text[end] ?? " ";
-      if (spacy.test(char)) break;
+      if (whitespace.test(char)) break;
       if (char === "]" && this.#text[end + 1] === "(") return undefined;
       if (char === "(") depth += 1;
       if (char === ")") {
@@ -273,12 +272,12 @@ class Reader {
     const url = this.#text.slice(start + 1, end).replace(/^<(.*)>$/, "$1");
     title.lastIndex = end;
     const rest = title.exec(this.#text);
-    return rest && isAddress(url) ? { url, end: end + rest[0].length } : undefined;
+    return rest && isWebUrl(url) ? { url, end: end + rest[0].length } : undefined;
   }
 
   #everyone(): boolean {
     const word = (["@everyone", "@here"] as const).find((word) => this.#text.startsWith(word, this.#at));
-    if (!word || wordly.test(this.#text[this.#at - 1] ?? " ")) return false;
+    if (!word || wordCharacter.test(this.#text[this.#at - 1] ?? " ")) return false;
     this.#put({ type: "everyone", text: word }, this.#at, this.#at + word.length);
     return true;
   }
@@ -308,9 +307,8 @@ function link(url: string): Inline {
   return { type: "link", url, inside: [{ type: "text", text: url }], asks: false };
 }
 
-/** Only addresses of the web become links. */
-function isAddress(text: string): boolean {
-  return text.length <= longestAddress && /^https?:\/\/[^/?#\s]/i.test(text) && URL.canParse(text);
+function isWebUrl(text: string): boolean {
+  return text.length <= maxUrlLength && /^https?:\/\/[^/?#\s]/i.test(text) && URL.canParse(text);
 }
 
 /** A link within a link is its text. */
@@ -326,18 +324,17 @@ export function plainText(tokens: readonly Inline[]): string {
     .join("");
 }
 
-/** Whether a text looks like an address, and like another one than it leads to. */
-function namesOther(text: string, url: string): boolean {
+/** Whether a link's text looks like a URL on another host. */
+function isMisleading(text: string, url: string): boolean {
   const named = /(?:^|[\s/(@])((?:[\p{L}\p{N}-]{1,63}\.){1,10}\p{L}{2,63})(?=$|[\s/:?#),.!])/u.exec(
-    text.slice(0, longestAddress),
+    text.slice(0, maxUrlLength),
   )?.[1];
   if (!named) return false;
   const host = new URL(url).hostname.replace(/^www\./, "");
   return named.toLowerCase().replace(/^www\./, "") !== host;
 }
 
-/** Texts that stand beside each other become one. */
-function joined(tokens: readonly Inline[]): Inline[] {
+function mergeText(tokens: readonly Inline[]): Inline[] {
   const all: Inline[] = [];
   let run: string[] = [];
   const end = () => {

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { random } from "../../../test/random";
-import { blocks } from "./blocks";
-import { areEmoji } from "./emoji-only";
-import { inline, plainText } from "./inline";
+import { parseBlocks } from "./blocks";
+import { isEmojiOnly } from "./emoji-only";
+import { parseInline, plainText } from "./inline";
 import type { Block, Inline } from "./tokens";
 
 /** Tokens as a short text: `<b>bold</b>`. Only tests write such texts. */
@@ -81,7 +81,7 @@ test("marks as people type them", () => {
       "*open **and left": "*open **and left",
       "**** |||| ~ | ~~~a~~~ ": "**** |||| ~ | ~~~a~~~ ",
     },
-    (text) => shown(inline(text)),
+    (text) => shown(parseInline(text)),
   );
 });
 
@@ -93,7 +93,7 @@ test("code holds no marks", () => {
       "a ` b `` c": "a ` b `` c",
       "`https://a.org` `<@1>`": "<c>https://a.org</c> <c><@1></c>",
     },
-    (text) => shown(inline(text)),
+    (text) => shown(parseInline(text)),
   );
 });
 
@@ -110,7 +110,7 @@ test("addresses come first, and whole", () => {
       "山小屋はhttps://a.org/b。です": "山小屋は<a>https://a.org/b</a>。です",
       "javascript:alert(1) ftp://a.org": "javascript:alert(1) ftp://a.org",
     },
-    (text) => shown(inline(text)),
+    (text) => shown(parseInline(text)),
   );
 });
 
@@ -126,7 +126,7 @@ test("a link with a text of its own, which asks when that names another address"
       "[x](javascript:alert(1)) [](https://a.org) [y] (z)": "[x](javascript:alert(1)) [](<a>https://a.org</a>) [y] (z)",
       "[a [b](https://b.org) c](https://c.org)": "<a https://c.org>a b c</a>",
     },
-    (text) => shown(inline(text)),
+    (text) => shown(parseInline(text)),
   );
 });
 
@@ -138,7 +138,7 @@ test("people, roles, channels, emoji and times", () => {
       "@everyone, @here, me@here": "<@ @everyone>, <@ @here>, me@here",
       "**<@12>**": "<b><user 12></b>",
     },
-    (text) => shown(inline(text)),
+    (text) => shown(parseInline(text)),
   );
 });
 
@@ -159,7 +159,7 @@ test("blocks of lines", () => {
       "``` open": "``` open",
       "``````": "``````",
     },
-    (text) => page(blocks(text)),
+    (text) => page(parseBlocks(text)),
   );
 });
 
@@ -183,9 +183,9 @@ test("any text becomes tokens that lie no deeper than a limit, and none of its l
   const any = random(7);
   for (let round = 0; round < 20_000; round += 1) {
     const text = Array.from({ length: any(30) }, () => pieces[any(pieces.length)]).join("");
-    const read = blocks(text);
+    const read = parseBlocks(text);
     assert.ok(measure(read) < 90);
-    const line = plainText(inline(text));
+    const line = plainText(parseInline(text));
     let at = 0;
     for (const char of line) {
       at = text.indexOf(char, at) + 1;
@@ -199,13 +199,13 @@ test("the cost grows with the length alone: with its square, this test would not
     "*|*a |a* |**a |_a|[|](|](https://|[a](https://a|`|` `` |<|http://|http://%|https://a(|- |  - a\n|```|\\|@|> ".split(
       "|",
     );
-  for (const piece of [...hard, "|| "]) blocks(piece.repeat(200_000 / piece.length));
-  assert.equal(shown(inline("*".repeat(2_000))), "*".repeat(2_000));
-  assert.ok(measure(inline("*a _b ".repeat(1_000) + "c_ d* ".repeat(1_000))) <= 64);
+  for (const piece of [...hard, "|| "]) parseBlocks(piece.repeat(200_000 / piece.length));
+  assert.equal(shown(parseInline("*".repeat(2_000))), "*".repeat(2_000));
+  assert.ok(measure(parseInline("*a _b ".repeat(1_000) + "c_ d* ".repeat(1_000))) <= 64);
 });
 
 test("a text of few emoji is shown big", () => {
-  const big = (text: string) => areEmoji(blocks(text));
+  const big = (text: string) => isEmojiOnly(parseBlocks(text));
   assert.deepEqual(["👍", "👩‍🚀 👍🏽 🇩🇪 1️⃣ ❤️", "<:hut:1>\n<a:b:2>"].map(big), [true, true, true]);
   assert.deepEqual(["👍 yes", "1", "©", "", "👍".repeat(28), "> 👍", "`👍`"].map(big), [
     false,

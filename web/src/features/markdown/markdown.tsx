@@ -1,22 +1,22 @@
 import { type KeyboardEvent, type ReactNode, useMemo, useState } from "react";
-import { markdownWords } from "words/markdown";
-import { fullDate } from "../../core/i18n/times";
+import { markdownStrings } from "strings/markdown";
+import { formatFullDate } from "../../core/i18n/times";
 import type { Id } from "../../core/model/types";
-import { channelAddress, placeAt } from "../../core/routes";
+import { channelPath, parseRoute } from "../../core/routes";
 import { client } from "../../core/start";
-import { lazily, Part } from "../../ui/boundary";
+import { Boundary, lazy } from "../../ui/boundary";
 import { Link } from "../../ui/link";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { personButton } from "../avatars/user-handlers";
-import { blocks } from "./blocks";
-import { Fence } from "./code-block";
-import { areEmoji } from "./emoji-only";
+import { userButtonProps } from "../avatars/user-handlers";
+import { parseBlocks } from "./blocks";
+import { CodeBlock } from "./code-block";
+import { isEmojiOnly } from "./emoji-only";
 import { plainText } from "./inline";
-import { namesIn, written } from "./names";
+import { formatTimestamp, namesIn } from "./names";
 import type { Block, Inline } from "./tokens";
 
-const Ask = lazily(() => import("../../ui/dialog").then((dialog) => dialog.Ask));
+const ConfirmDialog = lazy(() => import("../../ui/dialog").then((dialog) => dialog.ConfirmDialog));
 
 interface MarkdownProps {
   text: string;
@@ -29,16 +29,16 @@ interface MarkdownProps {
 
 /** Renders a person's text as elements. Its key is the text: a browser that translates the page may have changed what lies within. */
 export function Markdown({ text, guild, everyone = false, end }: MarkdownProps) {
-  const read = useMemo(() => blocks(text), [text]);
-  const place = { guild, everyone };
+  const read = useMemo(() => parseBlocks(text), [text]);
+  const context = { guild, everyone };
   const last = read.at(-1);
   const endsWithLine = last?.type === "paragraph";
   return (
-    <div key={text} className={areEmoji(read) ? "text big" : "text"} dir="auto">
-      {drawBlocks(endsWithLine ? read.slice(0, -1) : read, place)}
+    <div key={text} className={isEmojiOnly(read) ? "text big" : "text"} dir="auto">
+      {renderBlocks(endsWithLine ? read.slice(0, -1) : read, context)}
       {endsWithLine ? (
         <p>
-          {draw(last.inside, place)}
+          {renderInline(last.inside, context)}
           {end}
         </p>
       ) : (
@@ -48,82 +48,82 @@ export function Markdown({ text, guild, everyone = false, end }: MarkdownProps) 
   );
 }
 
-interface Place {
+interface RenderContext {
   guild: Id | undefined;
   everyone: boolean;
 }
 
-function drawBlocks(all: readonly Block[], place: Place): ReactNode {
+function renderBlocks(all: readonly Block[], context: RenderContext): ReactNode {
   // biome-ignore lint/suspicious/noArrayIndexKey: the tokens of a text never change places
-  return all.map((block, index) => <BlockView key={index} block={block} place={place} />);
+  return all.map((block, index) => <BlockView key={index} block={block} context={context} />);
 }
 
-function BlockView({ block, place }: { block: Block; place: Place }) {
+function BlockView({ block, context }: { block: Block; context: RenderContext }) {
   switch (block.type) {
     case "paragraph":
-      return <p>{draw(block.inside, place)}</p>;
+      return <p>{renderInline(block.inside, context)}</p>;
     case "heading":
       // The page has headings of its own: these are only looks.
-      return <p className={`heading h${block.level}`}>{draw(block.inside, place)}</p>;
+      return <p className={`heading h${block.level}`}>{renderInline(block.inside, context)}</p>;
     case "subtext":
-      return <p className="subtext">{draw(block.inside, place)}</p>;
+      return <p className="subtext">{renderInline(block.inside, context)}</p>;
     case "fence":
-      return <Fence language={block.language} text={block.text} />;
+      return <CodeBlock language={block.language} text={block.text} />;
     case "quote":
-      return <blockquote>{drawBlocks(block.inside, place)}</blockquote>;
+      return <blockquote>{renderBlocks(block.inside, context)}</blockquote>;
     case "list": {
       // biome-ignore lint/suspicious/noArrayIndexKey: the tokens of a text never change places
-      const items = block.items.map((item, index) => <li key={index}>{drawBlocks(item, place)}</li>);
+      const items = block.items.map((item, index) => <li key={index}>{renderBlocks(item, context)}</li>);
       return block.start === undefined ? <ul>{items}</ul> : <ol start={block.start}>{items}</ol>;
     }
   }
 }
 
-function draw(tokens: readonly Inline[], place: Place): ReactNode {
+function renderInline(tokens: readonly Inline[], context: RenderContext): ReactNode {
   return tokens.map((token, index) =>
     // biome-ignore lint/suspicious/noArrayIndexKey: the tokens of a text never change places
-    token.type === "text" ? token.text : <InlineView key={index} token={token} place={place} />,
+    token.type === "text" ? token.text : <InlineView key={index} token={token} context={context} />,
   );
 }
 
-function InlineView({ token, place }: { token: Exclude<Inline, { type: "text" }>; place: Place }) {
+function InlineView({ token, context }: { token: Exclude<Inline, { type: "text" }>; context: RenderContext }) {
   switch (token.type) {
     case "strong":
-      return <strong>{draw(token.inside, place)}</strong>;
+      return <strong>{renderInline(token.inside, context)}</strong>;
     case "em":
-      return <em>{draw(token.inside, place)}</em>;
+      return <em>{renderInline(token.inside, context)}</em>;
     case "underline":
-      return <u>{draw(token.inside, place)}</u>;
+      return <u>{renderInline(token.inside, context)}</u>;
     case "strike":
-      return <s>{draw(token.inside, place)}</s>;
+      return <s>{renderInline(token.inside, context)}</s>;
     case "spoiler":
-      return <Spoiler>{draw(token.inside, place)}</Spoiler>;
+      return <Spoiler>{renderInline(token.inside, context)}</Spoiler>;
     case "code":
       return <code>{token.text}</code>;
     case "link":
       return (
-        <Address url={token.url} asks={token.asks} shown={plainText(token.inside)}>
-          {draw(token.inside, place)}
-        </Address>
+        <MarkdownLink url={token.url} asks={token.asks} shown={plainText(token.inside)}>
+          {renderInline(token.inside, context)}
+        </MarkdownLink>
       );
     case "user":
-      return <Person id={token.id} guild={place.guild} />;
+      return <UserMention id={token.id} guild={context.guild} />;
     case "role":
-      return <Role id={token.id} guild={place.guild} />;
+      return <RoleMention id={token.id} guild={context.guild} />;
     case "channel":
       return <ChannelLink id={token.id} />;
     case "everyone":
-      return place.everyone ? <span className="mention me-too">{token.text}</span> : token.text;
+      return context.everyone ? <span className="mention me-too">{token.text}</span> : token.text;
     case "emoji":
       return <CustomEmoji id={token.id} name={token.name} />;
     case "time":
-      return <Moment seconds={token.seconds} style={token.style} />;
+      return <Timestamp seconds={token.seconds} style={token.style} />;
   }
 }
 
 function Spoiler({ children }: { children: ReactNode }) {
   const [open, setOpen] = useState(false);
-  const { spoiler } = useWords(markdownWords);
+  const { spoiler } = useStrings(markdownStrings);
   if (open) return <span className="spoiler open">{children}</span>;
   const key = (event: KeyboardEvent) => {
     if (event.key !== "Enter" && event.key !== " ") return;
@@ -145,11 +145,21 @@ function Spoiler({ children }: { children: ReactNode }) {
   );
 }
 
-function Address({ url, asks, shown, children }: { url: string; asks: boolean; shown: string; children: ReactNode }) {
+function MarkdownLink({
+  url,
+  asks,
+  shown,
+  children,
+}: {
+  url: string;
+  asks: boolean;
+  shown: string;
+  children: ReactNode;
+}) {
   const [asked, setAsked] = useState(false);
-  const words = useWords(markdownWords);
+  const t = useStrings(markdownStrings);
   const { origin, pathname, search } = new URL(url);
-  const within = origin === globalThis.location?.origin ? placeAt(pathname + search) : undefined;
+  const within = origin === globalThis.location?.origin ? parseRoute(pathname + search) : undefined;
   if (within?.at === "channel" && within.channel && shown === url) {
     return <ChannelLink id={within.channel} message={within.message} />;
   }
@@ -174,28 +184,28 @@ function Address({ url, asks, shown, children }: { url: string; asks: boolean; s
         {children}
       </a>
       {asked && (
-        <Part>
-          <Ask title={words.elsewhere} answer={words.goThere} onAnswer={leave} onClose={() => setAsked(false)}>
-            <p>{words.elsewhereHint(shown)}</p>
+        <Boundary>
+          <ConfirmDialog title={t.elsewhere} confirmLabel={t.goThere} onConfirm={leave} onClose={() => setAsked(false)}>
+            <p>{t.elsewhereHint(shown)}</p>
             <p className="address">{url}</p>
-          </Ask>
-        </Part>
+          </ConfirmDialog>
+        </Boundary>
       )}
     </>
   );
 }
 
-function Person({ id, guild }: { id: Id; guild: Id | undefined }) {
+function UserMention({ id, guild }: { id: Id; guild: Id | undefined }) {
   const name = useValue(() => namesIn(guild).user(id), [id, guild]);
   const isMe = useValue(() => client.store.me.get()?.id === id, [id]);
   return (
-    <button type="button" className={isMe ? "mention me-too" : "mention"} {...personButton(id, guild)}>
+    <button type="button" className={isMe ? "mention me-too" : "mention"} {...userButtonProps(id, guild)}>
       {`@${name}`}
     </button>
   );
 }
 
-function Role({ id, guild }: { id: Id; guild: Id | undefined }) {
+function RoleMention({ id, guild }: { id: Id; guild: Id | undefined }) {
   const name = useValue(() => namesIn(guild).role(id), [id, guild]);
   const isMine = useValue(() => {
     const me = client.store.me.get()?.id;
@@ -207,11 +217,11 @@ function Role({ id, guild }: { id: Id; guild: Id | undefined }) {
 function ChannelLink({ id, message }: { id: Id; message?: Id | undefined }) {
   const channel = useValue(() => client.store.channels.get(id), [id]);
   const name = useValue(() => namesIn(undefined).channel(id), [id]);
-  const words = useWords(markdownWords);
+  const t = useStrings(markdownStrings);
   if (!channel) return <span className="mention">{`#${name}`}</span>;
   return (
-    <Link className="mention" to={channelAddress(channel, message)}>
-      {message ? `#${name} › ${words.message}` : `#${name}`}
+    <Link className="mention" to={channelPath(channel, message)}>
+      {message ? `#${name} › ${t.message}` : `#${name}`}
     </Link>
   );
 }
@@ -220,12 +230,12 @@ export function CustomEmoji({ id, name }: { id: Id; name: string }) {
   return <img className="custom" src={`/emojis/${id}.webp`} alt={`:${name}:`} title={`:${name}:`} draggable={false} />;
 }
 
-function Moment({ seconds, style }: { seconds: number; style: string }) {
-  const text = useValue(() => written(seconds, style), [seconds, style]);
+function Timestamp({ seconds, style }: { seconds: number; style: string }) {
+  const text = useValue(() => formatTimestamp(seconds, style), [seconds, style]);
   const date = new Date(seconds * 1000);
   if (Number.isNaN(date.getTime())) return text;
   return (
-    <time dateTime={date.toISOString()} title={fullDate(date.getTime())}>
+    <time dateTime={date.toISOString()} title={formatFullDate(date.getTime())}>
       {text}
     </time>
   );

@@ -1,6 +1,14 @@
-import { markdownWords } from "words/markdown";
-import { words } from "../../core/i18n/strings";
-import { ago, clock, clockWithSeconds, dateAndTime, fullDate, longDate, shortDate } from "../../core/i18n/times";
+import { markdownStrings } from "strings/markdown";
+import { getStrings } from "../../core/i18n/strings";
+import {
+  formatDateTime,
+  formatFullDate,
+  formatLongDate,
+  formatRelative,
+  formatShortDate,
+  formatTime,
+  formatTimeWithSeconds,
+} from "../../core/i18n/times";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import type { Names } from "./excerpt";
@@ -10,24 +18,24 @@ export function namesIn(guild: Id | undefined): Names {
   const { store } = client;
   return {
     user: (id) => store.nameOf(id, guild),
-    role: (id) => (guild && store.roles(guild).get(id)?.name) || words(markdownWords).deletedRole,
-    channel: (id) => store.channels.get(id)?.name || words(markdownWords).hiddenChannel,
-    time: written,
+    role: (id) => (guild && store.roles(guild).get(id)?.name) || getStrings(markdownStrings).deletedRole,
+    channel: (id) => store.channels.get(id)?.name || getStrings(markdownStrings).hiddenChannel,
+    time: formatTimestamp,
   };
 }
 
 const styles: Readonly<Record<string, (time: number) => string>> = {
-  t: clock,
-  T: clockWithSeconds,
-  d: shortDate,
-  D: longDate,
-  f: dateAndTime,
-  F: fullDate,
-  R: ago,
+  t: formatTime,
+  T: formatTimeWithSeconds,
+  d: formatShortDate,
+  D: formatLongDate,
+  f: formatDateTime,
+  F: formatFullDate,
+  R: formatRelative,
 };
 
-/** A moment in one of Discord's styles. What no calendar has stays a number. */
-export function written(seconds: number, style: string): string {
+/** Formats a time in one of Discord's styles. An invalid date stays a number. */
+export function formatTimestamp(seconds: number, style: string): string {
   const time = seconds * 1000;
-  return Number.isNaN(new Date(time).getTime()) ? String(seconds) : (styles[style] ?? dateAndTime)(time);
+  return Number.isNaN(new Date(time).getTime()) ? String(seconds) : (styles[style] ?? formatDateTime)(time);
 }

@@ -1,17 +1,17 @@
-import { foreseen } from "../../core/actions";
+import { optimistic } from "../../core/actions";
 import { Permission } from "../../core/model/permissions";
 import { outranks } from "../../core/model/rank";
 import type { Id, Member } from "../../core/model/types";
 import { client } from "../../core/start";
 
 /** Returns the actions that the person may take on another member; reads the store, so that views follow it. */
-export function powers(guild: Id, user: Id) {
+export function allowedActions(guild: Id, user: Id) {
   const { store } = client;
   const found = store.guilds.get(guild);
   const me = store.members(guild).get(store.me.get()?.id ?? "");
   const member = store.members(guild).get(user);
-  const rights = store.permissions({ guild });
-  const may = (right: bigint) => Boolean(rights & right);
+  const permissions = store.permissions({ guild });
+  const may = (right: bigint) => Boolean(permissions & right);
   const isMe = me?.user.id === user;
   const isAbove = Boolean(found && me && member && outranks(me, member, found, (id) => store.roles(guild).get(id)));
   return {
@@ -28,9 +28,9 @@ export function powers(guild: Id, user: Id) {
 /** Changes a member, and shows it at once. `change` is what `PATCH /guilds/{guild}/members/{user}` takes. */
 export function changeMember(guild: Id, member: Member, change: Partial<Member>, reason?: string): Promise<void> {
   const isMe = member.user.id === client.store.me.get()?.id;
-  const told = (now: Member) => ["GUILD_MEMBER_UPDATE", { ...now, guild_id: guild }] as const;
+  const event = (now: Member) => ["GUILD_MEMBER_UPDATE", { ...now, guild_id: guild }] as const;
   const path = isMe && "nick" in change ? "@me" : member.user.id;
-  return foreseen([told({ ...member, ...change })], [told(member)], () =>
+  return optimistic([event({ ...member, ...change })], [event(member)], () =>
     client.api.patch(`/guilds/${guild}/members/${path}`, change, reason),
   );
 }

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { Permission } from "../../core/model/permissions";
 import type { Member, Role } from "../../core/model/types";
-import { seen, tops } from "../../ui/row-heights";
-import { grouped, viewersOf } from "./groups";
+import { rowOffsets, visibleRange } from "../../ui/row-heights";
+import { groupMembers, viewersOf } from "./groups";
 
 const member = (id: string, username: string, roles: string[] = [], nick: string | null = null): Member => ({
   user: { id, username, global_name: null, avatar: null },
@@ -31,7 +31,7 @@ test("members stand below their highest role that stands apart, then by name", (
     member("d", "dora", ["8"]),
     member("e", "arno"),
   ];
-  const lines = grouped(members, roles, (id) => id !== "d");
+  const lines = groupMembers(members, roles, (id) => id !== "d");
   const shown = lines.map((line) => ("head" in line ? `${line.head} ${line.count}` : line.member.user.id));
   assert.deepEqual(shown, ["8 2", "c", "a", "here 2", "e", "b", "offline 1", "d"]);
 });
@@ -68,12 +68,12 @@ test("of 25,000 members each stands once, and a screen holds a few of them", () 
   const members = Array.from({ length: 25_000 }, (_, index) =>
     member(String(index), `name${(index * 7919) % 25_000}`, index % 50 === 0 ? ["8"] : []),
   );
-  const lines = grouped(members, roles, (id) => Number(id) % 5 === 0);
+  const lines = groupMembers(members, roles, (id) => Number(id) % 5 === 0);
   const heads = lines.flatMap((line) => ("head" in line ? [`${line.head} ${line.count}`] : []));
   assert.deepEqual(heads, ["8 500", "here 4500", "offline 20000"]);
   const people = lines.flatMap((line) => ("member" in line ? [line.member.user.id] : []));
   assert.equal(new Set(people).size, 25_000);
-  const offsets = tops(lines.map((line) => ("head" in line ? 36 : 40)));
-  const [first, last] = seen(offsets, 500_000, 501_600);
+  const offsets = rowOffsets(lines.map((line) => ("head" in line ? 36 : 40)));
+  const [first, last] = visibleRange(offsets, 500_000, 501_600);
   assert.ok(first > 12_000 && last - first <= 42);
 });

@@ -1,8 +1,8 @@
 import { channelPermissions, guildPermissions, Permission } from "../../core/model/permissions";
 import type { Channel, Guild, Id, Member, Role } from "../../core/model/types";
 
-/** A line of the member list: the head of a group, or somebody in it. */
-export type Line = { head: Id | "here" | "offline"; count: number } | { member: Member };
+/** A row of the member list: a group's header or a member. */
+export type MemberRow = { head: Id | "here" | "offline"; count: number } | { member: Member };
 
 const keys = new WeakMap<Member, string>();
 
@@ -22,12 +22,18 @@ export function byName(a: Member, b: Member): number {
   return one < other ? -1 : one > other ? 1 : 0;
 }
 
-/** Members below the roles that stand apart, the highest first; then all others who are here, then who is not. */
-export function grouped(members: readonly Member[], roles: readonly Role[], isHere: (user: Id) => boolean): Line[] {
+/** Groups online members by their highest hoisted role, then lists the other online members, then the offline ones. */
+export function groupMembers(
+  members: readonly Member[],
+  roles: readonly Role[],
+  isOnline: (user: Id) => boolean,
+): MemberRow[] {
   const apart = roles.filter(({ hoist }) => hoist).sort((a, b) => b.position - a.position || (a.id < b.id ? -1 : 1));
   const groups = new Map<Id, Member[]>([...apart.map(({ id }) => id), "here", "offline"].map((id) => [id, []]));
   for (const member of members) {
-    const role = isHere(member.user.id) ? (apart.find(({ id }) => member.roles.includes(id))?.id ?? "here") : "offline";
+    const role = isOnline(member.user.id)
+      ? (apart.find(({ id }) => member.roles.includes(id))?.id ?? "here")
+      : "offline";
     groups.get(role)?.push(member);
   }
   return [...groups].flatMap(([head, group]) =>
@@ -46,8 +52,8 @@ export function viewersOf(
   const known = new Map<string, boolean>();
   const compute = (member: Member) => {
     const base = guildPermissions(guild, member, roleOf);
-    const rights = channelPermissions(base, guild.id, { roles: member.roles, user: member.user }, overwrites, 0);
-    return Boolean(rights & Permission.viewChannel);
+    const permissions = channelPermissions(base, guild.id, { roles: member.roles, user: member.user }, overwrites, 0);
+    return Boolean(permissions & Permission.viewChannel);
   };
   return (member) => {
     if (named.has(member.user.id) || member.user.id === guild.owner_id) return compute(member);

@@ -1,97 +1,101 @@
 import { type ReactNode, useState } from "react";
-import { toolWords } from "words/tool";
-import { uiWords } from "words/ui";
+import { toolStrings } from "strings/tool";
+import { uiStrings } from "strings/ui";
 import { serverNow } from "../../core/clock";
-import { duration } from "../../core/i18n/times";
+import { formatDuration } from "../../core/i18n/times";
 import { isTimedOut } from "../../core/model/permissions";
 import { rankOf } from "../../core/model/rank";
 import type { Id, Member } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
-import { open } from "../../ui/dialog-host";
+import { openDialog } from "../../ui/dialog-host";
 import { Field, Select, Switch } from "../../ui/field";
 import { MenuButton, type MenuItems } from "../../ui/menu";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { changeMember, powers } from "./actions";
+import { allowedActions, changeMember } from "./actions";
 
-/** A menu of what the person may do with a member: name, roles, time-out, kick, ban. Nothing where they may do nothing. */
-export function MemberTools({ guild, user }: { guild: Id; user: Id }) {
-  const words = useWords(toolWords);
+/** The moderation menu for a member. It renders nothing if the user may take no action. */
+export function ModerationMenu({ guild, user }: { guild: Id; user: Id }) {
+  const t = useStrings(toolStrings);
   const name = useValue(() => client.store.nameOf(user, guild), [guild, user]);
   const items = useMemberItems(guild, user);
-  return items.length > 0 && <MenuButton label={words.menu(name)} items={() => items} />;
+  return items.length > 0 && <MenuButton label={t.menu(name)} items={() => items} />;
 }
 
 /** The same actions as items for another menu. */
 export function useMemberItems(guild: Id, user: Id): MenuItems {
-  const words = useWords(toolWords);
+  const t = useStrings(toolStrings);
   const member = useValue(() => client.store.members(guild).get(user), [guild, user]);
   const name = useValue(() => client.store.nameOf(user, guild), [guild, user]);
   // Compared as text: each look makes a new object.
   const can = useValue(
-    () => Object.entries(powers(guild, user)).flatMap(([deed, may]) => (may ? [deed] : [])),
+    () => Object.entries(allowedActions(guild, user)).flatMap(([action, may]) => (may ? [action] : [])),
     [guild, user],
   );
   if (!member || can.length === 0) return [];
   const props = { guild, member, name };
   return [
     can.includes("rename") && {
-      label: words.rename,
+      label: t.rename,
       icon: "edit",
-      run: () => open((close) => <Rename {...props} onClose={close} />),
+      run: () => openDialog((close) => <Rename {...props} onClose={close} />),
     },
     can.includes("roles") && {
-      label: words.roles,
+      label: t.roles,
       icon: "shield",
-      run: () => open((close) => <Roles {...props} onClose={close} />),
+      run: () => openDialog((close) => <Roles {...props} onClose={close} />),
     },
-    "line",
+    "separator",
     can.includes("timeOut") &&
       (isTimedOut(member, serverNow())
         ? {
-            label: words.endTimeOut,
+            label: t.endTimeOut,
             icon: "clock",
             run: () =>
-              attempt(words.notTimedOut, () => changeMember(guild, member, { communication_disabled_until: null })),
+              tryOrToast(t.notTimedOut, () => changeMember(guild, member, { communication_disabled_until: null })),
           }
-        : { label: words.timeOut, icon: "clock", run: () => open((close) => <TimeOut {...props} onClose={close} />) }),
+        : {
+            label: t.timeOut,
+            icon: "clock",
+            run: () => openDialog((close) => <TimeOut {...props} onClose={close} />),
+          }),
     can.includes("kick") && {
-      label: words.kick,
+      label: t.kick,
       icon: "leave",
-      hard: true,
-      run: () => open((close) => <Kick {...props} onClose={close} />),
+      danger: true,
+      run: () => openDialog((close) => <Kick {...props} onClose={close} />),
     },
     can.includes("ban") && {
-      label: words.ban,
+      label: t.ban,
       icon: "close",
-      hard: true,
-      run: () => open((close) => <Ban {...props} onClose={close} />),
+      danger: true,
+      run: () => openDialog((close) => <Ban {...props} onClose={close} />),
     },
   ];
 }
 
-interface DeedProps {
+interface ActionProps {
   guild: Id;
   member: Member;
   name: string;
   onClose(): void;
 }
 
-function Rename({ guild, member, onClose }: DeedProps) {
-  const words = useWords(toolWords);
+function Rename({ guild, member, onClose }: ActionProps) {
+  const t = useStrings(toolStrings);
   const [nick, setNick] = useState(member.nick ?? "");
   const save = () => {
-    attempt(words.notRenamed, () => changeMember(guild, member, { nick: nick.trim() || null }));
+    tryOrToast(t.notRenamed, () => changeMember(guild, member, { nick: nick.trim() || null }));
     onClose();
   };
   return (
-    <Dialog title={words.rename} onClose={onClose} onSubmit={save}>
+    <Dialog title={t.rename} onClose={onClose} onSubmit={save}>
       <Field
-        label={words.nick}
-        hint={words.nickHint}
+        label={t.nick}
+        hint={t.nickHint}
         value={nick}
         onChange={setNick}
         placeholder={member.user.global_name || member.user.username}
@@ -101,15 +105,15 @@ function Rename({ guild, member, onClose }: DeedProps) {
         data-autofocus
       />
       <div className="answers">
-        <Button submit>{words.save}</Button>
+        <Button submit>{t.save}</Button>
       </div>
     </Dialog>
   );
 }
 
 /** Switches for the roles below one's own. */
-function Roles({ guild, member: first, name, onClose }: DeedProps) {
-  const words = useWords(toolWords);
+function Roles({ guild, member: first, name, onClose }: ActionProps) {
+  const t = useStrings(toolStrings);
   const member = useValue(() => client.store.members(guild).get(first.user.id) ?? first, [guild, first]);
   const roles = useValue(() => {
     const { store } = client;
@@ -122,10 +126,10 @@ function Roles({ guild, member: first, name, onClose }: DeedProps) {
   }, [guild]);
   const give = (role: Id, has: boolean) => {
     const rest = member.roles.filter((id) => id !== role);
-    attempt(words.notGiven, () => changeMember(guild, member, { roles: has ? [...rest, role] : rest }));
+    tryOrToast(t.notGiven, () => changeMember(guild, member, { roles: has ? [...rest, role] : rest }));
   };
   return (
-    <Dialog title={`${words.roles}: ${name}`} onClose={onClose}>
+    <Dialog title={`${t.roles}: ${name}`} onClose={onClose}>
       <div className="options">
         {roles.map((role) => (
           <Switch
@@ -153,8 +157,8 @@ interface SanctionProps {
 
 /** Confirms a timeout, kick or ban, and asks for the reason that the audit log keeps. */
 function Sanction({ title, text, action, onConfirm, onClose, children }: SanctionProps) {
-  const words = useWords(toolWords);
-  const { cancel } = useWords(uiWords);
+  const t = useStrings(toolStrings);
+  const { cancel } = useStrings(uiStrings);
   const [reason, setReason] = useState("");
   const [isBusy, setBusy] = useState(false);
   const confirm = async () => {
@@ -168,8 +172,8 @@ function Sanction({ title, text, action, onConfirm, onClose, children }: Sanctio
       <p>{text}</p>
       {children}
       <Field
-        label={words.reason}
-        hint={words.reasonHint}
+        label={t.reason}
+        hint={t.reasonHint}
         value={reason}
         onChange={setReason}
         maxLength={512}
@@ -189,54 +193,40 @@ function Sanction({ title, text, action, onConfirm, onClose, children }: Sanctio
   );
 }
 
-function TimeOut({ guild, member, name, onClose }: DeedProps) {
-  const words = useWords(toolWords);
+function TimeOut({ guild, member, name, onClose }: ActionProps) {
+  const t = useStrings(toolStrings);
   const [span, setSpan] = useState("600");
   const start = (reason: string) => {
     const communication_disabled_until = new Date(serverNow() + Number(span) * 1000).toISOString();
-    return attempt(words.notTimedOut, () => changeMember(guild, member, { communication_disabled_until }, reason));
+    return tryOrToast(t.notTimedOut, () => changeMember(guild, member, { communication_disabled_until }, reason));
   };
   return (
-    <Sanction
-      title={words.timeOutTitle(name)}
-      text={words.timeOutText}
-      action={words.timeOut}
-      onConfirm={start}
-      onClose={onClose}
-    >
+    <Sanction title={t.timeOutTitle(name)} text={t.timeOutText} action={t.timeOut} onConfirm={start} onClose={onClose}>
       <Select
-        label={words.howLong}
+        label={t.howLong}
         value={span}
         onChange={setSpan}
         options={[60, 600, 3600, 86_400, 604_800, 2_419_200].map((one) => ({
           value: String(one),
-          label: duration(one),
+          label: formatDuration(one),
         }))}
       />
     </Sanction>
   );
 }
 
-function Kick({ guild, member, name, onClose }: DeedProps) {
-  const words = useWords(toolWords);
+function Kick({ guild, member, name, onClose }: ActionProps) {
+  const t = useStrings(toolStrings);
   const kick = (reason: string) =>
-    attempt(words.notKicked, () => client.api.delete(`/guilds/${guild}/members/${member.user.id}`, undefined, reason));
-  return (
-    <Sanction
-      title={words.kickTitle(name)}
-      text={words.kickText}
-      action={words.kickIt}
-      onConfirm={kick}
-      onClose={onClose}
-    />
-  );
+    tryOrToast(t.notKicked, () => client.api.delete(`/guilds/${guild}/members/${member.user.id}`, undefined, reason));
+  return <Sanction title={t.kickTitle(name)} text={t.kickText} action={t.kickIt} onConfirm={kick} onClose={onClose} />;
 }
 
-function Ban({ guild, member, name, onClose }: DeedProps) {
-  const words = useWords(toolWords);
+function Ban({ guild, member, name, onClose }: ActionProps) {
+  const t = useStrings(toolStrings);
   const [seconds, setSeconds] = useState("0");
   const ban = (reason: string) =>
-    attempt(words.notBanned, async () => {
+    tryOrToast(t.notBanned, async () => {
       await client.api.put(
         `/guilds/${guild}/bans/${member.user.id}`,
         { delete_message_seconds: Number(seconds) },
@@ -245,12 +235,12 @@ function Ban({ guild, member, name, onClose }: DeedProps) {
       client.queries.invalidate(`bans/${guild}`);
     });
   return (
-    <Sanction title={words.banTitle(name)} text={words.banText} action={words.ban} onConfirm={ban} onClose={onClose}>
+    <Sanction title={t.banTitle(name)} text={t.banText} action={t.ban} onConfirm={ban} onClose={onClose}>
       <Select
-        label={words.clean}
+        label={t.clean}
         value={seconds}
         onChange={setSeconds}
-        options={Object.entries(words.cleaning).map(([value, label]) => ({ value, label }))}
+        options={Object.entries(t.cleaning).map(([value, label]) => ({ value, label }))}
       />
     </Sanction>
   );

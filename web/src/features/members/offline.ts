@@ -1,44 +1,47 @@
-import { hear } from "../../core/event-bus";
+import { subscribe } from "../../core/event-bus";
 import type { Id, Member } from "../../core/model/types";
 import { Cell } from "../../core/reactive";
 import { client } from "../../core/start";
 
-/** Those of a large community who were asked for so far, in the order of their ids: whoever scrolls on gets the next page. */
-export interface Asked {
+/** The members of a large guild that were paged in so far, in id order. */
+export interface LoadedMembers {
   readonly ids: readonly Id[];
   readonly isDone: boolean;
 }
 
-const page = 200;
-const asked = new Map<Id, Cell<Asked>>();
+const pageSize = 200;
+const loaded = new Map<Id, Cell<LoadedMembers>>();
 const running = new Set<Id>();
 
 // A new session empties the store.
-hear({
+subscribe({
   READY() {
-    for (const cell of asked.values()) cell.set({ ids: [], isDone: false });
+    for (const cell of loaded.values()) cell.set({ ids: [], isDone: false });
   },
 });
 
-export function askedOf(guild: Id): Cell<Asked> {
-  let cell = asked.get(guild);
+export function loadedMembers(guild: Id): Cell<LoadedMembers> {
+  let cell = loaded.get(guild);
   if (!cell) {
-    cell = new Cell<Asked>({ ids: [], isDone: false });
-    asked.set(guild, cell);
+    cell = new Cell<LoadedMembers>({ ids: [], isDone: false });
+    loaded.set(guild, cell);
   }
   return cell;
 }
 
-/** Asks for the next ones, once at a time. What fails is asked for again when the end of the list shows again. */
-export async function askOn(guild: Id): Promise<void> {
-  const cell = askedOf(guild);
+/** Loads the next page, one request at a time. A failed one is retried when the end of the list shows again. */
+export async function loadMoreMembers(guild: Id): Promise<void> {
+  const cell = loadedMembers(guild);
   if (running.has(guild) || cell.get().isDone) return;
   running.add(guild);
   try {
     const after = cell.get().ids.at(-1);
-    const members = await client.api.get<Member[]>(`/guilds/${guild}/members`, { limit: page, after });
-    client.foresee("GUILD_MEMBERS_CHUNK", { guild_id: guild, members });
-    cell.update(({ ids }) => ({ ids: [...ids, ...members.map(({ user }) => user.id)], isDone: members.length < page }));
+    const members = await client.api.get<Member[]>(`/guilds/${guild}/members`, { limit: pageSize, after });
+    client.applyOptimistic("GUILD_MEMBERS_CHUNK", { guild_id: guild, members });
+    cell.update(({ ids }) => ({
+      ids: [...ids, ...members.map(({ user }) => user.id)],
+      isDone: members.length < pageSize,
+    }));
   } catch {
     // The list is complete without them as far as it goes; the line above the messages tells when the server is away.
   } finally {

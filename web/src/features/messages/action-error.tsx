@@ -1,32 +1,32 @@
-import { messageWords } from "words/message";
-import { reason } from "../../core/i18n/error-messages";
+import { messageStrings } from "strings/message";
+import { errorMessage } from "../../core/i18n/error-messages";
 import type { Message } from "../../core/model/types";
 import { client } from "../../core/start";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useRoom } from "./channel-context";
+import { useChannelContext } from "./channel-context";
 
-/** Says that an edit, a deletion or a reaction was refused, and what can be done. An edit's text is not lost. */
-export function Complaint({ message }: { message: Message }) {
-  const room = useRoom();
-  const words = useWords(messageWords);
-  const complaint = useValue(() => client.outbox.complaint(message.id), [message.id]);
-  if (!complaint) return null;
-  const { deed, error, text } = complaint;
-  const say = { edit: words.notEdited, remove: words.notRemoved, react: words.notReacted }[deed];
+/** Shows a rejected edit, deletion or reaction, with retry and discard. An edit's text is kept. */
+export function ActionError({ message }: { message: Message }) {
+  const context = useChannelContext();
+  const t = useStrings(messageStrings);
+  const failure = useValue(() => client.outbox.failedAction(message.id), [message.id]);
+  if (!failure) return null;
+  const { action, error, text } = failure;
+  const say = { edit: t.notEdited, remove: t.notRemoved, react: t.notReacted }[action];
   return (
     <div className="failed" role="alert">
-      <span>{say(reason(error))}</span>
-      <button type="button" onClick={() => client.outbox.again(message.id)}>
-        {words.again}
+      <span>{say(errorMessage(error))}</span>
+      <button type="button" onClick={() => client.outbox.retryAction(message.id)}>
+        {t.again}
       </button>
-      {deed === "edit" && (
-        <button type="button" onClick={() => room.edit(message, text)}>
-          {words.change}
+      {action === "edit" && (
+        <button type="button" onClick={() => context.edit(message, text)}>
+          {t.change}
         </button>
       )}
-      <button type="button" onClick={() => client.outbox.forget(message.id)}>
-        {words.leave}
+      <button type="button" onClick={() => client.outbox.discardAction(message.id)}>
+        {t.leave}
       </button>
     </div>
   );

@@ -1,26 +1,26 @@
 import { useState } from "react";
-import { messageMenuWords } from "words/messageMenu";
-import { words } from "../../core/i18n/strings";
+import { messageMenuStrings } from "strings/messageMenu";
+import { getStrings } from "../../core/i18n/strings";
 import type { Message } from "../../core/model/types";
-import { show } from "../../core/overlays";
-import { channelAddress } from "../../core/routes";
+import { showOverlay } from "../../core/overlays";
+import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
-import { Tool } from "../../ui/button";
-import { copy } from "../../ui/copy";
-import { Ask } from "../../ui/dialog";
-import { open } from "../../ui/dialog-host";
+import { IconButton } from "../../ui/button";
+import { copyToClipboard } from "../../ui/copy";
+import { ConfirmDialog } from "../../ui/dialog";
+import { openDialog } from "../../ui/dialog-host";
 import { isTouch } from "../../ui/media";
 import { Menu, type MenuItems } from "../../ui/menu";
 import type { Anchor } from "../../ui/popover";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
-import { EmojiFloat } from "../emoji/popover";
-import { useOffered } from "../slots/slots";
-import { type Room, useRoom } from "./channel-context";
-import { ToDay } from "./jump-to-date";
-import { isSpoken, isText, useRights } from "./permissions";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
+import { EmojiPopover } from "../emoji/popover";
+import { useContributions } from "../slots/slots";
+import { type ChannelContextValue, useChannelContext } from "./channel-context";
+import { JumpToDate } from "./jump-to-date";
+import { isText, isUserMessage, useMessagePermissions } from "./permissions";
 import { QuickReactions } from "./quick-reactions";
-import { useHasBar, useShift } from "./toolbar";
+import { useHasToolbar, useShiftHeld } from "./toolbar";
 
 interface ActionsProps {
   message: Message;
@@ -34,13 +34,13 @@ interface ActionsProps {
 
 /** The actions shown over a message under the pointer, and its menu. */
 export function Actions({ message, isOwn, isOver, hasFocus, at, onClose }: ActionsProps) {
-  const room = useRoom();
-  const say = useWords(messageMenuWords);
-  const rights = useRights(room.channel);
+  const context = useChannelContext();
+  const t = useStrings(messageMenuStrings);
+  const permissions = useMessagePermissions(context.channel);
   const [more, setMore] = useState<Element>();
   const [reacting, setReacting] = useState<Element | { x: number; y: number }>();
-  const hasBar = useHasBar(isOver, hasFocus);
-  const isShiftHeld = useShift();
+  const hasBar = useHasToolbar(isOver, hasFocus);
+  const isShiftHeld = useShiftHeld();
   const anchor = at ?? more;
   const closeMenu = () => {
     setMore(undefined);
@@ -50,29 +50,34 @@ export function Actions({ message, isOwn, isOver, hasFocus, at, onClose }: Actio
   return (
     <>
       <div className={hasBar ? "actions" : "actions unseen"}>
-        {rights.react && <QuickReactions message={message} count={3} />}
-        {rights.react && (
-          <Tool
+        {permissions.react && <QuickReactions message={message} count={3} />}
+        {permissions.react && (
+          <IconButton
             icon="emoji"
-            label={say.react}
+            label={t.react}
             shortcut="E"
             aria-expanded={reacting !== undefined}
             onClick={(event) => react(event.currentTarget)}
           />
         )}
-        {isOwn && isText(message) && <Tool icon="edit" label={say.edit} onClick={() => room.edit(message)} />}
-        {rights.write && !isOwn && (
-          <Tool icon="answer" label={say.answer} shortcut="R" onClick={() => room.answer(message)} />
+        {isOwn && isText(message) && <IconButton icon="edit" label={t.edit} onClick={() => context.edit(message)} />}
+        {permissions.write && !isOwn && (
+          <IconButton icon="answer" label={t.answer} shortcut="R" onClick={() => context.reply(message)} />
         )}
         {isText(message) && (
-          <Tool icon="passOn" label={say.forward} shortcut="F" onClick={() => show({ what: "forward", message })} />
+          <IconButton
+            icon="passOn"
+            label={t.forward}
+            shortcut="F"
+            onClick={() => showOverlay({ type: "forward", message })}
+          />
         )}
-        {isShiftHeld && isOver && (isOwn || rights.manage) && (
-          <Tool icon="delete" className="hard" label={say.remove} onClick={() => client.outbox.remove(message)} />
+        {isShiftHeld && isOver && (isOwn || permissions.manage) && (
+          <IconButton icon="delete" className="hard" label={t.remove} onClick={() => client.outbox.remove(message)} />
         )}
-        <Tool
+        <IconButton
           icon="more"
-          label={say.more}
+          label={t.more}
           aria-haspopup="menu"
           aria-expanded={more !== undefined}
           onClick={(event) => setMore(more ? undefined : event.currentTarget)}
@@ -82,10 +87,10 @@ export function Actions({ message, isOwn, isOver, hasFocus, at, onClose }: Actio
         <MessageMenu message={message} isOwn={isOwn} at={anchor} onReact={() => react(anchor)} onClose={closeMenu} />
       )}
       {reacting && (
-        <EmojiFloat
+        <EmojiPopover
           at={reacting}
-          guild={room.guild}
-          channel={room.channel}
+          guild={context.guild}
+          channel={context.channel}
           onPick={(emoji) => client.outbox.react(message, emoji, true)}
           onClose={() => setReacting(undefined)}
         />
@@ -101,91 +106,100 @@ function MessageMenu({
   onReact,
   onClose,
 }: Pick<ActionsProps, "message" | "isOwn" | "onClose"> & { at: Anchor; onReact(): void }) {
-  const room = useRoom();
-  const say = useWords(messageMenuWords);
-  const rights = useRights(room.channel);
-  const offered = useOffered("message-menu", { message, guild: room.guild });
+  const context = useChannelContext();
+  const t = useStrings(messageMenuStrings);
+  const permissions = useMessagePermissions(context.channel);
+  const contributed = useContributions("message-menu", { message, guild: context.guild });
   const link = () =>
-    location.origin + channelAddress({ id: room.channel, ...(room.guild && { guild_id: room.guild }) }, message.id);
+    location.origin +
+    channelPath({ id: context.channel, ...(context.guild && { guild_id: context.guild }) }, message.id);
   const items: MenuItems = [
-    rights.write && { label: say.answer, icon: "answer", shortcut: "R", run: () => room.answer(message) },
-    rights.react && { label: say.react, icon: "emoji", shortcut: "E", run: onReact },
+    permissions.write && { label: t.answer, icon: "answer", shortcut: "R", run: () => context.reply(message) },
+    permissions.react && { label: t.react, icon: "emoji", shortcut: "E", run: onReact },
     isText(message) && {
-      label: say.forward,
+      label: t.forward,
       icon: "passOn",
       shortcut: "F",
-      run: () => show({ what: "forward", message }),
+      run: () => showOverlay({ type: "forward", message }),
     },
-    isOwn && isText(message) && { label: say.edit, icon: "edit", shortcut: "↑", run: () => room.edit(message) },
-    rights.pin &&
-      (message.pinned || isSpoken(message)) && {
-        label: message.pinned ? say.unpin : say.pin,
+    isOwn && isText(message) && { label: t.edit, icon: "edit", shortcut: "↑", run: () => context.edit(message) },
+    permissions.pin &&
+      (message.pinned || isUserMessage(message)) && {
+        label: message.pinned ? t.unpin : t.pin,
         icon: "pin",
         run: () => pin(message),
       },
-    "line",
-    message.content !== "" && { label: say.copyText, icon: "copy", run: () => copy(message.content, say.copied) },
-    { label: say.copyLink, icon: "link", run: () => copy(link(), say.copied) },
-    { label: say.unread, icon: "bell", run: () => markUnread(message, room) },
-    { label: say.toDay, icon: "clock", run: () => open((close) => <ToDay onChoose={room.jumpTo} onClose={close} />) },
-    "line",
-    ...offered,
-    "line",
-    (isOwn || rights.manage) && {
-      label: say.remove,
+    "separator",
+    message.content !== "" && {
+      label: t.copyText,
+      icon: "copy",
+      run: () => copyToClipboard(message.content, t.copied),
+    },
+    { label: t.copyLink, icon: "link", run: () => copyToClipboard(link(), t.copied) },
+    { label: t.unread, icon: "bell", run: () => markUnread(message, context) },
+    {
+      label: t.toDay,
+      icon: "clock",
+      run: () => openDialog((close) => <JumpToDate onChoose={context.jumpTo} onClose={close} />),
+    },
+    "separator",
+    ...contributed,
+    "separator",
+    (isOwn || permissions.manage) && {
+      label: t.remove,
       icon: "delete",
-      hard: true,
-      run: ({ shiftKey }) => (shiftKey ? client.outbox.remove(message) : askToRemove(message)),
+      danger: true,
+      run: ({ shiftKey }) => (shiftKey ? client.outbox.remove(message) : confirmDelete(message)),
     },
   ];
-  const quick = rights.react && <QuickReactions message={message} count={5} onCloseMenu={onClose} />;
-  return <Menu label={say.message} at={at} side="end" head={quick} items={items} onClose={onClose} />;
+  const quick = permissions.react && <QuickReactions message={message} count={5} onCloseMenu={onClose} />;
+  return <Menu label={t.message} at={at} side="end" head={quick} items={items} onClose={onClose} />;
 }
 
 function pin(message: Message): void {
-  const say = words(messageMenuWords);
+  const t = getStrings(messageMenuStrings);
   const path = `/channels/${message.channel_id}/messages/pins/${message.id}`;
-  attempt(message.pinned ? say.notUnpinned : say.notPinned, async () => {
-    client.histories.amend(message, { pinned: !message.pinned });
+  tryOrToast(message.pinned ? t.notUnpinned : t.notPinned, async () => {
+    client.histories.patch(message, { pinned: !message.pinned });
     try {
       await (message.pinned ? client.api.delete(path) : client.api.put(path));
     } catch (error) {
-      client.histories.amend(message, { pinned: message.pinned });
+      client.histories.patch(message, { pinned: message.pinned });
       throw error;
     }
   });
 }
 
 /** Sets the read state to just before the message. */
-function markUnread(message: Message, room: Room): void {
-  room.markUnread(message.id);
+function markUnread(message: Message, context: ChannelContextValue): void {
+  context.markUnread(message.id);
   const before = String(BigInt(message.id) - 1n);
   const path = `/channels/${message.channel_id}/messages/${before}/ack`;
-  const mark = (state: object) => client.foresee("MESSAGE_ACK", { channel_id: message.channel_id, ...state });
-  attempt(words(messageMenuWords).notMarked, async () => {
-    const former = client.store.readStates.peek(message.channel_id);
+  const mark = (state: object) => client.applyOptimistic("MESSAGE_ACK", { channel_id: message.channel_id, ...state });
+  tryOrToast(getStrings(messageMenuStrings).notMarked, async () => {
+    const previous = client.store.readStates.peek(message.channel_id);
     mark({ message_id: before });
     try {
       await client.api.post(path, { token: null, manual: true });
     } catch (error) {
-      if (former) mark({ message_id: former.last_message_id, mention_count: former.mention_count });
+      if (previous) mark({ message_id: previous.last_message_id, mention_count: previous.mention_count });
       throw error;
     }
   });
 }
 
-export function askToRemove(message: Message): void {
-  const say = words(messageMenuWords);
-  open((close) => (
-    <Ask
-      title={say.removeTitle}
-      answer={say.remove}
-      hard
-      onAnswer={() => client.outbox.remove(message)}
+export function confirmDelete(message: Message): void {
+  const t = getStrings(messageMenuStrings);
+  openDialog((close) => (
+    <ConfirmDialog
+      title={t.removeTitle}
+      confirmLabel={t.remove}
+      danger
+      onConfirm={() => client.outbox.remove(message)}
       onClose={close}
     >
-      <p>{say.removeHint}</p>
-      {!isTouch() && <p>{say.removeTip}</p>}
-    </Ask>
+      <p>{t.removeHint}</p>
+      {!isTouch() && <p>{t.removeTip}</p>}
+    </ConfirmDialog>
   ));
 }

@@ -1,19 +1,19 @@
 import { useEffect, useRef, useState } from "react";
-import { messageWords } from "words/message";
+import { messageStrings } from "strings/message";
 import { serverNow } from "../../core/clock";
-import { words } from "../../core/i18n/strings";
+import { getStrings } from "../../core/i18n/strings";
 import type { Id, Message } from "../../core/model/types";
 import { textOf } from "../../core/model/types";
-import { brief } from "../markdown/excerpt";
+import { excerpt } from "../markdown/excerpt";
 import { namesIn } from "../markdown/names";
 import { authorName, isBlocked } from "./author";
 
 /** In a busy channel a screen reader says the last one of what came within this time. */
-const pause = 600;
+const throttleMs = 600;
 
 /** Says new messages of others to screen readers. The list itself is silent: there, old messages come and go while one scrolls. */
 export function Announcer({ messages, guild, me }: { messages: readonly Message[]; guild: Id | undefined; me: Id }) {
-  const [said, setSaid] = useState("");
+  const [announcement, setAnnouncement] = useState("");
   const last = messages.at(-1);
   const opened = useRef(serverNow());
   const isNews =
@@ -28,13 +28,13 @@ export function Announcer({ messages, guild, me }: { messages: readonly Message[
     setTimeout(() => {
       const message = waiting.current ?? last;
       waiting.current = undefined;
-      const text = brief(textOf(message), namesIn(guild)) || words(messageWords).filesOnly;
-      setSaid(words(messageWords).said({ name: authorName(message, guild), text }));
-    }, pause);
+      const text = excerpt(textOf(message), namesIn(guild)) || getStrings(messageStrings).filesOnly;
+      setAnnouncement(getStrings(messageStrings).said({ name: authorName(message, guild), text }));
+    }, throttleMs);
   }, [last, isNews, guild]);
   return (
     <div className="hidden" aria-live="polite">
-      {said}
+      {announcement}
     </div>
   );
 }

@@ -2,10 +2,7 @@ import type { Id, Message, User } from "../../core/model/types";
 import { isByWebhook, RelationshipType } from "../../core/model/types";
 import { client } from "../../core/start";
 
-/**
- * Returns the name of a message's author in the place where the message appears. A webhook has the name that it gave itself. To be read in
- * a view.
- */
+/** Returns the author's display name in the guild, or a webhook's own name. Read it inside `useValue`. */
 export function authorName(
   message: Pick<Message, "author" | "webhook_id" | "application_id">,
   guild: Id | undefined,
@@ -16,16 +13,14 @@ export function authorName(
   return client.store.nameOf(author.id, guild);
 }
 
-/** The face that the author has there. */
-export function authorFace(
+export function displayAuthor(
   message: Pick<Message, "author" | "webhook_id" | "application_id">,
   guild: Id | undefined,
 ): User {
-  return isByWebhook(message) ? message.author : client.store.faceOf(message.author, guild);
+  return isByWebhook(message) ? message.author : client.store.displayUser(message.author, guild);
 }
 
-/** The ids of the people whom the person has blocked. To be read in a view. */
-export function blockedPeople(): readonly Id[] {
+export function blockedUsers(): readonly Id[] {
   return [...client.store.relationships.values()].flatMap(({ id, type }) =>
     type === RelationshipType.blocked ? id : [],
   );

@@ -2,22 +2,22 @@ import { serverNow } from "../../core/clock";
 import type { Timeline } from "../../core/history/histories";
 import { compareIds, isAfter } from "../../core/model/ids";
 import type { Id, Message } from "../../core/model/types";
-import { Cell, Derived } from "../../core/reactive";
+import { Cell, Computed } from "../../core/reactive";
 import { client } from "../../core/start";
 import type { ListHandle } from "../../ui/list/list";
-import type { Place, Sight, Target } from "../../ui/list/scroll-position";
-import { firstAfter, type Line, lineAfter, Reading } from "./read-tracker";
-import { messagesBefore, type Row, Rows } from "./rows";
-import { keepPlace, placeIn } from "./scroll-restoration";
+import type { ScrollAnchor, ScrollTarget, Viewport } from "../../ui/list/scroll-position";
+import { type Divider, firstAfter, nextDivider, ReadTracker } from "./read-tracker";
+import { messagesBefore, type Row, RowBuilder } from "./rows";
+import { saveAnchor, savedAnchor } from "./scroll-restoration";
 
-/** Where somebody wants to go: to a message or a moment, to the first message behind one, or to a kept place. */
-type Wish =
+/** A scroll destination: a message or time, the first message after one, or a saved anchor. */
+type Destination =
   | { readonly to: Id; readonly share: number }
   | { readonly after: Id; readonly share: number }
   | { readonly to: Id; readonly offset: number };
 
 /** New messages that are not on the screen. */
-export interface News {
+export interface UnreadRange {
   /** They begin behind this one. */
   readonly after: Id;
   /** How many there are at least; `many`: there may be more. */
@@ -25,35 +25,32 @@ export interface News {
   readonly many: boolean;
 }
 
-/** So many rows before an end of what is loaded, the next page is asked for. */
-const ahead = 12;
-/** So long a visit waits for the server to say what is new. Whoever has a slow line reads meanwhile what an earlier visit has left. */
-const patience = 2000;
+/** The next page is requested this many rows before the end of the loaded ones. */
+const prefetchRows = 12;
+/** Opening a channel waits this long for READY, and then shows the cached messages. */
+const syncTimeoutMs = 2000;
 
-/**
- * One stay in a channel, from opening to leaving: where the person stands, what they have read, and the line above what is new. While a jump is
- * under way nothing is loaded, read or kept.
- */
-export class Visit {
+/** The state of an open channel: scroll position, read state and unread divider. Nothing is loaded, marked or saved during a jump. */
+export class ChannelSession {
   readonly channel: Id;
-  readonly rows = new Rows();
+  readonly rows = new RowBuilder();
   list: ListHandle | null = null;
   /** Undefined until the first messages are there; then where the list begins. */
-  readonly opened = new Cell<{ readonly start: Target | undefined } | undefined>(undefined);
-  /** "New" stands behind this message. */
-  readonly line = new Cell<Line>(undefined);
+  readonly opened = new Cell<{ readonly start: ScrollTarget | undefined } | undefined>(undefined);
+  /** The "New" divider follows this message. */
+  readonly divider = new Cell<Divider>(undefined);
   /** The message that was marked as unread. "New" stands above it, and nothing counts as read until the next visit. */
   readonly marked = new Cell<Id | undefined>(undefined);
   /** The message that a jump has led to. */
   readonly target = new Cell<Id | undefined>(undefined);
-  readonly above = new Cell<News | undefined>(undefined);
-  readonly below = new Cell<News | "none" | undefined>(undefined);
-  readonly #reading = new Reading();
+  readonly above = new Cell<UnreadRange | undefined>(undefined);
+  readonly below = new Cell<UnreadRange | "none" | undefined>(undefined);
+  readonly #readTracker = new ReadTracker();
   #isSeeking = false;
   /** New messages are about to come that were written before the visit. */
   #isLate = false;
   #newest: Id | undefined;
-  #last: { rows: readonly Row[]; sight: Sight; place: Place } | undefined;
+  #last: { rows: readonly Row[]; viewport: Viewport; anchor: ScrollAnchor } | undefined;
 
   constructor(channel: Id) {
     this.channel = channel;
@@ -62,11 +59,11 @@ export class Visit {
   /** Loads the messages that the person wants to see first: a linked one, where they were, what is new, or the last ones. */
   async open(message: Id | undefined): Promise<void> {
     const { store, histories } = client;
-    const isTold = () => client.isTold.get();
-    if (!isTold()) {
-      const isClear = until(() => isTold() || client.line.get().state === "offline");
-      await Promise.race([isClear, new Promise((late) => setTimeout(late, patience))]);
-      void until(isTold).then(() => {
+    const isSynced = () => client.isSynced.get();
+    if (!isSynced()) {
+      const isClear = until(() => isSynced() || client.connection.get().state === "offline");
+      await Promise.race([isClear, new Promise((late) => setTimeout(late, syncTimeoutMs))]);
+      void until(isSynced).then(() => {
         this.#isLate = this.opened.get() !== undefined && store.unread({ channel: this.channel }).unread;
       });
     }
@@ -76,19 +73,19 @@ export class Visit {
     const last = histories.get(this.channel)?.messages.at(-1);
     const hasJustWritten =
       last && last.author.id === store.me.get()?.id && Math.abs(serverNow() - Date.parse(last.timestamp)) < 5000;
-    if (hasJustWritten) this.#reading.joined();
+    if (hasJustWritten) this.#readTracker.caughtUp();
     const upTo = isUnread && !hasJustWritten ? this.#readUpTo() : null;
     // The line has its place before anything counts as read.
-    if (upTo !== null) this.line.set(upTo);
-    const kept = placeIn(this.channel);
-    const wish: Wish | undefined = message
+    if (upTo !== null) this.divider.set(upTo);
+    const saved = savedAnchor(this.channel);
+    const destination: Destination | undefined = message
       ? { to: message, share: 0.5 }
-      : kept
-        ? { to: kept.key, offset: kept.offset }
+      : saved
+        ? { to: saved.key, offset: saved.offset }
         : upTo !== null
           ? { after: upTo, share: 0.25 }
           : undefined;
-    const target = wish && (await this.#find(wish));
+    const target = destination && (await this.#find(destination));
     if (message && target) this.target.set(message);
     this.opened.set({ start: target });
   }
@@ -105,36 +102,36 @@ export class Visit {
   }
 
   /** Shows the first of the new messages, not the last. */
-  async goToNews({ after }: News): Promise<void> {
+  async goToUnread({ after }: UnreadRange): Promise<void> {
     await this.#go({ after, share: 0.25 });
   }
 
   async goToEnd(): Promise<void> {
-    await client.histories.latest(this.channel);
-    this.#reading.joined();
-    this.list?.go("end");
+    await client.histories.loadLatest(this.channel);
+    this.#readTracker.caughtUp();
+    this.list?.scrollTo("end");
   }
 
   markAllRead(): void {
-    this.#reading.joined();
+    this.#readTracker.caughtUp();
     this.marked.set(undefined);
-    this.line.set(undefined);
-    client.histories.seenAll([this.channel]);
+    this.divider.set(undefined);
+    client.histories.markAllRead([this.channel]);
     this.above.set(undefined);
   }
 
   /** Does what a key in features/shortcuts asks for. */
   shortcut(action: string): void {
-    const line = this.marked.get() ? this.#readUpTo() : this.line.get();
+    const divider = this.marked.get() ? this.#readUpTo() : this.divider.get();
     if (action === "markRead") {
       this.markAllRead();
       void this.goToEnd();
     } else if (action !== "firstUnread") this.list?.page(action === "pageUp" ? -1 : 1);
-    else if (line) void this.#go({ after: line, share: 0.25 });
+    else if (divider) void this.#go({ after: divider, share: 0.25 });
   }
 
-  /** The timeline has changed: a new message may want a line above it. */
-  arrived({ messages, hasNewer }: Timeline): void {
+  /** A new message may need the divider above it. */
+  onTimeline({ messages, hasNewer }: Timeline): void {
     const last = messages.at(-1);
     const before = this.#newest;
     this.#newest = last?.id;
@@ -142,58 +139,62 @@ export class Visit {
       return;
     if (this.#isLate) {
       this.#isLate = false;
-      this.#reading.jumped();
-      this.line.update((line) => line ?? this.#readUpTo() ?? undefined);
+      this.#readTracker.jumped();
+      this.divider.update((divider) => divider ?? this.#readUpTo() ?? undefined);
       return;
     }
-    const hasFocus = isLookedAt();
-    const isSeen = hasFocus && this.#last?.sight.atEnd === true;
-    this.line.update((line) => lineAfter(line, { last: before, upTo: this.#readUpTo(), isSeen, hasFocus }));
+    const hasFocus = isPageFocused();
+    const isSeen = hasFocus && this.#last?.viewport.atEnd === true;
+    this.divider.update((divider) => nextDivider(divider, { last: before, upTo: this.#readUpTo(), isSeen, hasFocus }));
   }
 
-  /** The list says what is on the screen. */
-  readonly saw = (rows: readonly Row[], sight: Sight, place: Place): void => {
+  /** Receives the list's visible range. */
+  readonly onViewport = (rows: readonly Row[], viewport: Viewport, anchor: ScrollAnchor): void => {
     if (this.#isSeeking) return;
-    this.#last = { rows, sight, place };
+    this.#last = { rows, viewport, anchor };
     const timeline = client.histories.get(this.channel);
     if (!timeline) return;
-    client.histories.follow(this.channel, sight.atEnd);
+    client.histories.follow(this.channel, viewport.atEnd);
     if (!timeline.loading && !timeline.error) {
-      if (timeline.hasOlder && sight.first < ahead) client.histories.older(this.channel);
-      else if (timeline.hasNewer && rows.length - sight.read < ahead) client.histories.newer(this.channel);
+      if (timeline.hasOlder && viewport.first < prefetchRows) client.histories.loadOlder(this.channel);
+      else if (timeline.hasNewer && rows.length - viewport.read < prefetchRows)
+        client.histories.loadNewer(this.channel);
     }
     const row =
-      place === "end" ? undefined : rows.slice(sight.first, sight.first + 2).find(({ key }) => key === place.key);
-    if (place === "end") keepPlace(this.channel, place);
-    else if (row && "message" in row) keepPlace(this.channel, { key: row.message.id, offset: place.offset });
-    this.look();
+      anchor === "end"
+        ? undefined
+        : rows.slice(viewport.first, viewport.first + 2).find(({ key }) => key === anchor.key);
+    if (anchor === "end") saveAnchor(this.channel, anchor);
+    else if (row && "message" in row) saveAnchor(this.channel, { key: row.message.id, offset: anchor.offset });
+    this.updateReadState();
   };
 
-  /** Counts as read what is on the screen while the window has the focus, and says what is new elsewhere. */
-  readonly look = (): void => {
+  /** Marks visible messages as read while the window has the focus, and updates the unread bars. */
+  readonly updateReadState = (): void => {
     const timeline = client.histories.get(this.channel);
     if (!this.#last || !timeline || this.#isSeeking) return;
-    const { rows, sight } = this.#last;
+    const { rows, viewport } = this.#last;
     const ids = timeline.messages.map(({ id }) => id);
-    const first = messagesBefore(rows, sight.first);
-    const last = Math.min(ids.length, messagesBefore(rows, sight.read + 1)) - 1;
-    if (isLookedAt() && !this.marked.get()) this.#read({ ids, hasOlder: timeline.hasOlder, first, last }, sight.atEnd);
-    this.#tellNews(timeline, ids, first, last, sight);
+    const first = messagesBefore(rows, viewport.first);
+    const last = Math.min(ids.length, messagesBefore(rows, viewport.read + 1)) - 1;
+    if (isPageFocused() && !this.marked.get())
+      this.#read({ ids, hasOlder: timeline.hasOlder, first, last }, viewport.atEnd);
+    this.#updateUnread(timeline, ids, first, last, viewport);
   };
 
-  #read(shown: Parameters<Reading["read"]>[0], isAtEnd: boolean): void {
-    const read = this.#reading.read(shown, this.#readUpTo());
-    const isCalled = (client.store.readStates.peek(this.channel)?.mention_count ?? 0) > 0;
-    const seen = read ?? (isAtEnd && isCalled ? shown.ids.at(-1) : undefined);
-    if (seen) client.histories.seen(this.channel, seen);
+  #read(shown: Parameters<ReadTracker["read"]>[0], isAtEnd: boolean): void {
+    const read = this.#readTracker.read(shown, this.#readUpTo());
+    const isMentioned = (client.store.readStates.peek(this.channel)?.mention_count ?? 0) > 0;
+    const seen = read ?? (isAtEnd && isMentioned ? shown.ids.at(-1) : undefined);
+    if (seen) client.histories.markRead(this.channel, seen);
   }
 
-  #tellNews(
+  #updateUnread(
     { messages, hasNewer, hasOlder }: Timeline,
     ids: readonly Id[],
     first: number,
     last: number,
-    sight: Sight,
+    viewport: Viewport,
   ): void {
     const me = client.store.me.get()?.id;
     const upTo = this.#readUpTo();
@@ -206,37 +207,37 @@ export class Visit {
     const isBeyond =
       hasNewer && upTo !== null && next === ids.length && client.store.unread({ channel: this.channel }).unread;
     const isFar = hasNewer || ids.length - 1 - last > 2;
-    if (sight.atEnd) this.below.set(undefined);
+    if (viewport.atEnd) this.below.set(undefined);
     else if (isBeyond) this.below.set({ after: upTo, count: 0, many: true });
     else if (unseen.length > 0) this.below.set({ after: ids[from - 1] ?? "0", count: unseen.length, many: hasNewer });
     else this.below.set(isFar ? "none" : undefined);
   }
 
-  async #go(wish: Wish): Promise<void> {
+  async #go(destination: Destination): Promise<void> {
     this.#isSeeking = true;
     try {
-      const target = await this.#find(wish);
-      this.#reading.jumped();
-      this.list?.go(target ?? "end");
+      const target = await this.#find(destination);
+      this.#readTracker.jumped();
+      this.list?.scrollTo(target ?? "end");
     } finally {
       this.#isSeeking = false;
     }
   }
 
   /** Loads the messages around the place that is wanted, unless they are there. Undefined when nothing of it is left. */
-  async #find(wish: Wish): Promise<Target | undefined> {
+  async #find(destination: Destination): Promise<ScrollTarget | undefined> {
     const { histories } = client;
-    const id = "after" in wish ? wish.after : wish.to;
+    const id = "after" in destination ? destination.after : destination.to;
     const timeline = histories.get(this.channel);
     if (!timeline || !covers(timeline, id)) await histories.open(this.channel, id);
     const messages = histories.get(this.channel)?.messages ?? [];
     const ids = messages.map(({ id }) => id);
     const exact = ids.indexOf(id);
-    const index = "after" in wish || exact < 0 ? firstAfter(ids, id) : exact;
+    const index = "after" in destination || exact < 0 ? firstAfter(ids, id) : exact;
     const message: Message | undefined = messages[index];
-    if (!message || ("offset" in wish && exact < 0)) return undefined;
+    if (!message || ("offset" in destination && exact < 0)) return undefined;
     const key = this.rows.keyOf(message);
-    return "offset" in wish ? { key, offset: wish.offset } : { key, share: wish.share };
+    return "offset" in destination ? { key, offset: destination.offset } : { key, share: destination.share };
   }
 
   #readUpTo(): Id | null {
@@ -246,16 +247,16 @@ export class Visit {
 }
 
 /** Ends as soon as something is so. */
-function until(isSo: () => boolean): Promise<void> {
+function until(condition: () => boolean): Promise<void> {
   return new Promise((done) => {
-    const value = new Derived(isSo);
-    const look = () => {
+    const value = new Computed(condition);
+    const check = () => {
       if (!value.get()) return;
       end();
       done();
     };
-    const end = value.watch(look);
-    look();
+    const end = value.subscribe(check);
+    check();
   });
 }
 
@@ -266,7 +267,7 @@ function covers({ messages, hasOlder, hasNewer }: Timeline, id: Id): boolean {
   return (!hasOlder || compareIds(first.id, id) <= 0) && (!hasNewer || compareIds(id, last.id) <= 0);
 }
 
-/** Whether somebody can see the page: a tab in the background, or a window behind another, reads nothing. */
-export function isLookedAt(): boolean {
+/** A background tab or an unfocused window marks nothing as read. */
+export function isPageFocused(): boolean {
   return document.visibilityState === "visible" && document.hasFocus();
 }

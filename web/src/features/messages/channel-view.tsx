@@ -1,36 +1,36 @@
 import { type KeyboardEvent, type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from "react";
-import { messageWords } from "words/message";
-import { hear } from "../../core/event-bus";
+import { messageStrings } from "strings/message";
+import { subscribe } from "../../core/event-bus";
 import { isEphemeral } from "../../core/history/ephemeral";
-import { reason } from "../../core/i18n/error-messages";
-import { clock } from "../../core/i18n/times";
+import { errorMessage } from "../../core/i18n/error-messages";
+import { formatTime } from "../../core/i18n/times";
 import { timeOf } from "../../core/model/ids";
 import { type Id, type Message, MessageType, type Receipt } from "../../core/model/types";
-import { show } from "../../core/overlays";
-import { settle, settled } from "../../core/page/first-paint";
+import { showOverlay } from "../../core/overlays";
+import { firstPaint, markFirstPaint } from "../../core/page/first-paint";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Icon } from "../../ui/icon";
-import { List } from "../../ui/list/list";
-import { useWords } from "../../ui/strings";
-import { useEachFrame } from "../../ui/throttled-value";
+import { VirtualList } from "../../ui/list/list";
+import { useStrings } from "../../ui/strings";
+import { useThrottledValue } from "../../ui/throttled-value";
 import { useValue } from "../../ui/value";
-import { answerTo, Composer } from "../composer/composer";
-import { Slow } from "../composer/slow-mode";
+import { Composer, setReply } from "../composer/composer";
+import { SlowModeIndicator } from "../composer/slow-mode";
 import type { TextBoxHandle } from "../composer/text-box";
-import { EmojiFloat } from "../emoji/popover";
+import { EmojiPopover } from "../emoji/popover";
 import { Slot } from "../slots/slots";
 import { Announcer } from "./announcer";
-import { blockedPeople } from "./author";
-import { type Room, RoomContext } from "./channel-context";
-import { Visit } from "./channel-session";
-import { Day } from "./day";
+import { blockedUsers } from "./author";
+import { ChannelContext, type ChannelContextValue } from "./channel-context";
+import { ChannelSession } from "./channel-session";
+import { DateDivider } from "./day";
 import { MessageView } from "./message";
-import { PendingView, takeBack } from "./pending";
-import { isText, useRights } from "./permissions";
-import { receiptsAt, Seen } from "./read-receipts";
+import { cancelToDraft, PendingView } from "./pending";
+import { isText, useMessagePermissions } from "./permissions";
+import { ReadReceipts, receiptsAt } from "./read-receipts";
 import { firstAfter } from "./read-tracker";
-import { joint, type Row } from "./rows";
+import { grouping, type Row } from "./rows";
 import { Typing } from "./typing";
 
 interface ChannelViewProps {
@@ -47,24 +47,24 @@ export function ChannelView(props: ChannelViewProps) {
 }
 
 function Conversation({ channel, message, beginning }: ChannelViewProps) {
-  const words = useWords(messageWords);
-  const [visit] = useState(() => new Visit(channel));
-  const opened = useValue(() => visit.opened.get(), [visit]);
+  const t = useStrings(messageStrings);
+  const [session] = useState(() => new ChannelSession(channel));
+  const opened = useValue(() => session.opened.get(), [session]);
   const guild = useValue(() => client.store.channels.get(channel)?.guild_id, [channel]);
   const name = useValue(() => nameOf(channel), [channel]);
   const me = useValue(() => client.store.me.get()?.id ?? "", []);
-  const line = useValue(() => visit.line.get(), [visit]);
-  const target = useValue(() => visit.target.get(), [visit]);
-  const marked = useValue(() => visit.marked.get(), [visit]);
-  const blocked = useValue(blockedPeople, []);
+  const line = useValue(() => session.divider.get(), [session]);
+  const target = useValue(() => session.target.get(), [session]);
+  const marked = useValue(() => session.marked.get(), [session]);
+  const blocked = useValue(blockedUsers, []);
   const [unfolded, setUnfolded] = useState<readonly Id[]>([]);
-  const rights = useRights(channel);
+  const permissions = useMessagePermissions(channel);
   /** The row that is being edited: of a message that is still on its way, the field opens when it has arrived. */
   const [editing, setEditing] = useState<{ key: string; text: string | undefined }>();
   const [reacting, setReacting] = useState<{ message: Message; at: Element }>();
   const composer = useRef<TextBoxHandle>(null);
 
-  const { timeline, pending, receipts } = useEachFrame(
+  const { timeline, pending, receipts } = useThrottledValue(
     () => ({
       timeline: client.histories.get(channel),
       pending: client.outbox.pending(channel),
@@ -75,71 +75,71 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
   const messages = timeline?.messages ?? noMessages;
   const isWhole = timeline !== undefined && !timeline.hasOlder && !timeline.loading && !timeline.error;
   const rows = useMemo(
-    () => visit.rows.of(messages, pending, isWhole, { authors: blocked, opened: unfolded }),
-    [visit, messages, pending, isWhole, blocked, unfolded],
+    () => session.rows.of(messages, pending, isWhole, { authors: blocked, opened: unfolded }),
+    [session, messages, pending, isWhole, blocked, unfolded],
   );
 
   const first = useRef(message);
   useEffect(() => {
-    visit.open(first.current);
-    return () => visit.leave();
-  }, [visit]);
+    session.open(first.current);
+    return () => session.leave();
+  }, [session]);
   useEffect(() => {
     // Where the visit begins has been told to it; an address that changes later is a jump.
-    if (message && message !== first.current) visit.jumpTo(message);
+    if (message && message !== first.current) session.jumpTo(message);
     first.current = undefined;
-  }, [visit, message]);
+  }, [session, message]);
   useEffect(() => {
-    if (timeline) visit.arrived(timeline);
-  }, [visit, timeline]);
+    if (timeline) session.onTimeline(timeline);
+  }, [session, timeline]);
   useEffect(() => {
-    window.addEventListener("focus", visit.look);
-    document.addEventListener("visibilitychange", visit.look);
+    window.addEventListener("focus", session.updateReadState);
+    document.addEventListener("visibilitychange", session.updateReadState);
     return () => {
-      window.removeEventListener("focus", visit.look);
-      document.removeEventListener("visibilitychange", visit.look);
+      window.removeEventListener("focus", session.updateReadState);
+      document.removeEventListener("visibilitychange", session.updateReadState);
     };
-  }, [visit]);
+  }, [session]);
   useEffect(() => {
     if (!opened) return;
     // A task that a frame plans runs after that frame is painted.
-    requestAnimationFrame(() => setTimeout(settle));
+    requestAnimationFrame(() => setTimeout(markFirstPaint));
     // The code for message actions loads once messages show: when it is needed, the network may be gone.
-    settled.then(() => import("./lazy")).catch(() => {});
+    firstPaint.then(() => import("./lazy")).catch(() => {});
   }, [opened]);
   useEffect(
     () =>
-      hear({
+      subscribe({
         SHORTCUT: (action: string) =>
           action === "markRead" && client.drafts.get(channel).reply
-            ? answerTo(channel, undefined)
-            : visit.shortcut(action),
+            ? setReply(channel, undefined)
+            : session.shortcut(action),
       }),
-    [visit, channel],
+    [session, channel],
   );
 
-  const room = useMemo<Room>(
+  const context = useMemo<ChannelContextValue>(
     () => ({
       channel,
       guild,
-      jumpTo: (id) => visit.jumpTo(id),
+      jumpTo: (id) => session.jumpTo(id),
       edit: (message, text) => {
         if (!message) composer.current?.focus();
-        setEditing(message && { key: visit.rows.keyOf(message), text });
+        setEditing(message && { key: session.rows.keyOf(message), text });
       },
-      answer: (message) => {
-        answerTo(channel, { message, mention: true });
+      reply: (message) => {
+        setReply(channel, { message, mention: true });
         composer.current?.focus();
       },
-      markUnread: (id) => visit.marked.set(id),
+      markUnread: (id) => session.marked.set(id),
     }),
-    [channel, guild, visit],
+    [channel, guild, session],
   );
 
   // These keep their identity, so that new messages do not draw the composer again.
   const shown = useRef(rows);
   shown.current = rows;
-  const goToEnd = useCallback(() => visit.goToEnd(), [visit]);
+  const goToEnd = useCallback(() => session.goToEnd(), [session]);
   const editLast = useCallback(() => {
     const last = shown.current.findLast(
       (row) =>
@@ -147,10 +147,10 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
         ("message" in row && isText(row.message) && isOwn(row.message, me)),
     );
     if (!last) return;
-    if ("pending" in last && takeBack(last.pending)) return;
-    visit.list?.focus(last.key);
+    if ("pending" in last && cancelToDraft(last.pending)) return;
+    session.list?.focus(last.key);
     setEditing({ key: last.key, text: undefined });
-  }, [visit, me]);
+  }, [session, me]);
   /** Whether the focus came by keyboard. Once a key is down, `:focus-visible` holds either way. */
   const byKeyboard = useRef(false);
   const key = (event: KeyboardEvent) => {
@@ -163,9 +163,9 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
     // After a press with the mouse, letters are meant for the field.
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || !byKeyboard.current) return;
     const chosen = messages.find((one) => one.id === target.dataset.message && !isEphemeral(one));
-    if (chosen && event.key === "r" && rights.write) room.answer(chosen);
-    else if (chosen && event.key === "e" && rights.react) setReacting({ message: chosen, at: target });
-    else if (chosen && event.key === "f" && isText(chosen)) show({ what: "forward", message: chosen });
+    if (chosen && event.key === "r" && permissions.write) context.reply(chosen);
+    else if (chosen && event.key === "e" && permissions.react) setReacting({ message: chosen, at: target });
+    else if (chosen && event.key === "f" && isText(chosen)) showOverlay({ type: "forward", message: chosen });
     else return;
     event.preventDefault();
   };
@@ -183,22 +183,22 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
   const isEmpty = messages.length === 0 && pending.length === 0;
   const render = useCallback(
     (row: Row, index: number) => {
-      const { goesOn, day } = joint(rows[index - 1], row, me);
+      const { isContinued, day } = grouping(rows[index - 1], row, me);
       const isNew = "message" in row && row.message.id === firstNew;
       return (
         <>
-          {day !== undefined && <Day time={day} />}
-          {isNew && <NewLine />}
+          {day !== undefined && <DateDivider time={day} />}
+          {isNew && <UnreadDivider />}
           {"message" in row ? (
             <MessageView
               message={row.message}
-              goesOn={goesOn && !isNew}
+              isContinued={isContinued && !isNew}
               isTarget={row.message.id === target}
               isEdited={row.key === editing?.key}
               editText={row.key === editing?.key ? editing.text : undefined}
             />
           ) : "pending" in row ? (
-            <PendingView pending={row.pending} goesOn={goesOn} />
+            <PendingView pending={row.pending} isContinued={isContinued} />
           ) : "blocked" in row ? (
             <Blocked
               count={row.blocked.length}
@@ -209,13 +209,13 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
               }}
             />
           ) : (
-            <Beginning name={name} isDirect={!guild}>
+            <ChannelIntro name={name} isDirect={!guild}>
               {isEmpty && beginning}
               <Slot name="beginning" props={{ channel, guild }} />
-            </Beginning>
+            </ChannelIntro>
           )}
           {"message" in row && receipts.has(row.message.id) && (
-            <Seen receipts={receipts.get(row.message.id) ?? noReceipts} />
+            <ReadReceipts receipts={receipts.get(row.message.id) ?? noReceipts} />
           )}
         </>
       );
@@ -224,7 +224,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
   );
 
   return (
-    <RoomContext value={room}>
+    <ChannelContext value={context}>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: it hears the keys of the messages within */}
       <div
         className="conversation"
@@ -236,24 +236,24 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
         {!opened ? (
           <Loading />
         ) : timeline?.error && isEmpty ? (
-          <Failed error={timeline.error} channel={channel} />
+          <LoadError error={timeline.error} channel={channel} />
         ) : (
-          <List
+          <VirtualList
             ref={(handle) => {
-              visit.list = handle;
+              session.list = handle;
             }}
-            label={guild ? words.log(name) : words.logWith(name)}
+            label={guild ? t.log(name) : t.logWith(name)}
             rows={rows}
             keyOf={keyOf}
             hasEnd={timeline?.hasNewer === false}
             start={opened.start}
             render={render}
-            onSight={(sight, place) => visit.saw(rows, sight, place)}
+            onViewport={(viewport, place) => session.onViewport(rows, viewport, place)}
           />
         )}
-        {opened && timeline?.error && !isEmpty && <Failed error={timeline.error} channel={channel} />}
-        <Above visit={visit} />
-        <Below visit={visit} />
+        {opened && timeline?.error && !isEmpty && <LoadError error={timeline.error} channel={channel} />}
+        <UnreadAbove session={session} />
+        <UnreadBelow session={session} />
       </div>
       <Composer
         ref={composer}
@@ -264,11 +264,11 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
       />
       <div className="below">
         <Typing channel={channel} guild={guild} />
-        <Slow channel={channel} />
+        <SlowModeIndicator channel={channel} />
       </div>
       <Announcer messages={messages} guild={guild} me={me} />
       {reacting && (
-        <EmojiFloat
+        <EmojiPopover
           at={reacting.at}
           guild={guild}
           channel={channel}
@@ -276,7 +276,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
           onClose={() => setReacting(undefined)}
         />
       )}
-    </RoomContext>
+    </ChannelContext>
   );
 }
 
@@ -296,39 +296,39 @@ function nameOf(id: Id): string {
 
 /** A run of messages from blocked people. */
 function Blocked({ count, isOpen, onToggle }: { count: number; isOpen: boolean; onToggle(): void }) {
-  const words = useWords(messageWords);
+  const t = useStrings(messageStrings);
   return (
     <button type="button" className="blocked" data-focus aria-expanded={isOpen} onClick={onToggle}>
-      {words.blocked(count)} <b>{isOpen ? words.hide : words.show}</b>
+      {t.blocked(count)} <b>{isOpen ? t.hide : t.show}</b>
     </button>
   );
 }
 
-function NewLine() {
-  const words = useWords(messageWords);
+function UnreadDivider() {
+  const t = useStrings(messageStrings);
   return (
     <div className="new">
-      <span title={words.freshLabel}>{words.fresh}</span>
+      <span title={t.freshLabel}>{t.fresh}</span>
     </div>
   );
 }
 
-function Beginning({ name, isDirect, children }: { name: string; isDirect: boolean; children: ReactNode }) {
-  const words = useWords(messageWords);
+function ChannelIntro({ name, isDirect, children }: { name: string; isDirect: boolean; children: ReactNode }) {
+  const t = useStrings(messageStrings);
   return (
     <>
       {children}
-      <p className="beginning">{isDirect ? words.beginningWith(name) : words.beginning(name)}</p>
+      <p className="beginning">{isDirect ? t.beginningWith(name) : t.beginning(name)}</p>
     </>
   );
 }
 
 /** Grey lines where messages will be. */
 function Loading() {
-  const words = useWords(messageWords);
+  const t = useStrings(messageStrings);
   return (
     <div className="loading" aria-busy="true">
-      <span className="hidden">{words.loading}</span>
+      <span className="hidden">{t.loading}</span>
       {[62, 40, 75, 30, 55, 48].map((width) => (
         <i key={width} style={{ width: `${width}%` }} />
       ))}
@@ -336,49 +336,49 @@ function Loading() {
   );
 }
 
-function Failed({ error, channel }: { error: Error; channel: Id }) {
-  const words = useWords(messageWords);
+function LoadError({ error, channel }: { error: Error; channel: Id }) {
+  const t = useStrings(messageStrings);
   return (
     <div className="broken" role="alert">
-      <p>{`${words.failed}: ${reason(error)}`}</p>
+      <p>{`${t.failed}: ${errorMessage(error)}`}</p>
       <Button kind="plain" icon="retry" onClick={() => client.histories.retry(channel)}>
-        {words.again}
+        {t.again}
       </Button>
     </div>
   );
 }
 
-/** Leads to new messages further up, where reading had stopped. */
-function Above({ visit }: { visit: Visit }) {
-  const words = useWords(messageWords);
-  const news = useValue(() => visit.above.get(), [visit]);
-  if (!news) return null;
+/** The bar that jumps up to the first unread message. */
+function UnreadAbove({ session }: { session: ChannelSession }) {
+  const t = useStrings(messageStrings);
+  const unread = useValue(() => session.above.get(), [session]);
+  if (!unread) return null;
   return (
     <div className="news above">
-      <button type="button" title={words.toFirst} onClick={() => visit.goToNews(news)}>
+      <button type="button" title={t.toFirst} onClick={() => session.goToUnread(unread)}>
         <Icon name="up" />
-        <span>{news.many ? words.newAbove(clock(timeOf(news.after))) : words.newBelow(news.count)}</span>
+        <span>{unread.many ? t.newAbove(formatTime(timeOf(unread.after))) : t.newBelow(unread.count)}</span>
       </button>
-      <button type="button" onClick={() => visit.markAllRead()}>
-        {words.markRead}
+      <button type="button" onClick={() => session.markAllRead()}>
+        {t.markRead}
       </button>
     </div>
   );
 }
 
-/** Leads down: to the first new message, and when there is none, to the last one. */
-function Below({ visit }: { visit: Visit }) {
-  const words = useWords(messageWords);
-  const news = useValue(() => visit.below.get(), [visit]);
-  if (!news) return null;
-  const isNews = news !== "none";
-  const label = !isNews ? words.toNewest : news.many ? words.newMany : words.newBelow(news.count);
+/** The button that jumps down to the first unread message, or to the end. */
+function UnreadBelow({ session }: { session: ChannelSession }) {
+  const t = useStrings(messageStrings);
+  const unread = useValue(() => session.below.get(), [session]);
+  if (!unread) return null;
+  const isNews = unread !== "none";
+  const label = !isNews ? t.toNewest : unread.many ? t.newMany : t.newBelow(unread.count);
   return (
     <div className={isNews ? "news" : "news none"}>
       <button
         type="button"
         aria-label={isNews ? undefined : label}
-        onClick={() => (isNews ? visit.goToNews(news) : visit.goToEnd())}
+        onClick={() => (isNews ? session.goToUnread(unread) : session.goToEnd())}
       >
         <Icon name="down" />
         {isNews && <span>{label}</span>}

@@ -1,10 +1,8 @@
 import { type MouseEvent, useState } from "react";
 import { longPress } from "../../ui/press";
 
-/**
- * Opens a menu by the right button, by the menu key, and by a long press. A link, a picture or selected text keep the browser's own menu.
- */
-export function usePress() {
+/** Opens a menu by right click, menu key or long press. Links, media and selected text keep the browser's menu. */
+export function useContextMenu() {
   const [at, setAt] = useState<{ x: number; y: number }>();
   const onContextMenu = (event: MouseEvent) => {
     const byFinger = event.nativeEvent instanceof PointerEvent && event.nativeEvent.pointerType === "touch";

@@ -1,30 +1,30 @@
 import { useRef } from "react";
-import { messageWords } from "words/message";
-import { day } from "../../core/i18n/times";
+import { messageStrings } from "strings/message";
+import { formatDay } from "../../core/i18n/times";
 import { idAt } from "../../core/model/ids";
 import type { Id } from "../../core/model/types";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { useRoom } from "./channel-context";
+import { useChannelContext } from "./channel-context";
 
 /** The line where a day begins. A press asks for another day, and leads there. */
-export function Day({ time }: { time: number }) {
-  const room = useRoom();
-  const words = useWords(messageWords);
-  const text = useValue(() => day(time), [time]);
+export function DateDivider({ time }: { time: number }) {
+  const context = useChannelContext();
+  const t = useStrings(messageStrings);
+  const text = useValue(() => formatDay(time), [time]);
   const field = useRef<HTMLInputElement>(null);
   return (
     <div className="day">
-      <button type="button" title={words.toDay} onClick={() => field.current?.showPicker()}>
+      <button type="button" title={t.toDay} onClick={() => field.current?.showPicker()}>
         {text}
       </button>
       <input
         ref={field}
         type="date"
         tabIndex={-1}
-        aria-label={words.toDay}
+        aria-label={t.toDay}
         max={dateText(Date.now())}
-        onChange={({ target }) => target.value && room.jumpTo(startOf(target.value))}
+        onChange={({ target }) => target.value && context.jumpTo(startOf(target.value))}
       />
     </div>
   );

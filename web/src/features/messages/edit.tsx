@@ -1,54 +1,54 @@
 import { useEffect, useMemo, useRef, useState } from "react";
-import { messageWords } from "words/message";
+import { messageStrings } from "strings/message";
 import type { Id, Message } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { useWords } from "../../ui/strings";
-import { nameableIn } from "../composer/mentionables";
+import { useStrings } from "../../ui/strings";
+import { mentionablesIn } from "../composer/mentionables";
 import { TextBox, type TextBoxHandle } from "../composer/text-box";
 import { fromWire, toWire } from "../composer/wire";
-import { withNames } from "../emoji/load";
-import { useRoom } from "./channel-context";
+import { whenEmojiLoaded } from "../emoji/load";
+import { useChannelContext } from "./channel-context";
 
 /** The text in the fields of messages that are being edited: a message that scrolls out of the page keeps its text. */
 const unsaved = new Map<Id, string>();
 
 /** The field in the place of a message's text. It is there at once: whoever presses the arrow goes on typing. */
 export function EditField({ message, text: start }: { message: Message; text: string | undefined }) {
-  const room = useRoom();
-  const words = useWords(messageWords);
-  const nameable = useMemo(() => nameableIn(room.channel), [room.channel]);
+  const context = useChannelContext();
+  const t = useStrings(messageStrings);
+  const nameable = useMemo(() => mentionablesIn(context.channel), [context.channel]);
   const [text, setText] = useState(
-    () => unsaved.get(message.id) ?? fromWire(start ?? message.content, nameable.get().known),
+    () => unsaved.get(message.id) ?? fromWire(start ?? message.content, nameable.get().names),
   );
   const box = useRef<TextBoxHandle>(null);
   useEffect(() => box.current?.focus(), []);
 
   const close = () => {
     unsaved.delete(message.id);
-    room.edit(undefined);
+    context.edit(undefined);
   };
   const store = () => {
-    const content = toWire(text, nameable.get().known).trim();
+    const content = toWire(text, nameable.get().names).trim();
     close();
     if (content === message.content) return;
     if (content === "" && message.attachments.length === 0) {
-      import("./lazy").then(({ askToRemove }) => askToRemove(message));
+      import("./lazy").then(({ confirmDelete }) => confirmDelete(message));
     } else {
-      client.outbox.forget(message.id);
+      client.outbox.discardAction(message.id);
       client.outbox.edit(message, content);
     }
   };
   const latest = useRef(store);
   latest.current = store;
-  const save = () => withNames(text, () => latest.current());
+  const save = () => whenEmojiLoaded(text, () => latest.current());
   return (
     <div className="edit">
       <TextBox
         ref={box}
-        channel={room.channel}
-        nameable={nameable}
-        label={words.editLabel}
+        channel={context.channel}
+        mentionables={nameable}
+        label={t.editLabel}
         value={text}
         onChange={(next) => {
           unsaved.set(message.id, next);
@@ -63,10 +63,10 @@ export function EditField({ message, text: start }: { message: Message; text: st
       />
       <div className="answers">
         <Button kind="quiet" onClick={close}>
-          {words.cancel}
+          {t.cancel}
         </Button>
         <Button kind="quiet" onClick={save}>
-          {words.save}
+          {t.save}
         </Button>
       </div>
     </div>

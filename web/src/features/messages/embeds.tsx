@@ -1,12 +1,12 @@
-import { messageWords } from "words/message";
-import { dateAndTime } from "../../core/i18n/times";
+import { messageStrings } from "strings/message";
+import { formatDateTime } from "../../core/i18n/times";
 import type { Embed } from "../../core/model/types";
 import { client } from "../../core/start";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { pathOf } from "../files/path";
 import { Markdown } from "../markdown/markdown";
-import { useRoom } from "./channel-context";
+import { useChannelContext } from "./channel-context";
 
 /** The cards that bots add to their messages. */
 export function Embeds({ embeds }: { embeds: readonly Embed[] }) {
@@ -15,10 +15,10 @@ export function Embeds({ embeds }: { embeds: readonly Embed[] }) {
 }
 
 function EmbedCard({ embed }: { embed: Embed }) {
-  const room = useRoom();
+  const context = useChannelContext();
   const { title, url, description, color, author, fields = [], image, thumbnail, footer, timestamp } = embed;
   const time = timestamp ? Date.parse(timestamp) : Number.NaN;
-  const below = [footer?.text, Number.isNaN(time) ? undefined : dateAndTime(time)].filter(Boolean).join(" · ");
+  const below = [footer?.text, Number.isNaN(time) ? undefined : formatDateTime(time)].filter(Boolean).join(" · ");
   return (
     <div
       className="embed"
@@ -34,7 +34,7 @@ function EmbedCard({ embed }: { embed: Embed }) {
           <To url={url}>{title}</To>
         </p>
       )}
-      {description && <Markdown text={description} guild={room.guild} />}
+      {description && <Markdown text={description} guild={context.guild} />}
       {fields.length > 0 && (
         <dl>
           {fields.map(({ name, value, inline }, index) => (
@@ -42,7 +42,7 @@ function EmbedCard({ embed }: { embed: Embed }) {
             <div key={index} className={inline ? "inline" : undefined}>
               <dt dir="auto">{name}</dt>
               <dd>
-                <Markdown text={value} guild={room.guild} />
+                <Markdown text={value} guild={context.guild} />
               </dd>
             </div>
           ))}
@@ -66,14 +66,14 @@ function To({ url, children }: { url: string | undefined; children: string }) {
 
 /** A picture of this server shows; one from elsewhere is a link, because to load it would tell its owner who reads here. */
 function EmbedPicture({ url, width, height }: { url: string; width?: number; height?: number }) {
-  const words = useWords(messageWords);
+  const t = useStrings(messageStrings);
   const own = useValue(() => client.store.origin.get(), []);
   if (!URL.canParse(url)) return null;
   const { origin, host } = new URL(url);
   if (origin !== own && origin !== location.origin)
     return (
       <p>
-        <To url={url}>{words.picture(host)}</To>
+        <To url={url}>{t.picture(host)}</To>
       </p>
     );
   return <img src={pathOf(url)} alt="" width={width} height={height} />;

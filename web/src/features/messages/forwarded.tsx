@@ -1,17 +1,17 @@
-import { messageWords } from "words/message";
+import { messageStrings } from "strings/message";
 import type { Message } from "../../core/model/types";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { Attachments } from "../files/attachments";
 import { Markdown } from "../markdown/markdown";
 import { Embeds } from "./embeds";
 
 /** The content of a forwarded message. If that is itself a forward, this shows the content it carries. */
 export function Forwarded({ message }: { message: Message }) {
-  const words = useWords(messageWords);
+  const t = useStrings(messageStrings);
   const { content, attachments, embeds } = message.message_snapshots?.[0]?.message ?? message;
   return (
     <blockquote className="forwarded">
-      <small>{words.forwarded}</small>
+      <small>{t.forwarded}</small>
       {content && <Markdown text={content} />}
       <Attachments files={attachments ?? []} />
       <Embeds embeds={embeds ?? []} />

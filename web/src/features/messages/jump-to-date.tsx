@@ -1,15 +1,15 @@
 import { useState } from "react";
-import { messageWords } from "words/message";
+import { messageStrings } from "strings/message";
 import type { Id } from "../../core/model/types";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field } from "../../ui/field";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { dateText, startOf } from "./day";
 
 /** Asks for a day to jump to. In a busy channel the nearest line between two days, which does the same, is far away. */
-export function ToDay({ onChoose, onClose }: { onChoose(start: Id): void; onClose(): void }) {
-  const words = useWords(messageWords);
+export function JumpToDate({ onChoose, onClose }: { onChoose(start: Id): void; onClose(): void }) {
+  const t = useStrings(messageStrings);
   const today = dateText(Date.now());
   const [date, setDate] = useState(today);
   const isDay = date.length === today.length && date <= today;
@@ -18,11 +18,11 @@ export function ToDay({ onChoose, onClose }: { onChoose(start: Id): void; onClos
     onClose();
   };
   return (
-    <Dialog title={words.toDay} onClose={onClose} onSubmit={go}>
-      <Field label={words.day} type="date" data-autofocus max={today} value={date} onChange={setDate} />
+    <Dialog title={t.toDay} onClose={onClose} onSubmit={go}>
+      <Field label={t.day} type="date" data-autofocus max={today} value={date} onChange={setDate} />
       <div className="answers">
         <Button submit disabled={!isDay}>
-          {words.goThere}
+          {t.goThere}
         </Button>
       </div>
     </Dialog>

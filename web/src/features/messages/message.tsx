@@ -1,38 +1,38 @@
 import { memo, type ReactNode, useId, useState } from "react";
-import { messageWords } from "words/message";
+import { messageStrings } from "strings/message";
 import { isEphemeral } from "../../core/history/ephemeral";
-import { words } from "../../core/i18n/strings";
-import { clock, fullDate } from "../../core/i18n/times";
+import { getStrings } from "../../core/i18n/strings";
+import { formatFullDate, formatTime } from "../../core/i18n/times";
 import { type Id, isByWebhook, type Message, MessageType } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
-import { lazily, Part } from "../../ui/boundary";
+import { Avatar } from "../../ui/avatar";
+import { Boundary, lazy } from "../../ui/boundary";
 import { Icon } from "../../ui/icon";
-import { useWords } from "../../ui/strings";
-import { tinted } from "../../ui/tint";
+import { useStrings } from "../../ui/strings";
+import { roleColorProps } from "../../ui/tint";
 import { useValue } from "../../ui/value";
-import { personButton } from "../avatars/user-handlers";
+import { userButtonProps } from "../avatars/user-handlers";
 import { Attachments } from "../files/attachments";
 import { Markdown } from "../markdown/markdown";
 import { Slot } from "../slots/slots";
-import { authorFace, authorName, isBlocked } from "./author";
-import { useRoom } from "./channel-context";
-import { usePress } from "./context-menu";
+import { authorName, displayAuthor, isBlocked } from "./author";
+import { useChannelContext } from "./channel-context";
+import { useContextMenu } from "./context-menu";
 import { EditField } from "./edit";
 import { Embeds } from "./embeds";
 import { Forwarded } from "./forwarded";
-import { isSpoken } from "./permissions";
+import { isUserMessage } from "./permissions";
 import { Reactions } from "./reactions";
-import { Answered } from "./reply-preview";
+import { ReplyPreview } from "./reply-preview";
 import { SystemLine } from "./system";
 
-const Actions = lazily(() => import("./lazy").then((later) => later.Actions));
-const Complaint = lazily(() => import("./lazy").then((later) => later.Complaint));
+const Actions = lazy(() => import("./lazy").then((module) => module.Actions));
+const ActionError = lazy(() => import("./lazy").then((module) => module.ActionError));
 
 interface MessageViewProps {
   message: Message;
-  /** It goes on under the name above. */
-  goesOn: boolean;
+  /** The message continues the previous one's group. */
+  isContinued: boolean;
   /** A jump has led to it. */
   isTarget: boolean;
   isEdited: boolean;
@@ -43,17 +43,17 @@ interface MessageViewProps {
 /** A message, with all that can be done to it. */
 export const MessageView = memo(function MessageView(props: MessageViewProps) {
   const { message, isTarget } = props;
-  const room = useRoom();
+  const context = useChannelContext();
   const id = useId();
   const me = useValue(() => client.store.me.get()?.id, []);
   const [isOver, setOver] = useState(false);
   const [hasFocus, setFocus] = useState(false);
-  const { at, close, press } = usePress();
-  const calls = useValue(() => isCalledBy(message, room.guild), [message, room.guild]);
+  const { at, close, press } = useContextMenu();
+  const isMentioned = useValue(() => mentionsMe(message, context.guild), [message, context.guild]);
   const isOwn = me === message.author.id && !isByWebhook(message);
-  const wasSaid = isSpoken(message);
-  const goesOn = props.goesOn && wasSaid;
-  const names = ["message", goesOn && "next", calls && "calls", isTarget && "target", !wasSaid && "system"];
+  const isByUser = isUserMessage(message);
+  const isContinued = props.isContinued && isByUser;
+  const names = ["message", isContinued && "next", isMentioned && "calls", isTarget && "target", !isByUser && "system"];
   return (
     <article
       {...press}
@@ -71,25 +71,29 @@ export const MessageView = memo(function MessageView(props: MessageViewProps) {
         if (!event.currentTarget.contains(event.relatedTarget)) setFocus(false);
       }}
     >
-      <Part of={message.edited_timestamp ?? ""}>
-        {wasSaid ? <Spoken {...props} id={id} goesOn={goesOn} /> : <SystemLine message={message} id={id} />}
-      </Part>
+      <Boundary of={message.edited_timestamp ?? ""}>
+        {isByUser ? (
+          <UserMessage {...props} id={id} isContinued={isContinued} />
+        ) : (
+          <SystemLine message={message} id={id} />
+        )}
+      </Boundary>
       {message.pinned && (
-        <span className="pin-mark" role="img" aria-label={words(messageWords).isPinned}>
+        <span className="pin-mark" role="img" aria-label={getStrings(messageStrings).isPinned}>
           <Icon name="pin" />
         </span>
       )}
       {(isOver || hasFocus || at) && !props.isEdited && !isEphemeral(message) && (
-        <Part>
+        <Boundary>
           <Actions message={message} isOwn={isOwn} isOver={isOver} hasFocus={hasFocus} at={at} onClose={close} />
-        </Part>
+        </Boundary>
       )}
     </article>
   );
 });
 
-/** Whether a message calls the person: by name, by role, or as one of all. */
-function isCalledBy(message: Message, guild: Id | undefined): boolean {
+/** Whether a message mentions the user by name, by role or by `@everyone`. */
+function mentionsMe(message: Message, guild: Id | undefined): boolean {
   const me = client.store.me.get()?.id;
   if (!me || message.author.id === me || isBlocked(message.author.id)) return false;
   if (message.mention_everyone || message.mentions.some(({ id }) => id === me)) return true;
@@ -98,33 +102,33 @@ function isCalledBy(message: Message, guild: Id | undefined): boolean {
   return message.mention_roles.some((role) => roles.includes(role));
 }
 
-function Spoken({ message, id, goesOn, isEdited, editText }: MessageViewProps & { id: string }) {
-  const room = useRoom();
-  const words = useWords(messageWords);
+function UserMessage({ message, id, isContinued, isEdited, editText }: MessageViewProps & { id: string }) {
+  const context = useChannelContext();
+  const t = useStrings(messageStrings);
   const time = Date.parse(message.timestamp);
-  const hasComplaint = useValue(() => client.outbox.complaint(message.id) !== null, [message.id]);
+  const hasError = useValue(() => client.outbox.failedAction(message.id) !== null, [message.id]);
   return (
     <>
-      {message.type === MessageType.reply && <Answered message={message} />}
+      {message.type === MessageType.reply && <ReplyPreview message={message} />}
       {message.interaction && (
         <p className="reply">
           <span>
-            {words.used({
-              name: authorName({ author: message.interaction.user }, room.guild),
+            {t.used({
+              name: authorName({ author: message.interaction.user }, context.guild),
               command: (message.type === MessageType.menuCommand ? "" : "/") + message.interaction.name,
             })}
           </span>
         </p>
       )}
-      {goesOn ? <Time id={id} time={time} /> : <AuthorFace message={message} />}
+      {isContinued ? <Time id={id} time={time} /> : <AuthorAvatar message={message} />}
       <div>
-        {goesOn ? (
+        {isContinued ? (
           <Author message={message} id={id} isHidden />
         ) : (
           <div className="who">
             <Author message={message} id={id} />
             {(message.author.bot || isByWebhook(message)) && (
-              <span className="tag">{isByWebhook(message) ? words.webhook : words.bot}</span>
+              <span className="tag">{isByWebhook(message) ? t.webhook : t.bot}</span>
             )}
             <Time id={id} time={time} />
           </div>
@@ -136,7 +140,7 @@ function Spoken({ message, id, goesOn, isEdited, editText }: MessageViewProps & 
             message.content && (
               <Markdown
                 text={message.content}
-                guild={room.guild}
+                guild={context.guild}
                 everyone={message.mention_everyone}
                 end={message.edited_timestamp && <Edited time={Date.parse(message.edited_timestamp)} />}
               />
@@ -146,20 +150,20 @@ function Spoken({ message, id, goesOn, isEdited, editText }: MessageViewProps & 
           {message.attachments.length > 0 && <Attachments files={message.attachments} />}
           {message.embeds.length > 0 && <Embeds embeds={message.embeds} />}
         </div>
-        <Slot name="message" props={{ message, guild: room.guild }} />
+        <Slot name="message" props={{ message, guild: context.guild }} />
         {isEphemeral(message) && (
           <p className="state">
-            <span>{words.onlyYou}</span>
-            <button type="button" onClick={() => client.foresee("MESSAGE_DELETE", message)}>
-              {words.dismiss}
+            <span>{t.onlyYou}</span>
+            <button type="button" onClick={() => client.applyOptimistic("MESSAGE_DELETE", message)}>
+              {t.dismiss}
             </button>
           </p>
         )}
         {message.reactions && message.reactions.length > 0 && <Reactions message={message} />}
-        {hasComplaint && (
-          <Part>
-            <Complaint message={message} />
-          </Part>
+        {hasError && (
+          <Boundary>
+            <ActionError message={message} />
+          </Boundary>
         )}
       </div>
     </>
@@ -167,49 +171,49 @@ function Spoken({ message, id, goesOn, isEdited, editText }: MessageViewProps & 
 }
 
 function Time({ id, time }: { id: string; time: number }) {
-  const text = useValue(() => clock(time), [time]);
+  const text = useValue(() => formatTime(time), [time]);
   return (
-    <time id={`${id}time`} dateTime={new Date(time).toISOString()} title={fullDate(time)}>
+    <time id={`${id}time`} dateTime={new Date(time).toISOString()} title={formatFullDate(time)}>
       {text}
     </time>
   );
 }
 
 function Edited({ time }: { time: number }): ReactNode {
-  const words = useWords(messageWords);
+  const t = useStrings(messageStrings);
   return (
-    <small className="edited" title={words.editedAt(fullDate(time))}>
-      {` (${words.edited})`}
+    <small className="edited" title={t.editedAt(formatFullDate(time))}>
+      {` (${t.edited})`}
     </small>
   );
 }
 
-function AuthorFace({ message }: { message: Message }) {
-  const room = useRoom();
-  const words = useWords(messageWords);
-  const face = useValue(() => authorFace(message, room.guild), [message, room.guild]);
-  const name = useValue(() => authorName(message, room.guild), [message, room.guild]);
-  if (isByWebhook(message)) return <Face user={face} />;
+function AuthorAvatar({ message }: { message: Message }) {
+  const context = useChannelContext();
+  const t = useStrings(messageStrings);
+  const author = useValue(() => displayAuthor(message, context.guild), [message, context.guild]);
+  const name = useValue(() => authorName(message, context.guild), [message, context.guild]);
+  if (isByWebhook(message)) return <Avatar user={author} />;
   return (
     // Who reads by keyboard has the name beside it, which does the same.
     <button
       type="button"
       tabIndex={-1}
       className="author-face"
-      aria-label={words.profile(name)}
-      {...personButton(message.author.id, room.guild)}
+      aria-label={t.profile(name)}
+      {...userButtonProps(message.author.id, context.guild)}
     >
-      <Face user={face} />
+      <Avatar user={author} />
     </button>
   );
 }
 
 function Author({ message, id, isHidden = false }: { message: Message; id: string; isHidden?: boolean }) {
-  const room = useRoom();
-  const name = useValue(() => authorName(message, room.guild), [message, room.guild]);
+  const context = useChannelContext();
+  const name = useValue(() => authorName(message, context.guild), [message, context.guild]);
   const color = useValue(
-    () => (isByWebhook(message) ? 0 : client.store.colorOf(message.author.id, room.guild)),
-    [message, room.guild],
+    () => (isByWebhook(message) ? 0 : client.store.colorOf(message.author.id, context.guild)),
+    [message, context.guild],
   );
   if (isHidden) {
     return (
@@ -218,7 +222,7 @@ function Author({ message, id, isHidden = false }: { message: Message; id: strin
       </span>
     );
   }
-  const { className = "", style } = tinted(color);
+  const { className = "", style } = roleColorProps(color);
   if (isByWebhook(message)) {
     return (
       <b id={`${id}who`} dir="auto">
@@ -233,7 +237,7 @@ function Author({ message, id, isHidden = false }: { message: Message; id: strin
       className={`author ${className}`}
       style={style}
       dir="auto"
-      {...personButton(message.author.id, room.guild)}
+      {...userButtonProps(message.author.id, context.guild)}
     >
       {name}
     </button>

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import type { Message } from "../../core/model/types";
-import type { Pending } from "../../core/outbox/outbox";
-import { firstAfter, lineAfter, Reading } from "./read-tracker";
-import { joint, messagesBefore, type Row, Rows } from "./rows";
+import type { PendingMessage } from "../../core/outbox/outbox";
+import { firstAfter, nextDivider, ReadTracker } from "./read-tracker";
+import { grouping, messagesBefore, type Row, RowBuilder } from "./rows";
 
 const message = (id: string, author: string, minute: number, more: Partial<Message> = {}): Message => ({
   id,
@@ -23,7 +23,7 @@ const message = (id: string, author: string, minute: number, more: Partial<Messa
   ...more,
 });
 
-const pending = (key: string): Pending => ({
+const pending = (key: string): PendingMessage => ({
   key,
   channel: "1",
   content: key,
@@ -36,7 +36,7 @@ const pending = (key: string): Pending => ({
 });
 
 test("a message of one's own keeps its row from the field to the server, and stands there once", () => {
-  const rows = new Rows();
+  const rows = new RowBuilder();
   const one = message("10", "ada", 0);
   const first = rows.of([one], [pending("a"), pending("b")], true);
   assert.deepEqual(
@@ -60,26 +60,27 @@ test("a message of one's own keeps its row from the field to the server, and sta
 
 test("lines of one person stand under one name, until somebody answers, a day begins or time has passed", () => {
   const row = (...of: Parameters<typeof message>) => ({ key: of[0], message: message(...of) });
-  const goesOn = (before: ReturnType<typeof row>, after: ReturnType<typeof row>) => joint(before, after, "me").goesOn;
+  const isContinued = (before: ReturnType<typeof row>, after: ReturnType<typeof row>) =>
+    grouping(before, after, "me").isContinued;
   const first = row("1", "ada", 0);
   assert.deepEqual(
     [row("2", "ada", 6), row("2", "lin", 1), row("2", "ada", 8), row("2", "ada", 1, { type: 19 })].map((next) =>
-      goesOn(first, next),
+      isContinued(first, next),
     ),
     [true, false, false, false],
   );
-  assert.equal(goesOn(row("1", "ada", 0, { type: 7 }), row("2", "ada", 1)), false);
-  assert.equal(goesOn(row("1", "ada", 0, { type: 19 }), row("2", "ada", 1)), true);
+  assert.equal(isContinued(row("1", "ada", 0, { type: 7 }), row("2", "ada", 1)), false);
+  assert.equal(isContinued(row("1", "ada", 0, { type: 19 }), row("2", "ada", 1)), true);
   const nextDay = row("2", "ada", 12 * 60 + 1);
-  assert.deepEqual(joint(first, nextDay, "me"), { goesOn: false, day: Date.parse(nextDay.message.timestamp) });
+  assert.deepEqual(grouping(first, nextDay, "me"), { isContinued: false, day: Date.parse(nextDay.message.timestamp) });
   const own = { key: "a", pending: pending("a") };
-  assert.deepEqual(joint(row("1", "me", 4), own, "me"), { goesOn: true, day: undefined });
+  assert.deepEqual(grouping(row("1", "me", 4), own, "me"), { isContinued: true, day: undefined });
 });
 
 const ids = ["10", "11", "12", "13", "14", "15"];
 
 test("read is what was on the screen, and nothing that a jump has left out", () => {
-  const reading = new Reading();
+  const reading = new ReadTracker();
   const shown = { ids, hasOlder: true, first: 4, last: 5 };
   // A link has led to the end; 12 and 13 were never seen.
   assert.equal(reading.read(shown, "11"), undefined);
@@ -88,11 +89,11 @@ test("read is what was on the screen, and nothing that a jump has left out", () 
   assert.equal(reading.read(shown, "15"), undefined);
   reading.jumped();
   assert.equal(reading.read({ ...shown, ids: ["20", "21"], first: 0, last: 1 }, "15"), undefined);
-  reading.joined();
+  reading.caughtUp();
   assert.equal(reading.read({ ...shown, ids: ["20", "21"], first: 0, last: 1 }, "15"), "21");
   // Who never read here begins with what there is.
-  assert.equal(new Reading().read({ ...shown, hasOlder: false, first: 0, last: 1 }, "5"), "11");
-  assert.equal(new Reading().read(shown, null), "15");
+  assert.equal(new ReadTracker().read({ ...shown, hasOlder: false, first: 0, last: 1 }, "5"), "11");
+  assert.equal(new ReadTracker().read(shown, null), "15");
 });
 
 test("the first unread message is found by its id, which is a number of any length", () => {
@@ -104,16 +105,16 @@ test("the first unread message is found by its id, which is a number of any leng
 
 test("the line above new messages stands still during a visit", () => {
   const unseen = { last: "15", upTo: "15", isSeen: false, hasFocus: true };
-  assert.equal(lineAfter(undefined, unseen), "15");
-  assert.equal(lineAfter(undefined, { ...unseen, isSeen: true }), undefined);
-  assert.equal(lineAfter("11", unseen), "11");
-  assert.equal(lineAfter("11", { ...unseen, hasFocus: false }), "15");
+  assert.equal(nextDivider(undefined, unseen), "15");
+  assert.equal(nextDivider(undefined, { ...unseen, isSeen: true }), undefined);
+  assert.equal(nextDivider("11", unseen), "11");
+  assert.equal(nextDivider("11", { ...unseen, hasFocus: false }), "15");
   // Others are still waiting to be read: the line is theirs.
-  assert.equal(lineAfter("11", { ...unseen, upTo: "12", hasFocus: false }), "11");
+  assert.equal(nextDivider("11", { ...unseen, upTo: "12", hasFocus: false }), "11");
 });
 
 test("a run of blocked people's messages is one row until it is opened, and counts as read with it", () => {
-  const rows = new Rows();
+  const rows = new RowBuilder();
   const all = [
     message("1", "ada", 0),
     message("2", "troll", 1),
@@ -132,7 +133,7 @@ test("a run of blocked people's messages is one row until it is opened, and coun
     [0, 1, 2, 3, 4, 5].map((index) => messagesBefore(folded, index)),
     [0, 0, 1, 3, 4, 5],
   );
-  assert.deepEqual(joint(folded[2], folded[3] as Row, "me"), { goesOn: false, day: undefined });
+  assert.deepEqual(grouping(folded[2], folded[3] as Row, "me"), { isContinued: false, day: undefined });
   const opened = of("3");
   assert.deepEqual(
     opened.map(({ key }) => key),

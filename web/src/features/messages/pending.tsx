@@ -1,57 +1,63 @@
 import { memo, useId } from "react";
-import { messageWords } from "words/message";
-import { reason } from "../../core/i18n/error-messages";
-import { clock, clockWithSeconds } from "../../core/i18n/times";
+import { messageStrings } from "strings/message";
+import { errorMessage } from "../../core/i18n/error-messages";
+import { formatTime, formatTimeWithSeconds } from "../../core/i18n/times";
 import type { Id, Message } from "../../core/model/types";
 import { silentPrefix } from "../../core/outbox/built-in";
-import type { Draft, Pending } from "../../core/outbox/outbox";
+import type { Draft, PendingMessage } from "../../core/outbox/outbox";
 import { client } from "../../core/start";
-import { lazily, Part } from "../../ui/boundary";
-import { useWords } from "../../ui/strings";
+import { Boundary, lazy } from "../../ui/boundary";
+import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { MemberFace } from "../avatars/member-avatar";
-import { brief } from "../markdown/excerpt";
+import { MemberAvatar } from "../avatars/member-avatar";
+import { excerpt } from "../markdown/excerpt";
 import { Markdown } from "../markdown/markdown";
 import { namesIn } from "../markdown/names";
-import { useRoom } from "./channel-context";
+import { useChannelContext } from "./channel-context";
 import { Forwarded } from "./forwarded";
 
-const Outgoing = lazily(() => import("./lazy").then((later) => later.Outgoing));
+const UploadProgress = lazy(() => import("./lazy").then((module) => module.UploadProgress));
 
 /** A message on its way to the server. It stays until it is there or taken back, whatever happens. */
-export const PendingView = memo(function PendingView({ pending, goesOn }: { pending: Pending; goesOn: boolean }) {
-  const room = useRoom();
+export const PendingView = memo(function PendingView({
+  pending,
+  isContinued,
+}: {
+  pending: PendingMessage;
+  isContinued: boolean;
+}) {
+  const context = useChannelContext();
   const id = useId();
   const me = useValue(() => client.store.me.get(), []);
-  const name = useValue(() => (me ? client.store.nameOf(me.id, room.guild) : ""), [me, room.guild]);
+  const name = useValue(() => (me ? client.store.nameOf(me.id, context.guild) : ""), [me, context.guild]);
   const time = (
     <time id={`${id}time`} dateTime={new Date(pending.writtenAt).toISOString()}>
-      {clock(pending.writtenAt)}
+      {formatTime(pending.writtenAt)}
     </time>
   );
   return (
     <article
-      className={goesOn ? "message next waits" : "message waits"}
+      className={isContinued ? "message next waits" : "message waits"}
       data-focus
       tabIndex={-1}
       aria-labelledby={`${id}who ${id}time`}
       aria-describedby={`${id}text`}
     >
-      {pending.reply && <Answered reply={pending.reply} />}
-      {goesOn ? time : me && <MemberFace guild={room.guild} user={me} />}
+      {pending.reply && <ReplyPreview reply={pending.reply} />}
+      {isContinued ? time : me && <MemberAvatar guild={context.guild} user={me} />}
       <div>
-        <div className={goesOn ? "hidden" : "who"}>
+        <div className={isContinued ? "hidden" : "who"}>
           <b id={`${id}who`}>{name}</b>
-          {!goesOn && time}
+          {!isContinued && time}
         </div>
         <div id={`${id}text`}>
-          {pending.content && <Markdown text={pending.content} guild={room.guild} />}
+          {pending.content && <Markdown text={pending.content} guild={context.guild} />}
           {pending.forward && <Forwarded message={pending.forward} />}
           {pending.files.length > 0 && (
-            <Part>
-              <Outgoing files={pending.files} isSending={pending.state === "sending"} />
-            </Part>
+            <Boundary>
+              <UploadProgress files={pending.files} isSending={pending.state === "sending"} />
+            </Boundary>
           )}
         </div>
         <State pending={pending} />
@@ -60,9 +66,9 @@ export const PendingView = memo(function PendingView({ pending, goesOn }: { pend
   );
 });
 
-function Answered({ reply }: { reply: NonNullable<Pending["reply"]> }) {
-  const room = useRoom();
-  const text = useValue(() => brief(reply.excerpt, namesIn(room.guild)), [reply, room.guild]);
+function ReplyPreview({ reply }: { reply: NonNullable<PendingMessage["reply"]> }) {
+  const context = useChannelContext();
+  const text = useValue(() => excerpt(reply.excerpt, namesIn(context.guild)), [reply, context.guild]);
   return (
     <p className="reply">
       <b dir="auto">{reply.author}</b>
@@ -71,54 +77,54 @@ function Answered({ reply }: { reply: NonNullable<Pending["reply"]> }) {
   );
 }
 
-function State({ pending }: { pending: Pending }) {
-  const words = useWords(messageWords);
-  const line = useValue(() => client.line.get().state, []);
+function State({ pending }: { pending: PendingMessage }) {
+  const t = useStrings(messageStrings);
+  const connection = useValue(() => client.connection.get().state, []);
   const hasFiles = pending.files.length > 0;
   const back = (
     <button
       type="button"
       onClick={() => {
-        if (!takeBack(pending)) toast(words.tooLate);
+        if (!cancelToDraft(pending)) toast(t.tooLate);
       }}
     >
-      {words.takeBack}
+      {t.takeBack}
     </button>
   );
   if (pending.state === "failed") {
     return (
       <div className="failed" role="alert">
-        <span>{words.notSent(reason(pending.error))}</span>
+        <span>{t.notSent(errorMessage(pending.error))}</span>
         <button type="button" onClick={() => client.outbox.retry(pending.key)}>
-          {words.again}
+          {t.again}
         </button>
         {back}
       </div>
     );
   }
   const waits = pending.until
-    ? words.waitsUntil(clockWithSeconds(pending.until))
-    : line === "open"
-      ? pending.state === "waits" && words.waits
-      : words.waitsForLine;
+    ? t.waitsUntil(formatTimeWithSeconds(pending.until))
+    : connection === "open"
+      ? pending.state === "waits" && t.waits
+      : t.waitsForLine;
   // Most messages are there before anybody could read that they are on their way.
   if (!waits && !hasFiles) return null;
   return (
     <div className="state">
-      <span>{waits || words.sending}</span>
+      <span>{waits || t.sending}</span>
       {back}
     </div>
   );
 }
 
-/** Puts what was written back into the field, before what has been written there since. Answers false when it is too late. */
-export function takeBack({ key, channel }: Pending): boolean {
-  const taken = client.outbox.takeBack(key);
+/** Cancels a pending message and puts it before the draft's text. Returns false if it is too late. */
+export function cancelToDraft({ key, channel }: PendingMessage): boolean {
+  const taken = client.outbox.cancel(key);
   if (!taken) return false;
   // A forwarded message is still in its original place.
   if (taken.forward) return true;
   const { content, files, reply } = client.drafts.get(channel);
-  const answered = reply ?? answeredIn(channel, taken);
+  const repliedTo = reply ?? replyOf(channel, taken);
   client.drafts.set(channel, {
     content: (taken.silent ? silentPrefix : "") + [taken.content, content].filter(Boolean).join("\n"),
     files: [
@@ -127,12 +133,12 @@ export function takeBack({ key, channel }: Pending): boolean {
       ),
       ...files,
     ],
-    ...(answered && { reply: answered }),
+    ...(repliedTo && { reply: repliedTo }),
   });
   return true;
 }
 
-function answeredIn(channel: Id, { reply }: Pending): Draft["reply"] {
+function replyOf(channel: Id, { reply }: PendingMessage): Draft["reply"] {
   const message = reply && client.histories.get(channel)?.messages.find(({ id }: Message) => id === reply.message);
   return message ? { message, mention: reply.mention } : undefined;
 }

@@ -3,25 +3,24 @@ import { ChannelType, type Id, type Message, MessageType } from "../../core/mode
 import { client } from "../../core/start";
 import { useValue } from "../../ui/value";
 
-/** Whether somebody has said it: the other messages tell what was done in the channel. */
-export function isSpoken({ type }: Message): boolean {
+/** Whether a user wrote the message, as opposed to a system message. */
+export function isUserMessage({ type }: Message): boolean {
   return type === MessageType.plain || type === MessageType.reply || (type >= 20 && type !== MessageType.pollResult);
 }
 
 /** Whether a message can be forwarded, and edited by its author. A poll cannot: its votes belong to its question. */
 export function isText(message: Message): boolean {
-  return isSpoken(message) && !("poll" in message);
+  return isUserMessage(message) && !("poll" in message);
 }
 
-/** The person's rights in a channel. */
-export interface Rights {
+export interface MessagePermissions {
   readonly write: boolean;
   readonly react: boolean;
   readonly manage: boolean;
   readonly pin: boolean;
 }
 
-function rightsIn(channel: Id): Rights {
+function permissionsIn(channel: Id): MessagePermissions {
   const bits = client.store.permissions({ channel });
   const isDirect = [ChannelType.direct, ChannelType.group].some(
     (type) => type === client.store.channels.get(channel)?.type,
@@ -35,9 +34,9 @@ function rightsIn(channel: Id): Rights {
   };
 }
 
-export function useRights(channel: Id): Rights {
+export function useMessagePermissions(channel: Id): MessagePermissions {
   const bits = useValue(() => {
-    const { write, react, manage, pin } = rightsIn(channel);
+    const { write, react, manage, pin } = permissionsIn(channel);
     return [write, react, manage, pin];
   }, [channel]);
   const [write = false, react = false, manage = false, pin = false] = bits;

@@ -1,11 +1,11 @@
 import { useState } from "react";
-import { messageMenuWords } from "words/messageMenu";
+import { messageMenuStrings } from "strings/messageMenu";
 import type { Message } from "../../core/model/types";
 import { client } from "../../core/start";
-import { useWords } from "../../ui/strings";
-import { tip } from "../../ui/tooltip";
-import { often, used } from "../emoji/frequent";
-import { Glyph } from "../emoji/glyph";
+import { useStrings } from "../../ui/strings";
+import { tooltip } from "../../ui/tooltip";
+import { frequentEmoji, recordEmojiUse } from "../emoji/frequent";
+import { EmojiGlyph } from "../emoji/glyph";
 
 interface QuickProps {
   message: Message;
@@ -16,14 +16,14 @@ interface QuickProps {
 
 /** The emoji that the person uses most, as reactions in one press. A second press takes the reaction back. */
 export function QuickReactions({ message, count, onCloseMenu }: QuickProps) {
-  const words = useWords(messageMenuWords);
+  const t = useStrings(messageMenuStrings);
   // The order stays while they show. A custom emoji may not be allowed here, so those are left out.
-  const [all] = useState(() => often().filter((emoji) => !emoji.includes(":")));
+  const [all] = useState(() => frequentEmoji().filter((emoji) => !emoji.includes(":")));
   return all.slice(0, count).map((emoji) => {
     const isOwn = message.reactions?.some((one) => one.me && one.emoji.name === emoji) ?? false;
     const react = () => {
       onCloseMenu?.();
-      if (!isOwn) used(emoji);
+      if (!isOwn) recordEmojiUse(emoji);
       client.outbox.react(message, emoji, !isOwn);
     };
     // Tab goes straight to the actions; the keyboard has these in the menu.
@@ -33,11 +33,11 @@ export function QuickReactions({ message, count, onCloseMenu }: QuickProps) {
         type="button"
         className="tool quick"
         tabIndex={-1}
-        {...tip(words.reactWith(emoji))}
+        {...tooltip(t.reactWith(emoji))}
         {...(onCloseMenu ? { role: "menuitemcheckbox", "aria-checked": isOwn } : { "aria-pressed": isOwn })}
         onClick={react}
       >
-        <Glyph emoji={emoji} />
+        <EmojiGlyph emoji={emoji} />
       </button>
     );
   });

@@ -1,20 +1,20 @@
 import { useState } from "react";
-import { messageWords } from "words/message";
+import { messageStrings } from "strings/message";
 import type { Emoji, Id, Message, Reaction, User } from "../../core/model/types";
 import { client } from "../../core/start";
-import { lazily, Part } from "../../ui/boundary";
-import { open } from "../../ui/dialog-host";
+import { Boundary, lazy } from "../../ui/boundary";
+import { openDialog } from "../../ui/dialog-host";
 import { longPress } from "../../ui/press";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { Glyph } from "../emoji/glyph";
-import { useRoom } from "./channel-context";
+import { EmojiGlyph } from "../emoji/glyph";
+import { useChannelContext } from "./channel-context";
 
 export const keyOf = ({ id, name }: Emoji) => (id ? `${name}:${id}` : name);
-const Reactors = lazily(() => import("./lazy").then((later) => later.Reactors));
+const Reactors = lazy(() => import("./lazy").then((module) => module.Reactors));
 
-/** So many names fit into a tip. */
-const mostNames = 5;
+/** A tooltip lists this many names. */
+const maxNames = 5;
 
 export function Reactions({ message }: { message: Message }) {
   return (
@@ -30,44 +30,44 @@ export function Reactions({ message }: { message: Message }) {
 export function reactors(message: Message, { emoji, count }: Reaction): readonly User[] | undefined {
   const key = keyOf(emoji);
   const path = `/channels/${message.channel_id}/messages/${message.id}/reactions/${encodeURIComponent(key)}`;
-  return client.queries.answer(`reactions/${message.id}/${key}/${count}`, (signal) =>
+  return client.queries.get(`reactions/${message.id}/${key}/${count}`, (signal) =>
     client.api.get<User[]>(path, { limit: 100 }, signal),
   ).data;
 }
 
 /** One kind of reaction. A press adds or takes back one's own; the pointer on it tells whose they are, and so does a finger that rests. */
 function ReactionButton({ message, reaction }: { message: Message; reaction: Reaction }) {
-  const room = useRoom();
-  const words = useWords(messageWords);
+  const context = useChannelContext();
+  const t = useStrings(messageStrings);
   const [isAsked, setAsked] = useState(false);
   const openAll = () =>
-    open((close) => (
-      <Part>
-        <Reactors message={message} guild={room.guild} onClose={close} />
-      </Part>
+    openDialog((close) => (
+      <Boundary>
+        <Reactors message={message} guild={context.guild} onClose={close} />
+      </Boundary>
     ));
   const press = longPress(openAll);
   const name = reaction.emoji.id ? `:${reaction.emoji.name}:` : reaction.emoji.name;
   const who = useValue(() => {
     const users = isAsked ? reactors(message, reaction) : undefined;
     if (!users || users.length === 0) return undefined;
-    const names = users.slice(0, mostNames).map(({ id, username }) => nameOf(id, username, room.guild));
+    const names = users.slice(0, maxNames).map(({ id, username }) => nameOf(id, username, context.guild));
     const { count } = reaction;
-    if (count > names.length) names.push(words.others(count - names.length));
-    return words.reactedBy({ names, count, emoji: name });
-  }, [isAsked, message, reaction, room.guild, words, name]);
+    if (count > names.length) names.push(t.others(count - names.length));
+    return t.reactedBy({ names, count, emoji: name });
+  }, [isAsked, message, reaction, context.guild, t, name]);
   return (
     <button
       {...press}
       type="button"
       aria-pressed={reaction.me}
-      aria-label={words.reaction({ emoji: name, count: reaction.count })}
-      data-tip={who ?? words.reaction({ emoji: name, count: reaction.count })}
+      aria-label={t.reaction({ emoji: name, count: reaction.count })}
+      data-tip={who ?? t.reaction({ emoji: name, count: reaction.count })}
       onPointerEnter={() => setAsked(true)}
       onFocus={() => setAsked(true)}
       onClick={() => client.outbox.react(message, keyOf(reaction.emoji), !reaction.me)}
     >
-      <Glyph emoji={keyOf(reaction.emoji)} />
+      <EmojiGlyph emoji={keyOf(reaction.emoji)} />
       <span>{reaction.count}</span>
     </button>
   );

@@ -1,15 +1,15 @@
-import { messageWords } from "words/message";
+import { messageStrings } from "strings/message";
 import type { Id, Message } from "../../core/model/types";
 import { Dialog } from "../../ui/dialog";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { MemberFace } from "../avatars/member-avatar";
-import { Glyph } from "../emoji/glyph";
+import { MemberAvatar } from "../avatars/member-avatar";
+import { EmojiGlyph } from "../emoji/glyph";
 import { keyOf, nameOf, reactors } from "./reactions";
 
 /** All reactions of a message, with the people they are from. */
 export function Reactors({ message, guild, onClose }: { message: Message; guild: Id | undefined; onClose(): void }) {
-  const words = useWords(messageWords);
+  const t = useStrings(messageStrings);
   const all = useValue(
     () =>
       (message.reactions ?? []).flatMap((reaction) =>
@@ -18,13 +18,13 @@ export function Reactors({ message, guild, onClose }: { message: Message; guild:
     [message],
   );
   return (
-    <Dialog title={words.whoReacted} onClose={onClose}>
+    <Dialog title={t.whoReacted} onClose={onClose}>
       <ul className="reactors">
         {all.map(({ user, emoji }) => (
           <li key={`${user.id} ${emoji}`}>
-            <MemberFace guild={guild} user={user} size="little" />
+            <MemberAvatar guild={guild} user={user} size="little" />
             <span dir="auto">{nameOf(user.id, user.username, guild)}</span>
-            <Glyph emoji={emoji} />
+            <EmojiGlyph emoji={emoji} />
           </li>
         ))}
       </ul>

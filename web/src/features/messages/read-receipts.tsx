@@ -1,10 +1,10 @@
-import { messageWords } from "words/message";
-import { clock, dateAndTime, daysBetween, now } from "../../core/i18n/times";
+import { messageStrings } from "strings/message";
+import { daysBetween, formatDateTime, formatTime, now } from "../../core/i18n/times";
 import { isAfter } from "../../core/model/ids";
 import { ChannelType, type Id, type Message, type Receipt } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
-import { useWords } from "../../ui/strings";
+import { Avatar } from "../../ui/avatar";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 
 /** Up to which message each of the others has read a conversation: only at one's own messages does it tell something. To be read in a view. */
@@ -20,20 +20,17 @@ export function receiptsAt(channel: Id, messages: readonly Message[]): ReadonlyM
   return found;
 }
 
-/** Who has read up to here. */
-export function Seen({ receipts }: { receipts: readonly Receipt[] }) {
-  const words = useWords(messageWords);
+export function ReadReceipts({ receipts }: { receipts: readonly Receipt[] }) {
+  const t = useStrings(messageStrings);
   const people = useValue(() => receipts.flatMap(({ user_id: id }) => client.store.users.get(id) ?? []), [receipts]);
   const time = Math.max(...receipts.map(({ timestamp }) => Date.parse(timestamp)));
-  const text = useValue(() => (daysBetween(time, now.get()) === 0 ? clock(time) : dateAndTime(time)), [time]);
+  const text = useValue(() => (daysBetween(time, now.get()) === 0 ? formatTime(time) : formatDateTime(time)), [time]);
   return (
     <p className="seen">
       {people.map((user) => (
-        <Face key={user.id} user={user} size="tiny" />
+        <Avatar key={user.id} user={user} size="tiny" />
       ))}
-      <span>
-        {people.length > 1 ? words.seenBy(people.map(({ id }) => client.store.nameOf(id))) : words.seen(text)}
-      </span>
+      <span>{people.length > 1 ? t.seenBy(people.map(({ id }) => client.store.nameOf(id))) : t.seen(text)}</span>
     </p>
   );
 }

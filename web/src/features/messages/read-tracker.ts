@@ -1,8 +1,8 @@
 import { isAfter } from "../../core/model/ids";
 import type { Id } from "../../core/model/types";
 
-/** The messages of a channel that are in the page: ids, oldest first. */
-export interface Shown {
+/** The loaded message ids, oldest first, with the visible range. */
+export interface VisibleMessages {
   readonly ids: readonly Id[];
   readonly hasOlder: boolean;
   /** The first and the last message that somebody has on the screen, as places in `ids`. */
@@ -10,30 +10,27 @@ export interface Shown {
   readonly last: number;
 }
 
-/**
- * Decides up to where a channel is read: what was on the screen while the window had the focus. Who jumps over unread messages has not read them;
- * only when the view comes to where reading had stopped does it go on from there.
- */
-export class Reading {
-  #isJoined = false;
+/** Decides how far a channel is read. After a jump over unread messages, nothing counts until the view returns to the first of them. */
+export class ReadTracker {
+  #isContiguous = false;
 
   /** The view has moved without showing what lies between. */
   jumped(): void {
-    this.#isJoined = false;
+    this.#isContiguous = false;
   }
 
-  /** The person wants all to count as read. */
-  joined(): void {
-    this.#isJoined = true;
+  /** Counts the skipped messages as read. */
+  caughtUp(): void {
+    this.#isContiguous = true;
   }
 
   /** The message up to which all is read now; undefined when that is no news. */
-  read({ ids, hasOlder, first, last }: Shown, upTo: Id | null): Id | undefined {
+  read({ ids, hasOlder, first, last }: VisibleMessages, upTo: Id | null): Id | undefined {
     const next = firstAfter(ids, upTo);
     const isKnown = next > 0 || !hasOlder;
-    this.#isJoined ||= upTo === null || (isKnown && first <= next);
+    this.#isContiguous ||= upTo === null || (isKnown && first <= next);
     const seen = ids[last];
-    return this.#isJoined && isAfter(seen, upTo) ? seen : undefined;
+    return this.#isContiguous && isAfter(seen, upTo) ? seen : undefined;
   }
 }
 
@@ -49,14 +46,17 @@ export function firstAfter(ids: readonly Id[], id: Id | null): number {
   return low;
 }
 
-/** The message behind which the line "New" stands; undefined: there is no line. */
-export type Line = Id | undefined;
+/** The message that the "New" divider follows, or undefined. */
+export type Divider = Id | undefined;
 
 /**
- * The line after others wrote. It stands still while somebody reads. Messages that nobody has looked at get one when there is none, or when the
- * window had lost the focus and all before them was read: that is a new visit.
+ * Returns the divider after new messages. It stays while the user reads. Unseen messages get one if there is none, or if the window has
+ * lost the focus and all earlier ones were read.
  */
-export function lineAfter(line: Line, news: { last: Id; upTo: Id | null; isSeen: boolean; hasFocus: boolean }): Line {
-  if (news.isSeen || isAfter(news.last, news.upTo)) return line;
-  return line === undefined || !news.hasFocus ? news.last : line;
+export function nextDivider(
+  divider: Divider,
+  news: { last: Id; upTo: Id | null; isSeen: boolean; hasFocus: boolean },
+): Divider {
+  if (news.isSeen || isAfter(news.last, news.upTo)) return divider;
+  return divider === undefined || !news.hasFocus ? news.last : divider;
 }

@@ -1,37 +1,37 @@
 import type { Id } from "../../core/model/types";
-import type { Place } from "../../ui/list/scroll-position";
+import type { ScrollAnchor } from "../../ui/list/scroll-position";
 
-/** Where somebody stood in each channel, by message: they come back there. It lasts as long as the tab, through reloads. */
-const name = "flux-places";
-const most = 100;
-const places = new Map<Id, Exclude<Place, "end">>(stored());
+/** Each channel's scroll anchor is saved in `sessionStorage`, so it survives reloads. */
+const storageKey = "flux-places";
+const maxChannels = 100;
+const anchors = new Map<Id, Exclude<ScrollAnchor, "end">>(stored());
 
-function stored(): [Id, Exclude<Place, "end">][] {
+function stored(): [Id, Exclude<ScrollAnchor, "end">][] {
   try {
-    const found = JSON.parse(sessionStorage.getItem(name) ?? "[]");
-    return Array.isArray(found) ? found.filter(isPlace) : [];
+    const found = JSON.parse(sessionStorage.getItem(storageKey) ?? "[]");
+    return Array.isArray(found) ? found.filter(isAnchorEntry) : [];
   } catch {
     return [];
   }
 }
 
-function isPlace(entry: unknown): entry is [Id, Exclude<Place, "end">] {
+function isAnchorEntry(entry: unknown): entry is [Id, Exclude<ScrollAnchor, "end">] {
   if (!Array.isArray(entry) || typeof entry[0] !== "string") return false;
   const { key, offset } = (entry[1] ?? {}) as { key?: unknown; offset?: unknown };
   return typeof key === "string" && /^\d+$/.test(key) && typeof offset === "number";
 }
 
-export const placeIn = (channel: Id): Exclude<Place, "end"> | undefined => places.get(channel);
+export const savedAnchor = (channel: Id): Exclude<ScrollAnchor, "end"> | undefined => anchors.get(channel);
 
-export function keepPlace(channel: Id, place: Place): void {
-  places.delete(channel);
-  if (place !== "end") places.set(channel, place);
-  for (const oldest of [...places.keys()].slice(0, -most)) places.delete(oldest);
+export function saveAnchor(channel: Id, anchor: ScrollAnchor): void {
+  anchors.delete(channel);
+  if (anchor !== "end") anchors.set(channel, anchor);
+  for (const oldest of [...anchors.keys()].slice(0, -maxChannels)) anchors.delete(oldest);
 }
 
 globalThis.addEventListener?.("pagehide", () => {
   try {
-    sessionStorage.setItem(name, JSON.stringify([...places]));
+    sessionStorage.setItem(storageKey, JSON.stringify([...anchors]));
   } catch {
     // Without a memory they last as long as the page.
   }

@@ -30,8 +30,8 @@ function useCount(count: Cell<number>, isSo: boolean): void {
   }, [count, isSo]);
 }
 
-/** Whether a message shows its bar. When one has the pointer and another the focus, whichever of the two moved last decides. */
-export function useHasBar(isOver: boolean, hasFocus: boolean): boolean {
+/** Whether a message shows its toolbar. If one is hovered and another focused, the input that moved last decides. */
+export function useHasToolbar(isOver: boolean, hasFocus: boolean): boolean {
   useCount(hovered, isOver);
   useCount(focused, hasFocus);
   return useValue(
@@ -40,4 +40,4 @@ export function useHasBar(isOver: boolean, hasFocus: boolean): boolean {
   );
 }
 
-export const useShift = (): boolean => useValue(() => isShiftHeld.get(), []);
+export const useShiftHeld = (): boolean => useValue(() => isShiftHeld.get(), []);

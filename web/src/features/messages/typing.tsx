@@ -1,19 +1,19 @@
-import { messageWords } from "words/message";
+import { messageStrings } from "strings/message";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 
 /** Who writes at this moment. */
 export function Typing({ channel, guild }: { channel: Id; guild: Id | undefined }) {
-  const words = useWords(messageWords);
+  const t = useStrings(messageStrings);
   const names = useValue(
     () => client.store.typing(channel).map((id) => client.store.nameOf(id, guild)),
     [channel, guild],
   );
   return (
     <span className="typing">
-      {names.length > 3 ? words.manyTyping : names.length > 0 ? words.typing({ names, count: names.length }) : ""}
+      {names.length > 3 ? t.manyTyping : names.length > 0 ? t.typing({ names, count: names.length }) : ""}
     </span>
   );
 }

@@ -1,17 +1,17 @@
-import { notificationWords } from "words/notification";
-import { words } from "../../core/i18n/strings";
-import { lazily } from "../../ui/boundary";
-import { open } from "../../ui/dialog-host";
-import { offer } from "../slots/slots";
+import { notificationStrings } from "strings/notification";
+import { getStrings } from "../../core/i18n/strings";
+import { lazy } from "../../ui/boundary";
+import { openDialog } from "../../ui/dialog-host";
+import { contribute } from "../slots/slots";
 
-const Notifications = lazily(() => import("./notifications").then((room) => room.Notifications));
+const NotificationsDialog = lazy(() => import("./notifications").then((module) => module.NotificationsDialog));
 
 for (const menu of ["guild-menu", "channel-menu"] as const) {
-  offer(menu, (place) => [
+  contribute(menu, (place) => [
     {
-      label: words(notificationWords).title,
+      label: getStrings(notificationStrings).title,
       icon: "bell",
-      run: () => open((close) => <Notifications {...place} onClose={close} />),
+      run: () => openDialog((close) => <NotificationsDialog {...place} onClose={close} />),
     },
   ]);
 }

@@ -1,18 +1,18 @@
 import { useState } from "react";
-import { notificationWords } from "words/notification";
+import { notificationStrings } from "strings/notification";
 import { saveChannelSettings, saveGuildSettings } from "../../core/actions";
 import { serverNow } from "../../core/clock";
-import { dateAndTime, duration } from "../../core/i18n/times";
-import type { GuildSettings, Id, NoticeChoice } from "../../core/model/types";
+import { formatDateTime, formatDuration } from "../../core/i18n/times";
+import type { GuildSettings, Id, NotificationSettings } from "../../core/model/types";
 import { client } from "../../core/start";
-import { isMuting } from "../../core/store/muting";
+import { isMuteActive } from "../../core/store/muting";
 import { Dialog } from "../../ui/dialog";
-import { Choices, Select, Switch } from "../../ui/field";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { RadioGroup, Select, Switch } from "../../ui/field";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 
-interface NotificationsProps {
+interface NotificationsDialogProps {
   guild: Id | undefined;
   /** Without it, the settings are those of the whole guild. */
   channel?: Id;
@@ -20,42 +20,42 @@ interface NotificationsProps {
 }
 
 /** The notification settings of a guild, a category, a channel, a thread or a conversation. Each change is saved at once. */
-export function Notifications({ guild = "", channel: id = "", onClose }: NotificationsProps) {
-  const words = useWords(notificationWords);
+export function NotificationsDialog({ guild = "", channel: id = "", onClose }: NotificationsDialogProps) {
+  const t = useStrings(notificationStrings);
   const { store } = client;
   const channel = useValue(() => store.channels.get(id), [id]);
   const name = useValue(() => (channel ?? store.guilds.get(guild))?.name, [channel, guild]);
   const settings = useValue(() => store.guildSettings.get(guild), [guild]);
   if (id && !channel) return null;
-  const choice = channel ? store.choicesFor(channel)[0] : settings;
+  const choice = channel ? store.notificationSettings(channel)[0] : settings;
   const level = choice?.message_notifications ?? 3;
   const save = (change: Partial<GuildSettings>) =>
-    attempt(words.notKept, () => (channel ? saveChannelSettings(channel, change) : saveGuildSettings(guild, change)));
+    tryOrToast(t.notKept, () => (channel ? saveChannelSettings(channel, change) : saveGuildSettings(guild, change)));
   return (
-    <Dialog title={name ? words.of(name) : words.title} onClose={onClose}>
+    <Dialog title={name ? t.of(name) : t.title} onClose={onClose}>
       <Mute choice={choice} onChange={save} />
       {guild && (
-        <Choices
-          label={words.level}
+        <RadioGroup
+          label={t.level}
           value={String(!channel && level === 3 ? 1 : level)}
           onChange={(value) => save({ message_notifications: Number(value) })}
           options={[
-            ...(channel ? [{ value: "3", label: words.inherited, hint: words.inheritedHint }] : []),
-            { value: "0", label: words.all },
-            { value: "1", label: words.mentions },
-            { value: "2", label: words.nothing },
+            ...(channel ? [{ value: "3", label: t.inherited, hint: t.inheritedHint }] : []),
+            { value: "0", label: t.all },
+            { value: "1", label: t.mentions },
+            { value: "2", label: t.nothing },
           ]}
         />
       )}
       {!channel && (
         <div className="options">
           <Switch
-            label={words.noEveryone}
+            label={t.noEveryone}
             checked={settings?.suppress_everyone ?? false}
             onChange={(suppress_everyone) => save({ suppress_everyone })}
           />
           <Switch
-            label={words.noRoles}
+            label={t.noRoles}
             checked={settings?.suppress_roles ?? false}
             onChange={(suppress_roles) => save({ suppress_roles })}
           />
@@ -65,13 +65,19 @@ export function Notifications({ guild = "", channel: id = "", onClose }: Notific
   );
 }
 
-function Mute({ choice, onChange }: { choice: NoticeChoice | undefined; onChange(change: NoticeChoice): void }) {
-  const words = useWords(notificationWords);
-  const isMuted = useValue(() => isMuting(choice), [choice]);
+function Mute({
+  choice,
+  onChange,
+}: {
+  choice: NotificationSettings | undefined;
+  onChange(change: NotificationSettings): void;
+}) {
+  const t = useStrings(notificationStrings);
+  const isMuted = useValue(() => isMuteActive(choice), [choice]);
   // The chosen duration stays selected, so that arrow keys can go on to the next one.
   const [chosen, setChosen] = useState<string>();
   const end = isMuted && choice?.mute_config?.end_time;
-  const until = end && words.until(dateAndTime(Date.parse(end)));
+  const until = end && t.until(formatDateTime(Date.parse(end)));
   const choose = (value: string) => {
     const minutes = Number(value);
     if (minutes) setChosen(value);
@@ -82,18 +88,18 @@ function Mute({ choice, onChange }: { choice: NoticeChoice | undefined; onChange
   };
   return (
     <Select
-      label={words.mute}
+      label={t.mute}
       hint={chosen && until}
       value={until ? (chosen ?? "until") : isMuted ? "always" : "no"}
       onChange={choose}
       options={[
-        { value: "no", label: words.notMuted },
+        { value: "no", label: t.notMuted },
         ...(until && !chosen ? [{ value: "until", label: until }] : []),
         ...[15, 60, 480, 1440].map((minutes) => ({
           value: String(minutes),
-          label: words.during(duration(minutes * 60)),
+          label: t.during(formatDuration(minutes * 60)),
         })),
-        { value: "always", label: words.always },
+        { value: "always", label: t.always },
       ]}
     />
   );

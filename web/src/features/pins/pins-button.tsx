@@ -1,30 +1,30 @@
 import { useState } from "react";
-import { pinWords } from "words/pin";
+import { pinStrings } from "strings/pin";
 import type { Id } from "../../core/model/types";
-import { lazily, Part } from "../../ui/boundary";
-import { Tool } from "../../ui/button";
-import { useWords } from "../../ui/strings";
+import { Boundary, lazy } from "../../ui/boundary";
+import { IconButton } from "../../ui/button";
+import { useStrings } from "../../ui/strings";
 
-const Pins = lazily(() => import("./pins").then((room) => room.Pins));
+const Pins = lazy(() => import("./pins").then((module) => module.Pins));
 
 /** Opens the messages that were pinned in a channel. */
 export function PinsButton({ channel }: { channel: Id }) {
-  const words = useWords(pinWords);
+  const t = useStrings(pinStrings);
   const [at, setAt] = useState<Element>();
   const close = () => setAt(undefined);
   return (
     <>
-      <Tool
+      <IconButton
         icon="pin"
-        label={words.pinned}
+        label={t.pinned}
         shortcut="Ctrl+P"
         aria-expanded={at !== undefined}
         onClick={(event) => setAt(at ? undefined : event.currentTarget)}
       />
       {at && (
-        <Part>
+        <Boundary>
           <Pins channel={channel} at={at} onClose={close} />
-        </Part>
+        </Boundary>
       )}
     </>
   );

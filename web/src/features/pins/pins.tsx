@@ -1,19 +1,19 @@
-import { pinWords } from "words/pin";
-import { reason } from "../../core/i18n/error-messages";
-import { shortDate } from "../../core/i18n/times";
+import { pinStrings } from "strings/pin";
+import { errorMessage } from "../../core/i18n/error-messages";
+import { formatShortDate } from "../../core/i18n/times";
 import type { Id, Message } from "../../core/model/types";
 import { textOf } from "../../core/model/types";
-import { channelAddress } from "../../core/routes";
+import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
+import { Avatar } from "../../ui/avatar";
 import { Link } from "../../ui/link";
-import { Float } from "../../ui/popover";
+import { Popover } from "../../ui/popover";
 import { useQuery } from "../../ui/query";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { Attachments } from "../files/attachments";
 import { Markdown } from "../markdown/markdown";
-import { authorFace, authorName } from "../messages/author";
+import { authorName, displayAuthor } from "../messages/author";
 
 interface Page {
   items: { pinned_at: string; message: Message }[];
@@ -21,7 +21,7 @@ interface Page {
 
 /** The messages that were pinned, the last one first. */
 export function Pins({ channel: id, at, onClose }: { channel: Id; at: Element; onClose(): void }) {
-  const words = useWords(pinWords);
+  const t = useStrings(pinStrings);
   const channel = useValue(() => client.store.channels.get(id), [id]);
   // When something is pinned or unpinned, the question is another one.
   const { data, error } = useQuery(`pins/${id}/${channel?.last_pin_timestamp}`, (signal) =>
@@ -30,21 +30,21 @@ export function Pins({ channel: id, at, onClose }: { channel: Id; at: Element; o
   const pins = useValue(() => current(data?.items.map(({ message }) => message) ?? [], id), [data, id]);
   if (!channel) return null;
   return (
-    <Float className="pins" label={words.pinned} at={at} side="end" onClose={onClose}>
-      <h2>{words.pinned}</h2>
-      {!data && <p>{error ? reason(error) : words.loading}</p>}
-      {data && pins.length === 0 && <p>{words.none}</p>}
+    <Popover className="pins" label={t.pinned} at={at} side="end" onClose={onClose}>
+      <h2>{t.pinned}</h2>
+      {!data && <p>{error ? errorMessage(error) : t.loading}</p>}
+      {data && pins.length === 0 && <p>{t.none}</p>}
       <ul>
         {pins.map((message) => (
           <li key={message.id}>
             <Pin message={message} guild={channel.guild_id} />
-            <Link className="button quiet" to={channelAddress(channel, message.id)} onClick={onClose}>
-              {words.show}
+            <Link className="button quiet" to={channelPath(channel, message.id)} onClick={onClose}>
+              {t.show}
             </Link>
           </li>
         ))}
       </ul>
-    </Float>
+    </Popover>
   );
 }
 
@@ -60,13 +60,13 @@ function current(listed: readonly Message[], channel: Id): Message[] {
 
 function Pin({ message, guild }: { message: Message; guild: Id | undefined }) {
   const name = useValue(() => authorName(message, guild), [message, guild]);
-  const face = useValue(() => authorFace(message, guild), [message, guild]);
+  const face = useValue(() => displayAuthor(message, guild), [message, guild]);
   return (
     <>
       <p className="who">
-        <Face user={face} size="tiny" />
+        <Avatar user={face} size="tiny" />
         <b dir="auto">{name}</b>
-        <time dateTime={message.timestamp}>{shortDate(Date.parse(message.timestamp))}</time>
+        <time dateTime={message.timestamp}>{formatShortDate(Date.parse(message.timestamp))}</time>
       </p>
       {textOf(message) && <Markdown text={textOf(message)} guild={guild} />}
       <Attachments files={message.attachments} />

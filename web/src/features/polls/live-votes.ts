@@ -1,8 +1,8 @@
-import { hear } from "../../core/event-bus";
+import { subscribe } from "../../core/event-bus";
 import type { Id } from "../../core/model/types";
 import { Cell } from "../../core/reactive";
 import { client } from "../../core/start";
-import type { Heard } from "./tally";
+import type { LiveVotes } from "./tally";
 
 interface Vote {
   message_id: Id;
@@ -14,26 +14,28 @@ interface Vote {
 /** At this many polls all are forgotten, and those on the screen are fetched again. */
 const capacity = 200;
 
-/** The votes heard in this session, by message. They are not in the channel's log, so a new session fetches the counts. */
-export const heard = new Cell<ReadonlyMap<Id, Heard>>(new Map());
+/** The votes from this session's events, by message. They are not in the channel's log, so a new session refetches the counts. */
+export const liveVotes = new Cell<ReadonlyMap<Id, LiveVotes>>(new Map());
 
-function forget(): void {
-  heard.set(new Map());
+function reset(): void {
+  liveVotes.set(new Map());
   client.queries.invalidate("poll/");
 }
 
-function note({ message_id: message, user_id: user, answer_id: answer, count }: Vote, isAdded: boolean): void {
-  if (heard.get().size >= capacity) forget();
-  const former = heard.get().get(message);
+function recordVote({ message_id: message, user_id: user, answer_id: answer, count }: Vote, isAdded: boolean): void {
+  if (liveVotes.get().size >= capacity) reset();
+  const previous = liveVotes.get().get(message);
   const own = user === client.store.me.get()?.id && { isOwn: isAdded };
-  heard.update((all) => new Map(all).set(message, { ...former, [answer]: { ...former?.[answer], count, ...own } }));
+  liveVotes.update((all) =>
+    new Map(all).set(message, { ...previous, [answer]: { ...previous?.[answer], count, ...own } }),
+  );
 }
 
-export function followVotes(): void {
-  hear({
-    MESSAGE_POLL_VOTE_ADD: (vote: Vote) => note(vote, true),
-    MESSAGE_POLL_VOTE_REMOVE: (vote: Vote) => note(vote, false),
-    READY: forget,
-    LOGGED_OUT: () => heard.set(new Map()),
+export function trackVotes(): void {
+  subscribe({
+    MESSAGE_POLL_VOTE_ADD: (vote: Vote) => recordVote(vote, true),
+    MESSAGE_POLL_VOTE_REMOVE: (vote: Vote) => recordVote(vote, false),
+    READY: reset,
+    LOGGED_OUT: () => liveVotes.set(new Map()),
   });
 }

@@ -1,13 +1,13 @@
 import { useState } from "react";
-import { pollWords } from "words/poll";
-import { reason } from "../../core/i18n/error-messages";
-import { duration as lasting } from "../../core/i18n/times";
+import { pollStrings } from "strings/poll";
+import { errorMessage } from "../../core/i18n/error-messages";
+import { formatDuration } from "../../core/i18n/times";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field, Select, Switch } from "../../ui/field";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 
 const answerNumbers = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
@@ -15,7 +15,7 @@ const durations = [1, 4, 8, 24, 72, 168, 336];
 
 /** The form for a poll. A further field appears when the last one is filled in; empty ones are left out. */
 export function NewPoll({ channel, onClose }: { channel: Id; onClose(): void }) {
-  const words = useWords(pollWords);
+  const t = useStrings(pollStrings);
   const [question, setQuestion] = useState("");
   const [texts, setTexts] = useState<Record<number, string>>({});
   const [hours, setHours] = useState("24");
@@ -40,15 +40,15 @@ export function NewPoll({ channel, onClose }: { channel: Id; onClose(): void }) 
       await client.api.post(`/channels/${channel}/messages`, { poll, nonce, enforce_nonce: true });
       onClose();
     } catch (error) {
-      toast(`${words.notSent}: ${reason(error)}`);
+      toast(`${t.notSent}: ${errorMessage(error)}`);
       setState("tried");
     }
   };
   return (
-    <Dialog title={words.start} onClose={onClose} onSubmit={send} isFirm>
+    <Dialog title={t.start} onClose={onClose} onSubmit={send} ignoreBackdrop>
       <Field
-        label={words.question}
-        error={state !== "new" && !question.trim() ? words.questionMissing : undefined}
+        label={t.question}
+        error={state !== "new" && !question.trim() ? t.questionMissing : undefined}
         value={question}
         onChange={setQuestion}
         maxLength={300}
@@ -59,8 +59,8 @@ export function NewPoll({ channel, onClose }: { channel: Id; onClose(): void }) 
       {shown.map((number) => (
         <Field
           key={number}
-          label={words.answer(number)}
-          error={number === lacking ? words.answersMissing : undefined}
+          label={t.answer(number)}
+          error={number === lacking ? t.answersMissing : undefined}
           value={texts[number] ?? ""}
           onChange={(text) => setTexts({ ...texts, [number]: text })}
           maxLength={55}
@@ -69,17 +69,17 @@ export function NewPoll({ channel, onClose }: { channel: Id; onClose(): void }) 
         />
       ))}
       <Select
-        label={words.duration}
+        label={t.duration}
         value={hours}
         onChange={setHours}
-        options={durations.map((one) => ({ value: String(one), label: lasting(one * 3600) }))}
+        options={durations.map((one) => ({ value: String(one), label: formatDuration(one * 3600) }))}
       />
       <div className="options">
-        <Switch label={words.several} checked={allowsSeveral} onChange={setAllowsSeveral} />
+        <Switch label={t.several} checked={allowsSeveral} onChange={setAllowsSeveral} />
       </div>
       <div className="answers">
         <Button submit busy={state === "busy"}>
-          {words.send}
+          {t.send}
         </Button>
       </div>
     </Dialog>

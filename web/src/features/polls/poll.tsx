@@ -1,29 +1,29 @@
 import { useRef, useState } from "react";
-import { pollWords } from "words/poll";
-import { ago, now } from "../../core/i18n/times";
+import { pollStrings } from "strings/poll";
+import { formatRelative, now } from "../../core/i18n/times";
 import type { Id, Message } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Ask } from "../../ui/dialog";
-import { open } from "../../ui/dialog-host";
+import { ConfirmDialog } from "../../ui/dialog";
+import { openDialog } from "../../ui/dialog-host";
 import { Icon } from "../../ui/icon";
 import { useQuery } from "../../ui/query";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { Glyph } from "../emoji/glyph";
-import { heard } from "./live-votes";
-import { pressed, tally } from "./tally";
+import { EmojiGlyph } from "../emoji/glyph";
+import { liveVotes } from "./live-votes";
+import { tally, toggleAnswer } from "./tally";
 import { Voters } from "./voters";
 
 /** A message's poll. A press on an answer gives the vote or takes it back. */
 export function PollView({ message, guild }: { message: Message; guild: Id | undefined }) {
-  const words = useWords(pollWords);
+  const t = useStrings(pollStrings);
   const { id, poll, channel_id: channel } = message;
   const path = `/channels/${channel}/polls/${id}`;
   const fetched = useQuery(`poll/${id}`, (signal) =>
     client.api.get<Message>(`/channels/${channel}/messages/${id}`, {}, signal),
   );
-  const events = useValue(() => heard.get().get(id), [id]);
+  const events = useValue(() => liveVotes.get().get(id), [id]);
   const isAuthor = useValue(() => client.store.me.get()?.id === message.author.id, [message.author.id]);
   const time = useValue(() => now.get(), []);
   const answers = poll ? tally(poll, fetched.data?.poll?.results, events) : [];
@@ -36,23 +36,24 @@ export function PollView({ message, guild }: { message: Message; guild: Id | und
   const expiry = Date.parse(poll.expiry ?? "");
   const isClosed = poll.results?.is_finalized || expiry <= time;
   const total = answers.reduce((sum, { count }) => sum + count, 0);
-  const hint = poll.allow_multiselect ? words.chooseSeveral : words.chooseOne;
-  const showVoters = () => open((close) => <Voters path={path} answers={answers} guild={guild} onClose={close} />);
+  const hint = poll.allow_multiselect ? t.chooseSeveral : t.chooseOne;
+  const showVoters = () =>
+    openDialog((close) => <Voters path={path} answers={answers} guild={guild} onClose={close} />);
   const end = () =>
-    open((close) => (
-      <Ask
-        title={words.end}
-        answer={words.end}
+    openDialog((close) => (
+      <ConfirmDialog
+        title={t.end}
+        confirmLabel={t.end}
         onClose={close}
-        onAnswer={() => attempt(words.notEnded, () => client.api.post(`${path}/expire`))}
+        onConfirm={() => tryOrToast(t.notEnded, () => client.api.post(`${path}/expire`))}
       >
-        <p>{words.endText}</p>
-      </Ask>
+        <p>{t.endText}</p>
+      </ConfirmDialog>
     ));
   return (
     <fieldset className="poll">
       <legend dir="auto">{poll.question.text}</legend>
-      <small>{isClosed ? words.closed : hint}</small>
+      <small>{isClosed ? t.closed : hint}</small>
       {answers.map(({ id: answer, text, emoji, count }) => (
         <button
           key={answer}
@@ -61,29 +62,29 @@ export function PollView({ message, guild }: { message: Message; guild: Id | und
           aria-pressed={own.includes(answer)}
           disabled={isClosed}
           style={{ backgroundSize: `${(100 * count) / (total || 1)}% 3px` }}
-          onClick={() => choose(pressed(own, answer, poll.allow_multiselect))}
+          onClick={() => choose(toggleAnswer(own, answer, poll.allow_multiselect))}
         >
-          {emoji && <Glyph emoji={emoji.id ? `${emoji.name || "emoji"}:${emoji.id}` : (emoji.name ?? "")} />}
+          {emoji && <EmojiGlyph emoji={emoji.id ? `${emoji.name || "emoji"}:${emoji.id}` : (emoji.name ?? "")} />}
           <span className="poll-text" dir="auto">
             {text}
           </span>
           {own.includes(answer) && <Icon name="check" />}
-          <small>{words.votes(count)}</small>
+          <small>{t.votes(count)}</small>
         </button>
       ))}
       <div className="poll-foot">
         <small>
-          {words.votes(total)}
-          {!isClosed && poll.expiry && ` · ${words.ends(ago(expiry))}`}
+          {t.votes(total)}
+          {!isClosed && poll.expiry && ` · ${t.ends(formatRelative(expiry))}`}
         </small>
         {total > 0 && (
           <button type="button" className="link" onClick={showVoters}>
-            {words.voters}
+            {t.voters}
           </button>
         )}
         {isAuthor && !isClosed && (
           <button type="button" className="link" onClick={end}>
-            {words.end}
+            {t.end}
           </button>
         )}
       </div>
@@ -93,16 +94,14 @@ export function PollView({ message, guild }: { message: Message; guild: Id | und
 
 /** The person's choice, shown at once and until the server confirms it. Votes go one after another, so the last press counts. */
 function useChoice(path: string, confirmed: readonly number[]) {
-  const words = useWords(pollWords);
+  const t = useStrings(pollStrings);
   const [wanted, setWanted] = useState<{ answers: readonly number[]; isSent: boolean }>();
   const queue = useRef(Promise.resolve());
   if (wanted?.isSent && String([...wanted.answers].sort()) === String([...confirmed].sort())) setWanted(undefined);
   const choose = (answers: readonly number[]) => {
     setWanted({ answers, isSent: false });
     queue.current = queue.current.then(async () => {
-      const isSent = await attempt(words.notVoted, () =>
-        client.api.put(`${path}/answers/@me`, { answer_ids: answers }),
-      );
+      const isSent = await tryOrToast(t.notVoted, () => client.api.put(`${path}/answers/@me`, { answer_ids: answers }));
       const next = isSent ? { answers, isSent } : undefined;
       setWanted((latest) => (latest?.answers === answers ? next : latest));
     });

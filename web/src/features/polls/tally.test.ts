@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { type Poll, pressed, tally } from "./tally";
+import { type Poll, tally, toggleAnswer } from "./tally";
 
 const poll: Poll = {
   question: { text: "When?" },
@@ -26,5 +26,8 @@ test("final counts replace all that was heard", () => {
 });
 
 test("a press moves, adds or takes back a vote", () => {
-  assert.deepEqual([pressed([1], 2, false), pressed([1], 2, true), pressed([1], 1, false)], [[2], [1, 2], []]);
+  assert.deepEqual(
+    [toggleAnswer([1], 2, false), toggleAnswer([1], 2, true), toggleAnswer([1], 1, false)],
+    [[2], [1, 2], []],
+  );
 });

@@ -1,13 +1,13 @@
 import { useId, useState } from "react";
-import { pollWords } from "words/poll";
-import { reason } from "../../core/i18n/error-messages";
+import { pollStrings } from "strings/poll";
+import { errorMessage } from "../../core/i18n/error-messages";
 import type { Id, User } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
+import { Avatar } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { useQuery } from "../../ui/query";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 
 const limit = 25;
 
@@ -23,15 +23,15 @@ export function Voters({
   answers,
   onClose,
 }: Place & { answers: readonly { id: number; text: string; count: number }[]; onClose(): void }) {
-  const words = useWords(pollWords);
+  const t = useStrings(pollStrings);
   return (
-    <Dialog title={words.voters} onClose={onClose}>
+    <Dialog title={t.voters} onClose={onClose}>
       {answers
         .filter(({ count }) => count > 0)
         .map(({ id, text, count }) => (
           <section key={id} className="poll-voters">
             <h3>
-              <bdi>{text}</bdi> <small>{words.votes(count)}</small>
+              <bdi>{text}</bdi> <small>{t.votes(count)}</small>
             </h3>
             <ul>
               <VotersAfter path={`${path}/answers/${id}`} guild={guild} after="0" />
@@ -43,13 +43,13 @@ export function Voters({
 }
 
 function VotersAfter({ path, guild, after }: Place & { after: Id }) {
-  const words = useWords(pollWords);
-  const [goesOn, setGoesOn] = useState(false);
+  const t = useStrings(pollStrings);
+  const [showsMore, setShowsMore] = useState(false);
   // A key of its own, so that each opening of the dialog asks anew.
   const { data, error } = useQuery(`voters/${useId()}`, (signal) =>
     client.api.get<{ users: User[] }>(path, { after, limit }, signal),
   );
-  if (!data) return error && <li>{reason(error)}</li>;
+  if (!data) return error && <li>{errorMessage(error)}</li>;
   const last = data.users[limit - 1];
   const name = (user: User) =>
     client.store.users.peek(user.id) ? client.store.nameOf(user.id, guild) : user.global_name || user.username;
@@ -57,15 +57,15 @@ function VotersAfter({ path, guild, after }: Place & { after: Id }) {
     <>
       {data.users.map((user) => (
         <li key={user.id}>
-          <Face user={client.store.faceOf(user, guild)} size="little" />
+          <Avatar user={client.store.displayUser(user, guild)} size="little" />
           <bdi>{name(user)}</bdi>
         </li>
       ))}
-      {last && goesOn && <VotersAfter path={path} guild={guild} after={last.id} />}
-      {last && !goesOn && (
+      {last && showsMore && <VotersAfter path={path} guild={guild} after={last.id} />}
+      {last && !showsMore && (
         <li>
-          <Button kind="quiet" onClick={() => setGoesOn(true)}>
-            {words.more}
+          <Button kind="quiet" onClick={() => setShowsMore(true)}>
+            {t.more}
           </Button>
         </li>
       )}

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { endOf, ends } from "./expiry";
+import { expiries, expiryTime } from "./expiry";
 
 test("a status ends when it was said to", () => {
   const now = new Date(2026, 11, 17, 18, 30).getTime();
   assert.deepEqual(
-    ends.map((end) => endOf(end, now)),
+    expiries.map((end) => expiryTime(end, now)),
     [null, now + 1_800_000, now + 3_600_000, now + 14_400_000, new Date(2026, 11, 18).getTime()],
   );
 });

@@ -1,12 +1,11 @@
-/** When a status ends by itself. */
-export type End = "never" | "inMinutes" | "inHour" | "inHours" | "tonight";
+export type Expiry = "never" | "inMinutes" | "inHour" | "inHours" | "tonight";
 
-export const ends: readonly End[] = ["never", "inMinutes", "inHour", "inHours", "tonight"];
+export const expiries: readonly Expiry[] = ["never", "inMinutes", "inHour", "inHours", "tonight"];
 
 /** The moment (milliseconds since 1970); null when the person changes it. */
-export function endOf(end: End, now: number): number | null {
+export function expiryTime(expiry: Expiry, now: number): number | null {
   const minutes = { inMinutes: 30, inHour: 60, inHours: 240 };
-  if (end === "never") return null;
-  if (end === "tonight") return new Date(now).setHours(24, 0, 0, 0);
-  return now + minutes[end] * 60_000;
+  if (expiry === "never") return null;
+  if (expiry === "tonight") return new Date(now).setHours(24, 0, 0, 0);
+  return now + minutes[expiry] * 60_000;
 }

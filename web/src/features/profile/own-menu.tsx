@@ -1,39 +1,39 @@
-import { meWords } from "words/me";
+import { meStrings } from "strings/me";
 import { saveSettings } from "../../core/actions";
-import { show } from "../../core/overlays";
-import { addressOf } from "../../core/routes";
+import { showOverlay } from "../../core/overlays";
+import { routePath } from "../../core/routes";
 import { Menu } from "../../ui/menu";
-import { go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
-import { useOffered } from "../slots/slots";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
+import { useContributions } from "../slots/slots";
 
 const choices = ["online", "idle", "dnd", "invisible"] as const;
 
 /** The menu behind one's own name. `says` is the custom status. */
 export function OwnMenu({ at, status, says, onClose }: { at: Element; status: string; says: string; onClose(): void }) {
-  const words = useWords(meWords);
-  const offered = useOffered("own-menu", {});
+  const t = useStrings(meStrings);
+  const contributed = useContributions("own-menu", {});
   return (
     <Menu
-      label={words.status}
+      label={t.status}
       at={at}
       side="above"
       onClose={onClose}
       items={[
         ...choices.map((choice) => ({
-          label: words[choice],
+          label: t[choice],
           checked: choice === status,
-          run: () => attempt(words.notKept, () => saveSettings({ status: choice })),
+          run: () => tryOrToast(t.notKept, () => saveSettings({ status: choice })),
         })),
-        "line",
+        "separator",
         {
-          label: says ? words.change : words.say,
+          label: says ? t.change : t.say,
           icon: "emoji",
-          run: () => show({ what: "status" }),
+          run: () => showOverlay({ type: "status" }),
         },
-        { label: words.profile, icon: "person", run: () => go(addressOf({ at: "settings", page: "profile" })) },
-        ...offered,
+        { label: t.profile, icon: "person", run: () => navigate(routePath({ at: "settings", page: "profile" })) },
+        ...contributed,
       ]}
     />
   );

@@ -1,28 +1,27 @@
 import { useState } from "react";
-import { profileWords } from "words/profile";
-import { longDate } from "../../core/i18n/times";
+import { profileStrings } from "strings/profile";
+import { formatLongDate } from "../../core/i18n/times";
 import { timeOf } from "../../core/model/ids";
 import type { Id } from "../../core/model/types";
-import { addressOf } from "../../core/routes";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { Crest, Face } from "../../ui/avatar";
+import { Avatar, GuildIcon } from "../../ui/avatar";
 import { TextField } from "../../ui/field";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { useQuery } from "../../ui/query";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useTitle } from "../../ui/title";
-import { attempt } from "../../ui/toast";
-import { tip } from "../../ui/tooltip";
+import { tryOrToast } from "../../ui/toast";
+import { tooltip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
 import { Markdown } from "../markdown/markdown";
 import { Banner } from "./banner";
 import { useProfile } from "./profile";
-import { Relation } from "./relationship";
+import { RelationshipActions } from "./relationship";
 
-/** Everything that one may know of somebody, on a page with an address. */
-export function PersonPage({ user: id, back }: { user: Id; back: string }) {
-  const words = useWords(profileWords);
+export function UserPage({ user: id, back }: { user: Id; back: string }) {
+  const t = useStrings(profileStrings);
   const { data, error } = useProfile(id);
   const user = useValue(() => client.store.users.get(id), [id]) ?? data?.user;
   const name = useValue(() => client.store.nameOf(id), [id]);
@@ -32,8 +31,8 @@ export function PersonPage({ user: id, back }: { user: Id; back: string }) {
   if (!user) {
     return error ? (
       <section className="start">
-        <h1>{words.unknown}</h1>
-        <p>{words.unknownHint}</p>
+        <h1>{t.unknown}</h1>
+        <p>{t.unknownHint}</p>
       </section>
     ) : (
       <div aria-busy="true" />
@@ -41,20 +40,20 @@ export function PersonPage({ user: id, back }: { user: Id; back: string }) {
   }
   return (
     <article className="profile whole">
-      <Link className="tool only-phone" to={back} {...tip(words.back)}>
+      <Link className="tool only-phone" to={back} {...tooltip(t.back)}>
         <Icon name="back" />
       </Link>
       <Banner user={user} banner={data?.user_profile.banner} color={data?.user_profile.accent_color} />
       <div className="body">
         <div className="profile-top">
-          <Face user={user} size="huge" status={presence?.status ?? "offline"} />
+          <Avatar user={user} size="huge" status={presence?.status ?? "offline"} />
         </div>
         <div>
           <h1 dir="auto">
             {name}
-            {user.bot && <span className="tag">{words.bot}</span>}
+            {user.bot && <span className="tag">{t.bot}</span>}
           </h1>
-          <small>{words.since({ name: user.username, date: longDate(timeOf(id)) })}</small>
+          <small>{t.since({ name: user.username, date: formatLongDate(timeOf(id)) })}</small>
         </div>
         {presence?.text && <p dir="auto">{presence.text}</p>}
         {data?.user_profile.bio && (
@@ -62,20 +61,20 @@ export function PersonPage({ user: id, back }: { user: Id; back: string }) {
             <Markdown text={data.user_profile.bio} />
           </div>
         )}
-        <Relation user={user} name={name} />
-        {error && <p>{words.failed}</p>}
+        <RelationshipActions user={user} name={name} />
+        {error && <p>{t.failed}</p>}
         {!isMe && <Note user={id} />}
         <Mutual
-          title={words.mutualGuilds}
+          title={t.mutualGuilds}
           items={data?.mutual_guilds ?? []}
           render={(guild) => <GuildLink guild={guild.id} />}
         />
         <Mutual
-          title={words.mutualFriends}
+          title={t.mutualFriends}
           items={data?.mutual_friends ?? []}
           render={(friend) => (
-            <Link className="person" to={addressOf({ at: "person", user: friend.id })}>
-              <Face user={friend} size="little" />
+            <Link className="person" to={routePath({ at: "person", user: friend.id })}>
+              <Avatar user={friend} size="little" />
               <span dir="auto">{friend.global_name || friend.username}</span>
             </Link>
           )}
@@ -111,8 +110,8 @@ function GuildLink({ guild: id }: { guild: Id }) {
   const guild = useValue(() => client.store.guilds.get(id), [id]);
   if (!guild) return null;
   return (
-    <Link className="person" to={addressOf({ at: "channel", guild: id })}>
-      <Crest guild={guild} size="little" />
+    <Link className="person" to={routePath({ at: "channel", guild: id })}>
+      <GuildIcon guild={guild} size="little" />
       <span dir="auto">{guild.name}</span>
       <Icon name="forward" />
     </Link>
@@ -121,7 +120,7 @@ function GuildLink({ guild: id }: { guild: Id }) {
 
 /** The person's own note about somebody. */
 function Note({ user }: { user: Id }) {
-  const words = useWords(profileWords);
+  const t = useStrings(profileStrings);
   const key = `notes/${user}`;
   // Nobody has written one yet: the server says 404.
   const load = () => client.api.get<{ note: string }>(`/users/@me/notes/${user}`).catch(() => ({ note: "" }));
@@ -129,15 +128,15 @@ function Note({ user }: { user: Id }) {
   const [text, setText] = useState<string>();
   const save = () => {
     if (text === undefined || text === data?.note) return;
-    attempt(words.noteNotKept, async () => {
+    tryOrToast(t.noteNotKept, async () => {
       await client.api.put(`/users/@me/notes/${user}`, { note: text });
       client.queries.set(key, { note: text });
     });
   };
   return (
     <TextField
-      label={words.note}
-      hint={words.noteHint}
+      label={t.note}
+      hint={t.noteHint}
       value={text ?? data?.note ?? ""}
       onChange={setText}
       onBlur={save}

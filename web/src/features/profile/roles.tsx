@@ -1,13 +1,13 @@
 import type { CSSProperties } from "react";
-import { profileWords } from "words/profile";
+import { profileStrings } from "strings/profile";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 
 /** The roles that somebody has in a community, the highest first. */
-export function RolesOf({ user, guild }: { user: Id; guild: Id }) {
-  const words = useWords(profileWords);
+export function MemberRoles({ user, guild }: { user: Id; guild: Id }) {
+  const t = useStrings(profileStrings);
   const roles = useValue(() => {
     const table = client.store.roles(guild);
     const own = client.store.members(guild).get(user)?.roles ?? [];
@@ -15,7 +15,7 @@ export function RolesOf({ user, guild }: { user: Id; guild: Id }) {
   }, [user, guild]);
   if (roles.length === 0) return null;
   return (
-    <ul className="roles" aria-label={words.roles}>
+    <ul className="roles" aria-label={t.roles}>
       {roles.map((role) => (
         <li key={role.id} style={{ "--c": `#${role.color.toString(16).padStart(6, "0")}` } as CSSProperties} dir="auto">
           {role.name}

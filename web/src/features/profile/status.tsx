@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { profileWords } from "words/profile";
+import { profileStrings } from "strings/profile";
 import { saveSettings } from "../../core/actions";
 import { serverNow } from "../../core/clock";
 import { client } from "../../core/start";
@@ -7,51 +7,51 @@ import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field, Select } from "../../ui/field";
 import { Icon } from "../../ui/icon";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
-import { Glyph } from "../emoji/glyph";
-import { EmojiFloat } from "../emoji/popover";
-import { type End, endOf, ends } from "./expiry";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
+import { EmojiGlyph } from "../emoji/glyph";
+import { EmojiPopover } from "../emoji/popover";
+import { type Expiry, expiries, expiryTime } from "./expiry";
 
 /** Says in a few words what one is up to, until it ends. */
 export function StatusDialog({ onClose }: { onClose(): void }) {
-  const words = useWords(profileWords);
+  const t = useStrings(profileStrings);
   const now = client.store.settings.get().custom_status;
   const [text, setText] = useState(now?.text ?? "");
   const [emoji, setEmoji] = useState(now?.emoji_name ?? "");
   const [picks, setPicks] = useState<Element>();
-  const [end, setEnd] = useState<End>("never");
+  const [end, setEnd] = useState<Expiry>("never");
   const say = (custom_status: NonNullable<typeof now> | null) => {
-    attempt(words.notKept, () => saveSettings({ custom_status }));
+    tryOrToast(t.notKept, () => saveSettings({ custom_status }));
     onClose();
   };
   const save = () => {
-    const time = endOf(end, serverNow());
+    const time = expiryTime(end, serverNow());
     const expires_at = time === null ? null : new Date(time).toISOString();
     const says = text.trim() || null;
     say(says || emoji ? { text: says, emoji_name: emoji || null, expires_at } : null);
   };
   return (
-    <Dialog title={words.statusTitle} onClose={onClose} onSubmit={save}>
+    <Dialog title={t.statusTitle} onClose={onClose} onSubmit={save}>
       <div className="status-emoji">
         <Button
           kind="plain"
-          aria-label={emoji ? `${words.emoji}: ${emoji}` : words.emoji}
+          aria-label={emoji ? `${t.emoji}: ${emoji}` : t.emoji}
           onClick={(event) => setPicks(picks ? undefined : event.currentTarget)}
         >
-          {emoji ? <Glyph emoji={emoji} /> : <Icon name="emoji" />}
+          {emoji ? <EmojiGlyph emoji={emoji} /> : <Icon name="emoji" />}
         </Button>
         {emoji && (
           <Button kind="quiet" onClick={() => setEmoji("")}>
-            {words.noEmoji}
+            {t.noEmoji}
           </Button>
         )}
       </div>
       {picks && (
-        <EmojiFloat plain at={picks} onPick={(picked) => setEmoji(picked)} onClose={() => setPicks(undefined)} />
+        <EmojiPopover plain at={picks} onPick={(picked) => setEmoji(picked)} onClose={() => setPicks(undefined)} />
       )}
       <Field
-        label={words.statusText}
+        label={t.statusText}
         value={text}
         onChange={setText}
         maxLength={128}
@@ -59,19 +59,19 @@ export function StatusDialog({ onClose }: { onClose(): void }) {
         dir="auto"
         data-autofocus
       />
-      <Select<End>
-        label={words.until}
+      <Select<Expiry>
+        label={t.until}
         value={end}
         onChange={setEnd}
-        options={ends.map((value) => ({ value, label: words[value] }))}
+        options={expiries.map((value) => ({ value, label: t[value] }))}
       />
       <div className="answers">
         {now && (
           <Button kind="plain" onClick={() => say(null)}>
-            {words.clear}
+            {t.clear}
           </Button>
         )}
-        <Button submit>{words.save}</Button>
+        <Button submit>{t.save}</Button>
       </div>
     </Dialog>
   );

@@ -1,20 +1,20 @@
 import { useState } from "react";
-import { meWords } from "words/me";
-import { addressOf } from "../../core/routes";
+import { meStrings } from "strings/me";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
-import { lazily, Part } from "../../ui/boundary";
+import { Avatar } from "../../ui/avatar";
+import { Boundary, lazy } from "../../ui/boundary";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
-import { useWords } from "../../ui/strings";
-import { tip } from "../../ui/tooltip";
+import { useStrings } from "../../ui/strings";
+import { tooltip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
 
-const OwnMenu = lazily(() => import("./own-menu").then((menu) => menu.OwnMenu));
+const OwnMenu = lazy(() => import("./own-menu").then((menu) => menu.OwnMenu));
 
-/** Oneself below the list of channels: how others see one, and the way to the settings. */
-export function Me() {
-  const words = useWords(meWords);
+/** The user's own name and status below the sidebar, with the link to the settings. */
+export function UserPanel() {
+  const t = useStrings(meStrings);
   const me = useValue(() => client.store.me.get(), []);
   const settings = useValue(() => client.store.settings.get(), []);
   const [at, setAt] = useState<Element>();
@@ -27,24 +27,24 @@ export function Me() {
     <div className="me">
       <button
         type="button"
-        aria-label={words.statusIs({ name, status: words[status] })}
+        aria-label={t.statusIs({ name, status: t[status] })}
         aria-haspopup="menu"
         aria-expanded={at !== undefined}
         onClick={(event) => setAt(at ? undefined : event.currentTarget)}
       >
-        <Face user={me} size="little" status={status === "invisible" ? "offline" : status} />
+        <Avatar user={me} size="little" status={status === "invisible" ? "offline" : status} />
         <span>
           <b dir="auto">{name}</b>
-          <small dir="auto">{says || words[status]}</small>
+          <small dir="auto">{says || t[status]}</small>
         </span>
       </button>
-      <Link className="tool" to={addressOf({ at: "settings" })} {...tip(words.settings, "Ctrl+,")}>
+      <Link className="tool" to={routePath({ at: "settings" })} {...tooltip(t.settings, "Ctrl+,")}>
         <Icon name="settings" />
       </Link>
       {at && (
-        <Part>
+        <Boundary>
           <OwnMenu at={at} status={status} says={says} onClose={() => setAt(undefined)} />
-        </Part>
+        </Boundary>
       )}
     </div>
   );

@@ -1,7 +1,7 @@
-import { hear } from "../../core/event-bus";
+import { subscribe } from "../../core/event-bus";
 import { mount } from "../slots/slots";
 import { PushSection } from "./section";
-import { closeNotifications, forget, hasPush, renew } from "./subscription";
+import { closeNotifications, hasPush, renew, unsubscribeLocally } from "./subscription";
 
 mount("notifications", PushSection);
 
@@ -10,9 +10,9 @@ const quietly = (work: Promise<void>) => void work.catch(() => {});
 
 if (hasPush) {
   quietly(renew());
-  hear({
+  subscribe({
     READY: () => quietly(renew()),
-    LOGGED_OUT: () => quietly(forget()),
+    LOGGED_OUT: () => quietly(unsubscribeLocally()),
     MESSAGE_ACK: ({ channel_id }: { channel_id: string }) => quietly(closeNotifications(channel_id)),
   });
 }

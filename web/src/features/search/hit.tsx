@@ -1,12 +1,12 @@
 import { useEffect, useRef } from "react";
-import { searchWords } from "words/search";
-import { dateAndTime } from "../../core/i18n/times";
+import { searchStrings } from "strings/search";
+import { formatDateTime } from "../../core/i18n/times";
 import type { Id, Message } from "../../core/model/types";
-import { channelAddress } from "../../core/routes";
+import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
+import { Avatar } from "../../ui/avatar";
 import { Link } from "../../ui/link";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { Attachments } from "../files/attachments";
 import { Markdown } from "../markdown/markdown";
@@ -22,9 +22,12 @@ interface HitProps {
 
 /** One message that was found, and the link to its place. */
 export function Hit({ message, guild, text, onClose }: HitProps) {
-  const words = useWords(searchWords);
+  const t = useStrings(searchStrings);
   const { author, channel_id: id } = message;
-  const face = useValue(() => (message.webhook_id ? author : client.store.faceOf(author, guild)), [message, guild]);
+  const face = useValue(
+    () => (message.webhook_id ? author : client.store.displayUser(author, guild)),
+    [message, guild],
+  );
   const channel = useValue(() => client.store.channels.get(id)?.name, [id]);
   const body = useRef<HTMLDivElement>(null);
   useEffect(() => (body.current ? mark(body.current, text) : undefined), [text]);
@@ -39,9 +42,9 @@ export function Hit({ message, guild, text, onClose }: HitProps) {
   return (
     <li className="search-hit">
       <p className="search-author">
-        <Face user={face} size="tiny" />
+        <Avatar user={face} size="tiny" />
         <b dir="auto">{face.global_name || face.username}</b>
-        <time dateTime={message.timestamp}>{dateAndTime(Date.parse(message.timestamp))}</time>
+        <time dateTime={message.timestamp}>{formatDateTime(Date.parse(message.timestamp))}</time>
       </p>
       <div ref={body}>
         <Markdown text={shown.filter(Boolean).join("\n")} guild={guild} />
@@ -49,10 +52,10 @@ export function Hit({ message, guild, text, onClose }: HitProps) {
       </div>
       <Link
         className="button quiet"
-        to={channelAddress(guild ? { id, guild_id: guild } : { id }, message.id)}
+        to={channelPath(guild ? { id, guild_id: guild } : { id }, message.id)}
         onClick={reveal}
       >
-        {guild && channel ? words.showIn(channel) : words.show}
+        {guild && channel ? t.showIn(channel) : t.show}
       </Link>
     </li>
   );

@@ -1,17 +1,17 @@
 import { useEffect, useRef } from "react";
-import { searchWords } from "words/search";
-import { lazily } from "../../ui/boundary";
+import { searchStrings } from "strings/search";
+import { lazy } from "../../ui/boundary";
 import { Icon } from "../../ui/icon";
-import { useWords } from "../../ui/strings";
-import { tip } from "../../ui/tooltip";
+import { useStrings } from "../../ui/strings";
+import { tooltip } from "../../ui/tooltip";
 import { mount, panel } from "../slots/slots";
 import type { Scope } from "./choices";
 
-const Search = lazily(() => import("./search").then((room) => room.Search));
+const Search = lazy(() => import("./search").then((module) => module.Search));
 
 /** Opens the search beside the channel. */
 function SearchButton({ guild, channel }: Scope) {
-  const words = useWords(searchWords);
+  const t = useStrings(searchStrings);
   const button = useRef<HTMLButtonElement>(null);
   const close = () => {
     panel.set(null);
@@ -38,10 +38,10 @@ function SearchButton({ guild, channel }: Scope) {
     return () => removeEventListener("keydown", key);
   }, []);
   return (
-    <button ref={button} type="button" className="find search-button" {...tip(words.search, "Ctrl+F")} onClick={open}>
+    <button ref={button} type="button" className="find search-button" {...tooltip(t.search, "Ctrl+F")} onClick={open}>
       <Icon name="search" />
-      <span>{words.short}</span>
-      <kbd>{words.shortcut}</kbd>
+      <span>{t.short}</span>
+      <kbd>{t.shortcut}</kbd>
     </button>
   );
 }

@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from "react";
-import { searchWords } from "words/search";
-import { reason } from "../../core/i18n/error-messages";
+import { searchStrings } from "strings/search";
+import { errorMessage } from "../../core/i18n/error-messages";
 import type { Message } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { idsOf, type Scope } from "./choices";
 import { Hit } from "./hit";
 import { parametersOf, UnknownValue } from "./query";
@@ -69,23 +69,21 @@ function useFound(text: string, { guild, channel }: Scope, order: Order, offset:
 
 /** The hits of one search, page by page. */
 export function Results({ text, scope, onClose }: { text: string; scope: Scope; onClose(): void }) {
-  const words = useWords(searchWords);
+  const t = useStrings(searchStrings);
   const [{ order, offset }, setPage] = useState({ order: "newest" as Order, offset: 0 });
   const { found, error, isBuilding } = useFound(text, scope, order, offset);
   const isCutShort = found?.exact_total === false;
   const counted = useTotal(text, scope, isCutShort);
   const total = counted ?? found?.total_results ?? 0;
   const describe =
-    isCutShort && counted === undefined
-      ? words.foundAtLeast
-      : (count: number) => (count ? words.found(count) : words.none);
+    isCutShort && counted === undefined ? t.foundAtLeast : (count: number) => (count ? t.found(count) : t.none);
   const status = useRef<HTMLOutputElement>(null);
   if (error) {
     return (
       <p className="search-note" role="alert">
         {error instanceof UnknownValue
-          ? `${words.unknown(`${error.filter}:${error.message}`)} ${words[error.filter]}`
-          : reason(error)}
+          ? `${t.unknown(`${error.filter}:${error.message}`)} ${t[error.filter]}`
+          : errorMessage(error)}
       </p>
     );
   }
@@ -94,7 +92,7 @@ export function Results({ text, scope, onClose }: { text: string; scope: Scope; 
     setPage({ order, offset: offset + by });
     status.current?.focus();
   };
-  const waiting = isBuilding ? words.building : words.searching;
+  const waiting = isBuilding ? t.building : t.searching;
   return (
     <>
       <div className="search-line">
@@ -103,20 +101,20 @@ export function Results({ text, scope, onClose }: { text: string; scope: Scope; 
         </output>
         {reach > 1 && (
           <select
-            aria-label={words.order}
+            aria-label={t.order}
             value={order}
             onChange={(event) => setPage({ order: event.target.value as Order, offset: 0 })}
           >
             {(Object.keys(orders) as Order[]).map((name) => (
               <option key={name} value={name}>
-                {words[name]}
+                {t[name]}
               </option>
             ))}
           </select>
         )}
       </div>
-      {found?.doing_deep_historical_index && <p className="search-note">{words.behind}</p>}
-      <ol aria-label={words.results}>
+      {found?.doing_deep_historical_index && <p className="search-note">{t.behind}</p>}
+      <ol aria-label={t.results}>
         {found?.messages.flat().map((message) => (
           <Hit key={message.id} message={message} guild={scope.guild} text={text} onClose={onClose} />
         ))}
@@ -124,11 +122,11 @@ export function Results({ text, scope, onClose }: { text: string; scope: Scope; 
       {(reach > pageSize || offset > 0) && (
         <div className="search-line">
           <Button kind="plain" disabled={offset === 0} onClick={() => turn(-pageSize)}>
-            {words.previous}
+            {t.previous}
           </Button>
           {offset / pageSize + 1} / {Math.ceil(reach / pageSize)}
           <Button kind="plain" disabled={offset + pageSize >= reach} onClick={() => turn(pageSize)}>
-            {words.next}
+            {t.next}
           </Button>
         </div>
       )}

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from "react";
-import { searchWords } from "words/search";
+import { searchStrings } from "strings/search";
 import { client } from "../../core/start";
-import { Tool } from "../../ui/button";
+import { IconButton } from "../../ui/button";
 import { useQuery } from "../../ui/query";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { choicesOf, type Scope } from "./choices";
 import { filters, termsOf } from "./query";
 import { Results } from "./results";
@@ -13,7 +13,7 @@ let last = { place: "", text: "" };
 
 /** The panel with the field, its filters and the results. */
 export function Search({ scope, onClose }: { scope: Scope; onClose(): void }) {
-  const words = useWords(searchWords);
+  const t = useStrings(searchStrings);
   const place = `${client.store.me.get()?.id}/${scope.guild ?? scope.channel}`;
   const [text, setText] = useState(last.place === place ? last.text : "");
   const [asked, setAsked] = useState({ text, round: 0 });
@@ -29,7 +29,7 @@ export function Search({ scope, onClose }: { scope: Scope; onClose(): void }) {
   return (
     <aside
       className="panel search-panel"
-      aria-label={words.search}
+      aria-label={t.search}
       onKeyDown={(event) => {
         if (event.key !== "Escape") return;
         event.stopPropagation();
@@ -48,18 +48,18 @@ export function Search({ scope, onClose }: { scope: Scope; onClose(): void }) {
           type="search"
           dir="auto"
           maxLength={1024}
-          aria-label={words.search}
-          placeholder={words.search}
+          aria-label={t.search}
+          placeholder={t.search}
           value={text}
           onChange={(event) => setText(event.target.value)}
         />
-        <Tool icon="close" label={words.close} onClick={onClose} />
+        <IconButton icon="close" label={t.close} onClick={onClose} />
       </form>
       <Completions text={text} scope={scope} onChoose={complete} />
       {asked.text.trim() ? (
         <Results key={asked.round} text={asked.text} scope={scope} onClose={onClose} />
       ) : (
-        <p className="search-note">{words.hint}</p>
+        <p className="search-note">{t.hint}</p>
       )}
     </aside>
   );
@@ -67,7 +67,7 @@ export function Search({ scope, onClose }: { scope: Scope; onClose(): void }) {
 
 /** The values of the filter that is being typed, or else the filters. */
 function Completions({ text, scope, onChoose }: { text: string; scope: Scope; onChoose(text: string): void }) {
-  const words = useWords(searchWords);
+  const t = useStrings(searchStrings);
   const typed = termsOf(text).find(({ filter, end }) => filter && end === text.length);
   const { data = [] } = useQuery(`search/${scope.guild ?? scope.channel}/${typed?.filter}:${typed?.value}`, () =>
     choicesOf(typed?.filter, typed?.value ?? "", scope),
@@ -83,7 +83,7 @@ function Completions({ text, scope, onChoose }: { text: string; scope: Scope; on
           .filter((filter) => scope.guild || filter !== "in")
           .map((id) => ({ id, label: `${id}:`, whole: `${text.trim()} ${id}:`.trim() }));
   return (
-    <ul className="search-filters" aria-label={words.filters}>
+    <ul className="search-filters" aria-label={t.filters}>
       {offers.map(({ id, label, whole }) => (
         <li key={id}>
           <button type="button" dir="auto" onClick={() => onChoose(whole)}>

@@ -1,37 +1,37 @@
 import { useState } from "react";
-import { securityWords } from "words/security";
-import { settingsWords } from "words/settings";
+import { securityStrings } from "strings/security";
+import { settingsStrings } from "strings/settings";
 import { ApiError } from "../../core/api/api";
 import type { OwnUser } from "../../core/model/types";
-import { addressOf } from "../../core/routes";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field } from "../../ui/field";
-import { useEdit } from "../../ui/form-edits";
+import { useFormEdits } from "../../ui/form-edits";
 import { Link } from "../../ui/link";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { complaints, WithPassword } from "./password-dialog";
-import { sendVerification, useMethods, useSecurity } from "./security";
+import { formErrors, PasswordDialog } from "./password-dialog";
+import { sendVerification, useAuthMethods, useSecurity } from "./security";
 
 /** The page for the login credentials: user name, e-mail address, password. */
 export function AccountPage() {
-  const words = useWords(settingsWords);
+  const t = useStrings(settingsStrings);
   const me = useValue(() => client.store.me.get(), []);
-  const edit = useEdit("account", { username: me?.username ?? "", email: me?.email ?? "" });
-  const [asks, setAsks] = useState<"password" | "save" | "delete" | "archive">();
-  const more = useWords(securityWords);
-  const passwordTitle = useSecurity().data?.has_password === false ? more.setPassword : words.changePassword;
+  const edit = useFormEdits("account", { username: me?.username ?? "", email: me?.email ?? "" });
+  const [dialog, setDialog] = useState<"password" | "save" | "delete" | "archive">();
+  const more = useStrings(securityStrings);
+  const passwordTitle = useSecurity().data?.has_password === false ? more.setPassword : t.changePassword;
   if (!me) return null;
-  const close = () => setAsks(undefined);
+  const close = () => setDialog(undefined);
   return (
     <div className="sheet">
       <section>
         <Field
-          label={words.userName}
-          hint={words.userNameHint}
+          label={t.userName}
+          hint={t.userNameHint}
           value={edit.value.username}
           onChange={(username) => edit.change({ username: username.toLowerCase() })}
           maxLength={32}
@@ -40,23 +40,23 @@ export function AccountPage() {
           spellCheck={false}
         />
         <Field
-          label={words.email}
-          hint={words.emailHint}
+          label={t.email}
+          hint={t.emailHint}
           type="email"
           value={edit.value.email}
           onChange={(email) => edit.change({ email })}
           autoComplete="email"
         />
         <div className="start-line">
-          <Button disabled={edit.count === 0} onClick={() => setAsks("save")}>
-            {words.save}
+          <Button disabled={edit.count === 0} onClick={() => setDialog("save")}>
+            {t.save}
           </Button>
         </div>
       </section>
       <section>
-        <h2>{words.password}</h2>
+        <h2>{t.password}</h2>
         <div className="start-line">
-          <Button kind="plain" icon="lock" onClick={() => setAsks("password")}>
+          <Button kind="plain" icon="lock" onClick={() => setDialog("password")}>
             {passwordTitle}
           </Button>
         </div>
@@ -65,26 +65,26 @@ export function AccountPage() {
         <h2>{more.archive}</h2>
         <p>{more.archiveText}</p>
         <div className="start-line">
-          <Button kind="plain" onClick={() => setAsks("archive")}>
+          <Button kind="plain" onClick={() => setDialog("archive")}>
             {more.download}
           </Button>
         </div>
       </section>
       <section>
-        <h2>{words.deleteAccount}</h2>
-        <p>{words.deleteText}</p>
+        <h2>{t.deleteAccount}</h2>
+        <p>{t.deleteText}</p>
         <div className="start-line">
-          <Button kind="plain" icon="delete" onClick={() => setAsks("delete")}>
-            {words.deleteAccount}
+          <Button kind="plain" icon="delete" onClick={() => setDialog("delete")}>
+            {t.deleteAccount}
           </Button>
         </div>
       </section>
-      {asks === "save" && <Confirm changes={edit.changes} onDone={edit.undo} onClose={close} />}
-      {asks === "password" && <ChangePassword title={passwordTitle} onClose={close} />}
-      {asks === "archive" && (
-        <WithPassword title={more.archive} answer={more.download} run={download} onClose={close} />
+      {dialog === "save" && <Confirm changes={edit.changes} onDone={edit.undo} onClose={close} />}
+      {dialog === "password" && <ChangePassword title={passwordTitle} onClose={close} />}
+      {dialog === "archive" && (
+        <PasswordDialog title={more.archive} submitLabel={more.download} run={download} onClose={close} />
       )}
-      {asks === "delete" && <DeleteAccount onClose={close} />}
+      {dialog === "delete" && <DeleteAccount onClose={close} />}
     </div>
   );
 }
@@ -101,20 +101,20 @@ interface ConfirmProps {
 }
 
 function Confirm({ changes, onDone, onClose }: ConfirmProps) {
-  const words = useWords(settingsWords);
-  const methods = useMethods();
+  const t = useStrings(settingsStrings);
+  const methods = useAuthMethods();
   const save = async (password: string, code?: string) => {
     const email = "email" in changes ? { email: changes.email?.trim() || null } : {};
     const me = await client.api.patch<OwnUser>("/users/@me", { ...changes, ...email, password, code });
-    client.foresee("USER_UPDATE", { ...client.store.me.get(), ...me });
+    client.applyOptimistic("USER_UPDATE", { ...client.store.me.get(), ...me });
     onDone();
-    toast(words.saved);
+    toast(t.saved);
     if (email.email && methods?.email) sendVerification();
   };
   return (
-    <WithPassword
-      title={words.save}
-      answer={words.save}
+    <PasswordDialog
+      title={t.save}
+      submitLabel={t.save}
       secondFactor={"email" in changes}
       run={save}
       onClose={onClose}
@@ -123,39 +123,39 @@ function Confirm({ changes, onDone, onClose }: ConfirmProps) {
 }
 
 function ChangePassword({ title, onClose }: { title: string; onClose(): void }) {
-  const words = useWords(settingsWords);
+  const t = useStrings(settingsStrings);
   const [fresh, setFresh] = useState("");
   const change = async (password: string, code?: string) => {
     await client.api.patch("/users/@me", { password, new_password: fresh, code });
-    toast(words.passwordChanged);
+    toast(t.passwordChanged);
   };
   return (
-    <WithPassword
+    <PasswordDialog
       title={title}
-      answer={title}
-      label={words.oldPassword}
+      submitLabel={title}
+      label={t.oldPassword}
       secondFactor
-      check={() => ([...fresh].length < 8 ? { fresh: words.passwordShort } : undefined)}
+      validate={() => ([...fresh].length < 8 ? { fresh: t.passwordShort } : undefined)}
       run={change}
       onClose={onClose}
     >
-      {(wrong) => (
+      {(errors) => (
         <Field
-          label={words.newPassword}
-          hint={words.newPasswordHint}
-          error={wrong.fresh}
+          label={t.newPassword}
+          hint={t.newPasswordHint}
+          error={errors.fresh}
           type="password"
           value={fresh}
           onChange={setFresh}
           autoComplete="new-password"
         />
       )}
-    </WithPassword>
+    </PasswordDialog>
   );
 }
 
 function DeleteAccount({ onClose }: { onClose(): void }) {
-  const words = useWords(settingsWords);
+  const t = useStrings(settingsStrings);
   const own = useValue(() => {
     const me = client.store.me.get()?.id;
     return [...client.store.guilds.values()].filter((guild) => guild.owner_id === me);
@@ -164,30 +164,30 @@ function DeleteAccount({ onClose }: { onClose(): void }) {
     await client.api.post("/users/@me/delete", { password });
     await client.logOut();
   };
-  const complain = (error: unknown) =>
+  const mapError = (error: unknown) =>
     error instanceof ApiError && error.status === 404
-      ? { other: words.noDeletion }
-      : complaints(error, { ...words, notSaved: words.notDeleted });
+      ? { other: t.noDeletion }
+      : formErrors(error, { ...t, notSaved: t.notDeleted });
   if (own.length === 0) {
     return (
-      <WithPassword
-        title={words.deleteAccount}
-        answer={words.deleteIt}
-        hard
+      <PasswordDialog
+        title={t.deleteAccount}
+        submitLabel={t.deleteIt}
+        danger
         run={remove}
-        text={words.deleteText}
-        complain={complain}
+        text={t.deleteText}
+        mapError={mapError}
         onClose={onClose}
       />
     );
   }
   return (
-    <Dialog title={words.deleteAccount} onClose={onClose}>
-      <p>{words.deleteOwn}</p>
+    <Dialog title={t.deleteAccount} onClose={onClose}>
+      <p>{t.deleteOwn}</p>
       <ul>
         {own.map((guild) => (
           <li key={guild.id}>
-            <Link to={addressOf({ at: "guild-settings", guild: guild.id, page: "end" })} dir="auto">
+            <Link to={routePath({ at: "guild-settings", guild: guild.id, page: "end" })} dir="auto">
               {guild.name}
             </Link>
           </li>

@@ -1,11 +1,11 @@
-import { settingsWords } from "words/settings";
-import { reason } from "../../core/i18n/error-messages";
-import { ago } from "../../core/i18n/times";
+import { settingsStrings } from "strings/settings";
+import { errorMessage } from "../../core/i18n/error-messages";
+import { formatRelative } from "../../core/i18n/times";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { useQuery } from "../../ui/query";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { deviceOf } from "./device";
 
 interface Login {
@@ -21,7 +21,7 @@ const key = "logins";
 
 /** The devices where the person is logged in, and how to end what should not be. */
 export function LoginsPage() {
-  const words = useWords(settingsWords);
+  const t = useStrings(settingsStrings);
   const { data, error } = useQuery(key, (signal) =>
     client.api.get<{ user_sessions: Login[] }>("/auth/sessions", {}, signal),
   );
@@ -31,32 +31,32 @@ export function LoginsPage() {
   // Where the server does not say which one asks: it was used just now.
   const own = logins.find(({ current }) => current) ?? logins[0];
   const end = (ids: string[]) =>
-    attempt(words.notKept, async () => {
+    tryOrToast(t.notKept, async () => {
       await client.api.post("/auth/sessions/logout", { session_ids: ids });
       client.queries.invalidate(key);
     });
   const nameOf = (login: Login) => {
     const { browser, system } = deviceOf(login.client_info ?? "");
-    return browser && system ? words.on({ browser, system }) : (browser ?? system ?? words.unknownDevice);
+    return browser && system ? t.on({ browser, system }) : (browser ?? system ?? t.unknownDevice);
   };
   const others = logins.filter((login) => login !== own);
   return (
     <div className="sheet">
-      <p>{words.loginsText}</p>
-      {error && !data && <p role="alert">{`${words.loadFailed}: ${reason(error)}`}</p>}
+      <p>{t.loginsText}</p>
+      {error && !data && <p role="alert">{`${t.loadFailed}: ${errorMessage(error)}`}</p>}
       <ul className="options">
         {logins.map((login) => (
           <li className="option" key={login.id}>
             <span>
               <b>{nameOf(login)}</b>
               <small>
-                {login === own ? words.thisOne : words.lastUsed(ago(Date.parse(login.last_used_at)))}
+                {login === own ? t.thisOne : t.lastUsed(formatRelative(Date.parse(login.last_used_at)))}
                 {login.address && ` · ${login.address}`}
               </small>
             </span>
             {login !== own && (
-              <Button kind="plain" onClick={() => end([login.id])} aria-label={words.endLoginOf(nameOf(login))}>
-                {words.endLogin}
+              <Button kind="plain" onClick={() => end([login.id])} aria-label={t.endLoginOf(nameOf(login))}>
+                {t.endLogin}
               </Button>
             )}
           </li>
@@ -65,7 +65,7 @@ export function LoginsPage() {
       {others.length > 1 && (
         <div className="start-line">
           <Button kind="plain" onClick={() => end(others.slice(0, 100).map(({ id }) => id))}>
-            {words.endOthers}
+            {t.endOthers}
           </Button>
         </div>
       )}

@@ -1,17 +1,17 @@
 import { type ReactNode, useState } from "react";
-import { securityWords } from "words/security";
-import { settingsWords } from "words/settings";
+import { securityStrings } from "strings/security";
+import { settingsStrings } from "strings/settings";
 import { ApiError } from "../../core/api/api";
-import { reason } from "../../core/i18n/error-messages";
-import { words as wordsOf } from "../../core/i18n/strings";
+import { errorMessage } from "../../core/i18n/error-messages";
+import { getStrings } from "../../core/i18n/strings";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field } from "../../ui/field";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useSecurity } from "./security";
 
-interface Complaints {
+interface FormErrors {
   password?: string;
   fresh?: string;
   code?: string;
@@ -19,24 +19,24 @@ interface Complaints {
 }
 
 /** Returns the errors of a form whose password the server checks. */
-export function complaints(
+export function formErrors(
   error: unknown,
-  words: { passwordWrong: string; userNameTaken: string; notSaved: string },
-): Complaints {
+  t: { passwordWrong: string; userNameTaken: string; notSaved: string },
+): FormErrors {
   const fields = error instanceof ApiError ? error.fields : {};
-  if (error instanceof ApiError && error.code === 60008) return { code: wordsOf(securityWords).wrongCode };
-  if (fields.password?.code === "LOGIN_TOO_OLD") return { other: wordsOf(securityWords).tooOld };
-  if (fields.password) return { password: words.passwordWrong };
+  if (error instanceof ApiError && error.code === 60008) return { code: getStrings(securityStrings).wrongCode };
+  if (fields.password?.code === "LOGIN_TOO_OLD") return { other: getStrings(securityStrings).tooOld };
+  if (fields.password) return { password: t.passwordWrong };
   if (fields.new_password) return { fresh: fields.new_password.message };
-  if (fields.username) return { other: words.userNameTaken };
-  return { other: `${words.notSaved}: ${reason(error)}` };
+  if (fields.username) return { other: t.userNameTaken };
+  return { other: `${t.notSaved}: ${errorMessage(error)}` };
 }
 
-interface WithPasswordProps {
+interface PasswordDialogProps {
   title: string;
   /** The button's label. */
-  answer: string;
-  hard?: boolean;
+  submitLabel: string;
+  danger?: boolean;
   /** The children ask for a code, which takes the place of the password. */
   byCode?: boolean;
   /** Also asks for a code, if the person has a second factor. */
@@ -45,31 +45,30 @@ interface WithPasswordProps {
   text?: string;
   /** The label of the password field. */
   label?: string;
-  /** Checks what else there is to fill in; answers what is wrong with it. */
-  check?: () => Complaints | undefined;
+  validate?: () => FormErrors | undefined;
   run(password: string, code?: string): Promise<void>;
-  /** Says why it failed, where that is not what `complaints` tells. */
-  complain?: (error: unknown) => Complaints | undefined;
+  /** Overrides `formErrors`. */
+  mapError?: (error: unknown) => FormErrors | undefined;
   onClose(): void;
-  children?: (wrong: Complaints) => ReactNode;
+  children?: (errors: FormErrors) => ReactNode;
 }
 
-/** A question that only somebody who knows the password can answer. It stays open, and says why, when the server refuses. */
-export function WithPassword(props: WithPasswordProps) {
-  const { title, answer, hard, text, label, check, run, complain, onClose, children } = props;
-  const words = useWords(settingsWords);
-  const more = useWords(securityWords);
+/** A dialog that confirms an action with the password. It stays open and shows the error if the request fails. */
+export function PasswordDialog(props: PasswordDialogProps) {
+  const { title, submitLabel, danger, text, label, validate, run, mapError, onClose, children } = props;
+  const t = useStrings(settingsStrings);
+  const more = useStrings(securityStrings);
   const security = useSecurity().data;
   const [password, setPassword] = useState("");
   const [code, setCode] = useState("");
-  const [wrong, setWrong] = useState<Complaints>({});
+  const [errors, setErrors] = useState<FormErrors>({});
   const [busy, setBusy] = useState(false);
   // For an account without a password, the server wants a fresh login instead.
   const asksPassword = security?.has_password !== false && !props.byCode;
   const asksCode = props.secondFactor && security?.mfa_enabled;
   const submit = async () => {
-    const found = check?.();
-    setWrong(found ?? {});
+    const found = validate?.();
+    setErrors(found ?? {});
     if (found || busy) return;
     setBusy(true);
     try {
@@ -77,7 +76,7 @@ export function WithPassword(props: WithPasswordProps) {
       client.queries.invalidate("security");
       onClose();
     } catch (error) {
-      setWrong(complain?.(error) ?? complaints(error, words));
+      setErrors(mapError?.(error) ?? formErrors(error, t));
       setBusy(false);
     }
   };
@@ -86,9 +85,9 @@ export function WithPassword(props: WithPasswordProps) {
       {text && <p>{text}</p>}
       {asksPassword && (
         <Field
-          label={label ?? words.password}
-          hint={words.passwordHint}
-          error={wrong.password}
+          label={label ?? t.password}
+          hint={t.passwordHint}
+          error={errors.password}
           type="password"
           value={password}
           onChange={setPassword}
@@ -96,21 +95,21 @@ export function WithPassword(props: WithPasswordProps) {
           data-autofocus
         />
       )}
-      {children?.(wrong)}
+      {children?.(errors)}
       {asksCode && (
         <Field
           label={more.code}
           hint={more.anyCode}
-          error={wrong.code}
+          error={errors.code}
           value={code}
           onChange={setCode}
           autoComplete="one-time-code"
         />
       )}
-      {wrong.other && <p role="alert">{wrong.other}</p>}
+      {errors.other && <p role="alert">{errors.other}</p>}
       <div className="answers">
-        <Button kind={hard ? "hard" : "main"} submit busy={busy}>
-          {answer}
+        <Button kind={danger ? "hard" : "main"} submit busy={busy}>
+          {submitLabel}
         </Button>
       </div>
     </Dialog>

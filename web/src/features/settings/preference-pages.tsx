@@ -1,50 +1,50 @@
-import { settingsWords } from "words/settings";
+import { settingsStrings } from "strings/settings";
 import { saveGuildSettings, saveSettings } from "../../core/actions";
 import { type Language, languages } from "../../core/i18n/strings";
 import type { Guild, Settings } from "../../core/model/types";
 import { client } from "../../core/start";
-import { isMuting } from "../../core/store/muting";
-import { Crest } from "../../ui/avatar";
+import { isMuteActive } from "../../core/store/muting";
+import { GuildIcon } from "../../ui/avatar";
 import { Button } from "../../ui/button";
-import { Choices, Select, Switch } from "../../ui/field";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { RadioGroup, Select, Switch } from "../../ui/field";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { Slot } from "../slots/slots";
 
 /** The settings, and how to change them: at once, without a button. */
 function useSettings(): [Settings, (change: Settings) => void] {
-  const words = useWords(settingsWords);
+  const t = useStrings(settingsStrings);
   const settings = useValue(() => client.store.settings.get(), []);
-  return [settings, (change) => attempt(words.notKept, () => saveSettings(change))];
+  return [settings, (change) => tryOrToast(t.notKept, () => saveSettings(change))];
 }
 
 export function AppearancePage() {
-  const words = useWords(settingsWords);
+  const t = useStrings(settingsStrings);
   const [settings, save] = useSettings();
   return (
     <div className="sheet">
-      <Choices<NonNullable<Settings["client_theme"]>>
-        label={words.theme}
+      <RadioGroup<NonNullable<Settings["client_theme"]>>
+        label={t.theme}
         value={settings.client_theme ?? "system"}
         onChange={(client_theme) => save({ client_theme })}
         options={[
-          { value: "system", label: words.system },
-          { value: "light", label: words.light },
-          { value: "dark", label: words.dark },
-          { value: "contrast", label: words.contrast, hint: words.contrastHint },
+          { value: "system", label: t.system },
+          { value: "light", label: t.light },
+          { value: "dark", label: t.dark },
+          { value: "contrast", label: t.contrast, hint: t.contrastHint },
         ]}
       />
       <div className="options">
         <Switch
-          label={words.compact}
-          hint={words.compactHint}
+          label={t.compact}
+          hint={t.compactHint}
           checked={settings.message_display_compact ?? false}
           onChange={(message_display_compact) => save({ message_display_compact })}
         />
         <Switch
-          label={words.still}
-          hint={words.stillHint}
+          label={t.still}
+          hint={t.stillHint}
           checked={settings.less_motion ?? false}
           onChange={(less_motion) => save({ less_motion })}
         />
@@ -54,23 +54,23 @@ export function AppearancePage() {
 }
 
 export function NotificationsPage() {
-  const words = useWords(settingsWords);
-  const { notices, store } = client;
-  const choice = useValue(() => notices.choice.get(), []);
-  const permission = useValue(() => notices.permission.get(), []);
+  const t = useStrings(settingsStrings);
+  const { notifications, store } = client;
+  const choice = useValue(() => notifications.preferences.get(), []);
+  const permission = useValue(() => notifications.permission.get(), []);
   const guilds = useValue(() => store.guildOrder.get().flatMap((id) => store.guilds.get(id) ?? []), []);
   return (
     <div className="sheet">
       {permission === "granted" ? null : (
         <section>
-          <h2>{words.desktop}</h2>
-          <p>{permission === "denied" ? words.denied : permission === "missing" ? words.missing : words.desktopHint}</p>
+          <h2>{t.desktop}</h2>
+          <p>{permission === "denied" ? t.denied : permission === "missing" ? t.missing : t.desktopHint}</p>
           {permission === "default" && (
             <div className="start-line">
-              <Button icon="bell" onClick={() => notices.ask()}>
-                {words.allow}
+              <Button icon="bell" onClick={() => notifications.requestPermission()}>
+                {t.allow}
               </Button>
-              <small>{words.allowHint}</small>
+              <small>{t.allowHint}</small>
             </div>
           )}
         </section>
@@ -78,27 +78,27 @@ export function NotificationsPage() {
       <div className="options">
         {permission === "granted" && (
           <Switch
-            label={words.desktop}
-            hint={words.desktopHint}
+            label={t.desktop}
+            hint={t.desktopHint}
             checked={choice.desktop}
-            onChange={(desktop) => notices.choose({ desktop })}
+            onChange={(desktop) => notifications.setPreferences({ desktop })}
           />
         )}
         <Switch
-          label={words.sound}
-          hint={words.soundHint}
+          label={t.sound}
+          hint={t.soundHint}
           checked={choice.sound}
-          onChange={(sound) => notices.choose({ sound })}
+          onChange={(sound) => notifications.setPreferences({ sound })}
         />
       </div>
       <Slot name="notifications" props={{}} />
       {guilds.length > 0 && (
         <section>
-          <h2>{words.perGuild}</h2>
-          <p>{words.perGuildHint}</p>
+          <h2>{t.perGuild}</h2>
+          <p>{t.perGuildHint}</p>
           <ul className="options">
             {guilds.map((guild) => (
-              <GuildNotices key={guild.id} guild={guild} />
+              <GuildNotifications key={guild.id} guild={guild} />
             ))}
           </ul>
         </section>
@@ -107,30 +107,30 @@ export function NotificationsPage() {
   );
 }
 
-function GuildNotices({ guild }: { guild: Guild }) {
-  const words = useWords(settingsWords);
+function GuildNotifications({ guild }: { guild: Guild }) {
+  const t = useStrings(settingsStrings);
   const settings = useValue(() => client.store.guildSettings.get(guild.id), [guild.id]);
-  const isMuted = useValue(() => isMuting(settings), [settings]);
+  const isMuted = useValue(() => isMuteActive(settings), [settings]);
   const value = isMuted ? "2" : String(settings?.message_notifications ?? 1);
   const save = (chosen: string) =>
-    attempt(words.notKept, () =>
+    tryOrToast(t.notKept, () =>
       saveGuildSettings(guild.id, { message_notifications: Number(chosen), muted: chosen === "2", mute_config: null }),
     );
   return (
     <li className="option">
-      <Crest guild={guild} size="little" />
+      <GuildIcon guild={guild} size="little" />
       <span dir="auto">{guild.name}</span>
-      <select aria-label={words.of(guild.name)} value={value} onChange={(event) => save(event.target.value)}>
-        <option value="0">{words.everything}</option>
-        <option value="1">{words.mentions}</option>
-        <option value="2">{words.nothing}</option>
+      <select aria-label={t.of(guild.name)} value={value} onChange={(event) => save(event.target.value)}>
+        <option value="0">{t.everything}</option>
+        <option value="1">{t.mentions}</option>
+        <option value="2">{t.nothing}</option>
       </select>
     </li>
   );
 }
 
 export function PrivacyPage() {
-  const words = useWords(settingsWords);
+  const t = useStrings(settingsStrings);
   const [settings, save] = useSettings();
   const takesMessages = !settings.default_guilds_restricted;
   const closeGuilds = (isOpen: boolean) =>
@@ -142,15 +142,15 @@ export function PrivacyPage() {
     <div className="sheet">
       <div className="options">
         <Switch
-          label={words.receipts}
-          hint={words.receiptsHint}
+          label={t.receipts}
+          hint={t.receiptsHint}
           checked={settings.read_receipts ?? true}
           onChange={(read_receipts) => save({ read_receipts })}
         />
-        <Switch label={words.dms} hint={words.dmsHint} checked={takesMessages} onChange={closeGuilds} />
+        <Switch label={t.dms} hint={t.dmsHint} checked={takesMessages} onChange={closeGuilds} />
         <Switch
-          label={words.requests}
-          hint={words.requestsHint}
+          label={t.requests}
+          hint={t.requestsHint}
           checked={settings.friend_source_flags?.all ?? true}
           onChange={(all) => save({ friend_source_flags: { all, mutual_friends: true, mutual_guilds: true } })}
         />
@@ -169,30 +169,30 @@ function nameOf(language: Language): string {
 }
 
 export function LanguagePage() {
-  const words = useWords(settingsWords);
+  const t = useStrings(settingsStrings);
   const [settings, save] = useSettings();
   const chosen = languages.find((one) => one === settings.client_language);
   return (
     <div className="sheet">
-      <p>{words.languageText}</p>
+      <p>{t.languageText}</p>
       <div className="short">
         <Select<Language | "">
-          label={words.language}
+          label={t.language}
           value={chosen ?? ""}
           onChange={(value) => save({ client_language: value || null })}
           options={[
-            { value: "", label: words.asBrowser },
+            { value: "", label: t.asBrowser },
             ...languages.map((value) => ({
               value,
-              label: machineTranslated.includes(value) ? words.machineTranslated(nameOf(value)) : nameOf(value),
+              label: machineTranslated.includes(value) ? t.machineTranslated(nameOf(value)) : nameOf(value),
             })),
           ]}
         />
       </div>
       <div className="options">
         <Switch
-          label={words.mirrored}
-          hint={words.mirroredHint}
+          label={t.mirrored}
+          hint={t.mirroredHint}
           checked={settings.right_to_left ?? false}
           onChange={(right_to_left) => save({ right_to_left })}
         />

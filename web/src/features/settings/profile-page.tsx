@@ -1,17 +1,17 @@
-import { settingsWords } from "words/settings";
-import { foreseen } from "../../core/actions";
-import { reason } from "../../core/i18n/error-messages";
+import { settingsStrings } from "strings/settings";
+import { optimistic } from "../../core/actions";
+import { errorMessage } from "../../core/i18n/error-messages";
 import type { OwnUser } from "../../core/model/types";
-import { show } from "../../core/overlays";
-import { addressOf } from "../../core/routes";
+import { showOverlay } from "../../core/overlays";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
+import { Avatar } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { Field, TextField } from "../../ui/field";
-import { Unsaved, useEdit } from "../../ui/form-edits";
+import { UnsavedBar, useFormEdits } from "../../ui/form-edits";
 import { Link } from "../../ui/link";
 import { PictureField } from "../../ui/picture-field";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 
@@ -19,10 +19,10 @@ const longest = 190;
 
 /** One's name, pictures and a few words about oneself. */
 export function ProfilePage() {
-  const words = useWords(settingsWords);
+  const t = useStrings(settingsStrings);
   const me = useValue(() => client.store.me.get(), []);
   const says = useValue(() => client.store.settings.get().custom_status, []);
-  const edit = useEdit("profile", {
+  const edit = useFormEdits("profile", {
     global_name: me?.global_name ?? "",
     bio: me?.bio ?? "",
     avatar: me?.avatar ?? null,
@@ -36,20 +36,20 @@ export function ProfilePage() {
       const body = { ...others, ...(name === undefined ? {} : { global_name: name.trim() || null }) };
       // A new picture has no address before the server has it.
       const shown = { ...me, ...body, avatar: me.avatar, banner: me.banner };
-      await foreseen([["USER_UPDATE", shown]], [["USER_UPDATE", me]], async () =>
-        client.foresee("USER_UPDATE", { ...me, ...(await client.api.patch<OwnUser>("/users/@me", body)) }),
+      await optimistic([["USER_UPDATE", shown]], [["USER_UPDATE", me]], async () =>
+        client.applyOptimistic("USER_UPDATE", { ...me, ...(await client.api.patch<OwnUser>("/users/@me", body)) }),
       );
       return true;
     } catch (error) {
-      toast(`${words.notSaved}: ${reason(error)}`);
+      toast(`${t.notSaved}: ${errorMessage(error)}`);
       return false;
     }
   };
   return (
     <div className="sheet">
       <PictureField
-        label={words.avatar}
-        hint={words.avatarHint}
+        label={t.avatar}
+        hint={t.avatarHint}
         width={512}
         height={512}
         isRound
@@ -61,12 +61,12 @@ export function ProfilePage() {
             <img src={value.avatar} alt="" />
           </span>
         ) : (
-          <Face user={{ ...me, avatar: value.avatar }} size="big" />
+          <Avatar user={{ ...me, avatar: value.avatar }} size="big" />
         )}
       </PictureField>
       <PictureField
-        label={words.banner}
-        hint={words.bannerHint}
+        label={t.banner}
+        hint={t.bannerHint}
         width={1500}
         height={500}
         hasPicture={Boolean(value.banner)}
@@ -81,8 +81,8 @@ export function ProfilePage() {
         )}
       </PictureField>
       <Field
-        label={words.shownName}
-        hint={words.shownNameHint}
+        label={t.shownName}
+        hint={t.shownNameHint}
         value={value.global_name}
         placeholder={me.username}
         onChange={(global_name) => edit.change({ global_name })}
@@ -91,25 +91,25 @@ export function ProfilePage() {
         dir="auto"
       />
       <TextField
-        label={words.bio}
-        hint={words.bioHint(longest - [...value.bio].length)}
+        label={t.bio}
+        hint={t.bioHint(longest - [...value.bio].length)}
         value={value.bio}
         onChange={(bio) => edit.change({ bio: [...bio].slice(0, longest).join("") })}
         dir="auto"
       />
       <section>
-        <h2>{words.status}</h2>
+        <h2>{t.status}</h2>
         <div className="start-line">
           {says && <span dir="auto">{[says.emoji_name, says.text].filter(Boolean).join(" ")}</span>}
-          <Button kind="plain" icon="emoji" onClick={() => show({ what: "status" })}>
-            {words.setStatus}
+          <Button kind="plain" icon="emoji" onClick={() => showOverlay({ type: "status" })}>
+            {t.setStatus}
           </Button>
         </div>
       </section>
       <p>
-        <Link to={addressOf({ at: "person", user: me.id })}>{words.look}</Link>
+        <Link to={routePath({ at: "person", user: me.id })}>{t.look}</Link>
       </p>
-      <Unsaved edit={edit} onSave={save} />
+      <UnsavedBar edit={edit} onSave={save} />
     </div>
   );
 }

@@ -1,24 +1,24 @@
 import { useState } from "react";
-import { securityWords } from "words/security";
-import { settingsWords } from "words/settings";
-import { reason } from "../../core/i18n/error-messages";
+import { securityStrings } from "strings/security";
+import { settingsStrings } from "strings/settings";
+import { errorMessage } from "../../core/i18n/error-messages";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { WithPassword } from "./password-dialog";
-import { type Security, sendVerification, useMethods, useSecurity } from "./security";
-import { TwoStep } from "./two-factor";
+import { PasswordDialog } from "./password-dialog";
+import { type Security, sendVerification, useAuthMethods, useSecurity } from "./security";
+import { TwoFactor } from "./two-factor";
 
 /** The second factor, and the other ways in that this server offers. */
 export function SecurityPage() {
-  const { loadFailed } = useWords(settingsWords);
+  const { loadFailed } = useStrings(settingsStrings);
   const { data, error } = useSecurity();
-  const methods = useMethods();
+  const methods = useAuthMethods();
   return (
     <div className="sheet">
-      {error && !data && <p role="alert">{`${loadFailed}: ${reason(error)}`}</p>}
-      {data && <TwoStep security={data} />}
+      {error && !data && <p role="alert">{`${loadFailed}: ${errorMessage(error)}`}</p>}
+      {data && <TwoFactor security={data} />}
       {data && methods?.email && <Recovery isVerified={data.email_verified} />}
       {data && methods?.oidc && <Provider name={methods.oidc} security={data} />}
     </div>
@@ -26,16 +26,16 @@ export function SecurityPage() {
 }
 
 function Recovery({ isVerified }: { isVerified: boolean }) {
-  const words = useWords(securityWords);
+  const t = useStrings(securityStrings);
   const email = useValue(() => client.store.me.get()?.email, []);
   return (
     <section>
-      <h2>{words.recovery}</h2>
-      <p>{email ? (isVerified ? words.verified : words.unverified)(email) : words.noEmail}</p>
+      <h2>{t.recovery}</h2>
+      <p>{email ? (isVerified ? t.verified : t.unverified)(email) : t.noEmail}</p>
       {email && !isVerified && (
         <div className="start-line">
           <Button kind="plain" onClick={sendVerification}>
-            {words.sendLink}
+            {t.sendLink}
           </Button>
         </div>
       )}
@@ -44,18 +44,18 @@ function Recovery({ isVerified }: { isVerified: boolean }) {
 }
 
 function Provider({ name, security }: { name: string; security: Security }) {
-  const words = useWords(securityWords);
+  const t = useStrings(securityStrings);
   const [asks, setAsks] = useState(false);
   const isLinked = security.oidc_linked;
-  const label = isLinked ? words.unlink : words.link;
+  const label = isLinked ? t.unlink : t.link;
   const run = async (password: string) => {
     if (isLinked) await client.api.post("/users/@me/oidc/unlink", { password });
     else location.assign((await client.api.post<{ url: string }>("/users/@me/oidc/link", { password })).url);
   };
   return (
     <section>
-      <h2>{words.provider(name)}</h2>
-      <p>{isLinked ? words.linked : words.unlinked}</p>
+      <h2>{t.provider(name)}</h2>
+      <p>{isLinked ? t.linked : t.unlinked}</p>
       {(security.has_password || !isLinked) && (
         <div className="start-line">
           <Button kind="plain" onClick={() => setAsks(true)}>
@@ -63,7 +63,7 @@ function Provider({ name, security }: { name: string; security: Security }) {
           </Button>
         </div>
       )}
-      {asks && <WithPassword title={words.provider(name)} answer={label} run={run} onClose={() => setAsks(false)} />}
+      {asks && <PasswordDialog title={t.provider(name)} submitLabel={label} run={run} onClose={() => setAsks(false)} />}
     </section>
   );
 }

@@ -1,9 +1,9 @@
-import { securityWords } from "words/security";
-import { loadMethods } from "../../core/account/auth-methods";
-import { words } from "../../core/i18n/strings";
+import { securityStrings } from "strings/security";
+import { fetchAuthMethods } from "../../core/account/auth-methods";
+import { getStrings } from "../../core/i18n/strings";
 import { client } from "../../core/start";
 import { useQuery } from "../../ui/query";
-import { attempt, toast } from "../../ui/toast";
+import { toast, tryOrToast } from "../../ui/toast";
 
 /** The ways into the person's account. */
 export interface Security {
@@ -17,9 +17,9 @@ export interface Security {
 export const useSecurity = () =>
   useQuery("security", (signal) => client.api.get<Security>("/users/@me/security", {}, signal));
 
-export const useMethods = () => useQuery("methods", loadMethods).data;
+export const useAuthMethods = () => useQuery("methods", fetchAuthMethods).data;
 
 export function sendVerification(): void {
-  const { sent, notSent } = words(securityWords);
-  void attempt(notSent, () => client.api.post("/auth/verify/resend").then(() => toast(sent)));
+  const { sent, notSent } = getStrings(securityStrings);
+  void tryOrToast(notSent, () => client.api.post("/auth/verify/resend").then(() => toast(sent)));
 }

@@ -1,13 +1,13 @@
 import type { ReactNode } from "react";
-import { securityWords } from "words/security";
-import { settingsWords } from "words/settings";
-import { addressOf } from "../../core/routes";
+import { securityStrings } from "strings/security";
+import { settingsStrings } from "strings/settings";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { Pages } from "../../ui/settings-layout";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
-import { useOffered } from "../slots/slots";
+import { SettingsLayout } from "../../ui/settings-layout";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
+import { useContributions } from "../slots/slots";
 import { AccountPage } from "./account-page";
 import { LoginsPage } from "./logins-page";
 import { AppearancePage, LanguagePage, NotificationsPage, PrivacyPage } from "./preference-pages";
@@ -25,46 +25,46 @@ interface SettingsProps {
 
 /** All that the person decides about themselves and this app. */
 export function Settings({ page, home, keys, bots }: SettingsProps) {
-  const words = useWords(settingsWords);
-  const security = useWords(securityWords).title;
-  const offered = useOffered("settings", { item: undefined });
+  const t = useStrings(settingsStrings);
+  const security = useStrings(securityStrings).title;
+  const contributed = useContributions("settings", { item: undefined });
   return (
-    <Pages
-      title={words.title}
+    <SettingsLayout
+      title={t.title}
       open={page}
       home={home}
-      addressOf={(id) => addressOf({ at: "settings", ...(id ? { page: id } : {}) })}
+      pathOf={(id) => routePath({ at: "settings", ...(id ? { page: id } : {}) })}
       groups={[
         {
-          title: words.you,
+          title: t.you,
           pages: [
-            { id: "profile", label: words.profile, icon: "person", view: () => <ProfilePage /> },
-            { id: "account", label: words.account, icon: "lock", view: () => <AccountPage /> },
+            { id: "profile", label: t.profile, icon: "person", view: () => <ProfilePage /> },
+            { id: "account", label: t.account, icon: "lock", view: () => <AccountPage /> },
             { id: "security", label: security, icon: "check", view: () => <SecurityPage /> },
-            { id: "logins", label: words.logins, icon: "screen", view: () => <LoginsPage /> },
-            { id: "privacy", label: words.privacy, icon: "shield", view: () => <PrivacyPage /> },
-            { id: "bots", label: words.bots, icon: "bot", view: () => bots },
-            ...offered,
+            { id: "logins", label: t.logins, icon: "screen", view: () => <LoginsPage /> },
+            { id: "privacy", label: t.privacy, icon: "shield", view: () => <PrivacyPage /> },
+            { id: "bots", label: t.bots, icon: "bot", view: () => bots },
+            ...contributed,
           ],
         },
         {
-          title: words.client,
+          title: t.client,
           pages: [
-            { id: "appearance", label: words.appearance, icon: "eye", view: () => <AppearancePage /> },
-            { id: "notifications", label: words.notifications, icon: "bell", view: () => <NotificationsPage /> },
-            { id: "language", label: words.language, icon: "direct", view: () => <LanguagePage /> },
-            { id: "keys", label: words.keys, icon: "code", view: () => keys },
+            { id: "appearance", label: t.appearance, icon: "eye", view: () => <AppearancePage /> },
+            { id: "notifications", label: t.notifications, icon: "bell", view: () => <NotificationsPage /> },
+            { id: "language", label: t.language, icon: "direct", view: () => <LanguagePage /> },
+            { id: "keys", label: t.keys, icon: "code", view: () => keys },
           ],
         },
       ]}
-      foot={
+      footer={
         <Button
           kind="quiet"
           icon="leave"
           className="log-out"
-          onClick={() => attempt(words.notLoggedOut, () => client.logOut())}
+          onClick={() => tryOrToast(t.notLoggedOut, () => client.logOut())}
         >
-          {words.logOut}
+          {t.logOut}
         </Button>
       }
     />

@@ -1,43 +1,43 @@
 import { useState } from "react";
-import { securityWords } from "words/security";
+import { securityStrings } from "strings/security";
 import { client } from "../../core/start";
-import { lazily, Part } from "../../ui/boundary";
+import { Boundary, lazy } from "../../ui/boundary";
 import { Button } from "../../ui/button";
-import { copy } from "../../ui/copy";
+import { copyToClipboard } from "../../ui/copy";
 import { Field } from "../../ui/field";
-import { useWords } from "../../ui/strings";
-import { WithPassword } from "./password-dialog";
+import { useStrings } from "../../ui/strings";
+import { PasswordDialog } from "./password-dialog";
 import type { Security } from "./security";
 
-const QrCode = lazily(() => import("./qr-code").then((module) => module.QrCode));
+const QrCode = lazy(() => import("./qr-code").then((module) => module.QrCode));
 
 /** The routes below `/users/@me/mfa/`. */
-type Deed = "totp/enable" | "totp/disable" | "codes";
+type Action = "totp/enable" | "totp/disable" | "codes";
 
 /** Switching the second factor on and off. New recovery codes stay on the page, where no stray Escape loses them. */
-export function TwoStep({ security }: { security: Security }) {
-  const words = useWords(securityWords);
-  const [deed, setDeed] = useState<Deed>();
+export function TwoFactor({ security }: { security: Security }) {
+  const t = useStrings(securityStrings);
+  const [action, setAction] = useState<Action>();
   const [codes, setCodes] = useState<string[]>();
   const isOn = security.mfa_enabled;
   return (
     <section>
-      <h2>{words.twoStep}</h2>
-      <p>{isOn ? words.onText(security.backup_codes_left) : words.offText}</p>
+      <h2>{t.twoStep}</h2>
+      <p>{isOn ? t.onText(security.backup_codes_left) : t.offText}</p>
       <div className="start-line">
-        <Button kind="plain" onClick={() => setDeed(isOn ? "codes" : "totp/enable")}>
-          {isOn ? words.newCodes : words.setUp}
+        <Button kind="plain" onClick={() => setAction(isOn ? "codes" : "totp/enable")}>
+          {isOn ? t.newCodes : t.setUp}
         </Button>
         {isOn && (
-          <Button kind="plain" onClick={() => setDeed("totp/disable")}>
-            {words.turnOff}
+          <Button kind="plain" onClick={() => setAction("totp/disable")}>
+            {t.turnOff}
           </Button>
         )}
       </div>
       {codes && (
         <>
-          <h2>{words.codes}</h2>
-          <p role="alert">{words.codesText}</p>
+          <h2>{t.codes}</h2>
+          <p role="alert">{t.codesText}</p>
           <ul className="two-step-codes">
             {codes.map((code) => (
               <li key={code}>
@@ -46,68 +46,68 @@ export function TwoStep({ security }: { security: Security }) {
             ))}
           </ul>
           <div className="start-line">
-            <Button onClick={() => copy(codes.join("\n"), words.copied)}>{words.copy}</Button>
+            <Button onClick={() => copyToClipboard(codes.join("\n"), t.copied)}>{t.copy}</Button>
             <Button kind="plain" onClick={() => setCodes(undefined)}>
-              {words.kept}
+              {t.kept}
             </Button>
           </div>
         </>
       )}
-      {deed && <WithCode deed={deed} onCodes={setCodes} onClose={() => setDeed(undefined)} />}
+      {action && <CodeDialog action={action} onCodes={setCodes} onClose={() => setAction(undefined)} />}
     </section>
   );
 }
 
 /** 160 random bits in base 32. */
-function drawSecret(): string {
+function generateSecret(): string {
   return [...crypto.getRandomValues(new Uint8Array(32))]
     .map((byte) => "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567"[byte % 32])
     .join("");
 }
 
-function keyAddress(secret: string): string {
+function otpauthUri(secret: string): string {
   const issuer = encodeURIComponent(location.hostname);
   return `otpauth://totp/${issuer}:${client.store.me.get()?.username}?secret=${secret}&issuer=${issuer}`;
 }
 
-function WithCode({
-  deed,
+function CodeDialog({
+  action,
   onCodes,
   onClose,
 }: {
-  deed: Deed;
+  action: Action;
   onCodes(codes: string[] | undefined): void;
   onClose(): void;
 }) {
-  const words = useWords(securityWords);
-  const [secret] = useState(drawSecret);
+  const t = useStrings(securityStrings);
+  const [secret] = useState(generateSecret);
   const [code, setCode] = useState("");
-  const isNew = deed === "totp/enable";
-  const answer = { "totp/enable": words.turnOn, "totp/disable": words.turnOff, codes: words.newCodes }[deed];
+  const isNew = action === "totp/enable";
+  const answer = { "totp/enable": t.turnOn, "totp/disable": t.turnOff, codes: t.newCodes }[action];
   const run = async (password: string) => {
     const body = isNew ? { password, secret, code } : { code };
     const result = await client.api.post<{ backup_codes: { code: string }[] } | undefined>(
-      `/users/@me/mfa/${deed}`,
+      `/users/@me/mfa/${action}`,
       body,
     );
     onCodes(result?.backup_codes.map((one) => one.code));
   };
   return (
-    <WithPassword title={words.twoStep} answer={answer} byCode={!isNew} run={run} onClose={onClose}>
+    <PasswordDialog title={t.twoStep} submitLabel={answer} byCode={!isNew} run={run} onClose={onClose}>
       {(wrong) => (
         <>
           {isNew && (
             <div className="two-step-key">
-              <p>{words.scan}</p>
-              <Part waiting={<div className="two-step-qr" />}>
-                <QrCode text={keyAddress(secret)} label={words.qr} />
-              </Part>
+              <p>{t.scan}</p>
+              <Boundary fallback={<div className="two-step-qr" />}>
+                <QrCode text={otpauthUri(secret)} label={t.qr} />
+              </Boundary>
               <code>{secret.replace(/(.{4})\B/g, "$1 ")}</code>
             </div>
           )}
           <Field
-            label={words.code}
-            hint={isNew ? words.appCode : words.anyCode}
+            label={t.code}
+            hint={isNew ? t.appCode : t.anyCode}
             error={wrong.code}
             value={code}
             onChange={setCode}
@@ -116,6 +116,6 @@ function WithCode({
           />
         </>
       )}
-    </WithPassword>
+    </PasswordDialog>
   );
 }

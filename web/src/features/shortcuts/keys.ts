@@ -1,4 +1,4 @@
-interface Press {
+interface KeyPress {
   readonly key: string;
   readonly shiftKey: boolean;
   readonly ctrlKey: boolean;
@@ -6,8 +6,8 @@ interface Press {
   readonly metaKey: boolean;
 }
 
-/** A press as tips name it: "Ctrl+Shift+U". On a Mac, Command stands for Ctrl, and Control is left to the text field, which has uses for it. */
-export function nameOf({ key, ctrlKey, metaKey, altKey, shiftKey }: Press, isMac: boolean): string {
+/** Names a key press as tooltips do: "Ctrl+Shift+U". On a Mac, Command counts as Ctrl, and Control is left to the text field. */
+export function shortcutName({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyPress, isMac: boolean): string {
   if (isMac ? ctrlKey : metaKey) return "";
   const parts = [(ctrlKey || metaKey) && "Ctrl", altKey && "Alt", shiftKey && "Shift"];
   return [...parts, key.length === 1 ? key.toUpperCase() : key].filter(Boolean).join("+");
@@ -18,8 +18,8 @@ export function nextAfter<T>(
   list: readonly T[],
   current: number,
   by: -1 | 1,
-  isWanted: (one: T) => boolean = () => true,
+  predicate: (one: T) => boolean = () => true,
 ): T | undefined {
   const after = [...list.slice(current + 1), ...list.slice(0, Math.max(0, current))];
-  return (by > 0 ? after : after.reverse()).find(isWanted);
+  return (by > 0 ? after : after.reverse()).find(predicate);
 }

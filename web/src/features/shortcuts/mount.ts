@@ -1,9 +1,9 @@
-import { announce } from "../../core/event-bus";
+import { emit } from "../../core/event-bus";
 import { ChannelType, type Id } from "../../core/model/types";
-import { addressOf, channelAddress, placeAt } from "../../core/routes";
+import { channelPath, parseRoute, routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { address, go } from "../../ui/router";
-import { nameOf, nextAfter } from "./keys";
+import { currentPath, navigate } from "../../ui/router";
+import { nextAfter, shortcutName } from "./keys";
 
 interface Here {
   readonly guild: Id | null;
@@ -20,27 +20,27 @@ function channelsAround({ guild }: Here) {
 
 const isUnread = ({ id }: { id: Id }) => client.store.unread({ channel: id }).unread;
 
-function toChannel(here: Here, by: -1 | 1, isWanted?: typeof isUnread): void {
+function toChannel(here: Here, by: -1 | 1, predicate?: typeof isUnread): void {
   const list = channelsAround(here);
   const next = nextAfter(
     list,
     list.findIndex(({ id }) => id === here.channel),
     by,
-    isWanted,
+    predicate,
   );
-  if (next) go(channelAddress(next));
+  if (next) navigate(channelPath(next));
 }
 
 function toGuild({ guild }: Here, by: -1 | 1): void {
   const list = [null, ...client.store.guildOrder.get()];
   const next = nextAfter(list, list.indexOf(guild), by);
-  if (next !== undefined) go(addressOf({ at: "channel", guild: next }));
+  if (next !== undefined) navigate(routePath({ at: "channel", guild: next }));
 }
 
 /** Presses the button whose tip names these keys. */
 const button = (_: Here, keys: string) => document.querySelector<HTMLElement>(`main [data-keys="${keys}"]`)?.click();
-/** Leaves it to the open channel. */
-const tell = (action: string) => () => announce("SHORTCUT", action);
+/** Forwards a shortcut to the open channel. */
+const forward = (action: string) => () => emit("SHORTCUT", action);
 
 /** Discord's keys, as far as browsers leave them to a page. None is on Alt with a letter: on many keyboards that writes a letter. */
 const shortcuts: Readonly<Record<string, (here: Here, keys: string) => void>> = {
@@ -50,18 +50,18 @@ const shortcuts: Readonly<Record<string, (here: Here, keys: string) => void>> = 
   "Alt+Shift+ArrowDown": (here) => toChannel(here, 1, isUnread),
   "Ctrl+Alt+ArrowUp": (here) => toGuild(here, -1),
   "Ctrl+Alt+ArrowDown": (here) => toGuild(here, 1),
-  Escape: tell("markRead"),
+  Escape: forward("markRead"),
   "Shift+Escape": (here) => {
-    client.histories.seenAll(
+    client.histories.markAllRead(
       channelsAround(here)
         .filter(isUnread)
         .map(({ id }) => id),
     );
-    announce("SHORTCUT", "markRead");
+    emit("SHORTCUT", "markRead");
   },
-  PageUp: tell("pageUp"),
-  PageDown: tell("pageDown"),
-  "Shift+PageUp": tell("firstUnread"),
+  PageUp: forward("pageUp"),
+  PageDown: forward("pageDown"),
+  "Shift+PageUp": forward("firstUnread"),
   "Ctrl+E": button,
   "Ctrl+P": button,
   "Ctrl+U": button,
@@ -73,14 +73,14 @@ const isMac = /Mac|iP(hone|ad)/.test(navigator.userAgent);
 document.addEventListener("keydown", (event) => {
   // Autofill sends this event without a key.
   if (!event.key || event.defaultPrevented || document.querySelector("dialog:modal")) return;
-  const keys = nameOf(event, isMac);
+  const keys = shortcutName(event, isMac);
   const run = shortcuts[keys];
-  const place = placeAt(address.get());
-  if (!run || place.at !== "channel" || client.phase.get() !== "in") return;
+  const route = parseRoute(currentPath.get());
+  if (!run || route.at !== "channel" || client.phase.get() !== "in") return;
   // What lies over or beside the channel keeps its keys, but a picker closes by those that opened it.
   const isElsewhere = event.target instanceof Element && event.target.closest(".float, .panel, select");
   if (isElsewhere && run !== button) return;
   if (keys.includes("Page") && event.target instanceof Element && event.target.closest("nav, aside")) return;
   event.preventDefault();
-  run(place, keys);
+  run(route, keys);
 });

@@ -2,9 +2,9 @@ import type { ComponentType, ReactNode } from "react";
 import type { Channel, Id, Message } from "../../core/model/types";
 import { Cell } from "../../core/reactive";
 import { Table } from "../../core/store/table";
-import { Part } from "../../ui/boundary";
+import { Boundary } from "../../ui/boundary";
 import type { MenuItems } from "../../ui/menu";
-import type { Page } from "../../ui/settings-layout";
+import type { PageDefinition } from "../../ui/settings-layout";
 import { useValue } from "../../ui/value";
 
 interface InChannel {
@@ -42,7 +42,7 @@ export interface Slots {
   strip: object;
   /** At the end of a person's card. */
   person: { user: Id; guild: Id | undefined; onClose(): void };
-  /** The whole window, at an address that `core/places.ts` does not know. `home` leads back. */
+  /** The whole window, at an address that `core/routes.ts` does not know. `home` leads back. */
   screen: { address: string; home: string };
 }
 
@@ -52,8 +52,8 @@ interface Lists {
   "guild-menu": [{ guild: Id }, MenuItems[number]];
   "channel-menu": [InChannel, MenuItems[number]];
   "own-menu": [object, MenuItems[number]];
-  settings: [{ item: string | undefined }, Page | false];
-  "guild-settings": [{ guild: Id; item: string | undefined }, Page | false];
+  settings: [{ item: string | undefined }, PageDefinition | false];
+  "guild-settings": [{ guild: Id; item: string | undefined }, PageDefinition | false];
 }
 
 const added = new Table<readonly ((subject: never) => readonly unknown[])[]>();
@@ -69,7 +69,7 @@ function useEntries<T>(name: string, subject: object): T[] {
 
 let mounted = 0;
 
-/** Shows a view in a slot while `when` holds, which may read the store. A view made by `lazily` loads only then. */
+/** Shows a view in a slot while `when` holds, which may read the store. A view made by `lazy` loads only then. */
 export function mount<N extends keyof Slots>(
   name: N,
   View: ComponentType<Slots[N]>,
@@ -80,13 +80,15 @@ export function mount<N extends keyof Slots>(
   add(name, (props) => [when(props) && entry]);
 }
 
-/** Adds items to a menu, or pages to settings. The function may read the store, queries and `words`. */
-export function offer<N extends keyof Lists>(name: N, entries: (subject: Lists[N][0]) => readonly Lists[N][1][]): void {
+/** Adds items to a menu, or pages to the settings. The function may read the store, queries and `getStrings`. */
+export function contribute<N extends keyof Lists>(
+  name: N,
+  entries: (subject: Lists[N][0]) => readonly Lists[N][1][],
+): void {
   add(name, entries);
 }
 
-/** The entries that features have offered for a list. */
-export function useOffered<N extends keyof Lists>(name: N, subject: Lists[N][0]) {
+export function useContributions<N extends keyof Lists>(name: N, subject: Lists[N][0]) {
   return useEntries<Exclude<Lists[N][1], false | null | undefined>>(name, subject);
 }
 
@@ -103,9 +105,9 @@ export function Slot<N extends keyof Slots>({
   const views = useEntries<{ key: number; View: ComponentType<object> }>(name, props);
   if (views.length === 0) return children;
   return views.map(({ key, View }) => (
-    <Part key={key}>
+    <Boundary key={key}>
       <View {...props} />
-    </Part>
+    </Boundary>
   ));
 }
 

@@ -1,29 +1,29 @@
 import type { ReactNode } from "react";
-import { startWords } from "words/start";
+import { startStrings } from "strings/start";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Stroked } from "../../ui/highlighted";
-import { useWords } from "../../ui/strings";
+import { Highlighted } from "../../ui/highlighted";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 
-/** The first steps that bring a newly created community to life. `link`: the invitation, to be copied. */
-export function FirstSteps({ guild, link }: { guild: Id; link: ReactNode }) {
-  const words = useWords(startWords);
+/** The checklist for a new community. `link` is its invite link. */
+export function GettingStarted({ guild, link }: { guild: Id; link: ReactNode }) {
+  const t = useStrings(startStrings);
   const name = useValue(() => client.store.guilds.get(guild)?.name ?? "", [guild]);
   return (
     <section className="start">
       <h2 dir="auto">
-        <Stroked text={words.ready(name)} />
+        <Highlighted text={t.ready(name)} />
       </h2>
-      <p>{words.quiet}</p>
+      <p>{t.quiet}</p>
       <ol className="steps">
         <li className="done">
           <span className="tick" aria-hidden="true">
             ✓
           </span>
           <div>
-            <b>{words.made}</b>
-            <span className="hidden">, {words.done}</span>
+            <b>{t.made}</b>
+            <span className="hidden">, {t.done}</span>
           </div>
         </li>
         <li>
@@ -31,8 +31,8 @@ export function FirstSteps({ guild, link }: { guild: Id; link: ReactNode }) {
             2
           </span>
           <div>
-            <b>{words.invite}</b>
-            <small>{words.inviteHint}</small>
+            <b>{t.invite}</b>
+            <small>{t.inviteHint}</small>
             {link}
           </div>
         </li>
@@ -41,8 +41,8 @@ export function FirstSteps({ guild, link }: { guild: Id; link: ReactNode }) {
             3
           </span>
           <div>
-            <b>{words.say}</b>
-            <small>{words.sayHint}</small>
+            <b>{t.say}</b>
+            <small>{t.sayHint}</small>
           </div>
         </li>
       </ol>

@@ -1,50 +1,50 @@
-import { welcomeWords } from "words/welcome";
-import { show } from "../../core/overlays";
-import { addressOf } from "../../core/routes";
+import { welcomeStrings } from "strings/welcome";
+import { showOverlay } from "../../core/overlays";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Link } from "../../ui/link";
-import { sideBySide, useMedia } from "../../ui/media";
-import { Way } from "../../ui/option-card";
-import { go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
+import { useMediaQuery, wideScreen } from "../../ui/media";
+import { OptionCard } from "../../ui/option-card";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
 import { useTitle } from "../../ui/title";
 import { useValue } from "../../ui/value";
 
 /** The screen for somebody who is in no community yet: three ways to begin. */
 export function Welcome() {
-  const words = useWords(welcomeWords);
+  const t = useStrings(welcomeStrings);
   const name = useValue(() => client.store.me.get()?.global_name || client.store.me.get()?.username || "", []);
-  const title = words.welcome(name);
-  const isWide = useMedia(sideBySide);
+  const title = t.welcome(name);
+  const isWide = useMediaQuery(wideScreen);
   useTitle(title);
   return (
     <section className="start">
       <h1 dir="auto">{title}</h1>
-      <p>{words.text}</p>
+      <p>{t.text}</p>
       <div className="ways">
-        <Way
+        <OptionCard
           icon="add"
-          title={words.make}
-          hint={words.makeHint}
-          onClick={() => show({ what: "new-guild", step: "make" })}
+          title={t.make}
+          hint={t.makeHint}
+          onClick={() => showOverlay({ type: "new-guild", step: "make" })}
         />
-        <Way
+        <OptionCard
           icon="link"
-          title={words.join}
-          hint={words.joinHint}
-          onClick={() => show({ what: "new-guild", step: "join" })}
+          title={t.join}
+          hint={t.joinHint}
+          onClick={() => showOverlay({ type: "new-guild", step: "join" })}
         />
-        <Way
+        <OptionCard
           icon="personAdd"
-          title={words.friend}
-          hint={words.friendHint}
-          onClick={() => go(addressOf({ at: "friends" }))}
+          title={t.friend}
+          hint={t.friendHint}
+          onClick={() => navigate(routePath({ at: "friends" }))}
         />
       </div>
       {/* A phone shows no list beside this screen, and so no other way to the language or to logging out. */}
       {!isWide && (
-        <Link className="button quiet" to={addressOf({ at: "settings" })}>
-          {words.settings}
+        <Link className="button quiet" to={routePath({ at: "settings" })}>
+          {t.settings}
         </Link>
       )}
     </section>

@@ -1,40 +1,40 @@
-import { threadWords } from "words/thread";
-import { foreseen } from "../../core/actions";
-import { words } from "../../core/i18n/strings";
+import { threadStrings } from "strings/thread";
+import { optimistic } from "../../core/actions";
+import { getStrings } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id, isThread, type Message, MessageType } from "../../core/model/types";
 import { client } from "../../core/start";
-import { attempt } from "../../ui/toast";
+import { tryOrToast } from "../../ui/toast";
 
 /** The flag of a message at which a thread was started. The thread has the message's id. */
 const hasThread = 32;
 
 /** The id of the thread that a message starts or announces. */
-export function threadAt(message: Message): Id | undefined {
+export function threadIdOf(message: Message): Id | undefined {
   if (message.type === MessageType.thread) return message.message_reference?.channel_id;
   return message.flags & hasThread ? message.id : undefined;
 }
 
-export function holdsThreads(channel: Id): boolean {
+export function supportsThreads(channel: Id): boolean {
   const type = client.store.channels.get(channel)?.type;
   return type === ChannelType.text || type === ChannelType.news;
 }
 
-/** The person's rights over the threads of a channel. To be read in a view. */
-export function rightsIn(channel: Id) {
-  const rights = client.store.permissions({ channel });
+/** The user's permissions for a channel's threads. Read it inside `useValue`. */
+export function threadPermissions(channel: Id) {
+  const permissions = client.store.permissions({ channel });
   const isText = client.store.channels.get(channel)?.type === ChannelType.text;
   return {
-    start: holdsThreads(channel) && Boolean(rights & Permission.createThreads),
-    startPrivate: isText && Boolean(rights & Permission.createPrivateThreads),
-    manage: Boolean(rights & Permission.manageThreads),
-    write: Boolean(rights & Permission.sendMessages),
+    start: supportsThreads(channel) && Boolean(permissions & Permission.createThreads),
+    startPrivate: isText && Boolean(permissions & Permission.createPrivateThreads),
+    manage: Boolean(permissions & Permission.manageThreads),
+    write: Boolean(permissions & Permission.sendMessages),
   };
 }
 
-/** Puts a thread from an answer into the store, unless events, which are newer, have brought it. */
-export function learnThread(thread: Channel): void {
-  if (isThread(thread) && !client.store.channels.peek(thread.id)) client.foresee("THREAD_CREATE", thread);
+/** Stores a fetched thread, unless an event, which is newer, has brought it already. */
+export function cacheThread(thread: Channel): void {
+  if (isThread(thread) && !client.store.channels.peek(thread.id)) client.applyOptimistic("THREAD_CREATE", thread);
 }
 
 type Change = Partial<Channel["thread_metadata"]> & { name?: string };
@@ -42,8 +42,8 @@ type Change = Partial<Channel["thread_metadata"]> & { name?: string };
 /** Changes a thread, and shows it at once. Answers whether it worked. */
 export function changeThread({ id, name, thread_metadata }: Channel, change: Change): Promise<boolean> {
   const { name: renamed = name, ...details } = change;
-  return attempt(words(threadWords).notChanged, () =>
-    foreseen(
+  return tryOrToast(getStrings(threadStrings).notChanged, () =>
+    optimistic(
       [["THREAD_UPDATE", { id, name: renamed, thread_metadata: { ...thread_metadata, ...details } }]],
       [["THREAD_UPDATE", { id, name, thread_metadata }]],
       () => client.api.patch(`/channels/${id}`, change),
@@ -56,9 +56,9 @@ export function setMember(id: Id, user: Id, isIn: boolean): Promise<boolean> {
   const path = `/channels/${id}/thread-members/${user === client.store.me.get()?.id ? "@me" : user}`;
   const added = ["THREAD_MEMBERS_UPDATE", { id, added_members: [{ user_id: user }] }] as const;
   const removed = ["THREAD_MEMBERS_UPDATE", { id, removed_member_ids: [user] }] as const;
-  return attempt(words(threadWords).notChanged, () =>
+  return tryOrToast(getStrings(threadStrings).notChanged, () =>
     isIn
-      ? foreseen([added], [removed], () => client.api.put(path))
-      : foreseen([removed], [added], () => client.api.delete(path)),
+      ? optimistic([added], [removed], () => client.api.put(path))
+      : optimistic([removed], [added], () => client.api.delete(path)),
   );
 }

@@ -1,38 +1,38 @@
-import { threadWords } from "words/thread";
-import { ago } from "../../core/i18n/times";
+import { threadStrings } from "strings/thread";
+import { formatRelative } from "../../core/i18n/times";
 import { timeOf } from "../../core/model/ids";
 import { type Channel, ChannelType, type Message } from "../../core/model/types";
-import { channelAddress } from "../../core/routes";
+import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { threadAt } from "./actions";
+import { threadIdOf } from "./actions";
 
 /** A link to a thread, with its size and the time of its last message. */
 export function ThreadLink({ thread, onClick }: { thread: Channel; onClick?: () => void }) {
-  const words = useWords(threadWords);
+  const t = useStrings(threadStrings);
   const { id } = thread;
   const size = useValue(() => client.store.threadSizes.get(id), [id]) ?? thread.message_count ?? 0;
   const last = useValue(() => client.store.lastMessage(id), [id]) ?? thread.last_message_id;
-  const when = useValue(() => last && ago(timeOf(last)), [last]);
+  const when = useValue(() => last && formatRelative(timeOf(last)), [last]);
   return (
-    <Link className="thread-link" to={channelAddress(thread)} onClick={() => onClick?.()}>
+    <Link className="thread-link" to={channelPath(thread)} onClick={() => onClick?.()}>
       <Icon name={thread.type === ChannelType.privateThread ? "lock" : "thread"} />
       <b dir="auto">{thread.name}</b>
-      <small>{[words.messages(size), when].filter(Boolean).join(" · ")}</small>
+      <small>{[t.messages(size), when].filter(Boolean).join(" · ")}</small>
     </Link>
   );
 }
 
 /** The thread of a message. An archived one is not in the store and is asked for; a deleted one shows nothing. */
 export function ThreadBelow({ message }: { message: Message }) {
-  const id = threadAt(message) ?? "";
+  const id = threadIdOf(message) ?? "";
   const thread = useValue(() => {
     const known = client.store.channels.get(id);
     if (known) return known;
-    const { data, error } = client.queries.answer(`thread/${id}`, (signal) =>
+    const { data, error } = client.queries.get(`thread/${id}`, (signal) =>
       client.api.get<Channel>(`/channels/${id}`, {}, signal),
     );
     return error ? undefined : data;

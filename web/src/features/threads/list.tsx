@@ -1,22 +1,22 @@
 import { useState } from "react";
-import { threadWords } from "words/thread";
-import { reason } from "../../core/i18n/error-messages";
+import { threadStrings } from "strings/thread";
+import { errorMessage } from "../../core/i18n/error-messages";
 import { compareIds } from "../../core/model/ids";
 import { type Channel, ChannelType, type Id, type Message } from "../../core/model/types";
-import { channelAddress } from "../../core/routes";
+import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field, Switch } from "../../ui/field";
 import { useQuery } from "../../ui/query";
-import { go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
 import { Tabs } from "../../ui/tabs";
-import { attempt } from "../../ui/toast";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { brief } from "../markdown/excerpt";
+import { excerpt } from "../markdown/excerpt";
 import { namesIn } from "../markdown/names";
-import { learnThread, rightsIn } from "./actions";
+import { cacheThread, threadPermissions } from "./actions";
 import { ThreadLink } from "./link";
 
 interface InChannel {
@@ -26,8 +26,8 @@ interface InChannel {
 
 /** A channel's threads, the last one written in first. */
 export function ThreadList({ channel, onClose }: InChannel) {
-  const words = useWords(threadWords);
-  const rights = useValue(() => rightsIn(channel), [channel]);
+  const t = useStrings(threadStrings);
+  const permissions = useValue(() => threadPermissions(channel), [channel]);
   const active = useValue(() => {
     const last = ({ id }: Channel) => client.store.lastMessage(id) ?? id;
     return client.store
@@ -39,15 +39,15 @@ export function ThreadList({ channel, onClose }: InChannel) {
   const [isNew, setNew] = useState(false);
   if (isNew) return <NewThread channel={channel} onClose={onClose} />;
   return (
-    <Dialog title={words.threads} className="thread-list" wide onClose={onClose}>
+    <Dialog title={t.threads} className="thread-list" wide onClose={onClose}>
       <Tabs
-        label={words.threads}
+        label={t.threads}
         value={tab}
         onChange={setTab}
         tabs={[
-          { value: "active", label: words.active },
-          { value: "public", label: words.archived },
-          { value: "private", label: words.archivedPrivate },
+          { value: "active", label: t.active },
+          { value: "public", label: t.archived },
+          { value: "private", label: t.archivedPrivate },
         ]}
       >
         {tab === "active" ? (
@@ -57,15 +57,15 @@ export function ThreadList({ channel, onClose }: InChannel) {
             key={tab}
             channel={channel}
             kind={tab}
-            onlyJoined={tab === "private" && !rights.manage}
+            onlyJoined={tab === "private" && !permissions.manage}
             onClose={onClose}
           />
         )}
       </Tabs>
-      {(rights.start || rights.startPrivate) && (
+      {(permissions.start || permissions.startPrivate) && (
         <div className="answers">
           <Button icon="add" onClick={() => setNew(true)}>
-            {words.start}
+            {t.start}
           </Button>
         </div>
       )}
@@ -74,31 +74,31 @@ export function ThreadList({ channel, onClose }: InChannel) {
 }
 
 function Links({ threads, onClose }: { threads: readonly Channel[]; onClose(): void }) {
-  const words = useWords(threadWords);
-  if (threads.length === 0) return <p>{words.none}</p>;
+  const t = useStrings(threadStrings);
+  if (threads.length === 0) return <p>{t.none}</p>;
   return threads.map((thread) => <ThreadLink key={thread.id} thread={thread} onClick={onClose} />);
 }
 
 /** One page of archived threads, followed by the next on request. */
 function Archived(props: InChannel & { kind: string; onlyJoined: boolean; before?: string | undefined }) {
   const { channel, kind, onlyJoined, before, onClose } = props;
-  const words = useWords(threadWords);
-  const [goesOn, setGoesOn] = useState(false);
+  const t = useStrings(threadStrings);
+  const [showsMore, setShowsMore] = useState(false);
   const path = `${channel}${onlyJoined ? "/users/@me" : ""}/threads/archived/${kind}`;
   const { data, error } = useQuery(`archived-threads/${path}/${before}`, (signal) =>
     client.api.get<{ threads: Channel[]; has_more: boolean }>(`/channels/${path}`, { before }, signal),
   );
-  if (!data) return <p>{error ? `${words.notLoaded}: ${reason(error)}` : words.loading}</p>;
+  if (!data) return <p>{error ? `${t.notLoaded}: ${errorMessage(error)}` : t.loading}</p>;
   const last = data.threads.at(-1);
   return (
     <>
       <Links threads={data.threads} onClose={onClose} />
       {data.has_more &&
-        (goesOn ? (
+        (showsMore ? (
           <Archived {...props} before={onlyJoined ? last?.id : last?.thread_metadata?.archive_timestamp} />
         ) : (
-          <Button kind="quiet" onClick={() => setGoesOn(true)}>
-            {words.older}
+          <Button kind="quiet" onClick={() => setShowsMore(true)}>
+            {t.older}
           </Button>
         ))}
     </>
@@ -107,43 +107,43 @@ function Archived(props: InChannel & { kind: string; onlyJoined: boolean; before
 
 /** Starts a thread, at a message or on its own, and goes there. */
 export function NewThread({ channel, message, onClose }: InChannel & { message?: Message }) {
-  const words = useWords(threadWords);
-  const rights = useValue(() => rightsIn(channel), [channel]);
+  const t = useStrings(threadStrings);
+  const permissions = useValue(() => threadPermissions(channel), [channel]);
   const guild = client.store.channels.peek(channel)?.guild_id;
-  const [name, setName] = useState(() => [...brief(message?.content ?? "", namesIn(guild))].slice(0, 40).join(""));
-  const [isPrivate, setPrivate] = useState(!rights.start);
+  const [name, setName] = useState(() => [...excerpt(message?.content ?? "", namesIn(guild))].slice(0, 40).join(""));
+  const [isPrivate, setPrivate] = useState(!permissions.start);
   const [isBusy, setBusy] = useState(false);
   const start = async () => {
     setBusy(true);
-    await attempt(words.notStarted, async () => {
+    await tryOrToast(t.notStarted, async () => {
       const path = `/channels/${channel}${message ? `/messages/${message.id}` : ""}/threads`;
       const thread = await client.api.post<Channel>(path, {
         name: name.trim(),
         type: isPrivate ? ChannelType.privateThread : ChannelType.thread,
       });
-      learnThread(thread);
+      cacheThread(thread);
       onClose();
-      go(channelAddress(thread));
+      navigate(channelPath(thread));
     });
     setBusy(false);
   };
   return (
-    <Dialog title={words.start} onSubmit={start} onClose={onClose}>
-      <Field label={words.name} value={name} onChange={setName} maxLength={100} dir="auto" data-autofocus />
-      {!message && rights.startPrivate && (
+    <Dialog title={t.start} onSubmit={start} onClose={onClose}>
+      <Field label={t.name} value={name} onChange={setName} maxLength={100} dir="auto" data-autofocus />
+      {!message && permissions.startPrivate && (
         <div className="options">
           <Switch
-            label={words.private}
-            hint={words.privateHint}
+            label={t.private}
+            hint={t.privateHint}
             checked={isPrivate}
-            disabled={!rights.start}
+            disabled={!permissions.start}
             onChange={setPrivate}
           />
         </div>
       )}
       <div className="answers">
         <Button submit busy={isBusy} disabled={!name.trim()}>
-          {words.start}
+          {t.start}
         </Button>
       </div>
     </Dialog>

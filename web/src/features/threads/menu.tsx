@@ -1,97 +1,97 @@
 import { useState } from "react";
-import { threadWords } from "words/thread";
-import { duration } from "../../core/i18n/times";
+import { threadStrings } from "strings/thread";
+import { formatDuration } from "../../core/i18n/times";
 import type { Channel, Id } from "../../core/model/types";
-import { channelAddress } from "../../core/routes";
+import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { copy } from "../../ui/copy";
-import { Ask, Dialog } from "../../ui/dialog";
-import { open } from "../../ui/dialog-host";
+import { copyToClipboard } from "../../ui/copy";
+import { ConfirmDialog, Dialog } from "../../ui/dialog";
+import { openDialog } from "../../ui/dialog-host";
 import { Field, Select } from "../../ui/field";
 import { Menu } from "../../ui/menu";
 import type { Anchor } from "../../ui/popover";
-import { address, go } from "../../ui/router";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { currentPath, navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { useOffered } from "../slots/slots";
-import { changeThread, rightsIn, setMember } from "./actions";
-import { ThreadPeople } from "./members";
+import { useContributions } from "../slots/slots";
+import { changeThread, setMember, threadPermissions } from "./actions";
+import { ThreadMembers } from "./members";
 
 /** The menu of a thread. */
 export function ThreadMenu({ id, at, onClose }: { id: Id; at: Anchor; onClose(): void }) {
-  const words = useWords(threadWords);
+  const t = useStrings(threadStrings);
   const thread = useValue(() => client.store.channels.get(id), [id]);
-  const rights = useValue(() => rightsIn(id), [id]);
+  const permissions = useValue(() => threadPermissions(id), [id]);
   const me = useValue(() => client.store.me.get()?.id ?? "", []);
-  const offered = useOffered("channel-menu", { channel: id, guild: thread?.guild_id });
+  const contributed = useContributions("channel-menu", { channel: id, guild: thread?.guild_id });
   if (!thread?.thread_metadata) return null;
   const { archived, locked } = thread.thread_metadata;
-  const mayEdit = rights.manage || (thread.owner_id === me && !locked);
-  const parent = channelAddress({ ...thread, id: thread.parent_id ?? "" });
+  const mayEdit = permissions.manage || (thread.owner_id === me && !locked);
+  const parent = channelPath({ ...thread, id: thread.parent_id ?? "" });
   const remove = () =>
-    attempt(words.notChanged, async () => {
+    tryOrToast(t.notChanged, async () => {
       await client.api.delete(`/channels/${id}`);
-      if (address.get().startsWith(channelAddress(thread))) go(parent, true);
-      client.foresee("THREAD_DELETE", thread);
+      if (currentPath.get().startsWith(channelPath(thread))) navigate(parent, true);
+      client.applyOptimistic("THREAD_DELETE", thread);
     });
   return (
     <Menu
-      label={words.menu}
+      label={t.menu}
       at={at}
       onClose={onClose}
       items={[
-        { label: words.toParent, icon: "text", run: () => go(parent) },
-        { label: words.read, icon: "check", run: () => client.histories.seenAll([id]) },
-        { label: words.copy, icon: "link", run: () => copy(location.origin + channelAddress(thread), words.copied) },
-        ...offered,
-        "line",
+        { label: t.toParent, icon: "text", run: () => navigate(parent) },
+        { label: t.read, icon: "check", run: () => client.histories.markAllRead([id]) },
+        { label: t.copy, icon: "link", run: () => copyToClipboard(location.origin + channelPath(thread), t.copied) },
+        ...contributed,
+        "separator",
         {
-          label: words.people,
+          label: t.people,
           icon: "members",
-          run: () => open((close) => <ThreadPeople thread={thread} onClose={close} />),
+          run: () => openDialog((close) => <ThreadMembers thread={thread} onClose={close} />),
         },
         !archived && {
-          label: thread.member ? words.leave : words.join,
+          label: thread.member ? t.leave : t.join,
           icon: thread.member ? "leave" : "add",
           run: () => setMember(id, me, !thread.member),
         },
-        "line",
+        "separator",
         mayEdit &&
           !archived && {
-            label: words.edit,
+            label: t.edit,
             icon: "edit",
-            run: () => open((close) => <EditThread thread={thread} onClose={close} />),
+            run: () => openDialog((close) => <EditThread thread={thread} onClose={close} />),
           },
         mayEdit && {
-          label: words.archived,
+          label: t.archived,
           icon: "clock",
           checked: archived,
           run: () => changeThread(thread, { archived: !archived }),
         },
-        rights.manage &&
+        permissions.manage &&
           !archived && {
-            label: words.locked,
+            label: t.locked,
             icon: "lock",
             checked: locked,
             run: () => changeThread(thread, { locked: !locked }),
           },
-        rights.manage && {
-          label: words.delete,
+        permissions.manage && {
+          label: t.delete,
           icon: "delete",
-          hard: true,
+          danger: true,
           run: () =>
-            open((close) => (
-              <Ask
-                title={words.deleteTitle(thread.name ?? "")}
-                answer={words.delete}
-                hard
-                onAnswer={remove}
+            openDialog((close) => (
+              <ConfirmDialog
+                title={t.deleteTitle(thread.name ?? "")}
+                confirmLabel={t.delete}
+                danger
+                onConfirm={remove}
                 onClose={close}
               >
-                <p>{words.deleteHint}</p>
-              </Ask>
+                <p>{t.deleteHint}</p>
+              </ConfirmDialog>
             )),
         },
       ]}
@@ -100,24 +100,24 @@ export function ThreadMenu({ id, at, onClose }: { id: Id; at: Anchor; onClose():
 }
 
 function EditThread({ thread, onClose }: { thread: Channel; onClose(): void }) {
-  const words = useWords(threadWords);
+  const t = useStrings(threadStrings);
   const [name, setName] = useState(thread.name ?? "");
   const [minutes, setMinutes] = useState(String(thread.thread_metadata?.auto_archive_duration));
   const save = async () => {
     if (await changeThread(thread, { name: name.trim(), auto_archive_duration: Number(minutes) })) onClose();
   };
   return (
-    <Dialog title={words.edit} onSubmit={save} onClose={onClose}>
-      <Field label={words.name} value={name} onChange={setName} maxLength={100} dir="auto" data-autofocus />
+    <Dialog title={t.edit} onSubmit={save} onClose={onClose}>
+      <Field label={t.name} value={name} onChange={setName} maxLength={100} dir="auto" data-autofocus />
       <Select
-        label={words.archiveAfter}
+        label={t.archiveAfter}
         value={minutes}
         onChange={setMinutes}
-        options={[1, 24, 72, 168].map((hours) => ({ value: String(hours * 60), label: duration(hours * 3600) }))}
+        options={[1, 24, 72, 168].map((hours) => ({ value: String(hours * 60), label: formatDuration(hours * 3600) }))}
       />
       <div className="answers">
         <Button submit disabled={!name.trim()}>
-          {words.save}
+          {t.save}
         </Button>
       </div>
     </Dialog>

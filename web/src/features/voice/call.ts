@@ -1,25 +1,25 @@
-import { voiceWords } from "words/voice";
-import { hear } from "../../core/event-bus";
+import { voiceStrings } from "strings/voice";
+import { subscribe } from "../../core/event-bus";
 import { Op } from "../../core/gateway/payloads";
-import { words } from "../../core/i18n/strings";
+import { getStrings } from "../../core/i18n/strings";
 import type { Channel, Id, VoiceState } from "../../core/model/types";
-import { Cell, Derived, sameList, together } from "../../core/reactive";
-import { channelAddress } from "../../core/routes";
+import { batch, Cell, Computed, shallowEqual } from "../../core/reactive";
+import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Table } from "../../core/store/table";
-import { address, go } from "../../ui/router";
-import { attempt, toast } from "../../ui/toast";
-import { camera, flags, microphone, screen, stopVideo } from "./local-media";
-import { type Deed, Membership, type Place, type Signal } from "./membership";
-import type { Wishes } from "./peer";
+import { currentPath, navigate } from "../../ui/router";
+import { toast, tryOrToast } from "../../ui/toast";
+import { camera, microphone, screen, stopVideo, voiceFlags } from "./local-media";
+import { type Action, type Input, Membership, type VoiceChannel } from "./membership";
+import type { DesiredMedia } from "./peer";
 import { Playback, type Sound } from "./playback";
-import { choices, choose, volumes } from "./preferences";
-import { myId, peopleIn, seat } from "./state";
+import { updateVoiceSettings, voiceSettings, volumes } from "./preferences";
+import { myId, voiceSession, voiceStatesIn } from "./state";
 import { type TrackKey, wantedTracks } from "./tracks";
-import { type Quality, VoiceLink } from "./voice-connection";
-import { follow } from "./watch";
+import { type Quality, VoiceConnection } from "./voice-connection";
+import { watch } from "./watch";
 
-// The shell around `Membership`: it performs the deeds, and joins the link to devices and views.
+// The I/O around `Membership`: it performs the actions, and ties the voice connection to devices and components.
 
 export const playback = new Playback();
 export const qualities = new Table<Quality>();
@@ -29,92 +29,92 @@ export const heights = new Table<number>();
 
 const membership = new Membership();
 const isVisible = new Cell(!document.hidden);
-/** The refusals of a server that will soon be able to answer. */
-const busy = [0, 130_000];
-/** Refusals of camera and screen alone. The seat stays. */
-const picturesRefused = [30101, 50100];
-let link: VoiceLink | undefined;
+/** The codes of transient errors. */
+const retryableCodes = [0, 130_000];
+/** These errors reject only camera and screen. The call goes on. */
+const videoRefusedCodes = [30101, 50100];
+let link: VoiceConnection | undefined;
 let timer: ReturnType<typeof setTimeout> | undefined;
 /** A call that this page began, and that has not rung yet. */
-let unrung: Id | undefined;
+let pendingRing: Id | undefined;
 
 export function join({ id, guild_id: guild }: Channel): void {
-  if (!("RTCPeerConnection" in globalThis)) toast(words(voiceWords).unsupported);
-  else if (seat.get()?.channel !== id) {
-    unrung = !guild && peopleIn(id).length === 0 ? id : undefined;
-    take({ is: "joined", place: { guild: guild ?? null, channel: id } });
+  if (!("RTCPeerConnection" in globalThis)) toast(getStrings(voiceStrings).unsupported);
+  else if (voiceSession.get()?.channel !== id) {
+    pendingRing = !guild && voiceStatesIn(id).length === 0 ? id : undefined;
+    dispatch({ type: "joined", place: { guild: guild ?? null, channel: id } });
   }
 }
 
 export function leave(): void {
-  take({ is: "left" });
+  dispatch({ type: "left" });
 }
 
 export function ring(channel: Id): Promise<boolean> {
-  return attempt(words(voiceWords).notRung, () =>
+  return tryOrToast(getStrings(voiceStrings).notRung, () =>
     client.api.post(`/channels/${channel}/call/ring`, { recipients: null }),
   );
 }
 
-function take(signal: Signal): void {
-  together(() => {
-    const former = membership.seat;
-    const deeds = membership.take(signal, Date.now());
-    const { seat: next, due } = membership;
-    const isMoved = former && next && former.channel !== next.channel && signal.is !== "joined";
+function dispatch(input: Input): void {
+  batch(() => {
+    const previous = membership.session;
+    const actions = membership.handle(input, Date.now());
+    const { session: next, deadline } = membership;
+    const isMoved = previous && next && previous.channel !== next.channel && input.type !== "joined";
     // A listener has never opened their microphone, and a moderator's move must not do it for them.
-    if (isMoved && !microphone.track.get() && signal.is !== "refused") choose({ isMuted: true });
-    seat.set(next);
-    if (former && former.channel !== next?.channel) {
+    if (isMoved && !microphone.track.get() && input.type !== "refused") updateVoiceSettings({ isMuted: true });
+    voiceSession.set(next);
+    if (previous && previous.channel !== next?.channel) {
       hangUp();
       stopVideo();
       // The page follows a person who is moved while they look at their room.
-      if (isMoved && address.get() === addressOf(former)) go(addressOf(next));
+      if (isMoved && currentPath.get() === voicePath(previous)) navigate(voicePath(next));
     }
-    for (const deed of deeds) perform(deed);
+    for (const action of actions) perform(action);
     clearTimeout(timer);
-    if (Number.isFinite(due)) timer = setTimeout(() => take({ is: "due" }), due - Date.now());
+    if (Number.isFinite(deadline)) timer = setTimeout(() => dispatch({ type: "timeout" }), deadline - Date.now());
   });
 }
 
-export function addressOf({ guild, channel }: Place): string {
-  return channelAddress({ id: channel, ...(guild && { guild_id: guild }) });
+export function voicePath({ guild, channel }: VoiceChannel): string {
+  return channelPath({ id: channel, ...(guild && { guild_id: guild }) });
 }
 
 /** Firefox pairs with no loopback address, which is where a node that listens on one takes its media. */
 const isFirefoxOnLoopback =
   navigator.userAgent.includes("Firefox/") && /^(127\.[\d.]+|\[::1\]|(.+\.)?localhost)$/.test(location.hostname);
 
-function perform(deed: Deed): void {
-  if (deed.do === "ask") {
+function perform(action: Action): void {
+  if (action.type === "request") {
     // The main gateway may have died with the media, and its own pauses are too long for a conversation.
-    if (client.line.get().state === "away") client.wake();
-    tell(deed.place.guild, deed.place.channel, deed.reconnect);
-  } else if (deed.do === "leave") tell(deed.guild, null);
-  else if (deed.do === "dial") dial(deed.place, deed.token);
-  else if (deed.why === "unreachable" && isFirefoxOnLoopback) toast(words(voiceWords).loopback);
-  else if (deed.why !== "left" && deed.why !== "refused") toast(words(voiceWords).ended[deed.why]);
+    if (client.connection.get().state === "reconnecting") client.wake();
+    sendVoiceState(action.place.guild, action.place.channel, action.reconnect);
+  } else if (action.type === "leave") sendVoiceState(action.guild, null);
+  else if (action.type === "connect") connect(action.place, action.token);
+  else if (action.why === "unreachable" && isFirefoxOnLoopback) toast(getStrings(voiceStrings).loopback);
+  else if (action.why !== "left" && action.why !== "refused") toast(getStrings(voiceStrings).ended[action.why]);
 }
 
-function tell(guild_id: Id | null, channel_id: Id | null, reconnect = false): void {
-  client.tell({ op: Op.voiceState, d: { guild_id, channel_id, ...flags(), reconnect } });
+function sendVoiceState(guild_id: Id | null, channel_id: Id | null, reconnect = false): void {
+  client.send({ op: Op.voiceState, d: { guild_id, channel_id, ...voiceFlags(), reconnect } });
 }
 
-function dial({ guild, channel }: Place, token: string): void {
+function connect({ guild, channel }: VoiceChannel, token: string): void {
   hangUp();
-  link = new VoiceLink(
+  link = new VoiceConnection(
     { server_id: guild ?? channel, user_id: myId(), session_id: client.store.session.get(), token },
     {
-      wishes,
+      desiredMedia,
       received: (tracks) => received.set(tracks),
-      rated: (quality) => qualities.put(quality.user_id, quality),
-      limited: () => toast(words(voiceWords).tooMuch),
-      connected: () => take({ is: "connected" }),
-      lost: (code) => take({ is: "lost", code }),
+      onQuality: (quality) => qualities.put(quality.user_id, quality),
+      onLimit: () => toast(getStrings(voiceStrings).tooMuch),
+      connected: () => dispatch({ type: "connected" }),
+      onLost: (code) => dispatch({ type: "lost", code }),
     },
   );
-  if (unrung === channel) void ring(channel);
-  unrung = undefined;
+  if (pendingRing === channel) void ring(channel);
+  pendingRing = undefined;
 }
 
 function hangUp(): void {
@@ -124,9 +124,12 @@ function hangUp(): void {
   qualities.clear();
 }
 
-const wanted = new Derived(() => wantedTracks(peopleIn(seat.get()?.channel ?? ""), myId()), sameList);
+const tracksToReceive = new Computed(
+  () => wantedTracks(voiceStatesIn(voiceSession.get()?.channel ?? ""), myId()),
+  shallowEqual,
+);
 
-function wishes(): Wishes {
+function desiredMedia(): DesiredMedia {
   const shared = screen.get();
   return {
     send: {
@@ -135,45 +138,47 @@ function wishes(): Wishes {
       screen: shared?.getVideoTracks()[0],
       screen_sound: shared?.getAudioTracks()[0],
     },
-    receive: wanted.get(),
+    receive: tracksToReceive.get(),
     heights: isVisible.get() ? Object.fromEntries(heights.entries()) : {},
-    bitrate: client.store.channels.get(seat.get()?.channel ?? "")?.bitrate,
+    bitrate: client.store.channels.get(voiceSession.get()?.channel ?? "")?.bitrate,
   };
 }
 
 function sounds(): Sound[] {
   const own = microphone.track.get();
-  const { isDeaf } = choices.get();
+  const { isDeaf } = voiceSettings.get();
   const others = [...received.get()]
     .filter(([, { kind }]) => kind === "audio")
     .map(([key, track]) => ({ key, track, volume: isDeaf ? 0 : (volumes.get()[key] ?? 1) }));
   return own ? [...others, { key: `${myId()} microphone`, track: own }] : others;
 }
 
-follow(wishes, () => link?.update());
-follow(sounds, (all) => playback.set(all, choices.get().speaker));
-follow(
-  () => JSON.stringify(flags()),
-  () => membership.seat && tell(membership.seat.guild, membership.seat.channel),
+watch(desiredMedia, () => link?.update());
+watch(sounds, (all) => playback.set(all, voiceSettings.get().speaker));
+watch(
+  () => JSON.stringify(voiceFlags()),
+  () => membership.session && sendVoiceState(membership.session.guild, membership.session.channel),
 );
 
-hear({
-  READY: () => take({ is: "gateway", isNew: true }),
-  RESUMED: () => take({ is: "gateway", isNew: false }),
+subscribe({
+  READY: () => dispatch({ type: "gateway", isNew: true }),
+  RESUMED: () => dispatch({ type: "gateway", isNew: false }),
   LOGGED_OUT: leave,
-  CHANNEL_DELETE: (d: Channel) => d.id === membership.seat?.channel && leave(),
-  GUILD_DELETE: (d: { id: Id; unavailable?: boolean }) => d.id === membership.seat?.guild && !d.unavailable && leave(),
+  CHANNEL_DELETE: (d: Channel) => d.id === membership.session?.channel && leave(),
+  GUILD_DELETE: (d: { id: Id; unavailable?: boolean }) =>
+    d.id === membership.session?.guild && !d.unavailable && leave(),
   VOICE_STATE_UPDATE({ user_id, guild_id: guild = null, channel_id: channel, session_id }: VoiceState) {
-    if (user_id === myId()) take({ is: "state", guild, channel, isOurs: session_id === client.store.session.get() });
+    if (user_id === myId())
+      dispatch({ type: "state", guild, channel, isOurs: session_id === client.store.session.get() });
   },
   VOICE_SERVER_UPDATE(d: { token: string; guild_id?: Id | null; channel_id: Id }) {
-    take({ is: "server", place: { guild: d.guild_id ?? null, channel: d.channel_id }, token: d.token });
+    dispatch({ type: "server", place: { guild: d.guild_id ?? null, channel: d.channel_id }, token: d.token });
   },
   VOICE_REFUSAL({ channel_id: channel, code, message }: { channel_id: Id; code: number; message: string }) {
-    if (busy.includes(code) || channel !== membership.seat?.channel) return;
-    toast(words(voiceWords).refusals[code] ?? message);
-    if (picturesRefused.includes(code)) stopVideo();
-    else take({ is: "refused", channel });
+    if (retryableCodes.includes(code) || channel !== membership.session?.channel) return;
+    toast(getStrings(voiceStrings).refusals[code] ?? message);
+    if (videoRefusedCodes.includes(code)) stopVideo();
+    else dispatch({ type: "refused", channel });
   },
 });
 

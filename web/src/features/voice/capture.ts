@@ -1,8 +1,8 @@
 import { Cell } from "../../core/reactive";
 
-export type Trouble = "insecure" | "denied" | "missing" | "busy";
+export type CaptureError = "insecure" | "denied" | "missing" | "busy";
 
-const troubles: Record<string, Trouble> = {
+const errorsByName: Record<string, CaptureError> = {
   NotAllowedError: "denied",
   SecurityError: "denied",
   NotFoundError: "missing",
@@ -11,35 +11,35 @@ const troubles: Record<string, Trouble> = {
 /** A microphone or a camera. It lives apart from the connection, so reconnecting never asks the browser for it again. */
 export class Capture {
   readonly track = new Cell<MediaStreamTrack | undefined>(undefined);
-  readonly trouble = new Cell<Trouble | undefined>(undefined);
-  #wanted: MediaStreamConstraints | undefined;
-  #turn = 0;
+  readonly error = new Cell<CaptureError | undefined>(undefined);
+  #constraints: MediaStreamConstraints | undefined;
+  #generation = 0;
 
-  /** Opens the device, changes it, or with undefined lets it go. */
-  want(constraints: MediaStreamConstraints | undefined): void {
-    if (JSON.stringify(constraints) === JSON.stringify(this.#wanted)) return;
-    this.#wanted = constraints;
+  /** Opens or changes the device. Undefined releases it. */
+  setConstraints(constraints: MediaStreamConstraints | undefined): void {
+    if (JSON.stringify(constraints) === JSON.stringify(this.#constraints)) return;
+    this.#constraints = constraints;
     void this.reopen();
   }
 
   async reopen(): Promise<void> {
-    this.#turn += 1;
-    const turn = this.#turn;
-    const wanted = this.#wanted;
+    this.#generation += 1;
+    const generation = this.#generation;
+    const wanted = this.#constraints;
     // A device that is still open keeps its former processing.
     this.track.get()?.stop();
     this.track.set(undefined);
-    this.trouble.set(undefined);
+    this.error.set(undefined);
     if (!wanted) return;
     try {
       const [track] = (await openDevice(wanted)).getTracks();
-      if (turn !== this.#turn) return track?.stop();
+      if (generation !== this.#generation) return track?.stop();
       // It was unplugged: another one may be there.
       track?.addEventListener("ended", () => this.reopen());
       this.track.set(track);
     } catch (error) {
-      if (turn === this.#turn)
-        this.trouble.set(isSecureContext ? (troubles[(error as Error).name] ?? "busy") : "insecure");
+      if (generation === this.#generation)
+        this.error.set(isSecureContext ? (errorsByName[(error as Error).name] ?? "busy") : "insecure");
     }
   }
 }

@@ -1,18 +1,27 @@
-import { voiceWords } from "words/voice";
-import { Button, Tool } from "../../ui/button";
-import { useWords } from "../../ui/strings";
+import { voiceStrings } from "strings/voice";
+import { Button, IconButton } from "../../ui/button";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { leave, playback } from "./call";
 import { icons } from "./icons";
-import { flags, isPushed, microphone, rights, screen, shareScreen, stopScreen, wantsCamera } from "./local-media";
-import { choices, toggleDeaf, toggleMute } from "./preferences";
+import {
+  isPushed,
+  microphone,
+  screen,
+  shareScreen,
+  stopScreen,
+  voiceFlags,
+  voicePermissions,
+  wantsCamera,
+} from "./local-media";
+import { toggleDeaf, toggleMute, voiceSettings } from "./preferences";
 import { ownState } from "./state";
 
-/** The switches of a call. `isBrief` leaves out camera and screen while they are off. */
-export function Controls({ isBrief }: { isBrief?: boolean }) {
-  const words = useWords(voiceWords);
-  const { speaks, streams } = useValue(() => rights.get(), []);
-  const { self_mute, self_deaf, self_stream } = useValue(flags, []);
+/** The switches of a call. `compact` leaves out camera and screen while they are off. */
+export function Controls({ compact }: { compact?: boolean }) {
+  const t = useStrings(voiceStrings);
+  const { speaks, streams } = useValue(() => voicePermissions.get(), []);
+  const { self_mute, self_deaf, self_stream } = useValue(voiceFlags, []);
   const hasCamera = useValue(() => wantsCamera.get(), []);
   const hangUp = () => {
     leave();
@@ -22,46 +31,46 @@ export function Controls({ isBrief }: { isBrief?: boolean }) {
   return (
     <>
       {speaks && (
-        <Tool
+        <IconButton
           icon={self_mute ? icons.muted : icons.microphone}
-          label={words.mute}
+          label={t.mute}
           shortcut="Ctrl+Shift+M"
           aria-pressed={self_mute}
-          onClick={() => (microphone.trouble.get() ? microphone.reopen() : toggleMute())}
+          onClick={() => (microphone.error.get() ? microphone.reopen() : toggleMute())}
         />
       )}
-      <Tool
+      <IconButton
         icon={self_deaf ? icons.deaf : icons.headphones}
-        label={words.deafen}
+        label={t.deafen}
         shortcut="Ctrl+Shift+D"
         aria-pressed={self_deaf}
         onClick={toggleDeaf}
       />
-      {streams && (!isBrief || hasCamera) && (
-        <Tool
+      {streams && (!compact || hasCamera) && (
+        <IconButton
           icon={icons.camera}
-          label={words.camera}
+          label={t.camera}
           aria-pressed={hasCamera}
           onClick={() => wantsCamera.set(!hasCamera)}
         />
       )}
-      {streams && (!isBrief || self_stream) && "getDisplayMedia" in (navigator.mediaDevices ?? {}) && (
-        <Tool
+      {streams && (!compact || self_stream) && "getDisplayMedia" in (navigator.mediaDevices ?? {}) && (
+        <IconButton
           icon="screen"
-          label={words.share}
+          label={t.share}
           aria-pressed={self_stream}
           onClick={() => (screen.get() ? stopScreen() : shareScreen())}
         />
       )}
-      <Tool icon={icons.hangUp} label={words.leave} className="voice-leave" onClick={hangUp} />
+      <IconButton icon={icons.hangUp} label={t.leave} className="voice-leave" onClick={hangUp} />
     </>
   );
 }
 
 /** Push to talk for a finger, the pointer, or the space bar. */
 export function TalkButton() {
-  const words = useWords(voiceWords);
-  const isShown = useValue(() => choices.get().pushToTalk && rights.get().speaks, []);
+  const t = useStrings(voiceStrings);
+  const isShown = useValue(() => voiceSettings.get().pushToTalk && voicePermissions.get().speaks, []);
   const isDown = useValue(() => isPushed.get(), []);
   const release = () => isPushed.set(false);
   if (!isShown) return null;
@@ -77,28 +86,28 @@ export function TalkButton() {
       onBlur={release}
       onContextMenu={(event) => event.preventDefault()}
     >
-      {words.hold}
+      {t.hold}
     </Button>
   );
 }
 
 /** Says why the person is not heard, or hears nothing. */
-export function Hindrance() {
-  const words = useWords(voiceWords);
-  const trouble = useValue(() => microphone.trouble.get(), []);
+export function AudioWarning() {
+  const t = useStrings(voiceStrings);
+  const trouble = useValue(() => microphone.error.get(), []);
   const state = useValue(ownState, []);
-  const { speaks, isAudience } = useValue(() => rights.get(), []);
+  const { speaks, isAudience } = useValue(() => voicePermissions.get(), []);
   const isBlocked = useValue(() => playback.isBlocked.get(), []);
   const text = [
-    state?.deaf && words.youDeaf,
-    state?.mute && words.youMuted,
-    state && !speaks && !isAudience && words.mayNotSpeak,
-    trouble && `${words.onlyListening} ${words.microphoneTrouble[trouble]}`,
+    state?.deaf && t.youDeaf,
+    state?.mute && t.youMuted,
+    state && !speaks && !isAudience && t.mayNotSpeak,
+    trouble && `${t.onlyListening} ${t.microphoneTrouble[trouble]}`,
   ].find(Boolean);
   if (isBlocked)
     return (
       <Button icon="sound" onClick={() => playback.unblock()}>
-        {words.playSound}
+        {t.playSound}
       </Button>
     );
   return text ? (

@@ -1,15 +1,15 @@
-import { voiceWords } from "words/voice";
+import { voiceStrings } from "strings/voice";
 import type { VoiceState } from "../../core/model/types";
 import { client } from "../../core/start";
-import type { Size } from "../../ui/avatar";
+import type { AvatarSize } from "../../ui/avatar";
 import { Icon, type IconName } from "../../ui/icon";
-import { useWords } from "../../ui/strings";
-import { tip } from "../../ui/tooltip";
+import { useStrings } from "../../ui/strings";
+import { tooltip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
-import { MemberFace } from "../avatars/member-avatar";
+import { MemberAvatar } from "../avatars/member-avatar";
 import { playback, qualities } from "./call";
 import { icons } from "./icons";
-import { seat } from "./state";
+import { voiceSession } from "./state";
 
 export function useName({ user_id, guild_id }: VoiceState): string {
   return useValue(() => client.store.nameOf(user_id, guild_id ?? undefined), [user_id, guild_id]);
@@ -17,60 +17,59 @@ export function useName({ user_id, guild_id }: VoiceState): string {
 
 export function useSpeaking({ user_id, channel_id }: VoiceState): true | undefined {
   return useValue(
-    () => (seat.get()?.channel === channel_id ? playback.speaking.get(user_id) : undefined),
+    () => (voiceSession.get()?.channel === channel_id ? playback.speaking.get(user_id) : undefined),
     [user_id, channel_id],
   );
 }
 
-export function VoiceFace({ state: { user_id, guild_id }, size }: { state: VoiceState; size: Size }) {
+export function VoiceAvatar({ state: { user_id, guild_id }, size }: { state: VoiceState; size: AvatarSize }) {
   const user = useValue(() => client.store.users.get(user_id), [user_id]);
-  return user ? <MemberFace guild={guild_id ?? undefined} user={user} size={size} /> : null;
+  return user ? <MemberAvatar guild={guild_id ?? undefined} user={user} size={size} /> : null;
 }
 
-/** The small signs beside a name. */
-export function Marks({ state }: { state: VoiceState }) {
-  const words = useWords(voiceWords);
+export function Indicators({ state }: { state: VoiceState }) {
+  const t = useStrings(voiceStrings);
   if (state.suppress)
-    return state.request_to_speak_timestamp ? <Mark icon={icons.hand} label={words.handRaised} tone="calls" /> : null;
+    return state.request_to_speak_timestamp ? <Indicator icon={icons.hand} label={t.handRaised} tone="calls" /> : null;
   return (
     <>
-      {state.self_stream && <Mark icon="screen" label={words.sharing} />}
-      {state.self_video && <Mark icon={icons.camera} label={words.cameraOn} />}
+      {state.self_stream && <Indicator icon="screen" label={t.sharing} />}
+      {state.self_video && <Indicator icon={icons.camera} label={t.cameraOn} />}
       {state.mute ? (
-        <Mark icon={icons.muted} label={words.mutedByModerator} tone="bad" />
+        <Indicator icon={icons.muted} label={t.mutedByModerator} tone="bad" />
       ) : (
-        state.self_mute && <Mark icon={icons.muted} label={words.muted} />
+        state.self_mute && <Indicator icon={icons.muted} label={t.muted} />
       )}
       {state.deaf ? (
-        <Mark icon={icons.deaf} label={words.deafByModerator} tone="bad" />
+        <Indicator icon={icons.deaf} label={t.deafByModerator} tone="bad" />
       ) : (
-        state.self_deaf && <Mark icon={icons.deaf} label={words.deaf} />
+        state.self_deaf && <Indicator icon={icons.deaf} label={t.deaf} />
       )}
-      <QualityMark state={state} />
+      <QualityIndicator state={state} />
     </>
   );
 }
 
 /** The quality of a person's connection in words. It is known only within one's own room. */
 export function useQuality({ user_id, channel_id }: Pick<VoiceState, "user_id" | "channel_id">) {
-  const words = useWords(voiceWords);
+  const t = useStrings(voiceStrings);
   const isKnown = useValue(
-    () => seat.get()?.channel === channel_id && seat.get()?.status === "connected",
+    () => voiceSession.get()?.channel === channel_id && voiceSession.get()?.status === "connected",
     [channel_id],
   );
   const { quality = "good", reason } = useValue(() => qualities.get(user_id), [user_id]) ?? {};
-  const label = words.quality[quality] + (reason ? `: ${words.reasons[reason]}` : "");
+  const label = t.quality[quality] + (reason ? `: ${t.reasons[reason]}` : "");
   return isKnown ? { quality, label } : undefined;
 }
 
-export function QualityMark({ state }: { state: Pick<VoiceState, "user_id" | "channel_id"> }) {
+export function QualityIndicator({ state }: { state: Pick<VoiceState, "user_id" | "channel_id"> }) {
   const rated = useQuality(state);
-  return rated ? <Mark icon={icons[rated.quality]} label={rated.label} tone={rated.quality} /> : null;
+  return rated ? <Indicator icon={icons[rated.quality]} label={rated.label} tone={rated.quality} /> : null;
 }
 
-function Mark({ icon, label, tone }: { icon: IconName; label: string; tone?: string }) {
+function Indicator({ icon, label, tone }: { icon: IconName; label: string; tone?: string }) {
   return (
-    <span className="voice-mark" data-tone={tone} role="img" {...tip(label)}>
+    <span className="voice-mark" data-tone={tone} role="img" {...tooltip(label)}>
       <Icon name={icon} />
     </span>
   );

@@ -12,7 +12,12 @@ export function tileWidth(count: number, width: number, height: number, gap: num
 }
 
 /** The large tile of the speaker view: the chosen one, else another's screen, else whoever spoke last, else anybody else. */
-export function featured(states: readonly VoiceState[], me: Id, chosen?: TrackKey, spoke?: Id): TrackKey | undefined {
+export function featuredTile(
+  states: readonly VoiceState[],
+  me: Id,
+  chosen?: TrackKey,
+  spoke?: Id,
+): TrackKey | undefined {
   const tiles = states.flatMap(tilesOf);
   const others = states.filter(({ user_id }) => user_id !== me).flatMap(tilesOf);
   return (

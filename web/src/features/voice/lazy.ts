@@ -2,6 +2,6 @@
 export { join } from "./call";
 export { IncomingCall } from "./incoming";
 export { Panel, PhonePanel } from "./panel";
-export { Talking } from "./participants";
+export { VoiceMembers } from "./participants";
 export { Room } from "./room";
 export { VoicePage } from "./settings-page";

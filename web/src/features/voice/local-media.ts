@@ -1,15 +1,15 @@
-import { voiceWords } from "words/voice";
-import { words } from "../../core/i18n/strings";
+import { voiceStrings } from "strings/voice";
+import { getStrings } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import { ChannelType } from "../../core/model/types";
-import { Cell, Derived, together } from "../../core/reactive";
+import { batch, Cell, Computed } from "../../core/reactive";
 import { client } from "../../core/start";
 import { toast } from "../../ui/toast";
 import { Capture } from "./capture";
-import { choices, choose, toggleDeaf, toggleMute } from "./preferences";
-import { cameraOf, microphoneOf } from "./settings";
-import { ownState, seat } from "./state";
-import { follow } from "./watch";
+import { toggleDeaf, toggleMute, updateVoiceSettings, voiceSettings } from "./preferences";
+import { cameraConstraints, microphoneConstraints } from "./settings";
+import { ownState, voiceSession } from "./state";
+import { watch } from "./watch";
 
 // The person's own microphone, camera and screen.
 
@@ -22,10 +22,10 @@ export const isPushed = new Cell(false);
 
 let known = { channel: "", isAudience: false, speaks: false, streams: false };
 
-/** The person's rights at their seat. They outlast a moment without a voice state, so that reconnecting keeps the devices. */
-export const rights = new Derived(
+/** The user's permissions in the call. They outlast a moment without a voice state, so that reconnecting keeps the devices. */
+export const voicePermissions = new Computed(
   () => {
-    const channel = seat.get()?.channel ?? "";
+    const channel = voiceSession.get()?.channel ?? "";
     const state = ownState();
     const type = client.store.channels.get(channel)?.type;
     const bits = client.store.permissions({ channel });
@@ -40,10 +40,10 @@ export const rights = new Derived(
 );
 
 /** The flags of the voice state that the person wants. */
-export function flags() {
-  const { isMuted, isDeaf } = choices.get();
+export function voiceFlags() {
+  const { isMuted, isDeaf } = voiceSettings.get();
   return {
-    self_mute: isMuted || isDeaf || Boolean(microphone.trouble.get()),
+    self_mute: isMuted || isDeaf || Boolean(microphone.error.get()),
     self_deaf: isDeaf,
     self_video: Boolean(camera.track.get()),
     self_stream: Boolean(screen.get()),
@@ -51,7 +51,7 @@ export function flags() {
 }
 
 export async function shareScreen(): Promise<void> {
-  const { channel } = rights.get();
+  const { channel } = voicePermissions.get();
   const options = {
     video: { height: { max: 1080 }, frameRate: { max: 30 } },
     audio: { echoCancellation: false, noiseSuppression: false, autoGainControl: false },
@@ -62,14 +62,14 @@ export async function shareScreen(): Promise<void> {
   try {
     const stream = await navigator.mediaDevices.getDisplayMedia(options);
     stream.getVideoTracks()[0]?.addEventListener("ended", stopScreen);
-    together(() => {
+    batch(() => {
       stopScreen();
       screen.set(stream);
-      if (rights.get().channel !== channel) stopScreen();
+      if (voicePermissions.get().channel !== channel) stopScreen();
     });
   } catch (error) {
     // Closing the browser's picker is no failure.
-    if ((error as Error).name !== "NotAllowedError") toast(words(voiceWords).notShared);
+    if ((error as Error).name !== "NotAllowedError") toast(getStrings(voiceStrings).notShared);
   }
 }
 
@@ -79,70 +79,71 @@ export function stopScreen(): void {
 }
 
 export function stopVideo(): void {
-  together(() => {
+  batch(() => {
     wantsCamera.set(false);
-    camera.want(undefined);
+    camera.setConstraints(undefined);
     stopScreen();
   });
 }
 
-/** Whether the person has asked for the floor of their stage. */
-export const wantsFloor = new Cell(false);
+/** Whether the user has asked to speak on the stage. */
+export const wantsToSpeak = new Cell(false);
 
-follow(
-  () => ({ now: rights.get(), chosen: choices.get() }),
-  ({ now, chosen }, { now: former }) => {
-    const isMoved = now.channel !== former.channel;
+watch(
+  () => ({ now: voicePermissions.get(), chosen: voiceSettings.get() }),
+  ({ now, chosen }, { now: previous }) => {
+    const isMoved = now.channel !== previous.channel;
     // Pictures were meant for the people of one room.
     if (isMoved || !now.streams) stopVideo();
-    microphone.want(now.speaks ? microphoneOf(chosen) : undefined);
-    const isRaised = !isMoved && former.isAudience && !now.isAudience;
+    microphone.setConstraints(now.speaks ? microphoneConstraints(chosen) : undefined);
+    const isRaised = !isMoved && previous.isAudience && !now.isAudience;
     // No moderator opens a microphone whose owner has not asked for it.
-    if (isRaised && !wantsFloor.get()) {
-      choose({ isMuted: true });
-      const { invited, unmute } = words(voiceWords);
-      toast(invited, { label: unmute, run: () => choose({ isMuted: false, isDeaf: false }) });
+    if (isRaised && !wantsToSpeak.get()) {
+      updateVoiceSettings({ isMuted: true });
+      const { invited, unmute } = getStrings(voiceStrings);
+      toast(invited, { label: unmute, run: () => updateVoiceSettings({ isMuted: false, isDeaf: false }) });
     }
-    if (isRaised || isMoved) wantsFloor.set(false);
+    if (isRaised || isMoved) wantsToSpeak.set(false);
   },
 );
-follow(
-  () => (wantsCamera.get() ? cameraOf(choices.get()) : undefined),
-  (wanted) => camera.want(wanted),
+watch(
+  () => (wantsCamera.get() ? cameraConstraints(voiceSettings.get()) : undefined),
+  (wanted) => camera.setConstraints(wanted),
 );
-follow(
-  () => camera.trouble.get(),
+watch(
+  () => camera.error.get(),
   (trouble) => {
     if (!trouble) return;
-    toast(words(voiceWords).cameraTrouble[trouble]);
+    toast(getStrings(voiceStrings).cameraTrouble[trouble]);
     wantsCamera.set(false);
   },
 );
-follow(
+watch(
   () => ({
     track: microphone.track.get(),
-    isOpen: !flags().self_mute && !ownState()?.mute && (!choices.get().pushToTalk || isPushed.get()),
+    isOpen: !voiceFlags().self_mute && !ownState()?.mute && (!voiceSettings.get().pushToTalk || isPushed.get()),
   }),
   ({ track, isOpen }) => {
     if (track) track.enabled = isOpen;
   },
 );
 
-function hearKey(event: KeyboardEvent): void {
+function onKey(event: KeyboardEvent): void {
   const isDown = event.type === "keydown";
-  if (event.code === choices.get().talkKey) {
+  if (event.code === voiceSettings.get().talkKey) {
     isPushed.set(isDown);
     // A letter that is held to talk must not go to the message field.
     const isWriting = event.target instanceof Element && event.target.matches("input, textarea");
-    if (seat.get() && choices.get().pushToTalk && !isWriting && /^\S$/.test(event.key)) event.preventDefault();
+    if (voiceSession.get() && voiceSettings.get().pushToTalk && !isWriting && /^\S$/.test(event.key))
+      event.preventDefault();
   }
-  if (!seat.get() || !isDown || event.repeat || !(event.ctrlKey || event.metaKey) || !event.shiftKey) return;
+  if (!voiceSession.get() || !isDown || event.repeat || !(event.ctrlKey || event.metaKey) || !event.shiftKey) return;
   const toggle = { m: toggleMute, d: toggleDeaf }[event.key.toLowerCase()];
   if (toggle) event.preventDefault();
   toggle?.();
 }
 
-addEventListener("keydown", hearKey, true);
-addEventListener("keyup", hearKey, true);
+addEventListener("keydown", onKey, true);
+addEventListener("keyup", onKey, true);
 // A key that is let go in another window is never reported.
 addEventListener("blur", () => isPushed.set(false));

@@ -1,166 +1,166 @@
 import type { Id } from "../../core/model/types";
 
 /** A voice channel, or with no guild a call. */
-export interface Place {
+export interface VoiceChannel {
   readonly guild: Id | null;
   readonly channel: Id;
 }
 
-export type Signal =
-  | { is: "joined"; place: Place }
-  | { is: "left" }
+export type Input =
+  | { type: "joined"; place: VoiceChannel }
+  | { type: "left" }
   /** The main gateway is back. `isNew`: with another session. */
-  | { is: "gateway"; isNew: boolean }
+  | { type: "gateway"; isNew: boolean }
   /** The person's own voice state. `isOurs`: it belongs to this page's session. */
-  | { is: "state"; guild: Id | null; channel: Id | null; isOurs: boolean }
-  | { is: "server"; place: Place; token: string }
-  | { is: "refused"; channel: Id }
-  | { is: "connected" }
+  | { type: "state"; guild: Id | null; channel: Id | null; isOurs: boolean }
+  | { type: "server"; place: VoiceChannel; token: string }
+  | { type: "refused"; channel: Id }
+  | { type: "connected" }
   /** `code`: the voice socket's close code, or 0. */
-  | { is: "lost"; code: number }
-  | { is: "due" };
+  | { type: "lost"; code: number }
+  | { type: "timeout" };
 
-export type Ending = "left" | "removed" | "elsewhere" | "refused" | "unreachable";
+export type EndReason = "left" | "removed" | "elsewhere" | "refused" | "unreachable";
 
-export type Deed =
+export type Action =
   /** Sends the wanted voice state. `reconnect` also asks for a server. */
-  | { do: "ask"; place: Place; reconnect: boolean }
-  | { do: "leave"; guild: Id | null }
-  | { do: "dial"; place: Place; token: string }
-  | { do: "end"; why: Ending };
+  | { type: "request"; place: VoiceChannel; reconnect: boolean }
+  | { type: "leave"; guild: Id | null }
+  | { type: "connect"; place: VoiceChannel; token: string }
+  | { type: "end"; why: EndReason };
 
-export interface Seat extends Place {
+export interface VoiceSession extends VoiceChannel {
   readonly status: "connecting" | "connected" | "reconnecting";
 }
 
-const never = Number.POSITIVE_INFINITY;
+const noDeadline = Number.POSITIVE_INFINITY;
 /** The main gateway will say what follows. Asking for the old channel at once could undo a moderator's move. */
-const dismissed = 4014;
-const dismissalTime = 3000;
-/** Quick while a channel finds its next owner, then slow enough for the gateway's rate limit. */
-const pauses = [400, 400, 600, 1000, 2000];
-const longestPause = 4000;
-const dialTime = 12_000;
+const disconnectedCloseCode = 4014;
+const disconnectGraceMs = 3000;
+/** The backoff is short while a channel finds its next owner, then long enough for the gateway's rate limit. */
+const backoffMs = [400, 400, 600, 1000, 2000];
+const maxBackoffMs = 4000;
+const connectTimeoutMs = 12_000;
 /** Nobody expects their microphone to come back by itself after longer. */
-const patience = 60_000;
+const reconnectTimeoutMs = 60_000;
 
-/** Decides when this page joins, dials, tries again and gives up. It has no I/O and no clock. */
+/** Decides when this page joins, connects, retries and gives up. It has no I/O and no clock. */
 export class Membership {
-  seat: Seat | undefined;
-  /** When `due` is to be signalled. */
-  due = never;
-  /** Whether the server has given the seat to this session. */
-  #isSeated = false;
-  /** The place to return to when a change of channel is refused. */
-  #former: Place | undefined;
+  session: VoiceSession | undefined;
+  /** The time of the next `timeout` input. */
+  deadline = noDeadline;
+  /** Whether the server has confirmed this session's voice state. */
+  #isConfirmed = false;
+  /** The channel to return to if a switch is rejected. */
+  #previous: VoiceChannel | undefined;
   /** A place that was left, until the server confirms it. */
-  #leaving: Place | undefined;
-  #dialling: string | undefined;
+  #leaving: VoiceChannel | undefined;
+  #connectingToken: string | undefined;
   #tries = 0;
-  #giveUpAt = never;
+  #giveUpAt = noDeadline;
 
-  take(signal: Signal, now: number): Deed[] {
-    const { seat } = this;
-    if (signal.is === "joined") {
-      if (seat?.channel === signal.place.channel) return [];
-      if (this.#isSeated) this.#former = seat;
-      return this.#join(signal.place, now);
+  handle(input: Input, now: number): Action[] {
+    const { session } = this;
+    if (input.type === "joined") {
+      if (session?.channel === input.place.channel) return [];
+      if (this.#isConfirmed) this.#previous = session;
+      return this.#join(input.place, now);
     }
-    if (!seat) {
-      if (signal.is === "state" && !(signal.channel && signal.isOurs)) this.#leaving = undefined;
-      return signal.is === "gateway" && !signal.isNew && this.#leaving
-        ? [{ do: "leave", guild: this.#leaving.guild }]
+    if (!session) {
+      if (input.type === "state" && !(input.channel && input.isOurs)) this.#leaving = undefined;
+      return input.type === "gateway" && !input.isNew && this.#leaving
+        ? [{ type: "leave", guild: this.#leaving.guild }]
         : [];
     }
-    switch (signal.is) {
+    switch (input.type) {
       case "left":
-        return this.#leave(seat, "left");
+        return this.#leave(session, "left");
       case "gateway":
-        if (signal.isNew) this.#isSeated = false;
-        if (!signal.isNew && (seat.status === "connected" || this.#dialling))
-          return [{ do: "ask", place: seat, reconnect: false }];
+        if (input.isNew) this.#isConfirmed = false;
+        if (!input.isNew && (session.status === "connected" || this.#connectingToken))
+          return [{ type: "request", place: session, reconnect: false }];
         this.#tries = 0;
-        return this.#ask(seat, now);
+        return this.#request(session, now);
       case "state":
-        if (!this.#isSeated) {
-          this.#isSeated = signal.isOurs && signal.channel === seat.channel;
+        if (!this.#isConfirmed) {
+          this.#isConfirmed = input.isOurs && input.channel === session.channel;
           return [];
         }
-        if (!signal.isOurs) return signal.channel ? this.#end("elsewhere") : [];
-        if (signal.guild !== seat.guild || signal.channel === seat.channel) return [];
-        if (!signal.channel) return this.#end("removed");
-        this.seat = { guild: seat.guild, channel: signal.channel, status: "connecting" };
-        this.due = now + 1000;
+        if (!input.isOurs) return input.channel ? this.#end("elsewhere") : [];
+        if (input.guild !== session.guild || input.channel === session.channel) return [];
+        if (!input.channel) return this.#end("removed");
+        this.session = { guild: session.guild, channel: input.channel, status: "connecting" };
+        this.deadline = now + 1000;
         return [];
       case "server": {
-        const { place, token } = signal;
-        const isSame = place.channel === seat.channel;
-        if (isSame ? token === this.#dialling : !this.#isSeated || place.guild !== seat.guild) return [];
-        this.#interrupt({ ...seat, ...place }, now);
-        this.#dialling = token;
-        this.#former = undefined;
-        this.due = now + dialTime;
-        return [{ do: "dial", place, token }];
+        const { place, token } = input;
+        const isSame = place.channel === session.channel;
+        if (isSame ? token === this.#connectingToken : !this.#isConfirmed || place.guild !== session.guild) return [];
+        this.#interrupt({ ...session, ...place }, now);
+        this.#connectingToken = token;
+        this.#previous = undefined;
+        this.deadline = now + connectTimeoutMs;
+        return [{ type: "connect", place, token }];
       }
       case "refused": {
-        if (signal.channel !== seat.channel) return [];
-        const former = this.#former;
-        this.#former = undefined;
-        if (former) return this.#join(former, now);
-        return this.#isSeated ? this.#leave(seat, "refused") : this.#end("refused");
+        if (input.channel !== session.channel) return [];
+        const previous = this.#previous;
+        this.#previous = undefined;
+        if (previous) return this.#join(previous, now);
+        return this.#isConfirmed ? this.#leave(session, "refused") : this.#end("refused");
       }
       case "connected":
-        this.seat = { ...seat, status: "connected" };
-        this.#isSeated = true;
-        this.#dialling = undefined;
+        this.session = { ...session, status: "connected" };
+        this.#isConfirmed = true;
+        this.#connectingToken = undefined;
         this.#tries = 0;
-        this.due = this.#giveUpAt = never;
+        this.deadline = this.#giveUpAt = noDeadline;
         return [];
       case "lost":
-        this.#interrupt(seat, now);
-        this.#dialling = undefined;
-        if (signal.code !== dismissed && seat.status === "connected") return this.#ask(seat, now);
-        this.due = now + (signal.code === dismissed ? dismissalTime : this.#pause());
+        this.#interrupt(session, now);
+        this.#connectingToken = undefined;
+        if (input.code !== disconnectedCloseCode && session.status === "connected") return this.#request(session, now);
+        this.deadline = now + (input.code === disconnectedCloseCode ? disconnectGraceMs : this.#backoff());
         return [];
-      case "due":
-        return this.#ask(seat, now);
+      case "timeout":
+        return this.#request(session, now);
     }
   }
 
-  #join({ guild, channel }: Place, now: number): Deed[] {
-    this.seat = { guild, channel, status: "connecting" };
-    this.#isSeated = false;
+  #join({ guild, channel }: VoiceChannel, now: number): Action[] {
+    this.session = { guild, channel, status: "connecting" };
+    this.#isConfirmed = false;
     this.#leaving = undefined;
     this.#tries = 0;
-    this.#giveUpAt = now + patience / 2;
-    return this.#ask(this.seat, now);
+    this.#giveUpAt = now + reconnectTimeoutMs / 2;
+    return this.#request(this.session, now);
   }
 
-  #interrupt(seat: Seat, now: number): void {
-    this.seat = seat.status === "connected" ? { ...seat, status: "reconnecting" } : seat;
-    this.#giveUpAt = Math.min(this.#giveUpAt, now + patience);
+  #interrupt(session: VoiceSession, now: number): void {
+    this.session = session.status === "connected" ? { ...session, status: "reconnecting" } : session;
+    this.#giveUpAt = Math.min(this.#giveUpAt, now + reconnectTimeoutMs);
   }
 
-  #ask(place: Place, now: number): Deed[] {
+  #request(place: VoiceChannel, now: number): Action[] {
     if (now >= this.#giveUpAt) return this.#leave(place, "unreachable");
-    this.#dialling = undefined;
-    this.due = now + this.#pause();
+    this.#connectingToken = undefined;
+    this.deadline = now + this.#backoff();
     this.#tries += 1;
-    return [{ do: "ask", place, reconnect: true }];
+    return [{ type: "request", place, reconnect: true }];
   }
 
-  #pause(): number {
-    return pauses[this.#tries] ?? longestPause;
+  #backoff(): number {
+    return backoffMs[this.#tries] ?? maxBackoffMs;
   }
 
-  #leave(place: Place, why: Ending): Deed[] {
+  #leave(place: VoiceChannel, why: EndReason): Action[] {
     this.#leaving = place;
-    return [{ do: "leave", guild: place.guild }, ...this.#end(why)];
+    return [{ type: "leave", guild: place.guild }, ...this.#end(why)];
   }
 
-  #end(why: Ending): Deed[] {
-    this.seat = this.#former = undefined;
-    this.due = never;
-    return [{ do: "end", why }];
+  #end(why: EndReason): Action[] {
+    this.session = this.#previous = undefined;
+    this.deadline = noDeadline;
+    return [{ type: "end", why }];
   }
 }

@@ -1,9 +1,9 @@
 let context: AudioContext | undefined;
 let meters = 0;
-/** About a tenth of a second, so that a look every `meterInterval` misses little. */
+/** About a tenth of a second, so that a sample every `meterIntervalMs` misses little. */
 const samples = new Float32Array(4096);
 
-export const meterInterval = 80;
+export const meterIntervalMs = 80;
 
 /** Measures how loud a track is. */
 export class Meter {

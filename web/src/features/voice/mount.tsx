@@ -1,54 +1,54 @@
-import { voiceEntryWords } from "words/voiceEntry";
-import { hear } from "../../core/event-bus";
-import { words } from "../../core/i18n/strings";
+import { voiceEntryStrings } from "strings/voiceEntry";
+import { subscribe } from "../../core/event-bus";
+import { getStrings } from "../../core/i18n/strings";
 import { type Channel, type Id, isVoice } from "../../core/model/types";
 import { client } from "../../core/start";
-import { lazily, Part } from "../../ui/boundary";
-import { Tool } from "../../ui/button";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
-import { mount, offer } from "../slots/slots";
+import { Boundary, lazy } from "../../ui/boundary";
+import { IconButton } from "../../ui/button";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
+import { contribute, mount } from "../slots/slots";
 import { icons } from "./icons";
-import { incomingCall, peopleIn, seat } from "./state";
+import { incomingCall, voiceSession, voiceStatesIn } from "./state";
 
-const later = () => import("./lazy");
-const IncomingCall = lazily(async () => (await later()).IncomingCall);
-const Panel = lazily(async () => (await later()).Panel);
-const PhonePanel = lazily(async () => (await later()).PhonePanel);
-const Room = lazily(async () => (await later()).Room);
-const Talking = lazily(async () => (await later()).Talking);
-const VoicePage = lazily(async () => (await later()).VoicePage);
+const load = () => import("./lazy");
+const IncomingCall = lazy(async () => (await load()).IncomingCall);
+const Panel = lazy(async () => (await load()).Panel);
+const PhonePanel = lazy(async () => (await load()).PhonePanel);
+const Room = lazy(async () => (await load()).Room);
+const VoiceMembers = lazy(async () => (await load()).VoiceMembers);
+const VoicePage = lazy(async () => (await load()).VoicePage);
 
 const join = (channel: Channel | undefined) =>
-  channel && attempt(words(voiceEntryWords).notJoined, async () => (await later()).join(channel));
-const isLive = (channel: Id) => peopleIn(channel).length > 0 || seat.get()?.channel === channel;
+  channel && tryOrToast(getStrings(voiceEntryStrings).notJoined, async () => (await load()).join(channel));
+const isLive = (channel: Id) => voiceStatesIn(channel).length > 0 || voiceSession.get()?.channel === channel;
 
 function StartCall({ channel }: { channel: Id }) {
   return (
-    <Tool
+    <IconButton
       icon={icons.call}
-      label={useWords(voiceEntryWords).call}
+      label={useStrings(voiceEntryStrings).call}
       onClick={() => join(client.store.channels.peek(channel))}
     />
   );
 }
 
-hear({ CHANNEL_PRESSED: (channel: Channel) => isVoice(channel) && join(channel) });
+subscribe({ CHANNEL_PRESSED: (channel: Channel) => isVoice(channel) && join(channel) });
 mount("header", StartCall, ({ channel, guild }) => !guild && !isLive(channel));
 mount("room", Room, ({ channel }) => isVoice(channel) || isLive(channel.id));
-mount("channel-link", Talking, ({ channel }) => isVoice(channel) && peopleIn(channel.id).length);
-mount("side", Panel, () => seat.get());
-mount("strip", PhonePanel, () => seat.get());
+mount("channel-link", VoiceMembers, ({ channel }) => isVoice(channel) && voiceStatesIn(channel.id).length);
+mount("side", Panel, () => voiceSession.get());
+mount("strip", PhonePanel, () => voiceSession.get());
 mount("over", IncomingCall, incomingCall);
-offer("settings", () => [
+contribute("settings", () => [
   {
     id: "voice",
-    label: words(voiceEntryWords).settings,
+    label: getStrings(voiceEntryStrings).settings,
     icon: icons.microphone,
     view: () => (
-      <Part>
+      <Boundary>
         <VoicePage />
-      </Part>
+      </Boundary>
     ),
   },
 ]);

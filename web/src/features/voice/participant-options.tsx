@@ -1,22 +1,22 @@
-import { voiceWords } from "words/voice";
+import { voiceStrings } from "strings/voice";
 import { Permission } from "../../core/model/permissions";
 import { ChannelType, isVoice, type VoiceState } from "../../core/model/types";
-import { show } from "../../core/overlays";
+import { showOverlay } from "../../core/overlays";
 import { client } from "../../core/start";
 import { Icon, type IconName } from "../../ui/icon";
-import { Float } from "../../ui/popover";
-import { useWords } from "../../ui/strings";
+import { Popover } from "../../ui/popover";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { icons } from "./icons";
 import { useName, useQuality } from "./indicators";
-import { changeFloor, changeMember } from "./moderation";
+import { changeMember, changeSpeaker } from "./moderation";
 import { volumes } from "./preferences";
 import { myId } from "./state";
 import type { TrackKey } from "./tracks";
 
 /** A person's connection and volume, and a moderator's tools for them. */
-export function PersonOptions({ state, at, onClose }: { state: VoiceState; at: Element; onClose(): void }) {
-  const words = useWords(voiceWords);
+export function ParticipantOptions({ state, at, onClose }: { state: VoiceState; at: Element; onClose(): void }) {
+  const t = useStrings(voiceStrings);
   const { store } = client;
   const { user_id: user, guild_id: guild, mute, deaf, suppress } = state;
   const channel = state.channel_id ?? "";
@@ -48,29 +48,29 @@ export function PersonOptions({ state, at, onClose }: { state: VoiceState; at: E
     </button>
   );
   return (
-    <Float className="menu voice-options" label={name} at={at} onClose={onClose}>
+    <Popover className="menu voice-options" label={name} at={at} onClose={onClose}>
       <p>
         <b dir="auto">{name}</b>
         {rated && !suppress && <small>{rated.label}</small>}
       </p>
-      {isHeard && <Volume label={words.volume} track={`${user} microphone`} />}
-      {isHeard && state.self_stream && <Volume label={words.screenVolume} track={`${user} screen_sound`} />}
+      {isHeard && <Volume label={t.volume} track={`${user} microphone`} />}
+      {isHeard && state.self_stream && <Volume label={t.screenVolume} track={`${user} screen_sound`} />}
       <hr />
       {!document.fullscreenElement &&
-        item("person", words.profile, () => show({ what: "person", user, at, ...(guild && { guild }) }))}
+        item("person", t.profile, () => showOverlay({ type: "person", user, at, ...(guild && { guild }) }))}
       {isStage &&
         may("muteMembers") &&
-        item("stage", suppress ? words.invite : words.toAudience, () => changeFloor(state, { suppress: !suppress }))}
+        item("stage", suppress ? t.invite : t.toAudience, () => changeSpeaker(state, { suppress: !suppress }))}
       {may("muteMembers") &&
-        item(icons.muted, mute ? words.unmuteForAll : words.muteForAll, () => changeMember(state, { mute: !mute }))}
+        item(icons.muted, mute ? t.unmuteForAll : t.muteForAll, () => changeMember(state, { mute: !mute }))}
       {may("deafenMembers") &&
-        item(icons.deaf, deaf ? words.undeafenMember : words.deafenMember, () => changeMember(state, { deaf: !deaf }))}
+        item(icons.deaf, deaf ? t.undeafenMember : t.deafenMember, () => changeMember(state, { deaf: !deaf }))}
       {may("moveMembers") &&
         targets.map(({ id, name }) =>
-          item("passOn", words.moveTo(name ?? ""), () => changeMember(state, { channel_id: id }), id),
+          item("passOn", t.moveTo(name ?? ""), () => changeMember(state, { channel_id: id }), id),
         )}
-      {may("moveMembers") && item(icons.hangUp, words.disconnect, () => changeMember(state, { channel_id: null }))}
-    </Float>
+      {may("moveMembers") && item(icons.hangUp, t.disconnect, () => changeMember(state, { channel_id: null }))}
+    </Popover>
   );
 }
 

@@ -1,7 +1,16 @@
-import { assigned, type Kind, kindOf, layersOf, partsOf, type Section, type Source, type TrackKey } from "./tracks";
+import {
+  assignSections,
+  type Kind,
+  kindOf,
+  layersOf,
+  parseTrackKey,
+  type Section,
+  type Source,
+  type TrackKey,
+} from "./tracks";
 
-/** Everything that the page wants of its connection. */
-export interface Wishes {
+/** The tracks that the page wants to send and receive. */
+export interface DesiredMedia {
   readonly send: Readonly<Record<Source, MediaStreamTrack | undefined>>;
   readonly receive: readonly TrackKey[];
   /** The height at which each video is shown. One that is missing is paused. */
@@ -10,7 +19,7 @@ export interface Wishes {
   readonly bitrate: number | undefined;
 }
 
-export interface PeerWorld {
+export interface PeerDeps {
   /** Sends an offer, and returns the answer. */
   offer(sdp: string, tracks: object[]): Promise<string>;
   show(heights: Record<string, number>): void;
@@ -20,37 +29,37 @@ export interface PeerWorld {
 }
 
 /** A browser calls a connection disconnected after seconds of silence. It gets this long to recover. */
-const recoveryTime = 1000;
+const recoveryTimeoutMs = 1000;
 
 /** One RTCPeerConnection, brought in line with the latest wishes, one offer at a time. */
 export class Peer {
   readonly #connection: RTCPeerConnection;
-  readonly #world: PeerWorld;
+  readonly #deps: PeerDeps;
   readonly #bitrate: number;
   readonly #senders = new Map<Source, RTCRtpTransceiver>();
   readonly #receivers: RTCRtpTransceiver[] = [];
   #sections: Section[] = [];
-  #next: Wishes | undefined;
+  #next: DesiredMedia | undefined;
   #isBusy = false;
   #offered = "";
   #shown = "{}";
   #recovery: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(iceServers: RTCIceServer[], bitrate: number, world: PeerWorld) {
-    this.#world = world;
+  constructor(iceServers: RTCIceServer[], bitrate: number, deps: PeerDeps) {
+    this.#deps = deps;
     this.#bitrate = bitrate;
     this.#connection = new RTCPeerConnection({ iceServers, bundlePolicy: "max-bundle" });
     this.#connection.onconnectionstatechange = () => {
       clearTimeout(this.#recovery);
       const state = this.#connection.connectionState;
-      if (state === "connected") world.connected();
-      else if (state === "failed") world.failed();
-      else if (state === "disconnected") this.#recovery = setTimeout(world.failed, recoveryTime);
+      if (state === "connected") deps.connected();
+      else if (state === "failed") deps.failed();
+      else if (state === "disconnected") this.#recovery = setTimeout(deps.failed, recoveryTimeoutMs);
     };
   }
 
-  async want(wishes: Wishes): Promise<void> {
-    this.#next = wishes;
+  async update(desired: DesiredMedia): Promise<void> {
+    this.#next = desired;
     if (this.#isBusy) return;
     this.#isBusy = true;
     try {
@@ -65,7 +74,7 @@ export class Peer {
     } catch (error) {
       if (this.#connection.signalingState === "closed") return;
       console.warn(error);
-      this.#world.failed();
+      this.#deps.failed();
     }
   }
 
@@ -74,7 +83,7 @@ export class Peer {
     this.#connection.close();
   }
 
-  async #send({ send, bitrate = this.#bitrate }: Wishes): Promise<void> {
+  async #send({ send, bitrate = this.#bitrate }: DesiredMedia): Promise<void> {
     for (const source of Object.keys(send) as Source[]) {
       const track = send[source] ?? null;
       const kind = kindOf(source);
@@ -95,28 +104,28 @@ export class Peer {
     }
   }
 
-  async #negotiate({ receive }: Wishes): Promise<void> {
-    this.#sections = assigned(this.#sections, receive);
+  async #negotiate({ receive }: DesiredMedia): Promise<void> {
+    this.#sections = assignSections(this.#sections, receive);
     const plan = JSON.stringify([this.#senders.size, this.#sections]);
     if (plan === this.#offered) return;
     this.#offered = plan;
     for (const { kind } of this.#sections.slice(this.#receivers.length))
       this.#receivers.push(this.#add(kind, { direction: "recvonly" }));
     await this.#connection.setLocalDescription();
-    const sdp = await this.#world.offer(this.#connection.localDescription?.sdp ?? "", [
+    const sdp = await this.#deps.offer(this.#connection.localDescription?.sdp ?? "", [
       ...[...this.#senders].map(([source, { mid }]) => ({ mid, source })),
-      ...this.#incoming().map(([key, { mid }]) => ({ mid, ...partsOf(key) })),
+      ...this.#incoming().map(([key, { mid }]) => ({ mid, ...parseTrackKey(key) })),
     ]);
     await this.#connection.setRemoteDescription({ type: "answer", sdp });
     // A reused section must not inherit its former height.
     this.#shown = "{}";
-    this.#world.received(new Map(this.#incoming().map(([key, { receiver }]) => [key, receiver.track])));
+    this.#deps.received(new Map(this.#incoming().map(([key, { receiver }]) => [key, receiver.track])));
   }
 
-  #show({ heights }: Wishes): void {
+  #show({ heights }: DesiredMedia): void {
     const videos = this.#incoming().filter(([, { receiver }]) => receiver.track.kind === "video");
     const shown = Object.fromEntries(videos.map(([key, { mid }]) => [mid, heights[key] ?? 0]));
-    if (JSON.stringify(shown) !== this.#shown) this.#world.show(shown);
+    if (JSON.stringify(shown) !== this.#shown) this.#deps.show(shown);
     this.#shown = JSON.stringify(shown);
   }
 

@@ -1,8 +1,8 @@
 import type { Id } from "../../core/model/types";
 import { Cell } from "../../core/reactive";
 import { Table } from "../../core/store/table";
-import { Meter, meterInterval } from "./meter";
-import { partsOf } from "./tracks";
+import { Meter, meterIntervalMs } from "./meter";
+import { parseTrackKey } from "./tracks";
 
 /** A sound of the call. One's own has no volume: it is measured and not played. */
 export interface Sound {
@@ -20,8 +20,8 @@ interface Playing {
 
 /** -45 dB: above a quiet room, and below soft speech. */
 const speechLevel = 0.25;
-/** The mark stays through the pauses between words. */
-const holdTime = 400;
+/** The speaking indicator stays on through the pauses between words. */
+const speakingHoldMs = 400;
 
 /** Plays the call's sounds on whatever screen the person is, and finds who speaks. */
 export class Playback {
@@ -40,7 +40,7 @@ export class Playback {
       this.#playing.delete(key);
       if (element) element.srcObject = null;
       meter?.close();
-      this.speaking.delete(partsOf(key).user_id);
+      this.speaking.delete(parseTrackKey(key).user_id);
     }
     for (const sound of sounds) {
       const { element } = this.#playing.get(sound.key) ?? this.#start(sound);
@@ -52,7 +52,7 @@ export class Playback {
       if (element.sinkId !== device) element.setSinkId?.(device).catch(() => {});
     }
     if (sounds.length > 0) {
-      this.#timer ??= setInterval(() => this.#measure(), meterInterval);
+      this.#timer ??= setInterval(() => this.#measure(), meterIntervalMs);
     } else {
       clearInterval(this.#timer);
       this.#timer = undefined;
@@ -67,7 +67,7 @@ export class Playback {
   #start({ key, track, volume }: Sound): Playing {
     const element =
       volume === undefined ? undefined : Object.assign(new Audio(), { srcObject: new MediaStream([track]) });
-    const meter = partsOf(key).source === "microphone" ? new Meter(track) : undefined;
+    const meter = parseTrackKey(key).source === "microphone" ? new Meter(track) : undefined;
     const playing = { track, element, meter, loudAt: 0 };
     this.#playing.set(key, playing);
     this.#play(element);
@@ -83,12 +83,12 @@ export class Playback {
     const now = Date.now();
     for (const [key, one] of this.#playing) {
       if (!one.meter) continue;
-      const user = partsOf(key).user_id;
+      const user = parseTrackKey(key).user_id;
       if (one.meter.level > speechLevel) {
         one.loudAt = now;
         this.speaking.put(user, true);
         if (one.element && !this.speaking.peek(this.speaker.get() ?? "")) this.speaker.set(user);
-      } else if (now - one.loudAt > holdTime) this.speaking.delete(user);
+      } else if (now - one.loudAt > speakingHoldMs) this.speaking.delete(user);
     }
   }
 }

@@ -1,21 +1,21 @@
-import { remembered } from "../../core/persisted";
-import { readChoices, readVolumes, usualChoices, type VoiceChoices } from "./settings";
+import { persisted } from "../../core/persisted";
+import { defaultVoiceSettings, parseVoiceSettings, parseVolumes, type VoiceSettings } from "./settings";
 
-export const choices = remembered<VoiceChoices>("voice", usualChoices, readChoices);
+export const voiceSettings = persisted<VoiceSettings>("voice", defaultVoiceSettings, parseVoiceSettings);
 
 /** The volumes that were turned down, by track key. */
-export const volumes = remembered("volumes", {}, readVolumes);
+export const volumes = persisted("volumes", {}, parseVolumes);
 
-export function choose(change: Partial<VoiceChoices>): void {
-  choices.update((now) => ({ ...now, ...change }));
+export function updateVoiceSettings(change: Partial<VoiceSettings>): void {
+  voiceSettings.update((now) => ({ ...now, ...change }));
 }
 
 /** Unmuting also undeafens: nobody should be heard who cannot hear. */
 export function toggleMute(): void {
-  const { isMuted, isDeaf } = choices.get();
-  choose({ isMuted: !(isMuted || isDeaf), isDeaf: false });
+  const { isMuted, isDeaf } = voiceSettings.get();
+  updateVoiceSettings({ isMuted: !(isMuted || isDeaf), isDeaf: false });
 }
 
 export function toggleDeaf(): void {
-  choose({ isDeaf: !choices.get().isDeaf });
+  updateVoiceSettings({ isDeaf: !voiceSettings.get().isDeaf });
 }

@@ -1,18 +1,18 @@
 import { useEffect, useRef, useState } from "react";
-import { voiceWords } from "words/voice";
+import { voiceStrings } from "strings/voice";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Button, Tool } from "../../ui/button";
-import { useWords } from "../../ui/strings";
+import { Button, IconButton } from "../../ui/button";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { join, playback, ring } from "./call";
-import { Controls, Hindrance, TalkButton } from "./controls";
+import { AudioWarning, Controls, TalkButton } from "./controls";
 import { icons } from "./icons";
-import { featured } from "./layout";
+import { featuredTile } from "./layout";
 import { useSpeakers } from "./participants";
-import { Audience, FloorButton, StageTopic } from "./stage";
-import { myId, peopleIn, seat } from "./state";
+import { Audience, SpeakButton, StageTopic } from "./stage";
+import { myId, voiceSession, voiceStatesIn } from "./state";
 import { Tiles } from "./tiles";
 import type { TrackKey } from "./tracks";
 
@@ -22,11 +22,11 @@ export function Room({ channel }: { channel: Channel }) {
 }
 
 function OneRoom({ channel }: { channel: Channel }) {
-  const words = useWords(voiceWords);
+  const t = useStrings(voiceStrings);
   const { id } = channel;
   const element = useRef<HTMLElement>(null);
   const speakers = useSpeakers(channel);
-  const status = useValue(() => (seat.get()?.channel === id ? seat.get()?.status : undefined), [id]);
+  const status = useValue(() => (voiceSession.get()?.channel === id ? voiceSession.get()?.status : undefined), [id]);
   const mayJoin = useValue(() => Boolean(client.store.permissions({ channel: id }) & Permission.connect), [id]);
   const isFull = useFullScreen(Boolean(status));
   const isStage = channel.type === ChannelType.stage;
@@ -36,34 +36,34 @@ function OneRoom({ channel }: { channel: Channel }) {
   const isSpeaker =
     Boolean(status) && (view?.isSpeaker ?? speakers.some((one) => one.self_stream && one.user_id !== myId()));
   const large = useValue(
-    () => (isSpeaker ? featured(speakers, myId(), view?.pressed, playback.speaker.get()) : undefined),
+    () => (isSpeaker ? featuredTile(speakers, myId(), view?.pressed, playback.speaker.get()) : undefined),
     [isSpeaker, speakers, view],
   );
   // A pressed tile may be drawn anew in another row.
   useEffect(() => element.current?.querySelector<HTMLElement>(`[data-tile="${view?.pressed}"]`)?.focus(), [view]);
 
   return (
-    <section ref={element} className="voice-room" data-joined={status} aria-label={words.room} tabIndex={-1}>
+    <section ref={element} className="voice-room" data-joined={status} aria-label={t.room} tabIndex={-1}>
       <div className="voice-head">
         {status && status !== "connected" ? (
-          <p>{words.status[status]}</p>
+          <p>{t.status[status]}</p>
         ) : isStage ? (
           <StageTopic channel={id} />
         ) : (
           <Summary channel={channel} isIn={Boolean(status)} />
         )}
         {status && (
-          <Tool
+          <IconButton
             icon={icons.speakerView}
-            label={words.speakerView}
+            label={t.speakerView}
             aria-pressed={isSpeaker}
             onClick={() => setView({ isSpeaker: !isSpeaker })}
           />
         )}
         {status && document.fullscreenEnabled && (
-          <Tool
+          <IconButton
             icon={icons.fullScreen}
-            label={words.fullScreen}
+            label={t.fullScreen}
             aria-pressed={isFull}
             onClick={() => (isFull ? document.exitFullscreen() : element.current?.requestFullscreen())}
           />
@@ -76,19 +76,19 @@ function OneRoom({ channel }: { channel: Channel }) {
           onChoose={(pressed) => setView({ isSpeaker: pressed !== large, pressed })}
         />
       ) : (
-        <p className="voice-empty">{isStage ? words.noSpeaker : !status && words.nobody}</p>
+        <p className="voice-empty">{isStage ? t.noSpeaker : !status && t.nobody}</p>
       )}
       {isStage && <Audience channel={id} />}
-      {status && <Hindrance />}
+      {status && <AudioWarning />}
       <div className="voice-controls">
-        {status && isStage && <FloorButton channel={id} />}
+        {status && isStage && <SpeakButton channel={id} />}
         {status && <TalkButton />}
         {status && (
           <div>
             <Controls />
           </div>
         )}
-        {!status && !mayJoin && <p>{words.mayNotJoin}</p>}
+        {!status && !mayJoin && <p>{t.mayNotJoin}</p>}
         {!status && mayJoin && (
           <Button
             icon={isStage ? icons.headphones : icons.call}
@@ -97,7 +97,7 @@ function OneRoom({ channel }: { channel: Channel }) {
               element.current?.focus();
             }}
           >
-            {isStage ? words.listen : words.join}
+            {isStage ? t.listen : t.join}
           </Button>
         )}
       </div>
@@ -107,8 +107,8 @@ function OneRoom({ channel }: { channel: Channel }) {
 
 /** Says how many are there, or whom a call rings. */
 function Summary({ channel: { id, recipients, user_limit }, isIn }: { channel: Channel; isIn: boolean }) {
-  const words = useWords(voiceWords);
-  const count = useValue(() => peopleIn(id).length, [id]);
+  const t = useStrings(voiceStrings);
+  const count = useValue(() => voiceStatesIn(id).length, [id]);
   const rung = useValue(
     () =>
       client.store.ringing
@@ -120,13 +120,13 @@ function Summary({ channel: { id, recipients, user_limit }, isIn }: { channel: C
   const isCaller = isIn && recipients !== undefined;
   const present =
     isCaller && count === 1
-      ? words.alone
-      : count > 0 && (user_limit ? words.presentOf({ count, most: user_limit }) : words.present(count));
+      ? t.alone
+      : count > 0 && (user_limit ? t.presentOf({ count, most: user_limit }) : t.present(count));
   return (
     <>
-      <p aria-live="polite">{rung ? words.ringing(rung) : present}</p>
+      <p aria-live="polite">{rung ? t.ringing(rung) : present}</p>
       {isCaller && !rung && count <= recipients.length && (
-        <Tool icon="bell" label={words.ringAgain} onClick={() => ring(id)} />
+        <IconButton icon="bell" label={t.ringAgain} onClick={() => ring(id)} />
       )}
     </>
   );

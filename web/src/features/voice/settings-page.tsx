@@ -1,31 +1,31 @@
 import { useEffect, useRef, useState } from "react";
-import { voiceWords } from "words/voice";
+import { voiceStrings } from "strings/voice";
 import { Button } from "../../ui/button";
 import { Field, Select, Switch } from "../../ui/field";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { Capture } from "./capture";
 import { icons } from "./icons";
-import { Meter, meterInterval } from "./meter";
-import { choices, choose } from "./preferences";
-import { cameraOf, microphoneOf } from "./settings";
+import { Meter, meterIntervalMs } from "./meter";
+import { updateVoiceSettings, voiceSettings } from "./preferences";
+import { cameraConstraints, microphoneConstraints } from "./settings";
 import { Video } from "./video";
 
-/** Devices, their tests, and how the microphone opens. Changes also reach a call that is under way. */
+/** Device selection and tests, and push to talk. Changes also apply to a running call. */
 export function VoicePage() {
-  const words = useWords(voiceWords);
-  const chosen = useValue(() => choices.get(), []);
-  const sound = useTrial(microphoneOf(chosen));
-  const picture = useTrial(cameraOf(chosen));
+  const t = useStrings(voiceStrings);
+  const chosen = useValue(() => voiceSettings.get(), []);
+  const sound = useDeviceTest(microphoneConstraints(chosen));
+  const picture = useDeviceTest(cameraConstraints(chosen));
   const devices = useDevices(`${sound.track?.id} ${picture.track?.id}`);
   const select = (name: "microphone" | "speaker" | "camera", kind: MediaDeviceKind, error?: string) => (
     <Select
-      label={words[name]}
+      label={t[name]}
       error={error}
       value={chosen[name]}
-      onChange={(id) => choose({ [name]: id })}
+      onChange={(id) => updateVoiceSettings({ [name]: id })}
       options={[
-        { value: "", label: words.systemDevice },
+        { value: "", label: t.systemDevice },
         ...devices.filter((one) => one.kind === kind).map(({ deviceId, label }) => ({ value: deviceId, label })),
       ]}
     />
@@ -33,10 +33,10 @@ export function VoicePage() {
   return (
     <div className="sheet">
       <section>
-        {select("microphone", "audioinput", sound.trouble && words.microphoneTrouble[sound.trouble])}
+        {select("microphone", "audioinput", sound.trouble && t.microphoneTrouble[sound.trouble])}
         <div className="start-line">
           <Button kind="plain" icon={icons.microphone} onClick={sound.toggle}>
-            {sound.isOn ? words.endTest : words.testMicrophone}
+            {sound.isOn ? t.endTest : t.testMicrophone}
           </Button>
           <Level track={sound.track} />
         </div>
@@ -46,41 +46,41 @@ export function VoicePage() {
         {(["noiseSuppression", "echoCancellation", "autoGainControl", "pushToTalk"] as const).map((name) => (
           <Switch
             key={name}
-            label={words[name]}
-            hint={words[`${name}Hint`]}
+            label={t[name]}
+            hint={t[`${name}Hint`]}
             checked={chosen[name]}
-            onChange={(isOn) => choose({ [name]: isOn })}
+            onChange={(isOn) => updateVoiceSettings({ [name]: isOn })}
           />
         ))}
       </div>
       {chosen.pushToTalk && (
         <div className="short">
           <Field
-            label={words.talkKey}
-            hint={words.talkKeyHint}
+            label={t.talkKey}
+            hint={t.talkKeyHint}
             readOnly
             value={chosen.talkKey.replace(/^(Key|Digit)/, "")}
             onKeyDown={(event) => {
               // These lead out of the field.
               if (!event.code || ["Tab", "Shift", "Escape"].includes(event.key)) return;
               event.preventDefault();
-              choose({ talkKey: event.code });
+              updateVoiceSettings({ talkKey: event.code });
             }}
           />
         </div>
       )}
       <section>
-        {select("camera", "videoinput", picture.trouble && words.cameraTrouble[picture.trouble])}
+        {select("camera", "videoinput", picture.trouble && t.cameraTrouble[picture.trouble])}
         <Select
-          label={words.cameraHeight}
-          hint={words.cameraHeightHint}
+          label={t.cameraHeight}
+          hint={t.cameraHeightHint}
           value={String(chosen.cameraHeight)}
-          onChange={(height) => choose({ cameraHeight: Number(height) })}
+          onChange={(height) => updateVoiceSettings({ cameraHeight: Number(height) })}
           options={["720", "360", "180"].map((value) => ({ value, label: `${value}p` }))}
         />
         <div className="start-line">
           <Button kind="plain" icon={icons.camera} onClick={picture.toggle}>
-            {picture.isOn ? words.endTest : words.testCamera}
+            {picture.isOn ? t.endTest : t.testCamera}
           </Button>
         </div>
         {picture.track && (
@@ -94,13 +94,13 @@ export function VoicePage() {
 }
 
 /** Opens a device for a test that nobody else hears or sees. */
-function useTrial(constraints: MediaStreamConstraints) {
+function useDeviceTest(constraints: MediaStreamConstraints) {
   const [capture] = useState(() => new Capture());
   const [isOn, setOn] = useState(false);
-  useEffect(() => capture.want(isOn ? constraints : undefined));
-  useEffect(() => () => capture.want(undefined), [capture]);
+  useEffect(() => capture.setConstraints(isOn ? constraints : undefined));
+  useEffect(() => () => capture.setConstraints(undefined), [capture]);
   const track = useValue(() => capture.track.get(), []);
-  const trouble = useValue(() => capture.trouble.get(), []);
+  const trouble = useValue(() => capture.error.get(), []);
   return { isOn, track, trouble, toggle: () => setOn(!isOn) };
 }
 
@@ -110,11 +110,11 @@ function useDevices(opened: string): MediaDeviceInfo[] {
   useEffect(() => {
     const media = navigator.mediaDevices;
     if (!media) return;
-    const look = async () =>
+    const update = async () =>
       setDevices((await media.enumerateDevices()).filter((one) => one.label && one.deviceId !== "default"));
-    void look();
-    media.addEventListener("devicechange", look);
-    return () => media.removeEventListener("devicechange", look);
+    void update();
+    media.addEventListener("devicechange", update);
+    return () => media.removeEventListener("devicechange", update);
   }, [opened]);
   return devices;
 }
@@ -127,12 +127,12 @@ function Level({ track }: { track: MediaStreamTrack | undefined }) {
     const meter = new Meter(track);
     const timer = setInterval(() => {
       bar.value = Math.max(meter.level, bar.value - 0.08);
-    }, meterInterval);
+    }, meterIntervalMs);
     return () => {
       clearInterval(timer);
       meter.close();
       bar.value = 0;
     };
   }, [track]);
-  return <meter ref={element} className="voice-level" aria-label={useWords(voiceWords).level} />;
+  return <meter ref={element} className="voice-level" aria-label={useStrings(voiceStrings).level} />;
 }

@@ -1,5 +1,5 @@
-/** The person's choices for voice in this browser. A device of "" is the system's. */
-export const usualChoices = {
+/** This browser's voice settings. They are stored in localStorage, so the keys must stay. A device of "" is the system default. */
+export const defaultVoiceSettings = {
   microphone: "",
   camera: "",
   speaker: "",
@@ -13,34 +13,33 @@ export const usualChoices = {
   isDeaf: false,
 };
 
-export type VoiceChoices = Readonly<typeof usualChoices>;
+export type VoiceSettings = Readonly<typeof defaultVoiceSettings>;
 
-/** Reads stored choices. A value of the wrong type gives way to the usual one. */
-export function readChoices(stored: unknown): VoiceChoices {
+/** A stored value of the wrong type falls back to the default. */
+export function parseVoiceSettings(stored: unknown): VoiceSettings {
   const found: Record<string, unknown> = Object(stored);
-  const entries = Object.entries(usualChoices).map(([key, usual]) => [
+  const entries = Object.entries(defaultVoiceSettings).map(([key, fallback]) => [
     key,
-    typeof found[key] === typeof usual ? found[key] : usual,
+    typeof found[key] === typeof fallback ? found[key] : fallback,
   ]);
   return Object.fromEntries(entries);
 }
 
-/** Reads stored volumes, which go from 0 to 1. */
-export function readVolumes(stored: unknown): Readonly<Record<string, number>> {
+export function parseVolumes(stored: unknown): Readonly<Record<string, number>> {
   const entries = Object.entries<number>(Object(stored));
   return Object.fromEntries(entries.filter(([, volume]) => typeof volume === "number" && volume >= 0 && volume < 1));
 }
 
-export function microphoneOf({
+export function microphoneConstraints({
   microphone,
   noiseSuppression,
   echoCancellation,
   autoGainControl,
-}: VoiceChoices): MediaStreamConstraints {
+}: VoiceSettings): MediaStreamConstraints {
   return { audio: { ...device(microphone), noiseSuppression, echoCancellation, autoGainControl } };
 }
 
-export function cameraOf({ camera, cameraHeight: height }: VoiceChoices): MediaStreamConstraints {
+export function cameraConstraints({ camera, cameraHeight: height }: VoiceSettings): MediaStreamConstraints {
   return { video: { ...device(camera), height, width: (height * 16) / 9, frameRate: height > 180 ? 30 : 15 } };
 }
 

@@ -1,30 +1,30 @@
 import { memo, useState } from "react";
-import { voiceWords } from "words/voice";
+import { voiceStrings } from "strings/voice";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Button, Tool } from "../../ui/button";
+import { Button, IconButton } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
-import { open } from "../../ui/dialog-host";
+import { openDialog } from "../../ui/dialog-host";
 import { Field } from "../../ui/field";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { icons } from "./icons";
 import { audienceOf } from "./layout";
-import { changeFloor } from "./moderation";
-import { Person } from "./participants";
-import { ownState, peopleIn } from "./state";
+import { changeSpeaker } from "./moderation";
+import { Participant } from "./participants";
+import { ownState, voiceStatesIn } from "./state";
 
 const moderator = Permission.manageChannels | Permission.muteMembers | Permission.moveMembers;
-/** So many listeners are drawn. The others are found by name. */
-const mostShown = 24;
-const Listener = memo(Person);
+/** This many listeners are rendered. The others are found by search. */
+const maxListeners = 24;
+const Listener = memo(Participant);
 
 export function Audience({ channel }: { channel: Id }) {
-  const words = useWords(voiceWords);
+  const t = useStrings(voiceStrings);
   const [typed, setTyped] = useState("");
-  const all = useValue(() => audienceOf(peopleIn(channel)), [channel]);
+  const all = useValue(() => audienceOf(voiceStatesIn(channel)), [channel]);
   const wanted = typed.trim().toLowerCase();
   const found = wanted
     ? all.filter((one) =>
@@ -37,18 +37,18 @@ export function Audience({ channel }: { channel: Id }) {
   if (all.length === 0) return null;
   return (
     <div className="voice-audience">
-      <b>{words.listening(all.length)}</b>
-      {(all.length > mostShown || typed) && (
+      <b>{t.listening(all.length)}</b>
+      {(all.length > maxListeners || typed) && (
         <input
           type="search"
-          aria-label={words.findListener}
-          placeholder={words.findListener}
+          aria-label={t.findListener}
+          placeholder={t.findListener}
           value={typed}
           onChange={({ target }) => setTyped(target.value)}
         />
       )}
-      <ul aria-label={words.audience}>
-        {found.slice(0, mostShown).map((state) => (
+      <ul aria-label={t.audience}>
+        {found.slice(0, maxListeners).map((state) => (
           <li key={state.user_id}>
             <Listener state={state} />
           </li>
@@ -58,17 +58,17 @@ export function Audience({ channel }: { channel: Id }) {
   );
 }
 
-/** The person's way onto the stage, and off it. */
-export function FloorButton({ channel }: { channel: Id }) {
-  const words = useWords(voiceWords);
+/** The button to ask to speak, to speak, or to step down. */
+export function SpeakButton({ channel }: { channel: Id }) {
+  const t = useStrings(voiceStrings);
   const state = useValue(ownState, []);
   const bits = useValue(() => client.store.permissions({ channel }), [channel]);
   if (!state) return null;
   const { suppress, request_to_speak_timestamp: asked } = state;
   if (!suppress || bits & Permission.muteMembers) {
     return (
-      <Button kind="plain" icon="stage" onClick={() => changeFloor(state, { suppress: !suppress })}>
-        {suppress ? words.speak : words.stepDown}
+      <Button kind="plain" icon="stage" onClick={() => changeSpeaker(state, { suppress: !suppress })}>
+        {suppress ? t.speak : t.stepDown}
       </Button>
     );
   }
@@ -77,51 +77,61 @@ export function FloorButton({ channel }: { channel: Id }) {
     <Button
       kind="plain"
       icon={icons.hand}
-      onClick={() => changeFloor(state, { request_to_speak_timestamp: asked ? null : new Date().toISOString() })}
+      onClick={() => changeSpeaker(state, { request_to_speak_timestamp: asked ? null : new Date().toISOString() })}
     >
-      {asked ? words.lowerHand : words.askToSpeak}
+      {asked ? t.lowerHand : t.askToSpeak}
     </Button>
   );
 }
 
 export function StageTopic({ channel }: { channel: Id }) {
-  const words = useWords(voiceWords);
+  const t = useStrings(voiceStrings);
   const topic = useValue(() => client.store.stageTopics.get(channel), [channel]);
   const moderates = useValue(() => (client.store.permissions({ channel }) & moderator) === moderator, [channel]);
-  const edit = () => open((close) => <TopicDialog channel={channel} topic={topic} onClose={close} />);
+  const edit = () => openDialog((close) => <TopicDialog channel={channel} topic={topic} onClose={close} />);
   return (
     <>
-      {topic && <span className="tag">{words.live}</span>}
+      {topic && <span className="tag">{t.live}</span>}
       <p>{topic && <b dir="auto">{topic}</b>}</p>
       {moderates &&
         (topic ? (
-          <Tool icon="edit" label={words.editStage} onClick={edit} />
+          <IconButton icon="edit" label={t.editStage} onClick={edit} />
         ) : (
           <Button kind="quiet" onClick={edit}>
-            {words.startStage}
+            {t.startStage}
           </Button>
         ))}
     </>
   );
 }
 
-function TopicDialog({ channel, topic: former, onClose }: { channel: Id; topic: string | undefined; onClose(): void }) {
-  const words = useWords(voiceWords);
-  const [typed, setTyped] = useState(former ?? "");
+function TopicDialog({
+  channel,
+  topic: previous,
+  onClose,
+}: {
+  channel: Id;
+  topic: string | undefined;
+  onClose(): void;
+}) {
+  const t = useStrings(voiceStrings);
+  const [typed, setTyped] = useState(previous ?? "");
   const [error, setError] = useState<string>();
   const path = `/stage-instances/${channel}`;
-  const run = async (ask: () => Promise<unknown>) => (await attempt(words.notDone, ask)) && onClose();
+  const run = async (ask: () => Promise<unknown>) => (await tryOrToast(t.notDone, ask)) && onClose();
   const save = () => {
     const topic = typed.trim();
-    if (!topic) return setError(words.topicMissing);
+    if (!topic) return setError(t.topicMissing);
     return run(() =>
-      former ? client.api.patch(path, { topic }) : client.api.post("/stage-instances", { channel_id: channel, topic }),
+      previous
+        ? client.api.patch(path, { topic })
+        : client.api.post("/stage-instances", { channel_id: channel, topic }),
     );
   };
   return (
-    <Dialog title={former ? words.editStage : words.startStage} onClose={onClose} onSubmit={save}>
+    <Dialog title={previous ? t.editStage : t.startStage} onClose={onClose} onSubmit={save}>
       <Field
-        label={words.topic}
+        label={t.topic}
         error={error}
         value={typed}
         onChange={setTyped}
@@ -130,12 +140,12 @@ function TopicDialog({ channel, topic: former, onClose }: { channel: Id; topic: 
         data-autofocus
       />
       <div className="answers">
-        {former && (
+        {previous && (
           <Button kind="plain" onClick={() => run(() => client.api.delete(path))}>
-            {words.endStage}
+            {t.endStage}
           </Button>
         )}
-        <Button submit>{former ? words.save : words.startStage}</Button>
+        <Button submit>{previous ? t.save : t.startStage}</Button>
       </div>
     </Dialog>
   );

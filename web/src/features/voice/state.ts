@@ -1,13 +1,13 @@
 import type { Id, VoiceState } from "../../core/model/types";
-import { Cell, Derived } from "../../core/reactive";
+import { Cell, Computed } from "../../core/reactive";
 import { client } from "../../core/start";
-import type { Seat } from "./membership";
+import type { VoiceSession } from "./membership";
 
-/** The place where this page talks. */
-export const seat = new Cell<Seat | undefined>(undefined);
+/** The call that this tab is in. */
+export const voiceSession = new Cell<VoiceSession | undefined>(undefined);
 
 /** Computed once for all events of a frame, however many people came in it. */
-const rooms = new Derived(() => {
+const rooms = new Computed(() => {
   const found = new Map<Id | null, VoiceState[]>();
   for (const state of client.store.voiceStates.values()) {
     const room = found.get(state.channel_id);
@@ -17,7 +17,7 @@ const rooms = new Derived(() => {
   return found;
 });
 
-export function peopleIn(channel: Id): readonly VoiceState[] {
+export function voiceStatesIn(channel: Id): readonly VoiceState[] {
   return rooms.get().get(channel) ?? [];
 }
 
@@ -26,7 +26,7 @@ export function myId(): Id {
 }
 
 export function ownState(): VoiceState | undefined {
-  const here = seat.get();
+  const here = voiceSession.get();
   const state = here && client.store.voiceStates.get(`${here.guild ?? ""} ${myId()}`);
   return state?.channel_id === here?.channel ? state : undefined;
 }
@@ -34,5 +34,5 @@ export function ownState(): VoiceState | undefined {
 /** The channel of a call that rings for the person. */
 export function incomingCall(): Id | undefined {
   const calls = [...client.store.ringing.entries()];
-  return calls.find(([channel, people]) => people.includes(myId()) && channel !== seat.get()?.channel)?.[0];
+  return calls.find(([channel, people]) => people.includes(myId()) && channel !== voiceSession.get()?.channel)?.[0];
 }

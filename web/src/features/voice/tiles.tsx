@@ -1,14 +1,14 @@
 import { useLayoutEffect, useRef } from "react";
-import { voiceWords } from "words/voice";
+import { voiceStrings } from "strings/voice";
 import type { VoiceState } from "../../core/model/types";
-import { useWords } from "../../ui/strings";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { received } from "./call";
-import { useName, useSpeaking, VoiceFace } from "./indicators";
+import { useName, useSpeaking, VoiceAvatar } from "./indicators";
 import { tilesOf, tileWidth } from "./layout";
 import { camera, screen } from "./local-media";
-import { Person } from "./participants";
-import { myId, seat } from "./state";
+import { Participant } from "./participants";
+import { myId, voiceSession } from "./state";
 import type { TrackKey } from "./tracks";
 import { Video } from "./video";
 
@@ -53,28 +53,28 @@ function Tile({
   isLarge,
   onChoose,
 }: Pick<TilesProps, "onChoose"> & { id: TrackKey; state: VoiceState; isLarge: boolean }) {
-  const words = useWords(voiceWords);
+  const t = useStrings(voiceStrings);
   const name = useName(state);
   const isSpeaking = useSpeaking(state);
   const isScreen = id.endsWith("screen");
   const isOwn = state.user_id === myId();
   const track = useValue(() => {
-    if (seat.get()?.channel !== state.channel_id) return undefined;
+    if (voiceSession.get()?.channel !== state.channel_id) return undefined;
     if (isOwn) return isScreen ? screen.get()?.getVideoTracks()[0] : camera.track.get();
     return received.get().get(id);
   }, [id, state.channel_id]);
-  const title = isScreen ? words.screenOf(name) : name;
+  const title = isScreen ? t.screenOf(name) : name;
   return (
     <div className="voice-tile" data-speaking={isScreen ? undefined : isSpeaking}>
       <button
         type="button"
         className="voice-picture"
         data-tile={id}
-        aria-label={words.enlarge(title)}
+        aria-label={t.enlarge(title)}
         aria-pressed={isLarge}
         onClick={() => onChoose(id)}
       >
-        <VoiceFace state={state} size="big" />
+        <VoiceAvatar state={state} size="big" />
         {track && <Video track={track} reportAs={id} isMirrored={isOwn && !isScreen} />}
       </button>
       {isScreen ? (
@@ -82,7 +82,7 @@ function Tile({
           <bdi>{title}</bdi>
         </span>
       ) : (
-        <Person state={state} />
+        <Participant state={state} />
       )}
     </div>
   );

@@ -6,7 +6,7 @@ export type Kind = "audio" | "video";
 /** Names one source of one person. */
 export type TrackKey = `${Id} ${Source}`;
 
-export function partsOf(key: string): { user_id: Id; source: Source } {
+export function parseTrackKey(key: string): { user_id: Id; source: Source } {
   const [user_id, source] = key.split(" ") as [Id, Source];
   return { user_id, source };
 }
@@ -34,11 +34,11 @@ export interface Section {
 }
 
 /** Gives each wanted track a section. Tracks stay where they are, and free sections are used first, since none can be removed. */
-export function assigned(sections: readonly Section[], wanted: readonly TrackKey[]): Section[] {
+export function assignSections(sections: readonly Section[], wanted: readonly TrackKey[]): Section[] {
   const missing = new Set(wanted);
   const next = sections.map((one): Section => (one.key && missing.delete(one.key) ? one : { kind: one.kind }));
   for (const key of missing) {
-    const kind = kindOf(partsOf(key).source);
+    const kind = kindOf(parseTrackKey(key).source);
     const free = next.findIndex((one) => !one.key && one.kind === kind);
     next[free < 0 ? next.length : free] = { kind, key };
   }

@@ -1,6 +1,6 @@
-import { type Payload, payloadsOf } from "../../core/gateway/payloads";
+import { type Payload, parsePayloads } from "../../core/gateway/payloads";
 import type { Id } from "../../core/model/types";
-import { Peer, type PeerWorld, type Wishes } from "./peer";
+import { type DesiredMedia, Peer, type PeerDeps } from "./peer";
 
 const Op = {
   identify: 0,
@@ -14,7 +14,7 @@ const Op = {
   quality: 101,
   limit: 102,
 } as const;
-const answerTime = 15_000;
+const answerTimeoutMs = 15_000;
 
 export interface Quality {
   readonly user_id: Id;
@@ -22,39 +22,39 @@ export interface Quality {
   readonly reason: "loss" | "delay" | "bandwidth" | null;
 }
 
-interface LinkWorld extends Pick<PeerWorld, "received" | "connected"> {
-  wishes(): Wishes;
-  rated(quality: Quality): void;
-  limited(): void;
+interface VoiceConnectionDeps extends Pick<PeerDeps, "received" | "connected"> {
+  desiredMedia(): DesiredMedia;
+  onQuality(quality: Quality): void;
+  onLimit(): void;
   /** Called once at most. Media may go on flowing until `close`. */
-  lost(code: number): void;
+  onLost(code: number): void;
 }
 
-/** One connection to the voice gateway, with its media. A lost link is replaced, never mended. */
-export class VoiceLink {
+/** One connection to the voice gateway, with its media. A lost one is replaced, never resumed. */
+export class VoiceConnection {
   // Every node relays, and the page's own origin is the one that is known to be reachable.
   readonly #socket = new WebSocket(`${location.origin.replace(/^http/, "ws")}/voice/?v=8`);
-  readonly #world: LinkWorld;
+  readonly #deps: VoiceConnectionDeps;
   #peer: Peer | undefined;
   #answer: ((sdp: string) => void) | undefined;
-  #late: ReturnType<typeof setTimeout> | undefined;
-  #beat: ReturnType<typeof setInterval> | undefined;
+  #answerTimer: ReturnType<typeof setTimeout> | undefined;
+  #heartbeatTimer: ReturnType<typeof setInterval> | undefined;
   #seq = -1;
-  #isHeard = true;
-  #isOver = false;
+  #isAlive = true;
+  #isClosed = false;
 
-  constructor(identity: { server_id: Id; user_id: Id; session_id: string; token: string }, world: LinkWorld) {
-    this.#world = world;
-    this.#socket.onopen = () => (this.#isOver ? this.#socket.close() : this.#post(Op.identify, identity));
-    this.#socket.onclose = ({ code }) => this.#lose(code);
+  constructor(identity: { server_id: Id; user_id: Id; session_id: string; token: string }, deps: VoiceConnectionDeps) {
+    this.#deps = deps;
+    this.#socket.onopen = () => (this.#isClosed ? this.#socket.close() : this.#post(Op.identify, identity));
+    this.#socket.onclose = ({ code }) => this.#fail(code);
     this.#socket.onmessage = ({ data }) => {
-      if (!this.#isOver) for (const payload of payloadsOf(String(data))) this.#read(payload);
+      if (!this.#isClosed) for (const payload of parsePayloads(String(data))) this.#onPayload(payload);
     };
   }
 
   /** The wishes have changed. */
   update(): void {
-    void this.#peer?.want(this.#world.wishes());
+    void this.#peer?.update(this.#deps.desiredMedia());
   }
 
   close(): void {
@@ -62,18 +62,21 @@ export class VoiceLink {
     this.#peer?.close();
   }
 
-  #read({ op, d, seq }: Payload & { seq?: number }): void {
+  #onPayload({ op, d, seq }: Payload & { seq?: number }): void {
     this.#seq = seq ?? this.#seq;
-    this.#isHeard = true;
+    this.#isAlive = true;
     if (op === Op.hello)
-      this.#beat = setInterval(() => this.#sendBeat(), (d as { heartbeat_interval: number }).heartbeat_interval);
+      this.#heartbeatTimer = setInterval(
+        () => this.#sendHeartbeat(),
+        (d as { heartbeat_interval: number }).heartbeat_interval,
+      );
     else if (op === Op.ready) this.#start(d as { bitrate: number });
     else if (op === Op.answer) {
-      clearTimeout(this.#late);
+      clearTimeout(this.#answerTimer);
       this.#answer?.((d as { sdp: string }).sdp);
-    } else if (op === Op.quality) this.#world.rated(d as Quality);
-    else if (op === Op.gone) this.#world.rated({ ...(d as { user_id: Id }), quality: "good", reason: null });
-    else if (op === Op.limit) this.#world.limited();
+    } else if (op === Op.quality) this.#deps.onQuality(d as Quality);
+    else if (op === Op.gone) this.#deps.onQuality({ ...(d as { user_id: Id }), quality: "good", reason: null });
+    else if (op === Op.limit) this.#deps.onLimit();
   }
 
   #start({ ice_servers = [], bitrate }: { ice_servers?: RTCIceServer[]; bitrate: number }): void {
@@ -82,37 +85,37 @@ export class VoiceLink {
       offer: (sdp, tracks) =>
         new Promise((answer) => {
           this.#answer = answer;
-          this.#late = setTimeout(() => this.#lose(0), answerTime);
+          this.#answerTimer = setTimeout(() => this.#fail(0), answerTimeoutMs);
           this.#post(Op.offer, { protocol: "webrtc", sdp, tracks });
         }),
       show: (heights) => this.#post(Op.heights, { heights }),
-      received: (tracks) => this.#isOver || this.#world.received(tracks),
-      connected: () => this.#isOver || this.#world.connected(),
-      failed: () => this.#lose(0),
+      received: (tracks) => this.#isClosed || this.#deps.received(tracks),
+      connected: () => this.#isClosed || this.#deps.connected(),
+      failed: () => this.#fail(0),
     });
     this.update();
   }
 
-  #sendBeat(): void {
-    if (this.#isHeard) this.#post(Op.heartbeat, { t: Date.now(), seq_ack: this.#seq });
-    else this.#lose(0);
-    this.#isHeard = false;
+  #sendHeartbeat(): void {
+    if (this.#isAlive) this.#post(Op.heartbeat, { t: Date.now(), seq_ack: this.#seq });
+    else this.#fail(0);
+    this.#isAlive = false;
   }
 
   #post(op: number, d: object): void {
     if (this.#socket.readyState === WebSocket.OPEN) this.#socket.send(JSON.stringify({ op, d }));
   }
 
-  #lose(code: number): void {
-    if (this.#isOver) return;
+  #fail(code: number): void {
+    if (this.#isClosed) return;
     this.#hangUp();
-    this.#world.lost(code);
+    this.#deps.onLost(code);
   }
 
   #hangUp(): void {
-    this.#isOver = true;
-    clearInterval(this.#beat);
-    clearTimeout(this.#late);
+    this.#isClosed = true;
+    clearInterval(this.#heartbeatTimer);
+    clearTimeout(this.#answerTimer);
     this.#socket.close();
   }
 }

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { random } from "../../../test/random";
 import type { VoiceState } from "../../core/model/types";
-import { audienceOf, featured, tileWidth } from "./layout";
-import { readChoices, readVolumes, usualChoices } from "./settings";
-import { assigned, kindOf, layersOf, partsOf, type Section, wantedTracks } from "./tracks";
+import { audienceOf, featuredTile, tileWidth } from "./layout";
+import { defaultVoiceSettings, parseVoiceSettings, parseVolumes } from "./settings";
+import { assignSections, kindOf, layersOf, parseTrackKey, type Section, wantedTracks } from "./tracks";
 
 const person = (user_id: string, flags: Partial<VoiceState> = {}) => ({ user_id, ...flags }) as VoiceState;
 
@@ -19,11 +19,13 @@ test("sections are reused, and a track never changes its section", () => {
   for (let round = 0; round < 300; round += 1) {
     const states = Array.from({ length: next(6) }, (_, seat) => person(`${seat}.${next(3)}`, { self_video: !next(2) }));
     const wanted = wantedTracks(states, "me");
-    const former = sections;
-    sections = assigned(former, wanted);
+    const previous = sections;
+    sections = assignSections(previous, wanted);
     assert.deepEqual(sections.flatMap(({ key }) => key ?? []).sort(), [...wanted].sort());
-    assert.ok(sections.length <= 10 && sections.every(({ key, kind }) => !key || kindOf(partsOf(key).source) === kind));
-    for (const [index, { key, kind }] of former.entries()) {
+    assert.ok(
+      sections.length <= 10 && sections.every(({ key, kind }) => !key || kindOf(parseTrackKey(key).source) === kind),
+    );
+    for (const [index, { key, kind }] of previous.entries()) {
       assert.equal(sections[index]?.kind, kind);
       if (key && wanted.includes(key)) assert.equal(sections[index]?.key, key);
     }
@@ -43,10 +45,10 @@ test("tiles stand side by side in a wide box, and stacked in a tall one", () => 
 test("the speaker view prefers the chosen tile, then a screen, then the last speaker", () => {
   const states = [person("me", { self_stream: true }), person("a"), person("b")];
   const sharing = [...states, person("c", { self_stream: true })];
-  assert.equal(featured(sharing, "me", "a camera", "b"), "a camera");
-  assert.equal(featured(sharing, "me", "gone camera", "b"), "c screen");
-  assert.equal(featured(states, "me", undefined, "b"), "b camera");
-  assert.equal(featured(states, "me"), "a camera");
+  assert.equal(featuredTile(sharing, "me", "a camera", "b"), "a camera");
+  assert.equal(featuredTile(sharing, "me", "gone camera", "b"), "c screen");
+  assert.equal(featuredTile(states, "me", undefined, "b"), "b camera");
+  assert.equal(featuredTile(states, "me"), "a camera");
 });
 
 test("raised hands lead the audience in the order of asking", () => {
@@ -61,7 +63,10 @@ test("raised hands lead the audience in the order of asking", () => {
 });
 
 test("damaged voice choices give way to the usual ones", () => {
-  assert.deepEqual(readChoices({ isMuted: true, talkKey: 7, other: 1 }), { ...usualChoices, isMuted: true });
-  assert.deepEqual(readChoices(null), usualChoices);
-  assert.deepEqual(readVolumes({ a: 0.5, b: 9, c: "0", d: -1 }), { a: 0.5 });
+  assert.deepEqual(parseVoiceSettings({ isMuted: true, talkKey: 7, other: 1 }), {
+    ...defaultVoiceSettings,
+    isMuted: true,
+  });
+  assert.deepEqual(parseVoiceSettings(null), defaultVoiceSettings);
+  assert.deepEqual(parseVolumes({ a: 0.5, b: 9, c: "0", d: -1 }), { a: 0.5 });
 });

@@ -1,12 +1,12 @@
-import { Derived } from "../../core/reactive";
+import { Computed } from "../../core/reactive";
 
-/** Acts on each change of a computed value, for as long as the page lives. */
-export function follow<T>(compute: () => T, act: (value: T, former: T) => void): void {
-  const derived = new Derived(compute);
-  let last = derived.get();
-  derived.watch(() => {
-    const former = last;
-    last = derived.get();
-    if (last !== former) act(last, former);
+/** Runs `act` on each change of a computed value, for the life of the page. */
+export function watch<T>(compute: () => T, act: (value: T, previous: T) => void): void {
+  const computed = new Computed(compute);
+  let last = computed.get();
+  computed.subscribe(() => {
+    const previous = last;
+    last = computed.get();
+    if (last !== previous) act(last, previous);
   });
 }

@@ -1,16 +1,16 @@
 import { useState } from "react";
-import { webhookWords } from "words/webhook";
-import { reason } from "../../core/i18n/error-messages";
+import { webhookStrings } from "strings/webhook";
+import { errorMessage } from "../../core/i18n/error-messages";
 import { Permission } from "../../core/model/permissions";
 import { ChannelType, type Id } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
+import { Avatar } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field, Select } from "../../ui/field";
 import { PictureField } from "../../ui/picture-field";
-import { useWords } from "../../ui/strings";
-import { faceOf, type Webhook } from "./webhook";
+import { useStrings } from "../../ui/strings";
+import { type Webhook, webhookAuthor } from "./webhook";
 
 const homes: readonly number[] = [ChannelType.text, ChannelType.news, ChannelType.voice];
 
@@ -25,7 +25,7 @@ function channelChoices(guild: Id) {
 
 /** Makes a webhook, or changes one. */
 export function WebhookForm({ guild, webhook, onClose }: { guild: Id; webhook: Webhook | undefined; onClose(): void }) {
-  const words = useWords(webhookWords);
+  const t = useStrings(webhookStrings);
   const [channels] = useState(() => channelChoices(guild));
   const [name, setName] = useState(webhook?.name ?? "");
   const [channel, setChannel] = useState(webhook?.channel_id ?? channels[0]?.value ?? "");
@@ -35,21 +35,21 @@ export function WebhookForm({ guild, webhook, onClose }: { guild: Id; webhook: W
   const keepsPicture = avatar === undefined && webhook?.avatar;
   const save = async () => {
     if (busy) return;
-    if (!name.trim()) return setError(words.nameMissing);
+    if (!name.trim()) return setError(t.nameMissing);
     setBusy(true);
     try {
       if (webhook) await client.api.patch(`/webhooks/${webhook.id}`, { name, avatar, channel_id: channel });
       else await client.api.post(`/channels/${channel}/webhooks`, { name, avatar });
       onClose();
     } catch (problem) {
-      setError(`${words.notSaved}: ${reason(problem)}`);
+      setError(`${t.notSaved}: ${errorMessage(problem)}`);
       setBusy(false);
     }
   };
   return (
-    <Dialog title={webhook ? words.edit(webhook.name) : words.make} onClose={onClose} onSubmit={save}>
+    <Dialog title={webhook ? t.edit(webhook.name) : t.make} onClose={onClose} onSubmit={save}>
       <Field
-        label={words.name}
+        label={t.name}
         error={error}
         value={name}
         onChange={setName}
@@ -58,9 +58,9 @@ export function WebhookForm({ guild, webhook, onClose }: { guild: Id; webhook: W
         dir="auto"
         data-autofocus
       />
-      <Select label={words.channel} value={channel} onChange={setChannel} options={channels} />
+      <Select label={t.channel} value={channel} onChange={setChannel} options={channels} />
       <PictureField
-        label={words.picture}
+        label={t.picture}
         width={256}
         height={256}
         isRound
@@ -68,12 +68,12 @@ export function WebhookForm({ guild, webhook, onClose }: { guild: Id; webhook: W
         onChange={setAvatar}
       >
         {avatar && <img className="webhook-picture" src={avatar} alt="" />}
-        {keepsPicture && <Face user={faceOf(webhook)} />}
+        {keepsPicture && <Avatar user={webhookAuthor(webhook)} />}
       </PictureField>
       {webhook && (
         <Field
-          label={words.address}
-          hint={words.addressHint}
+          label={t.address}
+          hint={t.addressHint}
           value={webhook.url}
           readOnly
           onFocus={(event) => event.target.select()}
@@ -81,7 +81,7 @@ export function WebhookForm({ guild, webhook, onClose }: { guild: Id; webhook: W
       )}
       <div className="answers">
         <Button submit busy={busy}>
-          {words.save}
+          {t.save}
         </Button>
       </div>
     </Dialog>

@@ -1,17 +1,17 @@
-import { webhookReasonsWords } from "words/webhookReasons";
-import { hear } from "../../core/event-bus";
-import { explain } from "../../core/i18n/error-messages";
+import { webhookReasonsStrings } from "strings/webhookReasons";
+import { subscribe } from "../../core/event-bus";
+import { addErrorMessages } from "../../core/i18n/error-messages";
 import { Permission } from "../../core/model/permissions";
 import { client } from "../../core/start";
-import { lazily } from "../../ui/boundary";
-import { offer } from "../slots/slots";
+import { lazy } from "../../ui/boundary";
+import { contribute } from "../slots/slots";
 
-const WebhooksPage = lazily(async () => (await import("./page")).WebhooksPage);
+const WebhooksPage = lazy(async () => (await import("./page")).WebhooksPage);
 const refresh = () => client.queries.invalidate("webhooks/");
 
-hear({ WEBHOOKS_UPDATE: refresh, CHANNEL_DELETE: refresh, READY: refresh });
-explain(webhookReasonsWords);
-offer("guild-settings", ({ guild }) => [
+subscribe({ WEBHOOKS_UPDATE: refresh, CHANNEL_DELETE: refresh, READY: refresh });
+addErrorMessages(webhookReasonsStrings);
+contribute("guild-settings", ({ guild }) => [
   Boolean(client.store.permissions({ guild }) & Permission.manageWebhooks) && {
     id: "webhooks",
     label: "Webhooks",

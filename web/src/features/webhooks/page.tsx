@@ -1,36 +1,37 @@
-import { webhookWords } from "words/webhook";
-import { reason } from "../../core/i18n/error-messages";
+import { webhookStrings } from "strings/webhook";
+import { errorMessage } from "../../core/i18n/error-messages";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Face } from "../../ui/avatar";
-import { Button, Tool } from "../../ui/button";
-import { copy } from "../../ui/copy";
-import { Ask } from "../../ui/dialog";
-import { open } from "../../ui/dialog-host";
+import { Avatar } from "../../ui/avatar";
+import { Button, IconButton } from "../../ui/button";
+import { copyToClipboard } from "../../ui/copy";
+import { ConfirmDialog } from "../../ui/dialog";
+import { openDialog } from "../../ui/dialog-host";
 import { useQuery } from "../../ui/query";
-import { useWords } from "../../ui/strings";
-import { attempt } from "../../ui/toast";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { WebhookForm } from "./form";
-import { faceOf, type Webhook } from "./webhook";
+import { type Webhook, webhookAuthor } from "./webhook";
 
 /** A community's webhooks. The list follows WEBHOOKS_UPDATE. */
 export function WebhooksPage({ guild }: { guild: Id }) {
-  const words = useWords(webhookWords);
+  const t = useStrings(webhookStrings);
   const { data, error } = useQuery(`webhooks/${guild}`, (signal) =>
     client.api.get<Webhook[]>(`/guilds/${guild}/webhooks`, {}, signal),
   );
-  const edit = (webhook?: Webhook) => open((close) => <WebhookForm guild={guild} webhook={webhook} onClose={close} />);
+  const edit = (webhook?: Webhook) =>
+    openDialog((close) => <WebhookForm guild={guild} webhook={webhook} onClose={close} />);
   return (
     <div className="sheet">
-      <p>{words.about}</p>
+      <p>{t.about}</p>
       <div className="start-line">
         <Button icon="add" onClick={() => edit()}>
-          {words.make}
+          {t.make}
         </Button>
       </div>
-      {error && !data && <p role="alert">{`${words.notLoaded}: ${reason(error)}`}</p>}
-      {data?.length === 0 && <p>{words.none}</p>}
+      {error && !data && <p role="alert">{`${t.notLoaded}: ${errorMessage(error)}`}</p>}
+      {data?.length === 0 && <p>{t.none}</p>}
       {data && data.length > 0 && (
         <ul className="options">
           {data.map((webhook) => (
@@ -43,33 +44,33 @@ export function WebhooksPage({ guild }: { guild: Id }) {
 }
 
 function Entry({ webhook, onEdit }: { webhook: Webhook; onEdit(): void }) {
-  const words = useWords(webhookWords);
+  const t = useStrings(webhookStrings);
   const { id, name, url, user } = webhook;
   const channel = useValue(() => client.store.channels.get(webhook.channel_id)?.name, [webhook.channel_id]);
   const remove = () =>
-    open((close) => (
-      <Ask
-        title={words.remove(name)}
-        answer={words.removeAnswer}
-        hard
+    openDialog((close) => (
+      <ConfirmDialog
+        title={t.remove(name)}
+        confirmLabel={t.removeAnswer}
+        danger
         onClose={close}
-        onAnswer={() => attempt(words.notRemoved, () => client.api.delete(`/webhooks/${id}`))}
+        onConfirm={() => tryOrToast(t.notRemoved, () => client.api.delete(`/webhooks/${id}`))}
       >
-        <p>{words.removeText}</p>
-      </Ask>
+        <p>{t.removeText}</p>
+      </ConfirmDialog>
     ));
   return (
     <li className="option">
-      <Face user={faceOf(webhook)} />
+      <Avatar user={webhookAuthor(webhook)} />
       <span dir="auto">
         <b>{name}</b>
         <small>
-          #{channel} · {words.madeBy(user.global_name || user.username)}
+          #{channel} · {t.madeBy(user.global_name || user.username)}
         </small>
       </span>
-      <Tool icon="copy" label={words.copy(name)} onClick={() => copy(url, words.copied)} />
-      <Tool icon="edit" label={words.edit(name)} onClick={onEdit} />
-      <Tool icon="delete" label={words.remove(name)} onClick={remove} />
+      <IconButton icon="copy" label={t.copy(name)} onClick={() => copyToClipboard(url, t.copied)} />
+      <IconButton icon="edit" label={t.edit(name)} onClick={onEdit} />
+      <IconButton icon="delete" label={t.remove(name)} onClick={remove} />
     </li>
   );
 }

@@ -10,6 +10,6 @@ export interface Webhook {
 }
 
 /** The webhook as the author of its messages. */
-export function faceOf({ id, name, avatar, user }: Webhook): User {
+export function webhookAuthor({ id, name, avatar, user }: Webhook): User {
   return { ...user, id, username: name, global_name: null, avatar };
 }

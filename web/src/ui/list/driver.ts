@@ -1,7 +1,7 @@
-import { type Piece, type Place, ScrollPosition, type Sight, type Target } from "./scroll-position";
+import { type RowRange, type ScrollAnchor, ScrollPosition, type ScrollTarget, type Viewport } from "./scroll-position";
 
-/** After so many milliseconds without a scroll event, finger and momentum have come to rest. */
-const stillAfter = 120;
+/** Scrolling has ended after this long without a scroll event. */
+const scrollEndMs = 120;
 
 /** On iOS a write to `scrollTop` ends the momentum of a finger that has left the screen. */
 const writesStopMomentum =
@@ -13,22 +13,22 @@ const writesStopMomentum =
  */
 export class ListDriver<Row> {
   readonly position: ScrollPosition<Row>;
-  /** Draws the rows anew; `now`: before this call returns. */
-  redraw: (now: boolean) => void = () => {};
-  /** Hears at most once a frame what shows, but nothing while a jump is under way. */
-  onSight: (sight: Sight, place: Place) => void = () => {};
+  /** Re-renders the rows, synchronously if `now`. */
+  rerender: (now: boolean) => void = () => {};
+  /** Receives the visible range at most once a frame, but not during a jump. */
+  onViewport: (viewport: Viewport, place: ScrollAnchor) => void = () => {};
 
   #scroller: HTMLElement | undefined;
   #content: HTMLElement | undefined;
-  #drawn: readonly Piece[] = [];
+  #rendered: readonly RowRange[] = [];
   readonly #observed = new Map<Element, string>();
   #sizes: ResizeObserver | undefined;
-  #still: ReturnType<typeof setTimeout> | undefined;
+  #scrollEndTimer: ReturnType<typeof setTimeout> | undefined;
   #touched = false;
-  #landing = 0;
-  #telling = 0;
+  #jumpFrame = 0;
+  #reportFrame = 0;
 
-  constructor(keyOf: (row: Row) => string, start: Target | undefined) {
+  constructor(keyOf: (row: Row) => string, start: ScrollTarget | undefined) {
     this.position = new ScrollPosition(keyOf, start);
   }
 
@@ -43,13 +43,13 @@ export class ListDriver<Row> {
     const options = { passive: true, signal: end.signal };
     const touch = (event: TouchEvent) => {
       this.#touched = event.touches.length > 0;
-      this.#takeOver();
-      if (!this.#touched && this.#still) this.#wait();
+      this.#cancelJump();
+      if (!this.#touched && this.#scrollEndTimer) this.#awaitScrollEnd();
     };
     scroller.addEventListener("scroll", () => this.#scrolled(), options);
-    scroller.addEventListener("wheel", () => this.#takeOver(), options);
-    scroller.addEventListener("pointerdown", () => this.#takeOver(), options);
-    scroller.addEventListener("keydown", () => this.#takeOver(), options);
+    scroller.addEventListener("wheel", () => this.#cancelJump(), options);
+    scroller.addEventListener("pointerdown", () => this.#cancelJump(), options);
+    scroller.addEventListener("keydown", () => this.#cancelJump(), options);
     for (const name of ["touchstart", "touchend", "touchcancel"] as const) {
       scroller.addEventListener(name, touch, options);
     }
@@ -57,22 +57,21 @@ export class ListDriver<Row> {
       end.abort();
       this.#sizes?.disconnect();
       this.#observed.clear();
-      clearTimeout(this.#still);
-      cancelAnimationFrame(this.#landing);
-      cancelAnimationFrame(this.#telling);
-      this.#landing = 0;
-      this.#telling = 0;
+      clearTimeout(this.#scrollEndTimer);
+      cancelAnimationFrame(this.#jumpFrame);
+      cancelAnimationFrame(this.#reportFrame);
+      this.#jumpFrame = 0;
+      this.#reportFrame = 0;
     };
   }
 
-  /** The rows to draw. */
-  pieces(): readonly Piece[] {
-    this.#drawn = this.position.pieces(this.#held());
-    return this.#drawn;
+  ranges(): readonly RowRange[] {
+    this.#rendered = this.position.ranges(this.#pinnedRows());
+    return this.#rendered;
   }
 
-  /** To be called after each drawing, before the browser paints. */
-  drawn(): void {
+  /** Call it after each render, before the browser paints. */
+  afterRender(): void {
     const content = this.#content;
     if (!content) return;
     const fresh: [string, number][] = [];
@@ -92,24 +91,24 @@ export class ListDriver<Row> {
       this.#sizes?.unobserve(element);
     }
     if (fresh.length > 0) this.position.measure(fresh);
-    this.#settle(false);
+    this.#sync(false);
   }
 
-  go(target: Target | "end"): void {
-    if (target === "end") this.position.goToEnd();
-    else this.position.go(target);
-    this.#settle(false);
+  scrollTo(target: ScrollTarget | "end"): void {
+    if (target === "end") this.position.scrollToEnd();
+    else this.position.scrollTo(target);
+    this.#sync(false);
   }
 
   page(by: -1 | 1): void {
-    this.#takeOver();
+    this.#cancelJump();
     this.#scroller?.scrollBy(0, by * this.#scroller.clientHeight * 0.85);
   }
 
   /** Brings a row into the page and gives it the focus: the element with `data-focus` in it. */
   focus(key: string): void {
     this.position.reveal(key);
-    this.#settle(true);
+    this.#sync(true);
     const row = this.#content?.querySelector(`:scope > [data-row="${CSS.escape(key)}"]`);
     row?.querySelector<HTMLElement>("[data-focus]")?.focus({ preventScroll: true });
   }
@@ -120,8 +119,8 @@ export class ListDriver<Row> {
     return row && this.#content?.contains(row) ? row.dataset.row : undefined;
   }
 
-  /** Rows that must not leave the page: with them the focus, the selection or a film would be gone. */
-  #held(): string[] {
+  /** Rows that must stay mounted, because they hold the focus, the selection or playing media. */
+  #pinnedRows(): string[] {
     const selection = document.getSelection();
     const nodes: (Node | null)[] = [document.activeElement];
     if (selection && !selection.isCollapsed) nodes.push(selection.anchorNode, selection.focusNode);
@@ -141,7 +140,7 @@ export class ListDriver<Row> {
     }
     this.position.measure(sizes);
     // Rows that come in here would be observed too late for this frame, and the browser calls that an error. There are spare ones.
-    this.#settle(false);
+    this.#sync(false);
   }
 
   #scrolled(): void {
@@ -151,68 +150,69 @@ export class ListDriver<Row> {
     this.position.setView(clientHeight);
     if (!this.position.scrolled(scrollTop, scrollHeight - clientHeight - scrollTop <= 1)) return;
     this.position.hold();
-    this.#wait();
-    this.#settle(true);
+    this.#awaitScrollEnd();
+    this.#sync(true);
   }
 
-  /** The person moves the list: a jump that was under way is over. */
-  #takeOver(): void {
-    if (this.position.isJumping) this.position.arrive();
+  /** The user's own scrolling ends a jump. */
+  #cancelJump(): void {
+    if (this.position.isJumping) this.position.endJump();
   }
 
-  #wait(): void {
-    clearTimeout(this.#still);
-    this.#still = setTimeout(() => {
-      this.#still = undefined;
+  #awaitScrollEnd(): void {
+    clearTimeout(this.#scrollEndTimer);
+    this.#scrollEndTimer = setTimeout(() => {
+      this.#scrollEndTimer = undefined;
       if (this.#touched) return;
-      this.position.rest();
-      this.#settle(false);
-    }, stillAfter);
+      this.position.release();
+      this.#sync(false);
+    }, scrollEndMs);
   }
 
-  /** Puts the page where the position says, and draws other rows where it needs them. `now`: the browser is about to paint. */
-  #settle(now: boolean): void {
+  /** Applies the position to the DOM, and re-renders if other rows are needed. `now`: the browser is about to paint. */
+  #sync(now: boolean): void {
     const { position } = this;
     const scroller = this.#scroller;
     if (!scroller || !this.#content) return;
     // The owed offset can lie out of reach above the first pixel. Near the top it is applied at once, if that stops no momentum.
-    if (position.owed !== 0 && position.scrollTop < scroller.clientHeight && !writesStopMomentum) position.rest();
-    const shift = position.owed === 0 ? "" : `${-position.owed}px`;
+    if (position.deferredOffset !== 0 && position.scrollTop < scroller.clientHeight && !writesStopMomentum)
+      position.release();
+    const shift = position.deferredOffset === 0 ? "" : `${-position.deferredOffset}px`;
     if (this.#content.style.marginTop !== shift) this.#content.style.marginTop = shift;
     if (Math.abs(scroller.scrollTop - position.scrollTop) >= 0.5) scroller.scrollTop = position.scrollTop;
 
-    if (!samePieces(this.#drawn, position.pieces(this.#held()))) this.redraw(now);
-    else if (position.isJumping) this.#land();
-    this.#tell();
+    if (!sameRanges(this.#rendered, position.ranges(this.#pinnedRows()))) this.rerender(now);
+    else if (position.isJumping) this.#finishJump();
+    this.#report();
   }
 
-  /** The rows around the target are there. Two frames later their pictures and fonts have had a say, and the jump is over. */
-  #land(): void {
-    if (this.#landing) return;
-    this.#landing = requestAnimationFrame(() => {
-      this.#landing = requestAnimationFrame(() => {
-        this.#landing = 0;
-        this.position.arrive();
-        this.#tell();
+  /** Ends a jump two frames after its rows have rendered, when images and fonts have settled. */
+  #finishJump(): void {
+    if (this.#jumpFrame) return;
+    this.#jumpFrame = requestAnimationFrame(() => {
+      this.#jumpFrame = requestAnimationFrame(() => {
+        this.#jumpFrame = 0;
+        this.position.endJump();
+        this.#report();
       });
     });
   }
 
-  #tell(): void {
-    if (this.#telling) return;
-    this.#telling = requestAnimationFrame(() => {
-      this.#telling = 0;
-      if (!this.position.isJumping) this.onSight(this.position.sight(), this.position.place);
+  #report(): void {
+    if (this.#reportFrame) return;
+    this.#reportFrame = requestAnimationFrame(() => {
+      this.#reportFrame = 0;
+      if (!this.position.isJumping) this.onViewport(this.position.viewport(), this.position.anchor);
     });
   }
 }
 
-function samePieces(a: readonly Piece[], b: readonly Piece[]): boolean {
+function sameRanges(a: readonly RowRange[], b: readonly RowRange[]): boolean {
   return (
     a.length === b.length &&
-    a.every((piece, index) => {
+    a.every((range, index) => {
       const other = b[index];
-      return piece.first === other?.first && piece.last === other.last && piece.gap === other.gap;
+      return range.first === other?.first && range.last === other.last && range.gap === other.gap;
     })
   );
 }

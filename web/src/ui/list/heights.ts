@@ -1,5 +1,5 @@
 /** The assumed height of an unmeasured row, until others have been measured. */
-const firstGuess = 48;
+const estimatedHeight = 48;
 
 /**
  * How high the rows of a list are, and where each begins. A height belongs to the row's key, so it stays with the row when others come or go.
@@ -90,7 +90,7 @@ export class Heights<Row> {
     this.#keys.length = same;
     this.#summed = Math.min(this.#summed, same);
     this.#reserve(rows.length);
-    const guess = this.#count > 0 ? this.#sum / this.#count : firstGuess;
+    const guess = this.#count > 0 ? this.#sum / this.#count : estimatedHeight;
     for (let index = same; index < rows.length; index += 1) {
       const key = this.#keyOf(rows[index] as Row);
       const height = known.get(key);

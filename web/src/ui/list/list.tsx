@@ -10,16 +10,16 @@ import {
 } from "react";
 import { flushSync } from "react-dom";
 import { ListDriver } from "./driver";
-import type { Place, Sight, Target } from "./scroll-position";
+import type { ScrollAnchor, ScrollTarget, Viewport } from "./scroll-position";
 
 export interface ListHandle {
-  go(target: Target | "end"): void;
+  scrollTo(target: ScrollTarget | "end"): void;
   focus(key: string): void;
   /** Scrolls by a screen, as the page keys do. */
   page(by: -1 | 1): void;
 }
 
-interface ListProps<Row> {
+interface VirtualListProps<Row> {
   /** The list's name for screen readers. */
   label: string;
   rows: readonly Row[];
@@ -28,19 +28,28 @@ interface ListProps<Row> {
   /** Whether the last row is the last there is: then a reader at the end stays there when others come. */
   hasEnd: boolean;
   /** Where it stands at first; the end, unless told. */
-  start?: Target | undefined;
+  start?: ScrollTarget | undefined;
   /** Draws a row. An element with `data-focus` in it is what the arrow keys go to. */
   render(row: Row, index: number): ReactNode;
-  /** Hears what shows, but not while a jump is under way. */
-  onSight?: ((sight: Sight, place: Place) => void) | undefined;
+  /** Receives the visible range, but not during a jump. */
+  onViewport?: ((viewport: Viewport, anchor: ScrollAnchor) => void) | undefined;
   ref?: Ref<ListHandle>;
 }
 
 /**
- * A list of any length whose rows have any height; at most 200 are in the page. Nothing that happens outside of the view moves what is in it.
- * Screen readers are not told of rows that come and go while one scrolls: whoever uses the list announces what is new.
+ * A virtual list with measured row heights and at most 200 mounted rows. Changes outside the viewport move nothing in it. Screen readers
+ * are not told of rows that mount and unmount, so the caller announces new ones.
  */
-export function List<Row>({ label, rows, keyOf, hasEnd, start, render, onSight, ref }: ListProps<Row>) {
+export function VirtualList<Row>({
+  label,
+  rows,
+  keyOf,
+  hasEnd,
+  start,
+  render,
+  onViewport,
+  ref,
+}: VirtualListProps<Row>) {
   const [driver] = useState(() => new ListDriver(keyOf, start));
   const [, draw] = useReducer((count: number) => count + 1, 0);
   const scroller = useRef<HTMLDivElement>(null);
@@ -53,9 +62,9 @@ export function List<Row>({ label, rows, keyOf, hasEnd, start, render, onSight, 
     return driver.start(scroller.current, content.current);
   }, [driver]);
   useLayoutEffect(() => {
-    driver.redraw = (now) => (now ? flushSync(draw) : draw());
-    driver.onSight = (sight, place) => onSight?.(sight, place);
-    driver.drawn();
+    driver.rerender = (now) => (now ? flushSync(draw) : draw());
+    driver.onViewport = (viewport, anchor) => onViewport?.(viewport, anchor);
+    driver.afterRender();
   });
   useImperativeHandle(ref, () => driver, [driver]);
 
@@ -66,8 +75,8 @@ export function List<Row>({ label, rows, keyOf, hasEnd, start, render, onSight, 
     const now = inRow ? driver.position.rows.index(driver.rowOf(event.target) ?? "") : undefined;
     const last = rows.length - 1;
     let next: number;
-    if (event.key === "ArrowUp") next = now === undefined ? Math.max(0, driver.position.sight().read) : now - 1;
-    else if (event.key === "ArrowDown") next = now === undefined ? driver.position.sight().first : now + 1;
+    if (event.key === "ArrowUp") next = now === undefined ? Math.max(0, driver.position.viewport().read) : now - 1;
+    else if (event.key === "ArrowDown") next = now === undefined ? driver.position.viewport().first : now + 1;
     else if (event.key === "Home" && inRow) next = 0;
     else if (event.key === "End" && inRow) next = last;
     else return;
@@ -75,25 +84,25 @@ export function List<Row>({ label, rows, keyOf, hasEnd, start, render, onSight, 
     if (next >= 0 && next <= last) driver.focus(driver.position.rows.key(next));
   };
 
-  const pieces = driver.pieces();
+  const ranges = driver.ranges();
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls can be reached by keyboard
     <div ref={scroller} className="list" role="log" aria-label={label} aria-live="off" tabIndex={0} onKeyDown={step}>
       <div ref={content}>
-        {pieces.flatMap(({ gap, first, last }) => [
-          gap > 0 && <Gap key={`gap before ${driver.position.rows.key(first)}`} height={gap} />,
+        {ranges.flatMap(({ gap, first, last }) => [
+          gap > 0 && <Spacer key={`gap before ${driver.position.rows.key(first)}`} height={gap} />,
           ...rows.slice(first, last + 1).map((row, index) => (
             <div key={keyOf(row)} className="row" data-row={keyOf(row)}>
               {render(row, first + index)}
             </div>
           )),
         ])}
-        <Gap key="gap at the end" height={driver.position.gapAfter(pieces)} />
+        <Spacer key="gap at the end" height={driver.position.gapAfter(ranges)} />
       </div>
     </div>
   );
 }
 
-function Gap({ height }: { height: number }) {
+function Spacer({ height }: { height: number }) {
   return <div style={{ height }} />;
 }

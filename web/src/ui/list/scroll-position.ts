@@ -1,20 +1,20 @@
 import { Heights } from "./heights";
 
-/** Where a list stands: at its end, or with a row that begins so many pixels below the upper edge (above it, when negative). */
-export type Place = "end" | { readonly key: string; readonly offset: number };
+/** The scroll position: the end, or a row and its offset from the top of the viewport. */
+export type ScrollAnchor = "end" | { readonly key: string; readonly offset: number };
 
-/** Where a jump leads: a row at an exact distance, or at a share of the free height: 0 is the upper edge, 0.5 the middle. */
-export type Target = { readonly key: string } & ({ readonly offset: number } | { readonly share: number });
+/** A jump's target: a row at a pixel offset, or at a share of the free height (0 is the top, 0.5 the middle). */
+export type ScrollTarget = { readonly key: string } & ({ readonly offset: number } | { readonly share: number });
 
-/** A run of rows that are in the page, and the height of those left out before it. */
-export interface Piece {
+/** A range of mounted rows, and the height of the unmounted ones before it. */
+export interface RowRange {
   readonly gap: number;
   readonly first: number;
   readonly last: number;
 }
 
-/** The part of the list that is on the screen. */
-export interface Sight {
+/** The visible rows. */
+export interface Viewport {
   /** The first row of which something shows. */
   readonly first: number;
   /** The last row that was shown to its end, or that fills half of the view. -1 when there is none. */
@@ -26,48 +26,46 @@ export interface Sight {
 const nearEnd = 16;
 /** Scrollers round to the pixels of the screen. */
 const rounding = 1.5;
-/** No more rows than this are in the page at once. */
-export const mostRows = 200;
+export const maxRows = 200;
 
 /**
- * The arithmetic of a long list, without a page. What holds is a row and its distance from the upper edge; pixels from the beginning are
- * computed anew after each change. So rows that come, go or grow above the view move nothing in it, and a reader at the end stays there.
+ * A virtual list's scroll arithmetic, without the DOM. The position is anchored to a row, and pixel offsets are recomputed after each
+ * change. So rows that come, go or grow above the viewport move nothing in it, and a reader at the end stays there.
  *
- * `top` is where the upper edge of the view lies in the list. The scroller can not always follow: a short list stands at the bottom of its view,
- * and on iOS a write stops the finger's momentum. What the scroller lacks is `owed`; the rows are shifted by it, so that they show where they
- * belong. `rest` pays it back.
+ * `top` is the viewport's offset in the list. The scroller cannot always follow it: a short list is aligned to the bottom, and on iOS a
+ * write stops the momentum. The rows are then shifted by `deferredOffset`, until `release` applies it.
  */
 export class ScrollPosition<Row> {
   readonly rows: Heights<Row>;
   #rows: readonly Row[] | undefined;
-  #view = 0;
+  #viewHeight = 0;
   #top = 0;
-  #owed = 0;
-  #place: Place = "end";
-  #jump: Target | undefined;
+  #deferredOffset = 0;
+  #anchor: ScrollAnchor = "end";
+  #jump: ScrollTarget | undefined;
   #holds = false;
   #hasEnd = true;
 
-  constructor(keyOf: (row: Row) => string, start?: Target) {
+  constructor(keyOf: (row: Row) => string, start?: ScrollTarget) {
     this.rows = new Heights(keyOf);
     this.#jump = start;
   }
 
   /** The required value of the scroller's `scrollTop`. */
   get scrollTop(): number {
-    return this.#top - this.#owed;
+    return this.#top - this.#deferredOffset;
   }
 
-  /** So many pixels the rows are shifted up. */
-  get owed(): number {
-    return this.#owed;
+  /** The rows are shifted up by this many pixels. */
+  get deferredOffset(): number {
+    return this.#deferredOffset;
   }
 
-  get place(): Place {
-    return this.#place;
+  get anchor(): ScrollAnchor {
+    return this.#anchor;
   }
 
-  /** While a jump is under way, what shows is on the way to something else: it loads nothing, counts as read for nobody, and is no place to keep. */
+  /** During a jump the visible rows are temporary: they trigger no loading, read marks or saved position. */
   get isJumping(): boolean {
     return this.#jump !== undefined;
   }
@@ -76,13 +74,13 @@ export class ScrollPosition<Row> {
   setRows(rows: readonly Row[], hasEnd: boolean): void {
     if (rows === this.#rows && hasEnd === this.#hasEnd) return;
     this.#rows = rows;
-    if (this.#place === "end" && !hasEnd) this.#place = this.#firstRow();
+    if (this.#anchor === "end" && !hasEnd) this.#anchor = this.#firstRow();
     this.#hasEnd = hasEnd;
-    const marks = this.#place === "end" ? [] : this.#marks();
+    const marks = this.#anchor === "end" ? [] : this.#anchorCandidates();
     this.rows.setRows(rows);
     // The row that held the place may be gone: the next one that is left takes over, and where none is, the end.
-    this.#place = marks.find((mark) => this.rows.index(mark.key) !== undefined) ?? "end";
-    this.#settle();
+    this.#anchor = marks.find((mark) => this.rows.index(mark.key) !== undefined) ?? "end";
+    this.#layout();
   }
 
   /** The real heights of rows in the page. */
@@ -93,16 +91,16 @@ export class ScrollPosition<Row> {
       const known = this.rows.isMeasured(index);
       const before = this.rows.measure(index, height);
       // Of a row that came in from above, the lower part was seen first: that part stays where it is.
-      if (!known && this.#place !== "end" && this.#place.key === key && this.#place.offset < 0) {
-        this.#place = { key, offset: this.#place.offset + before - height };
+      if (!known && this.#anchor !== "end" && this.#anchor.key === key && this.#anchor.offset < 0) {
+        this.#anchor = { key, offset: this.#anchor.offset + before - height };
       }
     }
-    this.#settle();
+    this.#layout();
   }
 
   setView(height: number): void {
-    this.#view = height;
-    this.#settle();
+    this.#viewHeight = height;
+    this.#layout();
   }
 
   /**
@@ -110,46 +108,46 @@ export class ScrollPosition<Row> {
    * was put, or where the browser has moved it because there was less to scroll.
    */
   scrolled(scrollTop: number, isLowest = false): boolean {
-    if (isLowest && this.#place === "end") return false;
-    const top = scrollTop + this.#owed;
+    if (isLowest && this.#anchor === "end") return false;
+    const top = scrollTop + this.#deferredOffset;
     if (this.#jump || Math.abs(top - this.#top) < rounding) return false;
     // Who moves up leaves the end with the first pixel: otherwise a busy channel would pull a slow hand back each time.
     const slack = top > this.#top ? nearEnd : rounding;
     this.#top = top;
-    this.#place = this.#seen(slack);
+    this.#anchor = this.#currentAnchor(slack);
     return true;
   }
 
-  /** Goes to a row. When it is not there yet, the list waits for it. */
-  go(target: Target): void {
+  /** Scrolls to a row, or waits for it if it is not in the list yet. */
+  scrollTo(target: ScrollTarget): void {
     this.#jump = target;
     this.#holds = false;
-    this.#settle();
+    this.#layout();
   }
 
-  goToEnd(): void {
+  scrollToEnd(): void {
     this.#jump = undefined;
     this.#holds = false;
-    this.#place = "end";
-    this.#settle();
+    this.#anchor = "end";
+    this.#layout();
   }
 
-  /** The jump is over: the rows around its target are measured and stand still, or the person took over. */
-  arrive(): void {
+  /** Ends a jump, because the rows around its target are stable or the user has scrolled. */
+  endJump(): void {
     if (!this.#jump) return;
     this.#jump = undefined;
-    this.#place = this.#seen();
+    this.#anchor = this.#currentAnchor();
   }
 
   /** Moves as little as it takes to show a whole row. */
   reveal(key: string): void {
     const index = this.rows.index(key);
     if (index === undefined) return;
-    this.arrive();
+    this.endJump();
     const offset = this.rows.start(index) - this.#top;
-    const lowest = this.#view - this.rows.height(index);
-    this.#place = { key, offset: Math.max(0, Math.min(offset, lowest)) };
-    this.#settle();
+    const lowest = this.#viewHeight - this.rows.height(index);
+    this.#anchor = { key, offset: Math.max(0, Math.min(offset, lowest)) };
+    this.#layout();
   }
 
   /** From now on the scroller must not be written to; corrections are owed. */
@@ -157,86 +155,87 @@ export class ScrollPosition<Row> {
     this.#holds = true;
   }
 
-  rest(): void {
+  release(): void {
     this.#holds = false;
-    this.#owed = Math.min(0, this.#top);
+    this.#deferredOffset = Math.min(0, this.#top);
   }
 
-  /** The rows to have in the page: those on the screen, some around them, and those that are held, wherever they are. */
-  pieces(held: readonly string[] = []): readonly Piece[] {
+  /** Returns the rows to mount: the visible ones, some overscan, and the pinned ones. */
+  ranges(pinned: readonly string[] = []): readonly RowRange[] {
     const count = this.rows.length;
     if (count === 0) return [];
-    const kept = held
+    const kept = pinned
       .map((key) => this.rows.index(key))
       .filter((index) => index !== undefined)
       .sort((a, b) => a - b)
-      .slice(0, mostRows / 4);
-    const most = mostRows - kept.length;
-    const around = Math.max(300, Math.min(this.#view * 0.75, 1500));
+      .slice(0, maxRows / 4);
+    const most = maxRows - kept.length;
+    const around = Math.max(300, Math.min(this.#viewHeight * 0.75, 1500));
     const start = this.rows.at(this.#top);
-    const end = this.rows.at(this.#top + this.#view);
+    const end = this.rows.at(this.#top + this.#viewHeight);
     const spare = Math.max(0, most - (end - start + 1)) >> 1;
     const first = Math.max(this.rows.at(this.#top - around), start - spare);
-    const last = Math.min(this.rows.at(this.#top + this.#view + around), end + spare, first + most - 1);
+    const last = Math.min(this.rows.at(this.#top + this.#viewHeight + around), end + spare, first + most - 1);
 
-    const pieces: Piece[] = [];
+    const ranges: RowRange[] = [];
     let next = 0;
     const add = (from: number, to: number) => {
       if (to < next) return;
-      const piece = pieces.at(-1);
-      if (piece && from <= next) pieces[pieces.length - 1] = { ...piece, last: to };
-      else pieces.push({ gap: this.rows.start(from) - this.rows.start(next), first: from, last: to });
+      const range = ranges.at(-1);
+      if (range && from <= next) ranges[ranges.length - 1] = { ...range, last: to };
+      else ranges.push({ gap: this.rows.start(from) - this.rows.start(next), first: from, last: to });
       next = to + 1;
     };
     for (const index of kept) if (index < first) add(index, index);
     add(first, last);
     for (const index of kept) if (index > last) add(index, index);
-    return pieces;
+    return ranges;
   }
 
   /** The height of the rows left out behind the last piece. */
-  gapAfter(pieces: readonly Piece[]): number {
-    return this.rows.total - this.rows.start((pieces.at(-1)?.last ?? -1) + 1);
+  gapAfter(ranges: readonly RowRange[]): number {
+    return this.rows.total - this.rows.start((ranges.at(-1)?.last ?? -1) + 1);
   }
 
-  sight(): Sight {
+  viewport(): Viewport {
     if (this.rows.length === 0) return { first: 0, read: -1, atEnd: this.#hasEnd };
     const first = this.rows.at(this.#top);
-    const bottom = this.#top + this.#view;
+    const bottom = this.#top + this.#viewHeight;
     let read = this.rows.at(bottom);
     const start = this.rows.start(read);
-    const isRead = start + this.rows.height(read) <= bottom + 1 || bottom - start >= this.#view / 2;
+    const isRead = start + this.rows.height(read) <= bottom + 1 || bottom - start >= this.#viewHeight / 2;
     if (!isRead) read -= 1;
-    return { first, read, atEnd: this.#place === "end" };
+    return { first, read, atEnd: this.#anchor === "end" };
   }
 
-  /** Computes anew where the view lies, from the row that holds it. */
-  #settle(): void {
-    const wanted = this.#wanted();
-    const end = this.rows.total - this.#view;
+  /** Recomputes `top` from the anchor. */
+  #layout(): void {
+    const wanted = this.#targetTop();
+    const end = this.rows.total - this.#viewHeight;
     const top = Math.max(Math.min(0, end), Math.min(wanted, end));
-    if (this.#holds) this.#owed += top - this.#top;
-    else this.#owed = Math.min(0, top);
+    if (this.#holds) this.#deferredOffset += top - this.#top;
+    else this.#deferredOffset = Math.min(0, top);
     this.#top = top;
     // Where it could not be had as wanted, what is had counts. A list that came to stand at its end is at its end.
-    if (!this.#jump && this.#place !== "end" && (top !== wanted || this.#isAtEnd(rounding))) this.#place = this.#seen();
+    if (!this.#jump && this.#anchor !== "end" && (top !== wanted || this.#isAtEnd(rounding)))
+      this.#anchor = this.#currentAnchor();
   }
 
-  #wanted(): number {
+  #targetTop(): number {
     const index = this.#jump && this.rows.index(this.#jump.key);
     if (this.#jump && index !== undefined) {
-      const free = Math.max(0, this.#view - this.rows.height(index));
+      const free = Math.max(0, this.#viewHeight - this.rows.height(index));
       return this.rows.start(index) - ("offset" in this.#jump ? this.#jump.offset : free * this.#jump.share);
     }
-    if (this.#place === "end") return this.rows.total - this.#view;
-    return this.rows.start(this.rows.index(this.#place.key) ?? 0) - this.#place.offset;
+    if (this.#anchor === "end") return this.rows.total - this.#viewHeight;
+    return this.rows.start(this.rows.index(this.#anchor.key) ?? 0) - this.#anchor.offset;
   }
 
   #isAtEnd(slack: number): boolean {
-    return this.#hasEnd && this.rows.total - this.#view - this.#top <= slack;
+    return this.#hasEnd && this.rows.total - this.#viewHeight - this.#top <= slack;
   }
 
-  #seen(slack = rounding): Place {
+  #currentAnchor(slack = rounding): ScrollAnchor {
     return this.#isAtEnd(slack) ? "end" : this.#firstRow();
   }
 
@@ -244,24 +243,24 @@ export class ScrollPosition<Row> {
    * The row that holds the place: the first that begins in the view. One that begins above it is read from its middle on, and whatever changes in
    * it must not move what follows; only when it fills half of the view, it holds the place itself.
    */
-  #firstRow(): Place {
+  #firstRow(): ScrollAnchor {
     if (this.rows.length === 0) return "end";
     let index = this.rows.at(this.#top);
     const next = this.rows.start(index + 1) - this.#top;
-    if (this.rows.start(index) < this.#top && index + 1 < this.rows.length && next <= this.#view / 2) index += 1;
+    if (this.rows.start(index) < this.#top && index + 1 < this.rows.length && next <= this.#viewHeight / 2) index += 1;
     return { key: this.rows.key(index), offset: this.rows.start(index) - this.#top };
   }
 
-  /** The row that holds the place and its neighbours, those below it first, with their distances. */
-  #marks(): Exclude<Place, "end">[] {
-    if (this.#place === "end") return [];
-    const from = this.rows.index(this.#place.key) ?? 0;
-    const shift = this.#place.offset - this.rows.start(from);
+  /** The anchor row and its neighbours with their offsets, those below it first. */
+  #anchorCandidates(): Exclude<ScrollAnchor, "end">[] {
+    if (this.#anchor === "end") return [];
+    const from = this.rows.index(this.#anchor.key) ?? 0;
+    const shift = this.#anchor.offset - this.rows.start(from);
     const mark = (index: number) => ({ key: this.rows.key(index), offset: this.rows.start(index) + shift });
-    const below = Math.min(this.rows.length, from + mostRows / 2);
+    const below = Math.min(this.rows.length, from + maxRows / 2);
     const marks = [];
     for (let index = from; index < below; index += 1) marks.push(mark(index));
-    for (let index = from - 1; index >= 0 && index > from - mostRows / 2; index -= 1) marks.push(mark(index));
+    for (let index = from - 1; index >= 0 && index > from - maxRows / 2; index -= 1) marks.push(mark(index));
     return marks;
   }
 }

@@ -1,20 +1,20 @@
 import { useState } from "react";
-import { actionWords } from "words/action";
-import { fieldWords } from "words/field";
-import { permissionWords } from "words/permission";
-import { safetyWords } from "words/safety";
-import { reason } from "../../../core/i18n/error-messages";
-import { dateAndTime } from "../../../core/i18n/times";
+import { actionStrings } from "strings/action";
+import { fieldStrings } from "strings/field";
+import { permissionStrings } from "strings/permission";
+import { safetyStrings } from "strings/safety";
+import { errorMessage } from "../../../core/i18n/error-messages";
+import { formatDateTime } from "../../../core/i18n/times";
 import { timeOf } from "../../../core/model/ids";
 import { Permission } from "../../../core/model/permissions";
 import type { Id, User } from "../../../core/model/types";
 import { client } from "../../../core/start";
-import { Face } from "../../../ui/avatar";
+import { Avatar } from "../../../ui/avatar";
 import { Button } from "../../../ui/button";
 import { Select } from "../../../ui/field";
 import { Icon } from "../../../ui/icon";
 import { useQuery } from "../../../ui/query";
-import { useWords } from "../../../ui/strings";
+import { useStrings } from "../../../ui/strings";
 
 interface Entry {
   id: Id;
@@ -30,20 +30,17 @@ const limit = 50;
 
 /** Who changed what, newest first. */
 export function AuditPage({ guild }: { guild: Id }) {
-  const words = useWords(safetyWords);
-  const actions = useWords(actionWords);
+  const t = useStrings(safetyStrings);
+  const actions = useStrings(actionStrings);
   const [action, setAction] = useState("");
   return (
     <div className="sheet">
       <Select
-        label={words.action}
-        hint={words.logText}
+        label={t.action}
+        hint={t.logText}
         value={action}
         onChange={setAction}
-        options={[
-          { value: "", label: words.all },
-          ...Object.entries(actions).map(([value, label]) => ({ value, label })),
-        ]}
+        options={[{ value: "", label: t.all }, ...Object.entries(actions).map(([value, label]) => ({ value, label }))]}
       />
       <Entries key={action} guild={guild} action={action} />
     </div>
@@ -52,7 +49,7 @@ export function AuditPage({ guild }: { guild: Id }) {
 
 /** One page of entries, and the older ones on demand. */
 function Entries({ guild, action, before }: { guild: Id; action: string; before?: Id }) {
-  const words = useWords(safetyWords);
+  const t = useStrings(safetyStrings);
   const [showsOlder, setShowsOlder] = useState(false);
   const { data, error } = useQuery(
     `audit/${guild}/${action}/${before}`,
@@ -64,8 +61,8 @@ function Entries({ guild, action, before }: { guild: Id; action: string; before?
       ),
     0,
   );
-  if (!data) return error && <p role="alert">{`${words.loadFailed}: ${reason(error)}`}</p>;
-  if (data.audit_log_entries.length === 0) return <p>{words.noEntries}</p>;
+  if (!data) return error && <p role="alert">{`${t.loadFailed}: ${errorMessage(error)}`}</p>;
+  if (data.audit_log_entries.length === 0) return <p>{t.noEntries}</p>;
   const last = data.audit_log_entries[limit - 1];
   return (
     <>
@@ -78,7 +75,7 @@ function Entries({ guild, action, before }: { guild: Id; action: string; before?
       {last && !showsOlder && (
         <div className="start-line">
           <Button kind="plain" onClick={() => setShowsOlder(true)}>
-            {words.older}
+            {t.older}
           </Button>
         </div>
       )}
@@ -87,10 +84,10 @@ function Entries({ guild, action, before }: { guild: Id; action: string; before?
 }
 
 function Row({ guild, entry, users }: { guild: Id; entry: Entry; users: User[] }) {
-  const words = useWords(safetyWords);
-  const actions: Record<number, string> = useWords(actionWords);
-  const fields: Record<string, string> = useWords(fieldWords);
-  const { names } = useWords(permissionWords);
+  const t = useStrings(safetyStrings);
+  const actions: Record<number, string> = useStrings(actionStrings);
+  const fields: Record<string, string> = useStrings(fieldStrings);
+  const { names } = useStrings(permissionStrings);
   const actor = users.find(({ id }) => id === entry.user_id);
   // Usernames, because anybody can take another's display name.
   const nameOf = (id: Id) =>
@@ -98,14 +95,14 @@ function Row({ guild, entry, users }: { guild: Id; entry: Entry; users: User[] }
     client.store.channels.get(id)?.name ??
     client.store.roles(guild).get(id)?.name;
   const say = (key: string, value: unknown): string => {
-    if (value === undefined) return words.none;
-    if (typeof value === "boolean") return value ? words.on : words.off;
-    if (Array.isArray(value)) return value.map((one) => say(key, one?.name ?? one)).join(", ") || words.none;
+    if (value === undefined) return t.none;
+    if (typeof value === "boolean") return value ? t.on : t.off;
+    if (Array.isArray(value)) return value.map((one) => say(key, one?.name ?? one)).join(", ") || t.none;
     if (typeof value !== "string") return JSON.stringify(value);
-    if (/_(until|from)$/.test(key)) return dateAndTime(Date.parse(value));
+    if (/_(until|from)$/.test(key)) return formatDateTime(Date.parse(value));
     if (!["permissions", "allow", "deny"].includes(key)) return nameOf(value) ?? value;
     const held = Object.entries(names).filter(([name]) => BigInt(value) & Permission[name as keyof typeof names]);
-    return held.map(([, { name }]) => name).join(", ") || words.none;
+    return held.map(([, { name }]) => name).join(", ") || t.none;
   };
   const { changes = [], options = {} } = entry;
   const named = changes.find(({ key }) => key === "name" || key === "code");
@@ -125,12 +122,12 @@ function Row({ guild, entry, users }: { guild: Id; entry: Entry; users: User[] }
   ];
   const head = (
     <>
-      {actor && <Face user={actor} />}
+      {actor && <Avatar user={actor} />}
       <span dir="auto">
-        <b>{`${actor?.username ?? words.somebody} ${actions[entry.action_type] ?? entry.action_type}${target ? `: ${target}` : ""}`}</b>
+        <b>{`${actor?.username ?? t.somebody} ${actions[entry.action_type] ?? entry.action_type}${target ? `: ${target}` : ""}`}</b>
         <small>
-          {dateAndTime(timeOf(entry.id))}
-          {entry.reason && ` · ${words.reason}: ${entry.reason}`}
+          {formatDateTime(timeOf(entry.id))}
+          {entry.reason && ` · ${t.reason}: ${entry.reason}`}
         </small>
       </span>
     </>

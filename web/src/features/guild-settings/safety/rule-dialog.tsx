@@ -1,15 +1,15 @@
 import { useState } from "react";
-import { fieldWords } from "words/field";
-import { safetyWords } from "words/safety";
+import { fieldStrings } from "strings/field";
+import { safetyStrings } from "strings/safety";
 import { ApiError } from "../../../core/api/api";
-import { reason } from "../../../core/i18n/error-messages";
+import { errorMessage } from "../../../core/i18n/error-messages";
 import { Permission } from "../../../core/model/permissions";
 import { ChannelType, type Id } from "../../../core/model/types";
 import { client } from "../../../core/start";
 import { Button } from "../../../ui/button";
 import { Dialog } from "../../../ui/dialog";
 import { Field, Select, Switch, TextField } from "../../../ui/field";
-import { useWords } from "../../../ui/strings";
+import { useStrings } from "../../../ui/strings";
 import { useValue } from "../../../ui/value";
 import { DurationSelect } from "./duration-select";
 import { bodyOf, formOf, type List, lines, type Rule } from "./rule";
@@ -23,11 +23,11 @@ interface RuleProps {
 
 /** Edits a rule, or makes one if it has no id. */
 export function RuleDialog({ guild, path, rule, onClose }: RuleProps) {
-  const words = useWords(safetyWords);
-  const fields = useWords(fieldWords);
+  const t = useStrings(safetyStrings);
+  const fields = useStrings(fieldStrings);
   const channels = useValue(() => client.store.channelsOf(guild), [guild]);
   const roles = useValue(() => [...client.store.roles(guild).values()].filter(({ id }) => id !== guild), [guild]);
-  const rights = useValue(() => client.store.permissions({ guild }), [guild]);
+  const permissions = useValue(() => client.store.permissions({ guild }), [guild]);
   const [form, setForm] = useState(() => formOf(rule));
   const [fault, setFault] = useState<string>();
   const [isSaving, setSaving] = useState(false);
@@ -41,20 +41,20 @@ export function RuleDialog({ guild, path, rule, onClose }: RuleProps) {
   };
   const save = async () => {
     const body = { ...bodyOf(form), trigger_type: rule.trigger_type };
-    if (body.actions.length === 0) return setFault(words.noAction);
+    if (body.actions.length === 0) return setFault(t.noAction);
     setSaving(true);
     try {
       await (rule.id ? client.api.patch(`${path}/${rule.id}`, body) : client.api.post(path, body));
       client.queries.invalidate(path);
       onClose();
     } catch (error) {
-      setFault(`${culprit(error) ?? words.notSaved}: ${reason(error)}`);
+      setFault(`${culprit(error) ?? t.notSaved}: ${errorMessage(error)}`);
       setSaving(false);
     }
   };
-  const listField = (list: List, hint = words.lineHint) => (
+  const listField = (list: List, hint = t.lineHint) => (
     <TextField
-      label={words[list]}
+      label={t[list]}
       hint={hint}
       value={form.texts[list]}
       onChange={(text) => change({ texts: { ...form.texts, [list]: text } })}
@@ -79,7 +79,7 @@ export function RuleDialog({ guild, path, rule, onClose }: RuleProps) {
       </fieldset>
     );
   return (
-    <Dialog title={hasWords ? words.newWords : words.newMentions} wide isFirm onClose={onClose} onSubmit={save}>
+    <Dialog title={hasWords ? t.newWords : t.newMentions} wide ignoreBackdrop onClose={onClose} onSubmit={save}>
       <Field
         label={fields.name}
         value={form.name}
@@ -90,10 +90,10 @@ export function RuleDialog({ guild, path, rule, onClose }: RuleProps) {
         data-autofocus
       />
       {hasWords ? (
-        listField("keyword_filter", words.keywordHint)
+        listField("keyword_filter", t.keywordHint)
       ) : (
         <Field
-          label={words.mentions}
+          label={t.mentions}
           type="number"
           min={0}
           max={50}
@@ -103,13 +103,13 @@ export function RuleDialog({ guild, path, rule, onClose }: RuleProps) {
       )}
       <div className="options">
         <Switch label={fields.enabled} checked={form.enabled} onChange={(enabled) => change({ enabled })} />
-        {hasWords && <Switch label={words.links} checked={form.links} onChange={(links) => change({ links })} />}
-        <Switch label={words.block} checked={form.blocks} onChange={(blocks) => change({ blocks })} />
+        {hasWords && <Switch label={t.links} checked={form.links} onChange={(links) => change({ links })} />}
+        <Switch label={t.block} checked={form.blocks} onChange={(blocks) => change({ blocks })} />
       </div>
       {form.links && listField("allowed_domains")}
       {form.blocks && (
         <Field
-          label={words.explanation}
+          label={t.explanation}
           value={form.explanation}
           onChange={(explanation) => change({ explanation })}
           maxLength={150}
@@ -117,26 +117,26 @@ export function RuleDialog({ guild, path, rule, onClose }: RuleProps) {
         />
       )}
       <Select
-        label={words.alert}
+        label={t.alert}
         value={form.alert}
         onChange={(alert) => change({ alert })}
         options={[
-          { value: "", label: words.off },
+          { value: "", label: t.off },
           ...channels
             .filter(({ type }) => type !== ChannelType.category)
             .map(({ id, name }) => ({ value: id, label: `#${name}` })),
         ]}
       />
-      {Boolean(rights & Permission.timeOutMembers) && (
+      {Boolean(permissions & Permission.timeOutMembers) && (
         <DurationSelect
-          label={words.timeOut}
+          label={t.timeOut}
           seconds={form.timeOut}
           choices={[60, 600, 3600, 86_400]}
           onChange={(timeOut) => change({ timeOut })}
         />
       )}
       <details className="rule-more">
-        <summary>{words.advanced}</summary>
+        <summary>{t.advanced}</summary>
         {hasWords && listField("regex_patterns")}
         {hasWords && listField("allow_list")}
         {exemptions("exempt_roles", roles)}
@@ -149,7 +149,7 @@ export function RuleDialog({ guild, path, rule, onClose }: RuleProps) {
       )}
       <div className="answers">
         <Button submit busy={isSaving}>
-          {words.save}
+          {t.save}
         </Button>
       </div>
     </Dialog>

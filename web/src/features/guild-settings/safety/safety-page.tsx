@@ -1,14 +1,14 @@
-import { fieldWords } from "words/field";
-import { safetyWords } from "words/safety";
-import { reason } from "../../../core/i18n/error-messages";
-import { dateAndTime } from "../../../core/i18n/times";
+import { fieldStrings } from "strings/field";
+import { safetyStrings } from "strings/safety";
+import { errorMessage } from "../../../core/i18n/error-messages";
+import { formatDateTime } from "../../../core/i18n/times";
 import type { Id } from "../../../core/model/types";
 import { client } from "../../../core/start";
 import { Field, Switch } from "../../../ui/field";
-import { Unsaved, useEdit } from "../../../ui/form-edits";
+import { UnsavedBar, useFormEdits } from "../../../ui/form-edits";
 import { useQuery } from "../../../ui/query";
-import { useWords } from "../../../ui/strings";
-import { attempt } from "../../../ui/toast";
+import { useStrings } from "../../../ui/strings";
+import { tryOrToast } from "../../../ui/toast";
 import { DurationSelect } from "./duration-select";
 
 interface Safety {
@@ -22,21 +22,19 @@ interface Safety {
 
 /** The switch against a raid and, for those who manage the community, the limits for new members. */
 export function SafetyPage({ guild, manages }: { guild: Id; manages: boolean }) {
-  const words = useWords(safetyWords);
+  const t = useStrings(safetyStrings);
   const [path, lockdown] = [`/guilds/${guild}/safety`, `/guilds/${guild}/lockdown`];
   const { data, error } = useQuery(path, (signal) => client.api.get<Safety>(path, {}, signal), 0);
   const change = (request: () => Promise<unknown>) =>
-    attempt(words.notSaved, async () => client.queries.set(path, await request()));
+    tryOrToast(t.notSaved, async () => client.queries.set(path, await request()));
   return (
     <div className="sheet">
-      {error && !data && <p role="alert">{`${words.loadFailed}: ${reason(error)}`}</p>}
+      {error && !data && <p role="alert">{`${t.loadFailed}: ${errorMessage(error)}`}</p>}
       {data && (
         <div className="options">
           <Switch
-            label={words.lockdown}
-            hint={
-              data.lockdown_from ? words.lockedFrom(dateAndTime(Date.parse(data.lockdown_from))) : words.lockdownHint
-            }
+            label={t.lockdown}
+            hint={data.lockdown_from ? t.lockedFrom(formatDateTime(Date.parse(data.lockdown_from))) : t.lockdownHint}
             checked={Boolean(data.lockdown_from)}
             onChange={(isOn) => change(() => (isOn ? client.api.put(lockdown, {}) : client.api.delete(lockdown)))}
           />
@@ -50,16 +48,16 @@ export function SafetyPage({ guild, manages }: { guild: Id; manages: boolean }) 
 }
 
 function Limits({ name, saved, onSave }: { name: string; saved: Safety; onSave(changes: object): Promise<boolean> }) {
-  const words = useWords(safetyWords);
-  const fields = useWords(fieldWords);
-  const edit = useEdit(name, saved);
+  const t = useStrings(safetyStrings);
+  const fields = useStrings(fieldStrings);
+  const edit = useFormEdits(name, saved);
   const { value } = edit;
   return (
     <>
-      <h2>{words.newMembers}</h2>
+      <h2>{t.newMembers}</h2>
       <DurationSelect
         label={fields.new_member_minutes}
-        hint={words.newHint}
+        hint={t.newHint}
         seconds={value.new_member_minutes * 60}
         choices={[600, 3600, 86_400, 604_800]}
         onChange={(seconds) => edit.change({ new_member_minutes: seconds / 60 })}
@@ -92,7 +90,7 @@ function Limits({ name, saved, onSave }: { name: string; saved: Safety; onSave(c
           />
         </>
       )}
-      <Unsaved edit={edit} onSave={() => onSave(edit.changes)} />
+      <UnsavedBar edit={edit} onSave={() => onSave(edit.changes)} />
     </>
   );
 }
