@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
+import { ApiError } from "../api/api";
 import { applyEvent } from "../store/events";
 import { MemoryStore } from "../store/memory-store";
 import { FakeChannel, flushPromises } from "../test/channel";
@@ -225,4 +226,37 @@ test("a new owner's events do not hide a rollback that could not be asked about"
   await flushPromises();
   await histories.retryFailed();
   assert.deepEqual(shown(), ["a", "b", "c"]);
+});
+
+/** A client that shows "a", and whose catch-up on two more messages meets a fault. */
+async function afterFault(fault: Partial<Pick<FakeChannel, "fail" | "failure" | "logEntries">>) {
+  const made = setup();
+  const { channel, histories, ready, deliver } = made;
+  channel.write("a");
+  await ready();
+  await histories.open(channel.id);
+  channel.write("missed");
+  Object.assign(channel, fault);
+  deliver(channel.write("b"));
+  await flushPromises();
+  channel.logEntries = undefined;
+  return made;
+}
+
+test("a catch-up that meets a 503 or gets no entry keeps the history, and is retried", async () => {
+  for (const fault of [
+    { fail: 1, failure: new ApiError(503, 130_000, "busy") },
+    { logEntries: [{ id: "1", error: { code: 130_000 } }] },
+    { logEntries: [] },
+  ]) {
+    const { histories, shown } = await afterFault(fault);
+    assert.deepEqual(shown(), ["a"]);
+    await histories.retryFailed();
+    assert.deepEqual(shown(), ["a", "missed", "b"]);
+  }
+});
+
+test("a channel that the user may no longer read loses its history", async () => {
+  const { shown } = await afterFault({ logEntries: [{ id: "1", error: { code: 50_001 } }] });
+  assert.equal(shown(), undefined);
 });

@@ -38,7 +38,10 @@ const maxInactiveChannels = 10;
 const maxCachedMessages = 100;
 
 type Page = { before?: Id; after?: Id; around?: Id };
-type LogResponses = { channels: (({ id: Id } & LogResponse) | { id: Id; error: unknown })[] };
+type LogResponses = { channels: (({ id: Id } & LogResponse) | { id: Id; error: { code: number } })[] };
+
+/** The error codes of a server that cannot answer for the moment. Any other means that the channel is gone or hidden. */
+const transientCodes = [0, 130_000];
 
 /** The histories of all channels that were opened; asks the server for pages, and for what was missed. */
 export class ChannelHistories implements Histories {
@@ -371,8 +374,9 @@ export class ChannelHistories implements Histories {
       const response = await this.#deps.api.post<LogResponses>("/channels/events", { channels: cursors });
       for (const one of requested) {
         const log = response.channels.find(({ id }) => id === one.id);
-        if (one.generation !== one.history.generation || !log) continue;
-        if ("error" in log) this.#evict(one.id);
+        if (one.generation !== one.history.generation) continue;
+        if (!log || ("error" in log && transientCodes.includes(log.error.code))) one.history.isBehind = true;
+        else if ("error" in log) this.#evict(one.id);
         else if (isComplete(log, one.place)) this.#caughtUp(one.id, one.history, log);
         else stale.push(one);
       }

@@ -16,6 +16,10 @@ export class FakeChannel {
   /** The requests made, in order. */
   requests: string[] = [];
   fail = 0;
+  /** The error that the next failures throw. */
+  failure = new ApiError(0, 0, "no answer");
+  /** Replaces the entries in the response of `POST /channels/events`. */
+  logEntries: object[] | undefined;
   /** The events that fit into a page of the log. */
   logPageSize = Number.POSITIVE_INFINITY;
   #gate = Promise.resolve();
@@ -82,7 +86,7 @@ export class FakeChannel {
     this.requests.push(path);
     if (this.fail > 0) {
       this.fail -= 1;
-      throw new ApiError(0, 0, "no answer");
+      throw this.failure;
     }
     const response = JSON.stringify(this.#route(path, given as Record<string, string>));
     await this.#gate;
@@ -92,7 +96,7 @@ export class FakeChannel {
   #route(path: string, query: Record<string, string>): unknown {
     if (path === "/channels/events") {
       const { channels } = query as unknown as { channels: { id: Id; after_seq: number; epoch: number }[] };
-      return { channels: channels.map((cursor) => ({ id: cursor.id, ...this.#events(cursor) })) };
+      return { channels: this.logEntries ?? channels.map((cursor) => ({ id: cursor.id, ...this.#events(cursor) })) };
     }
     const id = path.match(/\/messages\/(\d+)$/)?.[1];
     if (id) return this.messages.find((message) => message.id === id);
