@@ -1,6 +1,5 @@
 import { recordVisit } from "../core/frecency";
-import type { Channel, Id } from "../core/model/types";
-import { ChannelType } from "../core/model/types";
+import { ChannelType, type Id } from "../core/model/types";
 import { parseStringRecord, persisted } from "../core/persisted";
 import { type Route, routePath } from "../core/routes";
 import { client } from "../core/start";
@@ -48,8 +47,4 @@ export function homePath(): string | undefined {
       : undefined;
   const channel = defaultChannel(first);
   return routePath({ at: "channel", guild: first, ...(channel ? { channel } : {}) });
-}
-
-export function isWritable(channel: Channel | undefined): channel is Channel {
-  return channel !== undefined && channel.type !== ChannelType.category;
 }

@@ -2,47 +2,34 @@ import type { Permission } from "./permissions";
 
 export type PermissionName = Exclude<keyof typeof Permission, "sendSpoken">;
 
+const chat = [
+  "viewChannel",
+  "readHistory",
+  "sendMessages",
+  "attachFiles",
+  "embedLinks",
+  "addReactions",
+  "useOtherEmoji",
+  "useCommands",
+  "sendPolls",
+  "createThreads",
+  "createPrivateThreads",
+  "sendInThreads",
+] as const;
+const chatModeration = ["mentionEveryone", "pinMessages", "bypassSlowMode", "manageThreads", "manageMessages"] as const;
+const voice = ["connect", "speak", "stream", "requestToSpeak"] as const;
+const voiceModeration = ["muteMembers", "deafenMembers", "moveMembers"] as const;
+
 /** Permissions as people think of them, the everyday ones first. */
 export const permissionGroups: readonly {
   readonly id: "talk" | "voice" | "order" | "run";
   readonly names: readonly PermissionName[];
 }[] = [
-  {
-    id: "talk",
-    names: [
-      "viewChannel",
-      "readHistory",
-      "sendMessages",
-      "attachFiles",
-      "embedLinks",
-      "addReactions",
-      "useOtherEmoji",
-      "useCommands",
-      "sendPolls",
-      "createThreads",
-      "createPrivateThreads",
-      "sendInThreads",
-      "createInvites",
-      "changeNickname",
-    ],
-  },
-  { id: "voice", names: ["connect", "speak", "stream", "requestToSpeak"] },
+  { id: "talk", names: [...chat, "createInvites", "changeNickname"] },
+  { id: "voice", names: voice },
   {
     id: "order",
-    names: [
-      "mentionEveryone",
-      "pinMessages",
-      "bypassSlowMode",
-      "manageThreads",
-      "manageMessages",
-      "manageNicknames",
-      "timeOutMembers",
-      "kickMembers",
-      "banMembers",
-      "muteMembers",
-      "deafenMembers",
-      "moveMembers",
-    ],
+    names: [...chatModeration, "manageNicknames", "timeOutMembers", "kickMembers", "banMembers", ...voiceModeration],
   },
   {
     id: "run",
@@ -58,33 +45,13 @@ export const permissionGroups: readonly {
   },
 ];
 
-/** Those that mean something within a single channel. */
+/** The permissions that a channel's overwrites can change. */
 export const channelPermissionNames: readonly PermissionName[] = [
-  "viewChannel",
-  "readHistory",
-  "sendMessages",
-  "attachFiles",
-  "embedLinks",
-  "addReactions",
-  "useOtherEmoji",
-  "useCommands",
-  "sendPolls",
-  "createThreads",
-  "createPrivateThreads",
-  "sendInThreads",
-  "mentionEveryone",
-  "pinMessages",
-  "bypassSlowMode",
-  "manageThreads",
-  "manageMessages",
+  ...chat,
+  ...chatModeration,
   "createInvites",
-  "connect",
-  "speak",
-  "stream",
-  "requestToSpeak",
-  "muteMembers",
-  "deafenMembers",
-  "moveMembers",
+  ...voice,
+  ...voiceModeration,
   "manageChannels",
   "manageRoles",
   "manageWebhooks",

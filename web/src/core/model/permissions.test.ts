@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
+import { channelPermissionNames, permissionGroups } from "./permission-groups";
 import {
   allPermissions,
   channelPermissions,
@@ -81,4 +82,11 @@ test("a time-out leaves viewing and reading, but for administrators", () => {
   assert.equal(inChannel(base, [], until(1000)), base);
   assert.equal(inChannel(Permission.readHistory, [], until(1001)), 0n);
   assert.equal(inChannel(allPermissions, [overwrite(1, "2", 0n, allPermissions)], until(1001)), allPermissions);
+});
+
+test("the role editor lists each permission once, and the channel editor a part of them", () => {
+  const listed = permissionGroups.flatMap(({ names }) => names);
+  assert.deepEqual([...listed, "sendSpoken"].sort(), Object.keys(Permission).sort());
+  assert.equal(new Set(channelPermissionNames).size, channelPermissionNames.length);
+  assert.ok(channelPermissionNames.includes("sendMessages") && !channelPermissionNames.includes("banMembers"));
 });

@@ -6,6 +6,7 @@ import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
+import { hexColor } from "../../ui/tint";
 import { useValue } from "../../ui/value";
 import { pathOf } from "../files/path";
 import { Markdown } from "../markdown/markdown";
@@ -93,10 +94,10 @@ function ComponentView(props: BotComponentProps): ReactNode {
     case ComponentType.separator:
       return part.divider ? <hr /> : <div />;
     case ComponentType.container: {
-      const color = part.accent_color?.toString(16).padStart(6, "0");
+      const color = typeof part.accent_color === "number" ? hexColor(part.accent_color) : undefined;
       return (
         <Spoiler isOn={part.spoiler}>
-          <div className="components component-box" style={{ borderInlineStartColor: color && `#${color}` }}>
+          <div className="components component-box" style={{ borderInlineStartColor: color }}>
             {inside}
           </div>
         </Spoiler>

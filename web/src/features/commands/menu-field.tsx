@@ -1,5 +1,6 @@
 import { useEffect, useState } from "react";
 import { commandStrings } from "strings/command";
+import { searchMembers } from "../../core/member-search";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { IconButton } from "../../ui/button";
@@ -69,12 +70,8 @@ export function MenuField({ input, place, value, error, onChange }: InputProps) 
       )
       .slice(0, 25);
   }, [hasFocus, query, value, input, place]);
-  const asked = sources.includes("users") && query;
-  useEffect(() => {
-    if (!asked || !guild || !client.store.guilds.peek(guild)?.large) return;
-    const timer = setTimeout(() => client.loadMembers(guild, { query: asked }).catch(() => {}), 150);
-    return () => clearTimeout(timer);
-  }, [asked, guild]);
+  const memberQuery = (sources.includes("users") && query) || "";
+  useEffect(() => searchMembers(guild, memberQuery, 150), [guild, memberQuery]);
   return (
     <div className="command-menu">
       <Combobox

@@ -10,6 +10,7 @@ import {
   useState,
 } from "react";
 import { composerStrings } from "strings/composer";
+import { searchMembers } from "../../core/member-search";
 import type { Id } from "../../core/model/types";
 import type { Computed } from "../../core/reactive";
 import { client } from "../../core/start";
@@ -75,7 +76,11 @@ export function TextBox({
     [sign, query, mentionables, channel],
   );
   const current = options.find(({ key }) => key === markedKey) ?? options[0];
-  useMemberSearch(channel, sign === "@" ? query : "");
+  const memberQuery = sign === "@" ? query : "";
+  useEffect(
+    () => searchMembers(client.store.channels.peek(channel)?.guild_id, memberQuery, 150),
+    [channel, memberQuery],
+  );
   const needsEmojiIndex = sign === ":" || hasEmojiName(value);
   useEffect(() => {
     if (needsEmojiIndex) loadEmojiIndex().catch(() => {});
@@ -192,16 +197,6 @@ export function TextBox({
 function OptionIcon({ option }: { option: Option }): ReactNode {
   if (option.user) return <Avatar user={option.user} size="little" />;
   return option.emoji ? <EmojiGlyph emoji={option.emoji} /> : null;
-}
-
-/** A large guild's members are only partly loaded, so the server is searched by name prefix. */
-function useMemberSearch(channel: Id, query: string): void {
-  useEffect(() => {
-    const guild = client.store.channels.peek(channel)?.guild_id;
-    if (!query || !guild || !client.store.guilds.peek(guild)?.large) return;
-    const timer = setTimeout(() => client.loadMembers(guild, { query }).catch(() => {}), 150);
-    return () => clearTimeout(timer);
-  }, [channel, query]);
 }
 
 /** Puts a text in the place of the selection, so that the browser can undo it. */

@@ -1,6 +1,7 @@
 import type { CSSProperties } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
 import { useStrings } from "../../ui/strings";
+import { hexColor } from "../../ui/tint";
 
 interface ColorFieldProps {
   value: number;
@@ -11,7 +12,7 @@ interface ColorFieldProps {
 /** The colour of a role: one of a few that can be read well, or any. */
 export function ColorField({ value, disabled, onChange }: ColorFieldProps) {
   const t = useStrings(guildSettingsStrings);
-  const now = value ? `#${value.toString(16).padStart(6, "0")}` : "";
+  const now = value ? hexColor(value) : "";
   const isOwn = now !== "" && !(now in t.colors);
   return (
     <fieldset className="field" disabled={disabled}>

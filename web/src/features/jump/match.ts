@@ -1,3 +1,5 @@
+import { foldText } from "../../core/i18n/fold";
+
 /** Where the letters of what was typed stand in a text, and how well they fit. */
 export interface Match {
   /** Higher is better; 0 to 1. */
@@ -11,8 +13,8 @@ export interface Match {
  * fit, "stt" does). Capitals and marks on letters mean nothing. Undefined: it is not in there.
  */
 export function match(typed: string, text: string): Match | undefined {
-  const query = plain(typed).replace(/\s+/g, " ").trim();
-  const target = plain(text);
+  const query = foldText(typed).replace(/\s+/g, " ").trim();
+  const target = foldText(text);
   // Where a letter has become another number of letters, marks cannot be told; the text still fits.
   const canMark = target.length === text.length;
   if (!query) return { score: 0, marks: [] };
@@ -43,10 +45,6 @@ export function match(typed: string, text: string): Match | undefined {
     if (!areStarts) return undefined;
   }
   return { score: 0.4 / jumps + 0.1 * (query.length / target.length), marks: canMark ? marks : [] };
-}
-
-function plain(text: string): string {
-  return text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
 }
 
 function wordStarts(text: string): number[] {

@@ -1,3 +1,4 @@
+import { foldText } from "../../core/i18n/fold";
 import { channelPermissions, guildPermissions, Permission } from "../../core/model/permissions";
 import type { Channel, Guild, Id, Member, Role } from "../../core/model/types";
 
@@ -10,8 +11,7 @@ const keys = new WeakMap<Member, string>();
 function sortKey(member: Member): string {
   let key = keys.get(member);
   if (key === undefined) {
-    const name = member.nick || member.user.global_name || member.user.username;
-    key = name.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
+    key = foldText(member.nick || member.user.global_name || member.user.username);
     keys.set(member, key);
   }
   return key;

@@ -1,6 +1,8 @@
 import { useCallback, useEffect, useState } from "react";
 import { memberStrings } from "strings/member";
 import { subscribe } from "../../core/event-bus";
+import { foldText } from "../../core/i18n/fold";
+import { searchMembers } from "../../core/member-search";
 import type { Guild, Id, Member } from "../../core/model/types";
 import { client } from "../../core/start";
 import { IconButton } from "../../ui/button";
@@ -39,11 +41,7 @@ export function MemberList({ guild, channel, onClose }: MemberListProps) {
     ask();
     return subscribe({ READY: ask, RESUMED: ask });
   }, [guild, isLarge]);
-  useEffect(() => {
-    if (!query || !isLarge) return;
-    const timer = setTimeout(() => client.loadMembers(guild, { query }).catch(() => {}), 250);
-    return () => clearTimeout(timer);
-  }, [guild, query, isLarge]);
+  useEffect(() => searchMembers(guild, query, 250), [guild, query]);
   const onEnd = useCallback(() => {
     if (isLarge && !query) loadMoreMembers(guild);
   }, [guild, isLarge, query]);
@@ -95,8 +93,9 @@ function rowsOf(id: Id, channelId: Id | undefined, query: string): readonly Memb
   const members = [...store.members(id).values()].filter(sees);
   const isOnline = (user: Id) => (store.presences.get(user)?.status ?? "offline") !== "offline";
   if (query) {
-    const wanted = plain(query);
-    const names = ({ nick, user }: Member) => plain([nick, user.global_name, user.username].filter(Boolean).join(" "));
+    const wanted = foldText(query);
+    const names = ({ nick, user }: Member) =>
+      foldText([nick, user.global_name, user.username].filter(Boolean).join(" "));
     return members
       .filter((member) => names(member).includes(wanted))
       .sort(byName)
@@ -122,10 +121,6 @@ function partialRows(
   });
   const head = { head: "offline" as const, count: Math.max(0, (guild.member_count ?? 0) - here.length) };
   return [...groupMembers(here, roles, isOnline), head, ...away];
-}
-
-function plain(text: string): string {
-  return text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
 }
 
 function GroupHeader({ guild, head, count }: { guild: Id; head: string; count: number }) {

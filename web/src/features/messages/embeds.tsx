@@ -3,6 +3,7 @@ import { formatDateTime } from "../../core/i18n/times";
 import type { Embed } from "../../core/model/types";
 import { client } from "../../core/start";
 import { useStrings } from "../../ui/strings";
+import { hexColor } from "../../ui/tint";
 import { useValue } from "../../ui/value";
 import { pathOf } from "../files/path";
 import { Markdown } from "../markdown/markdown";
@@ -20,10 +21,7 @@ function EmbedCard({ embed }: { embed: Embed }) {
   const time = timestamp ? Date.parse(timestamp) : Number.NaN;
   const below = [footer?.text, Number.isNaN(time) ? undefined : formatDateTime(time)].filter(Boolean).join(" · ");
   return (
-    <div
-      className="embed"
-      style={color ? { borderInlineStartColor: `#${color.toString(16).padStart(6, "0")}` } : undefined}
-    >
+    <div className="embed" style={color ? { borderInlineStartColor: hexColor(color) } : undefined}>
       {author && (
         <p className="by" dir="auto">
           <To url={author.url}>{author.name}</To>

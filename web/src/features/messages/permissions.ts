@@ -13,32 +13,17 @@ export function isText(message: Message): boolean {
   return isUserMessage(message) && !("poll" in message);
 }
 
-export interface MessagePermissions {
-  readonly write: boolean;
-  readonly react: boolean;
-  readonly manage: boolean;
-  readonly pin: boolean;
-}
-
-function permissionsIn(channel: Id): MessagePermissions {
-  const bits = client.store.permissions({ channel });
-  const isDirect = [ChannelType.direct, ChannelType.group].some(
-    (type) => type === client.store.channels.get(channel)?.type,
-  );
-  const has = (bit: bigint) => (bits & bit) !== 0n;
+export function useMessagePermissions(channel: Id) {
+  const bits = useValue(() => client.store.permissions({ channel }), [channel]);
+  const type = useValue(() => client.store.channels.get(channel)?.type, [channel]);
+  const has = (any: bigint) => (bits & any) !== 0n;
   return {
     write: has(Permission.sendMessages),
     react: has(Permission.addReactions),
     manage: has(Permission.manageMessages),
-    pin: isDirect || has(Permission.pinMessages) || has(Permission.manageMessages),
+    pin:
+      type === ChannelType.direct ||
+      type === ChannelType.group ||
+      has(Permission.pinMessages | Permission.manageMessages),
   };
-}
-
-export function useMessagePermissions(channel: Id): MessagePermissions {
-  const bits = useValue(() => {
-    const { write, react, manage, pin } = permissionsIn(channel);
-    return [write, react, manage, pin];
-  }, [channel]);
-  const [write = false, react = false, manage = false, pin = false] = bits;
-  return { write, react, manage, pin };
 }

@@ -2,6 +2,7 @@ import { isEphemeral } from "../../core/history/ephemeral";
 import { daysBetween } from "../../core/i18n/times";
 import { type Message, MessageType } from "../../core/model/types";
 import type { PendingMessage } from "../../core/outbox/outbox";
+import { isUserMessage } from "./permissions";
 
 /** A row of a channel: what stands before the first message, a message, one that is on its way, or a run of blocked people's. */
 export type Row =
@@ -135,7 +136,5 @@ export function grouping(before: Row | undefined, row: Row, me: string): Groupin
 /** Whether later messages can be grouped under this row. */
 function startsGroup(row: Row | undefined): boolean {
   if (!row || !("message" in row)) return row !== undefined;
-  if (isEphemeral(row.message)) return false;
-  const { type } = row.message;
-  return type === MessageType.plain || type === MessageType.reply || (type >= 20 && type !== MessageType.pollResult);
+  return !isEphemeral(row.message) && isUserMessage(row.message);
 }

@@ -1,5 +1,6 @@
 import type { CSSProperties } from "react";
 import type { User } from "../../core/model/types";
+import { hexColor } from "../../ui/tint";
 
 /** The wide picture behind a person's face; without one, their colour. */
 export function Banner({
@@ -13,7 +14,7 @@ export function Banner({
 }) {
   const picture = banner ?? user.banner;
   const paint = color ?? user.accent_color;
-  const style = paint ? ({ "--c": `#${paint.toString(16).padStart(6, "0")}` } as CSSProperties) : undefined;
+  const style = paint ? ({ "--c": hexColor(paint) } as CSSProperties) : undefined;
   return (
     <div className="banner" style={style}>
       {picture && <img src={`/banners/${user.id}/${picture}.webp?size=1024`} alt="" />}

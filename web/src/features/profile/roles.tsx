@@ -3,6 +3,7 @@ import { profileStrings } from "strings/profile";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { useStrings } from "../../ui/strings";
+import { hexColor } from "../../ui/tint";
 import { useValue } from "../../ui/value";
 
 /** The roles that somebody has in a community, the highest first. */
@@ -17,7 +18,7 @@ export function MemberRoles({ user, guild }: { user: Id; guild: Id }) {
   return (
     <ul className="roles" aria-label={t.roles}>
       {roles.map((role) => (
-        <li key={role.id} style={{ "--c": `#${role.color.toString(16).padStart(6, "0")}` } as CSSProperties} dir="auto">
+        <li key={role.id} style={{ "--c": hexColor(role.color) } as CSSProperties} dir="auto">
           {role.name}
         </li>
       ))}

@@ -1,10 +1,4 @@
-interface KeyPress {
-  readonly key: string;
-  readonly shiftKey: boolean;
-  readonly ctrlKey: boolean;
-  readonly altKey: boolean;
-  readonly metaKey: boolean;
-}
+type KeyPress = Pick<KeyboardEvent, "key" | "shiftKey" | "ctrlKey" | "altKey" | "metaKey">;
 
 /** Names a key press as tooltips do: "Ctrl+Shift+U". On a Mac, Command counts as Ctrl, and Control is left to the text field. */
 export function shortcutName({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyPress, isMac: boolean): string {

@@ -1,6 +1,7 @@
 import { useEffect, useState } from "react";
 import { threadStrings } from "strings/thread";
 import { errorMessage } from "../../core/i18n/error-messages";
+import { searchMembers } from "../../core/member-search";
 import { type Channel, ChannelType, type Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { IconButton } from "../../ui/button";
@@ -37,11 +38,7 @@ export function ThreadMembers({ thread, onClose }: { thread: Channel; onClose():
         .slice(0, maxResults),
     [guild, query, joined],
   );
-  useEffect(() => {
-    if (!query || !client.store.guilds.peek(guild)?.large) return;
-    const timer = setTimeout(() => client.loadMembers(guild, { query }).catch(() => {}), 250);
-    return () => clearTimeout(timer);
-  }, [guild, query]);
+  useEffect(() => searchMembers(guild, query, 250), [guild, query]);
   const isActive = !thread.thread_metadata?.archived;
   const isOwn = thread.type === ChannelType.privateThread && thread.owner_id === client.store.me.get()?.id;
   return (
