@@ -303,3 +303,11 @@ test("a file that cannot be read fails with its reason, and lets others pass", a
     ["failed", unreadableFileCode, ["a"]],
   );
 });
+
+test("a pending reply quotes the whole message, so that a long spoiler stays closed", () => {
+  const { first, state } = browser();
+  state.open = false;
+  const message = { id: "5", author: { username: "ada" }, content: `||${"he dies ".repeat(50)}||` } as Message;
+  first.send("1", { content: "no!", files: [], reply: { message, mention: true } });
+  assert.equal(first.pending("1")[0]?.reply?.content, message.content);
+});

@@ -446,7 +446,7 @@ export class LocalOutbox implements Outbox {
         ? {
             message: repliedTo.id,
             author: repliedTo.author.global_name || repliedTo.author.username,
-            excerpt: repliedTo.content.slice(0, 200),
+            content: repliedTo.content,
             mention: job.reply?.mention ?? false,
           }
         : null,

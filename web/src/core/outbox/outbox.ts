@@ -18,7 +18,7 @@ export interface PendingMessage {
   readonly key: string;
   readonly channel: Id;
   readonly content: string;
-  readonly reply: { message: Id; author: string; excerpt: string; mention: boolean } | null;
+  readonly reply: { message: Id; author: string; content: string; mention: boolean } | null;
   readonly files: readonly OutgoingFile[];
   /** The message that this one passes on; then it has nothing of its own. */
   readonly forward?: Message;

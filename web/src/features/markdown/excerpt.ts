@@ -11,7 +11,8 @@ export interface Names {
 
 /** Returns one line of plain text, for replies, notifications and screen readers. Spoilers stay hidden. */
 export function excerpt(text: string, names: Names, maxLength = 200): string {
-  const plain = parseBlocks(text.slice(0, maxLength * 4))
+  // The whole text is parsed, because a cut could drop the end of a spoiler.
+  const plain = parseBlocks(text)
     .map((block) => blockText(block, names))
     .join(" ")
     .replace(/\s+/g, " ")

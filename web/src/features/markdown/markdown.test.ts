@@ -1,3 +1,4 @@
+import { excerpt } from "./excerpt";
 import assert from "node:assert/strict";
 import test from "node:test";
 import { random } from "../../../test/random";
@@ -216,4 +217,11 @@ test("a text of few emoji is shown big", () => {
     false,
     false,
   ]);
+});
+
+const names = { user: String, role: String, channel: String, time: String };
+
+test("an excerpt hides a spoiler of any length", () => {
+  assert.equal(excerpt(`so ||${"he dies ".repeat(1900)}||`, names), "so ▒▒▒");
+  assert.equal(excerpt("a".repeat(1000), names), `${"a".repeat(200)}…`);
 });

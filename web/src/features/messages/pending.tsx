@@ -68,7 +68,7 @@ export const PendingView = memo(function PendingView({
 
 function ReplyPreview({ reply }: { reply: NonNullable<PendingMessage["reply"]> }) {
   const context = useChannelContext();
-  const text = useValue(() => excerpt(reply.excerpt, namesIn(context.guild)), [reply, context.guild]);
+  const text = useValue(() => excerpt(reply.content, namesIn(context.guild)), [reply, context.guild]);
   return (
     <p className="reply">
       <b dir="auto">{reply.author}</b>
