@@ -4,8 +4,8 @@ const append = (emoticon: string) => (text: string) => `${text} ${emoticon}`.tri
 export const builtIns = {
   me: (text: string) => text && `_${text}_`,
   shrug: append("¯\\_(ツ)_/¯"),
-  // Line by line, because a list or heading would end it. So would bars within, and a backslash would undo its end.
-  spoiler: (text: string) => text.replace(/.+/g, (line) => `||${line.replaceAll("|", "\\|").replace(/\\$/, "\\ ")}||`),
+  // Line by line, because a list or heading would end it. So would bars or a code fence, and a backslash would undo its end.
+  spoiler: (text: string) => text.replace(/.+/g, (line) => `||${line.replace(/\\?\||`(?=``)|(?<=``)`/g, (mark) => `\\${mark.at(-1)}`).replace(/\\$/, "\\ ")}||`),
   tableflip: append("(╯°□°)╯︵ ┻━┻"),
   unflip: append("┬─┬ノ( º _ ºノ)"),
 };

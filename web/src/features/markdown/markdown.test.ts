@@ -1,9 +1,10 @@
-import { excerpt } from "./excerpt";
 import assert from "node:assert/strict";
 import test from "node:test";
 import { random } from "../../../test/random";
+import { builtIns } from "../../core/outbox/built-in";
 import { parseBlocks } from "./blocks";
 import { isEmojiOnly } from "./emoji-only";
+import { excerpt } from "./excerpt";
 import { parseInline, plainText } from "./inline";
 import type { Block, Inline } from "./tokens";
 
@@ -224,4 +225,10 @@ const names = { user: String, role: String, channel: String, time: String };
 test("an excerpt hides a spoiler of any length", () => {
   assert.equal(excerpt(`so ||${"he dies ".repeat(1900)}||`, names), "so ▒▒▒");
   assert.equal(excerpt("a".repeat(1000), names), `${"a".repeat(200)}…`);
+});
+
+test("/spoiler hides code fences and escaped bars too", () => {
+  for (const text of ["```he dies```", "```js\nhe dies\n```", "he ````` dies `````", "he dies \\|", "`he` dies"]) {
+    assert.match(excerpt(builtIns.spoiler(text), names), /^[▒ ]+$/, text);
+  }
 });
