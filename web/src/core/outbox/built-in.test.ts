@@ -36,3 +36,9 @@ test("s/old/new corrects the first place, as plain text", () => {
   for (const text of ["s/x/y", "s/a.c/x", "s//x", "s/he", "s/abc/"])
     assert.equal(applySubstitution("abc", text), undefined);
 });
+
+test("s/old/new leaves the ids of mentions and emoji alone", () => {
+  assert.equal(applySubstitution("<@1586> <#25> <:hut:35> at 5", "s/5/6"), "<@1586> <#25> <:hut:35> at 6");
+  assert.equal(applySubstitution("hello <@1586>", "s/5/6"), undefined);
+  assert.equal(applySubstitution("hello <@1586>", "s/<@1586>/<@7>"), "hello <@7>");
+});

@@ -1,11 +1,12 @@
 const append = (emoticon: string) => (text: string) => `${text} ${emoticon}`.trim();
+const escapeMarks = (text: string) => text.replace(/\\?(\||`{3,})/g, (_, marks) => marks.replace(/./g, "\\$&"));
 
 /** The slash commands that need no bot. Each makes a message of the text behind its name; an empty one is not sent. */
 export const builtIns = {
   me: (text: string) => text && `_${text}_`,
   shrug: append("¯\\_(ツ)_/¯"),
   // Line by line, because a list or heading would end it. So would bars or a code fence, and a backslash would undo its end.
-  spoiler: (text: string) => text.replace(/.+/g, (line) => `||${line.replace(/\\?\||`(?=``)|(?<=``)`/g, (mark) => `\\${mark.at(-1)}`).replace(/\\$/, "\\ ")}||`),
+  spoiler: (text: string) => text.replace(/.+/g, (line) => `||${escapeMarks(line).replace(/\\$/, "\\ ")}||`),
   tableflip: append("(╯°□°)╯︵ ┻━┻"),
   unflip: append("┬─┬ノ( º _ ºノ)"),
 };
@@ -32,5 +33,11 @@ export function parseReaction(content: string): string | undefined {
 /** Applies `s/old/new` to `last`. Returns undefined for other content, or if `old` is not found. */
 export function applySubstitution(last: string, content: string): string | undefined {
   const [, old, next = ""] = /^s\/([^/\n]+)\/([^/\n]*)\/?$/.exec(content) ?? [];
-  return old && last.includes(old) ? last.replace(old, () => next).trim() || undefined : undefined;
+  if (!old) return undefined;
+  // The user sees names, not the ids in mentions and emoji, so a match must not begin inside one.
+  for (const { index } of last.matchAll(/<[@#:at][^\s<>]*\d>|./gsu)) {
+    if (last.startsWith(old, index))
+      return (last.slice(0, index) + next + last.slice(index + old.length)).trim() || undefined;
+  }
+  return undefined;
 }
