@@ -311,3 +311,18 @@ test("a pending reply quotes the whole message, so that a long spoiler stays clo
   first.send("1", { content: "no!", files: [], reply: { message, mention: true } });
   assert.equal(first.pending("1")[0]?.reply?.content, message.content);
 });
+
+test("a file and its caption keep their order after a slow upload was cancelled", async () => {
+  const { storage, sender, first, write } = browser();
+  await first.open(storage);
+  sender.errors = [new ApiError(0, 0, "no answer")];
+  first.send("1", upload());
+  while (sender.tried.length === 0) await flushPromises();
+  await rest();
+  first.cancel(first.pending("1")[0]?.key ?? "");
+  first.send("1", upload());
+  write("caption");
+  first.connected();
+  while (first.pending("1").length > 0) await flushPromises();
+  assert.deepEqual(sender.stored, ["clip", "caption"]);
+});

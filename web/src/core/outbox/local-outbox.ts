@@ -247,6 +247,9 @@ export class LocalOutbox implements Outbox {
       place: this.#deps.head(channel),
       ...action,
     };
+    // The upload that made the lane slow may have been cancelled or rejected. A new one gets its own head start.
+    const lane = laneOf(job);
+    if (this.#jobs.get().every((other) => other.refusal || laneOf(other) !== lane)) this.#slow.delete(lane);
     this.#put(this.#validate(job));
   }
 
