@@ -1,6 +1,7 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { fileViewerStrings } from "strings/fileViewer";
 import type { Attachment } from "../../core/model/types";
+import { useCloseOnBack } from "../../ui/back";
 import { IconButton } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { useRestoreFocus } from "../../ui/popover";
@@ -26,6 +27,7 @@ export function Lightbox({ pictures, start, onClose }: LightboxProps) {
   const [zoom, setZoom] = useState(noZoom);
   const pointers = useRef(new Map<number, { x: number; y: number }>());
   useRestoreFocus(dialog);
+  useCloseOnBack(onClose);
   useLayoutEffect(() => {
     const element = dialog.current;
     element?.showModal();
