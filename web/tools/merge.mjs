@@ -6,6 +6,7 @@ export default {
   input: entry,
   // esbuild has dropped what nobody uses.
   treeshake: false,
+  plugins: [{ name: "quote-class-fields", transform: quoteClassFields }],
   output: {
     dir: ".cache/merged",
     entryFileNames: "[name]-[hash].js",
@@ -19,6 +20,18 @@ export default {
     },
   },
 };
+
+/** Rollup takes a class field's name for a variable, and renames both when two modules have that variable. Quotes prevent it. */
+function quoteClassFields(code) {
+  const keys = [];
+  const visit = (node) => {
+    if (node.type === "PropertyDefinition" && !node.computed && node.key.type === "Identifier") keys.push(node.key);
+    for (const child of Object.values(node)) if (child && typeof child === "object") visit(child);
+  };
+  visit(this.parse(code));
+  keys.sort((a, b) => b.start - a.start);
+  return keys.reduce((text, { start, end, name }) => `${text.slice(0, start)}"${name}"${text.slice(end)}`, code);
+}
 
 /** The modules that the page imports before it runs. */
 let first;
