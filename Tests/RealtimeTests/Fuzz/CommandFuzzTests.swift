@@ -307,6 +307,9 @@ import Testing
             add(GuildPresenceRequest(guildID: GuildID(9)))
         }
         let node = NodeID(rawValue: 1)!
+        let address = ActorAddress(kind: .session, key: Snowflake(key.rawValue))
+        add(SessionUpdate(session: key, news: .absent, reference: .init(address: address, loginID: LoginID(8))))
+        add(SessionAttachment(session: key, isBot: true, presence: SessionPresence(), address: address))
         add(SessionUpdate(session: key, home: SessionHome(node: node, moves: 3), news: .ended))
         add(SessionRequest(session: key))
         let voice = VoiceState(

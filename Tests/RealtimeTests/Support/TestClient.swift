@@ -32,11 +32,13 @@ final class TestClient: Sendable {
     private let node: TestNode
     let caller: Caller
     let loop: Int
+    private let loginID: LoginID?
     private let state = NIOLockedValueBox(State())
     /// The transport and the session's handle; touched on the loop alone.
     private let held = LoopConfined<(transport: Wire, handle: (any SessionHandle)?)?>(nil)
 
-    init(node: TestNode, caller: Caller, loop: Int) {
+    init(node: TestNode, caller: Caller, loop: Int, login: LoginID? = nil) {
+        loginID = login
         self.node = node
         self.caller = caller
         self.loop = loop
@@ -88,10 +90,10 @@ final class TestClient: Sendable {
     // MARK: What the client does
 
     func identify(intents: Intents = .all, shard: (index: Int, count: Int)? = nil) async throws {
-        try await begin { [node, caller] wire, done in
+        try await begin { [node, caller, loginID] wire, done in
             node.realtime.identify(
                 IdentifyRequest(intents: intents, largeThreshold: 250, shard: shard, presence: nil),
-                as: GatewayIdentity(userID: caller.userID, isBot: caller.isBot, loginID: nil), over: wire,
+                as: GatewayIdentity(userID: caller.userID, isBot: caller.isBot, loginID: loginID), over: wire,
                 completion: done)
         }
         await until { dispatches, _, closed in dispatches.contains { $0.kind == .ready } || closed != nil }
@@ -101,10 +103,10 @@ final class TestClient: Sendable {
     /// Takes a session up on this client, after `sequence`.
     func resume(_ identifier: String, after sequence: UInt64) async throws {
         state.withLockedValue { $0.expected = sequence + 1 }
-        try await begin { [node, caller] wire, done in
+        try await begin { [node, caller, loginID] wire, done in
             node.realtime.resume(
                 identifier, after: sequence,
-                as: GatewayIdentity(userID: caller.userID, isBot: caller.isBot, loginID: nil), over: wire,
+                as: GatewayIdentity(userID: caller.userID, isBot: caller.isBot, loginID: loginID), over: wire,
                 completion: done)
         }
     }

@@ -14,10 +14,11 @@ extension ActorAddress {
     static func user(_ id: UserID) -> ActorAddress { ActorAddress(kind: .user, key: id) }
     static func budget(of id: UserID) -> ActorAddress { ActorAddress(kind: .budget, key: id) }
 
-    /// A session's address names a slot only to say which loop of its node it lives on.
-    init(session key: SessionKey, onLoop index: Int, of mesh: LoopMesh) {
+    /// A session's address is its id, with the node where it lives now in place of its first one. The slot only names its loop.
+    init(session key: SessionKey, on nodeID: UInt16, loop index: Int, of mesh: LoopMesh) {
         let slot = Slot.all.first { mesh.index(of: $0) == index }
         precondition(slot != nil, "every loop has slots as long as there are fewer loops than slots")
-        self.init(kind: .session, key: key.rawValue, slot: slot ?? Slot(of: Snowflake(0)))
+        let here = SessionKey(nodeID: nodeID, random: key.rawValue)
+        self.init(kind: .session, key: here.rawValue, slot: slot ?? Slot(of: Snowflake(0)))
     }
 }

@@ -81,7 +81,7 @@ final class LoopSessions {
 
     /// Gives the session its actor, through which the cluster speaks to it.
     private func host(_ session: Session) -> SessionActor? {
-        let address = ActorAddress(session: session.key, onLoop: loop.index, of: services.mesh)
+        let address = ActorAddress(session: session.key, on: services.nodeID, loop: loop.index, of: services.mesh)
         session.actor = services.system.host(at: address) {
             SessionActor(session, loop: loop, system: services.system)
         }
@@ -206,6 +206,7 @@ final class LoopSessions {
         session.loop = loop
         sessions[session.key] = session
         let actor = host(session)
+        loop.users.tellAddress(of: session)
         for place in moving.places {
             guard let subscription = session.subscribe(to: place.key) else { continue }
             if let position = place.position {

@@ -5,7 +5,7 @@ import FluxStore
 
 /// Speaks for one session in the cluster, and opens it: puts READY together from what the user and the guilds say (protocol 7.7).
 ///
-/// Lives on the node that accepted the session, on the loop of its connection.
+/// Lives on the session's node and loop. A session that moves gets a new one, and tells its user the address.
 distributed actor SessionActor: KeyedActor {
     typealias ActorSystem = ClusterActorSystem
 
@@ -51,7 +51,7 @@ distributed actor SessionActor: KeyedActor {
     /// A session leaves only when it ends.
     var canPassivate: Bool { false }
 
-    /// Ends the session from another node: its connection is closed with `code`.
+    /// Ends the session, also one that waits for RESUME. Its connection is closed with 4004 if that is the code, or else with 4000.
     distributed func close(_ code: UInt16) {
         guard loop.sessions[key] === session else { return }
         loop.sessions.end(
@@ -162,7 +162,7 @@ distributed actor SessionActor: KeyedActor {
             try await self.loop.services.user(self.session.userID).open(
                 SessionAttachment(
                     session: self.session.key, isBot: self.session.identity.isBot,
-                    loginID: self.session.identity.loginID, presence: self.session.presence))
+                    loginID: self.session.identity.loginID, presence: self.session.presence, address: self.id))
         }
     }
 

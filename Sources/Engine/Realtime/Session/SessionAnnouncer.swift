@@ -39,8 +39,11 @@ final class SessionAnnouncer {
 
     private func tellAll(of session: Session) {
         tell(.presence(session.presence), of: session)
-        tell(session.countsAsOffline ? .absent : .returned, of: session)
+        tellAddress(of: session)
     }
+
+    /// Reports where the session's actor is now. Unlike a presence, this cannot revive a session whose end has overtaken it.
+    func tellAddress(of session: Session) { tell(session.countsAsOffline ? .absent : .returned, of: session) }
 
     /// A session that has moved listens to a guild here. - Parameter completion: on this loop, whether the guild knows.
     func startWatching(
@@ -58,9 +61,10 @@ final class SessionAnnouncer {
     func sessionReturned(_ session: Session) { tell(.returned, of: session) }
 
     private func tell(_ news: SessionUpdate.News, of session: Session) {
+        let reference = session.actor.map { SessionReference(address: $0.id, loginID: session.identity.loginID) }
         loop.services.system.invoke(
             UserCalls.session, on: .user(session.userID),
-            SessionUpdate(session: session.key, home: session.home, news: news),
+            SessionUpdate(session: session.key, home: session.home, news: news, reference: reference),
             replyOn: loop.index
         ) { _ in }
     }

@@ -15,6 +15,8 @@ struct PresenceTable {
         var isAbsent = false
         /// Where it lives, once it has left the node that its id names.
         var home: SessionHome?
+        /// Nil on an older node, and after a hand-over until the session reports again.
+        var reference: SessionReference?
     }
 
     private var sessions: OrderedDictionary<SessionKey, Entry> = [:]
@@ -24,6 +26,7 @@ struct PresenceTable {
     var customStatus: Activity?
 
     var sessionCount: Int { sessions.count }
+    var references: [SessionReference] { sessions.values.compactMap(\.reference) }
 
     var reach: UserReach {
         UserReach(
@@ -52,8 +55,9 @@ struct PresenceTable {
         }
     }
 
-    mutating func begin(_ session: SessionKey, _ presence: SessionPresence) {
-        sessions[session] = Entry(presence: presence)
+    mutating func begin(_ attachment: SessionAttachment) {
+        let reference = attachment.address.map { SessionReference(address: $0, loginID: attachment.loginID) }
+        sessions[attachment.session] = Entry(presence: attachment.presence, reference: reference)
     }
 
     /// The node where a session lives; nil if there is no such session.
@@ -76,12 +80,14 @@ struct PresenceTable {
 
     /// Takes in what became of a session. Of one that is not known only what it shows means anything: it has outlived its user's
     /// owner. News from a node that it has left mean nothing.
-    mutating func apply(_ news: SessionUpdate.News, to session: SessionKey, at home: SessionHome? = nil) {
+    mutating func apply(_ update: SessionUpdate) {
+        let (news, session, home) = (update.news, update.session, update.home)
         if case .presence(let presence) = news, sessions[session] == nil {
             sessions[session] = Entry(presence: presence, home: home)
         }
         guard var entry = sessions[session], home?.moves ?? 0 >= entry.home?.moves ?? 0 else { return }
         entry.home = home ?? entry.home
+        entry.reference = update.reference
         switch news {
         case .presence(let presence): entry.presence = presence
         case .absent: entry.isAbsent = true

@@ -2,30 +2,29 @@ import FluxCluster
 import FluxCore
 
 /// A session that begins, for its User actor.
-struct SessionAttachment: WireCodable, Equatable {
+struct SessionAttachment: Equatable {
     var session: SessionKey
     var isBot: Bool
     var loginID: LoginID?
     var presence: SessionPresence
+    /// Of its `SessionActor`. An older node sends none.
+    var address: ActorAddress?
+}
 
-    init(session: SessionKey, isBot: Bool, loginID: LoginID?, presence: SessionPresence) {
-        self.session = session
-        self.isBot = isBot
-        self.loginID = loginID
-        self.presence = presence
-    }
-
+extension SessionAttachment: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.unsigned(session.rawValue)
         writer.bool(isBot)
         writer.optional(loginID)
         writer.value(presence)
+        writer.optional(address)
     }
 
     init(from reader: inout WireReader) throws(WireError) {
         self.init(
             session: SessionKey(rawValue: try reader.unsigned()), isBot: try reader.bool(),
             loginID: try reader.optional(), presence: try reader.value())
+        if !reader.isAtEnd { address = try reader.optional() }
     }
 }
 

@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 
 /// A change in a session's state, reported to its User actor.
-struct SessionUpdate: WireCodable, Equatable {
+struct SessionUpdate: Equatable {
     enum News: Equatable {
         /// Op 3.
         case presence(SessionPresence)
@@ -17,13 +17,11 @@ struct SessionUpdate: WireCodable, Equatable {
     /// Where the session lives, once it has left the node that its id names.
     var home: SessionHome?
     var news: News
+    /// An older node sends none.
+    var reference: SessionReference?
+}
 
-    init(session: SessionKey, home: SessionHome?, news: News) {
-        self.session = session
-        self.home = home
-        self.news = news
-    }
-
+extension SessionUpdate: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.unsigned(session.rawValue)
         writer.optional(home)
@@ -35,6 +33,7 @@ struct SessionUpdate: WireCodable, Equatable {
         case .returned: writer.byte(3)
         case .ended: writer.byte(4)
         }
+        writer.optional(reference)
     }
 
     init(from reader: inout WireReader) throws(WireError) {
@@ -50,6 +49,7 @@ struct SessionUpdate: WireCodable, Equatable {
         default: throw .unknownCase(UInt64(number))
         }
         self.init(session: session, home: home, news: news)
+        if !reader.isAtEnd { reference = try reader.optional() }
     }
 }
 

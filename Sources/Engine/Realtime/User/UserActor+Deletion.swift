@@ -77,7 +77,7 @@ extension UserActor {
     private func vanish(into left: User) async {
         presence = PresenceTable()
         announcePresence()
-        await credentialsRevoked()
+        await enforce(.credentialsRevoked)
         user = left
         services.announceDeleted(left)
         state = UserState(LoadedUser(user: left, settings: UserSettings.closed(to: guildIDs).json.encoded()))

@@ -185,7 +185,7 @@ distributed actor UserActor: KeyedActor {
             position = publisher.position
             parts = try await readyParts(isBot: attachment.isBot)
         }
-        presence.begin(attachment.session, attachment.presence)
+        presence.begin(attachment)
         refreshChosenPresence()
         announcePresence(anew: true)
         showCalls(to: attachment.session)
@@ -208,7 +208,7 @@ distributed actor UserActor: KeyedActor {
 
     /// Handles a change in a session's state.
     func heard(_ news: SessionUpdate) {
-        presence.apply(news.news, to: news.session, at: news.home)
+        presence.apply(news)
         if news.news == .ended, presence.standing(of: news.session) == .unknown { leaveVoice(news.session) }
         announcePresence()
     }
@@ -225,22 +225,6 @@ distributed actor UserActor: KeyedActor {
         // Its hosts wait a little for the client to return with a new session.
         voicePlaces.forget(session)
         announcePresence()
-    }
-
-    /// A login has ended: its sessions are closed.
-    distributed func loginEnded(_ loginID: LoginID) async {
-        await enforce(.loginEnded(loginID))
-    }
-
-    /// Every credential of the user is void: all sessions are closed.
-    distributed func credentialsRevoked() async {
-        await enforce(.credentialsRevoked)
-    }
-
-    /// Returns when no session goes on against the control, also where this actor dies right after (I7).
-    private func enforce(_ control: StreamControl) async {
-        emit(.sessionsReplace, body: [], audience: .nobody, control: control)
-        await loop.confirm(publisher.key, upTo: publisher.position)
     }
 
     // MARK: Events
