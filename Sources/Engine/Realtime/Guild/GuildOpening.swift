@@ -99,16 +99,13 @@ struct GuildMentions: WireCodable, Equatable {
 }
 
 /// A session of a member listens to the guild's stream from now on, or no longer.
-struct GuildWatch: WireCodable, Equatable {
+struct GuildWatch: Equatable {
     var userID: UserID
     /// Where the session lives, or lived.
     var node: NodeID
+}
 
-    init(userID: UserID, node: NodeID) {
-        self.userID = userID
-        self.node = node
-    }
-
+extension GuildWatch: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.value(userID)
         writer.value(node)

@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 
 /// Asks a guild for one chunk of the answer to op 8.
-struct MemberChunkRequest: WireCodable, Equatable {
+struct MemberChunkRequest: Equatable {
     /// A chunk after the first one: the first answer says who is in it.
     struct Part: Equatable {
         var index: Int
@@ -14,13 +14,9 @@ struct MemberChunkRequest: WireCodable, Equatable {
     var request: MemberRequest
     /// Nil for the first chunk.
     var part: Part?
+}
 
-    init(asker: UserID, request: MemberRequest, part: Part?) {
-        self.asker = asker
-        self.request = request
-        self.part = part
-    }
-
+extension MemberChunkRequest: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.value(asker)
         writer.value(request)

@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCommands
 
 /// A node asks for a portion of a person's budget.
-struct BudgetLoanRequest: WireCodable, Equatable {
+struct BudgetLoanRequest: Equatable {
     var bucket: UserBucket
     var place: UInt64
     /// As the node's configuration has it.
@@ -11,15 +11,9 @@ struct BudgetLoanRequest: WireCodable, Equatable {
     var wanted: Int
     /// Who asks.
     var borrower: NodeID
+}
 
-    init(bucket: UserBucket, place: UInt64, rule: RateWindow.Rule, wanted: Int, borrower: NodeID) {
-        self.bucket = bucket
-        self.place = place
-        self.rule = rule
-        self.wanted = wanted
-        self.borrower = borrower
-    }
-
+extension BudgetLoanRequest: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.record { fields in
             fields.byte(bucket.rawValue)
@@ -46,20 +40,16 @@ struct BudgetLoanRequest: WireCodable, Equatable {
 }
 
 /// The part of a budget that a node is lent.
-struct BudgetLoan: WireCodable, Equatable {
+struct BudgetLoan: Equatable {
     /// Calls that it may let through; 0: nothing is left.
     var granted: Int
     /// Calls that nobody has borrowed yet.
     var remaining: Int
     /// Milliseconds until the window closes: the loan is worth nothing then, and there is a new budget.
     var closesAfter: UInt64
+}
 
-    init(granted: Int, remaining: Int, closesAfter: UInt64) {
-        self.granted = granted
-        self.remaining = remaining
-        self.closesAfter = closesAfter
-    }
-
+extension BudgetLoan: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.record { fields in
             fields.unsigned(UInt32(clamping: granted))

@@ -3,15 +3,12 @@ import FluxCommands
 import FluxCore
 
 /// One use of a channel's limit, asked for by the edge.
-struct BudgetRequest: WireCodable, Equatable {
+struct BudgetRequest: Equatable {
     var bucket: ChannelBucket
     var userID: UserID
+}
 
-    init(bucket: ChannelBucket, userID: UserID) {
-        self.bucket = bucket
-        self.userID = userID
-    }
-
+extension BudgetRequest: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.byte(bucket.rawValue)
         writer.value(userID)

@@ -2,18 +2,14 @@ import FluxCluster
 import FluxCore
 
 /// A session that is asked for.
-struct RollCallEntry: WireCodable, Equatable {
+struct RollCallEntry: Equatable {
     var userID: UserID
     var session: SessionKey
     /// Where it is held to be.
     var node: NodeID
+}
 
-    init(userID: UserID, session: SessionKey, node: NodeID) {
-        self.userID = userID
-        self.session = session
-        self.node = node
-    }
-
+extension RollCallEntry: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.value(userID)
         writer.unsigned(session.rawValue)

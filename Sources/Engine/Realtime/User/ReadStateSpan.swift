@@ -3,7 +3,7 @@ import FluxCore
 
 /// Where one channel's entry stands in the `read_state` of READY. The user's actor writes them all; which of them a session shows is
 /// known when the guilds have said what the user may view.
-struct ReadStateSpan: WireCodable, Equatable {
+struct ReadStateSpan: Equatable {
     /// The bytes before the first entry.
     static let prefix = Array(#"{"entries":["#.utf8)
 
@@ -12,13 +12,9 @@ struct ReadStateSpan: WireCodable, Equatable {
     var guildID: GuildID?
     /// Bytes of the entry, without a comma.
     var length: Int
+}
 
-    init(channelID: ChannelID, guildID: GuildID?, length: Int) {
-        self.channelID = channelID
-        self.guildID = guildID
-        self.length = length
-    }
-
+extension ReadStateSpan: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.record { fields in
             fields.value(channelID)

@@ -3,15 +3,12 @@ import FluxCore
 import FluxStore
 
 /// The newest message that the user has sent in a channel.
-struct SentMark: WireCodable, Equatable {
+struct SentMark: Equatable {
     var channelID: ChannelID
     var messageID: MessageID
+}
 
-    init(channelID: ChannelID, messageID: MessageID) {
-        self.channelID = channelID
-        self.messageID = messageID
-    }
-
+extension SentMark: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.value(channelID)
         writer.value(messageID)
