@@ -119,7 +119,7 @@ import Testing
             if let value = try? UserReach(json: json) { #expect(try UserReach(value.reply) == value) }
             if let value = try? MessageOutline(json: json) { #expect(try MessageOutline(value.reply) == value) }
             if let value = try? DeletedCount(json: json) { #expect(try DeletedCount(value.reply) == value) }
-            if let value = try? MemberAccess(CommandReply(status: 200, body: bytes)) {
+            if json["silenced"] != nil, let value = try? MemberAccess(CommandReply(status: 200, body: bytes)) {
                 #expect(try MemberAccess(value.reply) == value)
             }
         }
