@@ -21,8 +21,7 @@ struct DeletionJobTests {
         init(_ number: UInt16, _ database: Database) async throws {
             self.number = number
             _ = try await LeaseStore(database).register(node: number, name: "node\(number)", lanes: 1, at: .now())
-            removal = DeletionJob(
-                database, storage: try DirectoryStorage(root: root), node: number, logger: TestDatabase.silence)
+            removal = DeletionJob(database, storage: try DirectoryStorage(root: root), node: number)
         }
 
         func path(_ name: String) -> String { "\(root)/attachments/5/\(name)/n" }

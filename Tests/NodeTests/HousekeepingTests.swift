@@ -1,3 +1,4 @@
+import FluxAPI
 import FluxCore
 import FluxStore
 import FluxTestSupport
@@ -25,14 +26,13 @@ struct HousekeepingTests {
         FROM channel_log
         """)
 
-    @Test("A round removes what is older than seven days, in as many pieces as it takes, and makes partitions ahead")
+    @Test("The jobs remove what is older than seven days, in as many batches as it takes, and make partitions ahead")
     func round() async throws {
         let database = try await TestPostgres.shared.database().open()
         let old = Int64(2 * Maintenance.pieceSize + 1)
         try await database.run(Statement(Self.fill, [.int(old)]))
         let before = try await database.run(Statement(Self.left))[0]
-        let housekeeping = Housekeeping(database, logger: TestDatabase.silence)
-        await housekeeping.round(at: .now())
+        for job in Housekeeping(database, logger: TestDatabase.silence).jobs { try await job.run() }
         let after = try await database.run(Statement(Self.left))[0]
         #expect(try before.int("entries") == old + 3)
         #expect(try after.int("entries") == 3)
@@ -41,16 +41,24 @@ struct HousekeepingTests {
         #expect(try after.int("floor") == old)
 
         // Four months on: two partitions of 50 days each have to be there that were not.
-        await housekeeping.round(at: Timestamp.now().adding(seconds: 120 * 86_400))
+        let future = Housekeeping(database, now: { .now().adding(seconds: 120 * 86_400) }, logger: TestDatabase.silence)
+        for job in future.jobs { try await job.run() }
         let later = try await database.run(Statement(Self.left))[0]
         #expect(try later.int("partitions") > after.int("partitions"))
         await database.close()
     }
 
-    @Test("Postgres away: the round ends and says so, nothing is thrown")
-    func away() async throws {
+    @Test("A purge that fails holds up no other")
+    func failure() async throws {
         let database = try await TestPostgres.shared.database().open()
+        try await database.run(Statement(PreparedQuery("test.break", "ALTER TABLE refresh_tokens RENAME TO away")))
+        let failed = await withTaskGroup(of: [String].self) { group in
+            for job in Housekeeping(database, logger: TestDatabase.silence).jobs {
+                group.addTask { (try? await job.run()) == nil ? [job.name] : [] }
+            }
+            return await group.reduce([], +)
+        }
+        #expect(failed == ["refresh_tokens.purge"])
         await database.close()
-        await Housekeeping(database, logger: TestDatabase.silence).round(at: .now())
     }
 }

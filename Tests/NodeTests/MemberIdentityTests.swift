@@ -168,7 +168,7 @@ struct MemberIdentityTests {
                 admissions: PostgresJoinStore(store: store, databaseURL: nil), certificates: store, file: file,
                 logger: logger)
             let later = Timestamp.now().adding(seconds: 60 * 86_400)
-            let renewed = try #require(await network.renew(member, at: later, headStart: .zero))
+            let renewed = try await network.renew(member, at: later, headStart: .zero)
             #expect(try file.read() == renewed)
             let until = try renewed.certificate.validity().until
             #expect(until.seconds == later.seconds + NodeCertificate.lifetimeSeconds)

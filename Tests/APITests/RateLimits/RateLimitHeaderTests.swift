@@ -1,8 +1,9 @@
-import FluxAPI
 import FluxCommands
 import FluxCore
 import FluxSecurity
 import Testing
+
+@testable import FluxAPI
 
 /// The rate limit headers that libraries read (protocol 3.6), seen from a socket.
 @Suite struct RateLimitHeaderTests {
@@ -74,7 +75,7 @@ import Testing
         let rules: [RateLimitBucket: RateLimitConfiguration.Rule] = [.login: .init(tokens: 1, seconds: 60)]
         try await TestNode.run(
             limits: RateLimitConfiguration(rules: rules), trustedProxies: try #require(TrustedProxies(["127.0.0.1"])),
-            routes: { table in table.add(.post, "/auth/test", access: .anyone, limit: .login) { _ in .noContent } },
+            routes: [Route(.post, "/auth/test", "Test", access: .anyone, limit: .login) { _ in .noContent }],
             { node in
                 for _ in 0..<3 {
                     let own = try await node.client.send("POST", "/api/v10/auth/test", as: nil)

@@ -1,7 +1,8 @@
-import FluxAPI
 import FluxCore
 import FluxSecurity
 import Logging
+
+@testable import FluxAPI
 
 /// The API as a node runs it, on a real port, over an engine that is a stand-in.
 struct TestNode {
@@ -15,7 +16,7 @@ struct TestNode {
         owners: FakeOwners = FakeOwners(), directory: FakeDirectory = FakeDirectory(),
         limits: RateLimitConfiguration = RateLimitConfiguration(isOn: false), trustedProxies: TrustedProxies = .none,
         multipart: MultipartLimits = MultipartLimits(), webClient: WebClient? = nil,
-        routes more: (RouteTable) -> Void = { _ in },
+        routes more: [Route] = [],
         _ body: @escaping @Sendable (TestNode) async throws -> Void
     ) async throws {
         let files = try TestDirectory()
@@ -27,8 +28,14 @@ struct TestNode {
         let services = Services(
             owners: owners, directory: directory, storage: storage, spool: try UploadSpool(directory: uploads.path),
             multipart: multipart, publicOrigin: "http://127.0.0.1:8080")
-        services.register(in: table, storage: storage)
-        more(table)
+        let features: [any Feature] = [
+            ServerFeature(services: services), UserFeature(services: services), GuildFeature(services: services),
+            MemberFeature(services: services), ChannelFeature(services: services), ThreadFeature(services: services),
+            VoiceFeature(services: services), MessageFeature(services: services),
+        ]
+        table.add(
+            features.flatMap(\.routes) + SafetyRoutes(services: services).routes + FileRoutes(storage: storage).routes
+                + more, tag: "Test")
         var logger = Logger(label: "test")
         logger.logLevel = .critical
         var answers = APIResponder.Configuration(trustedProxies: trustedProxies, logger: logger)

@@ -97,9 +97,15 @@ struct AccountNode: Sendable {
         let routes = RouteTable(
             authenticator: system.authenticator,
             limits: RateLimitGate(configuration: limits, limiter: LocalRateLimiter()))
-        services.register(in: routes, storage: storage)
-        AccountFeature(system: system, services: services).register(in: routes)
-        ApplicationFeature(database: database, system: system, services: services).register(in: routes)
+        let features: [any Feature] = [
+            ServerFeature(services: services), UserFeature(services: services), GuildFeature(services: services),
+            ChannelFeature(services: services), AccountFeature(system: system, services: services),
+            ApplicationFeature(services: services, database: database, system: system, outgoing: OutgoingHTTP()),
+            InteractionFeature(
+                services: services, database: database, system: system, outgoing: OutgoingHTTP(),
+                publicOrigin: publicURL),
+        ]
+        routes.add(features.flatMap(\.routes) + FileRoutes(storage: storage).routes, tag: "Test")
         responder = routes.makeResponder(configuration: .init(logger: TestDatabase.silence))
         try await system.refresh()
     }

@@ -1,24 +1,17 @@
 import FluxCore
 
-/// Joins the route table and the routes' descriptions into an OpenAPI 3.1 document.
-///
-/// A route without a description has no `summary`, and a description without a route has no `security`. A test refuses both.
+/// Writes the OpenAPI 3.1 document of a list of routes.
 struct OpenAPIDocument {
-    private var operations: [String: JSONObject] = [:]
+    /// The operations by path and method.
+    private var paths: [String: [String: JSON]] = [:]
     private var definitions: [String: JSON] = [:]
 
     /// Captured segments are ids, except these.
     private static let segments: [String: Schema] = ["token": .text, "code": .string(1, 32)]
 
-    /// - Parameter routes: who may call each route, by method and path.
-    static func encode(routes: [String: Access]) -> [UInt8] {
+    static func encode(_ routes: [(route: Route, tag: String)]) -> [UInt8] {
         var document = OpenAPIDocument()
-        for (tag, descriptions) in RouteDescription.subjects {
-            for description in descriptions { document.add(description, tag: tag) }
-        }
-        for (route, access) in routes {
-            document.operations[route, default: JSONObject()]["security"] = security(access)
-        }
+        for (route, tag) in routes { document.add(route, tag: tag) }
         return document.finish().encoded()
     }
 
@@ -33,15 +26,16 @@ struct OpenAPIDocument {
         return .array(schemes.map { [$0: []] })
     }
 
-    private mutating func add(_ description: RouteDescription, tag: String) {
+    private mutating func add(_ route: Route, tag: String) {
+        guard let description = route.description else { return }
         var operation = JSONObject()
         let words = description.summary.lowercased().replacing("'", with: "").split { !$0.isLetter && !$0.isNumber }
         operation["operationId"] = .string(words.filter { !["a", "an", "the"].contains($0) }.joined(separator: "_"))
         operation["summary"] = .string(description.summary)
         operation["tags"] = [.string(tag)]
-        let captured = description.route.split(separator: "/").filter { $0.hasPrefix("{") }.map { segment -> JSON in
+        let captured = route.path.split(separator: "/").filter { $0.hasPrefix("{") }.map { segment -> JSON in
             let name = String(segment.dropFirst().dropLast())
-            let schema = description.path[name] ?? Self.segments[name] ?? .id
+            let schema = description.segments[name] ?? Self.segments[name] ?? .id
             return ["name": .string(name), "in": "path", "required": true, "schema": use(schema)]
         }
         operation["parameters"] = .array(
@@ -55,14 +49,15 @@ struct OpenAPIDocument {
             operation["requestBody"] = ["required": true, "content": .object(content)]
         }
         var responses = JSONObject()
-        for (status, schema) in description.answers.sorted(by: { $0.key < $1.key }) {
+        for (status, schema) in description.responses.sorted(by: { $0.key < $1.key }) {
             responses[String(status)] = response("Success", schema, as: description.mediaType)
         }
         for (status, name) in [("429", "RateLimited"), ("4XX", "Refused"), ("5XX", "Unavailable")] {
             responses[status] = ["$ref": .string("#/components/responses/\(name)")]
         }
         operation["responses"] = .object(responses)
-        operations[description.route] = operation
+        operation["security"] = Self.security(route.access)
+        paths[route.path, default: [:]][route.method.rawValue.lowercased()] = .object(operation)
     }
 
     private mutating func parameters(_ schema: Schema, in place: JSON) -> [JSON] {
@@ -88,11 +83,6 @@ struct OpenAPIDocument {
     }
 
     private mutating func finish() -> JSON {
-        var paths: [String: [String: JSON]] = [:]
-        for (route, operation) in operations {
-            paths[String(route.drop { $0 != "/" }), default: [:]][route.prefix { $0 != " " }.lowercased()] = .object(
-                operation)
-        }
         let responses: JSON = [
             "RateLimited": response("Try again after retry_after seconds.", .rateLimited),
             "Refused": response(

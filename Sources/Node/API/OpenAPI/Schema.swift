@@ -11,6 +11,7 @@ struct Schema: Sendable, ExpressibleByDictionaryLiteral {
         for part in parts { definitions.merge(part.definitions) { first, _ in first } }
     }
 
+    @inline(never)  // It has hundreds of callers, and each runs once.
     init(dictionaryLiteral fields: (String, Schema)...) {
         var properties = JSONObject()
         for (key, schema) in fields { properties[key.hasSuffix("?") ? String(key.dropLast()) : key] = schema.json }

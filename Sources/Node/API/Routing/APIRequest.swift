@@ -13,14 +13,17 @@ public struct APIRequest: Sendable {
     public let credential: Credential?
     /// The parameters after the `?`.
     public let query: QueryParameters
+    /// For limits that only the handler can apply.
+    let limits: RateLimitGate
     /// The checks of access that have passed so far, and that a slow body must not outlast.
     private var accessChecks: [@Sendable () async throws -> Void] = []
 
     /// Makes the request that a route handles.
-    public init(http: Request, context: FluxRequestContext, credential: Credential?) {
+    init(http: Request, context: FluxRequestContext, credential: Credential?, limits: RateLimitGate) {
         self.http = http
         self.context = context
         self.credential = credential
+        self.limits = limits
         query = QueryParameters(http.uri.query)
     }
 
@@ -43,6 +46,13 @@ public struct APIRequest: Sendable {
     /// Runs those checks again. Reading the body as JSON does so by itself.
     func recheckAccess() async throws {
         for check in accessChecks { try await check() }
+    }
+
+    /// Counts the request at a bucket of addresses, for what only its body shows. Throws 429 beyond the limit.
+    func admit(to bucket: RateLimitBucket) async throws {
+        if let seconds = await limits.refuses(bucket, context.clientAddress) {
+            throw APIError.rateLimited(retryAfter: seconds)
+        }
     }
 
     /// A captured segment, percent-decoded. 400/50035 if it does not decode.

@@ -5,24 +5,15 @@ import Hummingbird
 import NIOConcurrencyHelpers
 import NIOHTTP1
 
-/// The routes of the API, each with who may call it and how often.
-///
-/// A route's handler is called with a verified caller and within its limits; what it throws becomes the refusal of
-/// protocol 3.5, with the limit headers of 3.6. Register every route before `makeResponder`.
-///
-/// Captured segments are written `{guild}`, and one kind of thing has one name everywhere (`guild`, `channel`, `message`,
-/// `user`, `role`, `emoji`, `code`, `application`, `command`, `webhook`, `overwrite`, `ban`): the router tells routes apart by position, not by name.
+/// Puts the checks of access and the rate limits in front of routes. Add every route before `makeResponder`.
 public final class RouteTable {
-    /// Answers one request.
-    public typealias Handler = @Sendable (APIRequest) async throws -> APIResponse
-
     private let router: Router<FluxRequestContext>
     private let authenticator: any Authenticator
     private let limits: RateLimitGate
     /// The first segments of all routes, and that of the gateway: no address of the web client begins so.
     private var roots: Set<Substring> = ["api", "gateway"]
-    /// Who may call each route of the API, by method and path.
-    private var registered: [String: Access] = [:]
+    /// The routes of the OpenAPI document.
+    private var described: [(route: Route, tag: String)] = []
 
     /// Makes an empty table.
     public init(authenticator: any Authenticator, limits: RateLimitGate) {
@@ -32,65 +23,66 @@ public final class RouteTable {
         router.add(middleware: RefusalMiddleware())
     }
 
-    /// Adds a route below `/api`, `/api/v9` and `/api/v10`; the path starts with `/` and leaves the prefix out.
-    public func add(
-        _ method: HTTPRequest.Method, _ path: String, access: Access, limit: RateLimitBucket? = nil,
-        handler: @escaping Handler
-    ) {
-        registered["\(method) \(path)"] = access
+    /// Adds routes, under their tag in the OpenAPI document.
+    public func add(_ routes: [Route], tag: String) {
+        for route in routes {
+            if route.description == nil {
+                addAtRoot(route)
+            } else {
+                described.append((route, tag))
+                add(route)
+            }
+        }
+    }
+
+    private func add(_ route: Route) {
         let authenticator = authenticator
         let limits = limits
-        router.on(RouterPath("/api" + path), method: method) { http, context in
-            let credential = try await Self.credential(of: http.head, access: access, context, authenticator)
-            let request = APIRequest(http: http, context: context, credential: credential).rechecking {
+        router.on(RouterPath("/api" + route.path), method: route.method) { http, context in
+            let credential = try await Self.credential(of: http.head, access: route.access, context, authenticator)
+            let request = APIRequest(http: http, context: context, credential: credential, limits: limits).rechecking {
                 if let credential, try await authenticator.isRevoked(credential, of: http.head) {
                     throw APIError.unauthorized
                 }
             }
             let now = Date().timeIntervalSince1970
             let verdict = await limits.admit(
-                bucket: limit, credential: credential, address: context.clientAddress,
+                bucket: route.limit, credential: credential, address: context.clientAddress,
                 major: Self.majorParameter(context), at: now)
             switch verdict {
             case .refused(let response):
                 return response.response()
             case .admitted(let admission):
-                var response = try await Self.respond(request, handler)
+                var response = try await Self.respond(request, route.handler)
                 admission.mark(&response.headers, at: now)
                 return response.response()
             }
         }
     }
 
-    /// Counts a request at a bucket of addresses, for what only its body shows; throws 429 beyond the limit.
-    func admission(to bucket: RateLimitBucket) -> @Sendable (APIRequest) async throws -> Void {
-        let limits = limits
-        return { request in
-            let seconds = await limits.refuses(bucket, request.context.clientAddress)
-            if let seconds { throw APIError.rateLimited(retryAfter: seconds) }
-        }
-    }
-
-    /// Adds a route at the root of the origin that anyone may call: files, and nothing of the API.
-    public func addAtRoot(_ method: HTTPRequest.Method, _ path: String, handler: @escaping Handler) {
-        roots.insert(path.dropFirst().prefix { $0 != "/" })
-        router.on(RouterPath(path), method: method) { http, context in
-            try await Self.respond(APIRequest(http: http, context: context, credential: nil), handler).response()
+    private func addAtRoot(_ route: Route) {
+        roots.insert(route.path.dropFirst().prefix { $0 != "/" })
+        router.on(RouterPath(route.path), method: route.method) { [limits] http, context in
+            let request = APIRequest(http: http, context: context, credential: nil, limits: limits)
+            return try await Self.respond(request, route.handler).response()
         }
     }
 
     /// The finished routes and their OpenAPI document, ready to answer. Nothing may be added afterwards.
     public func makeResponder(configuration: APIResponder.Configuration) -> APIResponder {
-        registered["GET /openapi.json"] = .anyone
-        // Built at the first request, because most nodes are never asked for it.
+        var route = Route(.get, "/openapi.json", "Get this document", access: .anyone, response: .object) { _ in
+            .noContent
+        }
+        // The document describes its own route too. It is built at the first request, because most nodes are never asked for it.
         let document = NIOLockedValueBox<APIResponse?>(nil)
-        add(.get, "/openapi.json", access: .anyone) { [registered] _ in
+        route.handler = { [all = described + [(route, "Server")]] _ in
             document.withLockedValue { built in
-                let response = built ?? .json(OpenAPIDocument.encode(routes: registered))
+                let response = built ?? .json(OpenAPIDocument.encode(all))
                 built = response
                 return response
             }
         }
+        add(route)
         return APIResponder(routes: router.buildResponder(), roots: roots, configuration: configuration)
     }
 
@@ -109,7 +101,7 @@ public final class RouteTable {
     }
 
     /// The answer of a handler, its refusals included, so that limit headers get on those too.
-    private static func respond(_ request: APIRequest, _ handler: Handler) async throws -> APIResponse {
+    private static func respond(_ request: APIRequest, _ handler: Route.Handler) async throws -> APIResponse {
         do {
             try request.query.checkCharacters()
             return try await RequestPictures.removedOnRefusal { try await handler(request) }

@@ -41,27 +41,9 @@ public struct Services: Sendable {
         gatewayURL = publicOrigin.replacing(/^http/, with: "ws") + "/"
     }
 
-    /// Adds every resource's routes, files included.
-    public func register(in routes: RouteTable, storage: any ObjectStorage, orders: AdminStateCache? = nil) {
-        FileRoutes(storage: storage, orders: orders).register(in: routes)
-        ServerFeature(services: self).register(in: routes)
-        UserFeature(services: self).register(in: routes)
-        RelationshipRoutes(services: self).register(in: routes)
-        ReadStateRoutes(services: self).register(in: routes)
-        MentionRoutes(services: self).register(in: routes)
-        DirectMessageRoutes(services: self).register(in: routes)
-        GuildFeature(services: self).register(in: routes)
-        MemberFeature(services: self).register(in: routes)
-        BanRoutes(services: self).register(in: routes)
-        RoleRoutes(services: self).register(in: routes)
-        EmojiRoutes(services: self).register(in: routes)
-        InviteRoutes(services: self).register(in: routes)
-        ChannelFeature(services: self).register(in: routes)
-        ChannelEventRoutes(services: self).register(in: routes)
-        MessageFeature(services: self).register(in: routes)
-        PinRoutes(services: self).register(in: routes)
-        ReactionRoutes(services: self).register(in: routes)
-        AbsentRoutes(services: self).register(in: routes)
+    /// A request's body, with the pictures in these members stored and replaced by their hashes.
+    func body(of request: APIRequest, pictures keys: [String]) async throws -> JSON {
+        try await images.replaceImages(in: request.json(pictures: keys), keys: keys)
     }
 
     /// Performs a guild operation for a request.

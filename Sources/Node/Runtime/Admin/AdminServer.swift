@@ -55,7 +55,7 @@ package struct AdminServer: Sendable {
                 body: ResponseBody(byteBuffer: ByteBuffer(string: metrics.render())))
         }
         router.get("/livez") { _, _ in
-            Self.json(.ok, HealthRoutes.alive)
+            Self.json(.ok, HealthFeature.alive)
         }
         router.get("/readyz") { [readiness] _, _ in
             Self.json(readiness.isReady ? .ok : .serviceUnavailable, readiness.encoded())

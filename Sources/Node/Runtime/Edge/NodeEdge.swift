@@ -13,16 +13,10 @@ import ServiceLifecycle
 
 /// The client-facing side of a node: the API's routes, the gateway, and the port that both share.
 package struct NodeEdge: Sendable {
-    /// Accounts and credentials; its `maintain` has to run as long as the port is open.
     let accounts: AccountSystem
-    /// The web client served at the root of the port; its `maintain` has to run as long as the port is open.
-    private(set) var webClient: WebClient
-    /// Where files are.
-    let storage: ClusterStorage
-    /// Its `run` has to run as long as the port is open.
     let copier: FileCopier
-    /// The features' background work, which has to run as long as the port is open.
-    let chores: [EdgeParts.Chore]
+    /// They have to run as long as the port is open.
+    let jobs: [Job]
     let gateway: Gateway
     /// Answers the administrators' API on the admin port.
     let operatorResponder: APIResponder
@@ -52,7 +46,7 @@ package struct NodeEdge: Sendable {
             database: store.database, hasher: PasswordHasher(), publicURL: address.origin,
             revoker: RealtimeRevoker(realtime: realtime), logger: logger, mintID: { try identifiers.next() })
 
-        storage = ClusterStorage(
+        let storage = ClusterStorage(
             try configuration.storage.open(dataDirectory: directory.path, group: group), database: store.database,
             system: engine.system)
         let shared = store.settings
@@ -64,34 +58,39 @@ package struct NodeEdge: Sendable {
             throw CommandFailure(.cannotCreate, "\(directory.file("uploads")): \(error)")
         }
         copier = FileCopier(
-            storage: storage, spool: spool, place: configuration.storage.place(dataDirectory: directory.path),
-            logger: logger)
+            storage: storage, spool: spool, place: configuration.storage.place(dataDirectory: directory.path))
         var services = Services(
             owners: realtime, directory: StoreDirectory(store.database), accounts: accounts, storage: storage,
             files: StoredFiles(store.database), spool: spool, multipart: shared.current(\.uploads),
             publicOrigin: address.origin)
         services.messageLength = { shared.current(\.chat.messageLength) }
 
+        let adminState = AdminStateCache(store.database) { name, value in
+            switch name {
+            case .announcement: realtime.tellPeople(.announcementUpdate, ["announcement": value ?? .null])
+            case .logLevel:
+                LogSink.standardError.orderedLevel = value?["text"]?.stringValue.flatMap(Logger.Level.init(rawValue:))
+            }
+        }
+        let administration = Administration(
+            system: accounts, services: services, settings: shared, orders: adminState, connectedUsers: realtime.users)
+        operatorResponder = administration.operatorResponder()
+        let features = try Self.features(
+            configuration, engine: engine, store: store, services: services, accounts: accounts,
+            administration: administration, copier: copier, readiness: readiness, group: group, logger: logger)
         let routes = RouteTable(
             authenticator: accounts.authenticator,
             limits: RateLimitGate(
                 configuration: shared.current(\.rateLimits), limiter: RealtimeRateLimiter(realtime: realtime)))
-        let parts = EdgeParts(
-            configuration: configuration, engine: engine, store: store, directory: directory, accounts: accounts,
-            services: services, storage: storage, routes: routes, group: group, logger: logger
-        )
-        let administration = parts.makeAdministration()
-        services.register(in: routes, storage: storage, orders: administration.api.orders)
-        chores = try parts.addFeatures() + [administration.chore]
-        operatorResponder = administration.api.operatorResponder()
-        HealthRoutes(readiness: readiness).register(in: routes)
+        for feature in features { routes.add(feature.routes, tag: feature.tag) }
         var answers = APIResponder.Configuration(bodyLimit: shared.current(\.uploads.totalBytes), logger: logger)
         answers.trustedProxies = trustedProxies
-        answers.isBanned = administration.api.orders.isBanned
-        webClient = try WebClientLocation(configuration.web).read(publicOrigin: address.origin, logger: logger)
+        answers.isBanned = adminState.isBanned
+        var webClient = try WebClientLocation(configuration.web).read(publicOrigin: address.origin, logger: logger)
         webClient.archive = WebArchive(WebFiles(store.database))
         answers.webClient = webClient
         responder = routes.makeResponder(configuration: answers)
+        jobs = features.flatMap(\.jobs) + [webClient.job]
 
         var settings = GatewayConfiguration(publicOrigin: address.origin)
         settings.unsentByteLimit = configuration.limits.slowConsumerBytes

@@ -1,4 +1,3 @@
-import FluxAPI
 import FluxCore
 import FluxSecurity
 
@@ -11,13 +10,4 @@ package enum ProxyRoute {
         Hexadecimal.encode(Array(Digest.sha256(cluster.bytes).prefix(8)))
     }
 
-    static func register(in routes: RouteTable, cluster: ClusterID) {
-        let mark = mark(of: cluster)
-        routes.addAtRoot(.get, path) { request in
-            let body: JSON = ["server": .string(mark), "client": .string(request.context.clientAddress.description)]
-            var response = APIResponse.json(body.encoded())
-            response.headers[.cacheControl] = "no-store"
-            return response
-        }
-    }
 }

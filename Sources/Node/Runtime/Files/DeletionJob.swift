@@ -1,13 +1,11 @@
 import FluxAPI
 import FluxStore
-import Logging
 
 /// Removes for good what people have deleted: the rows of guilds and channels, and the files that nothing shows any more.
 ///
 /// It looks every second, because whoever deletes something wants it gone. Every node does it; two at once do no harm. What a round has
 /// begun and not ended, for whatever reason, is done by a later one.
 struct DeletionJob: Sendable {
-    static let interval = Duration.seconds(1)
     /// Files that are removed at a time.
     private static let concurrency = 8
 
@@ -15,21 +13,16 @@ struct DeletionJob: Sendable {
     private let files: StoredFiles
     private let storage: any ObjectStorage
     private let node: UInt16
-    private let logger: Logger
 
     /// - Parameter node: the number of this node, which is the one to reach `storage`.
-    init(_ database: Database, storage: any ObjectStorage, node: UInt16, logger: Logger) {
+    init(_ database: Database, storage: any ObjectStorage, node: UInt16) {
         maintenance = Maintenance(database)
         files = StoredFiles(database)
         self.storage = storage
         self.node = node
-        self.logger = logger
     }
 
-    /// Runs until the task is cancelled.
-    func run() async {
-        await Rounds.run(every: Self.interval, orWarn: "what was deleted is removed later", logger, round)
-    }
+    var job: Job { Job("deleted.remove", every: .seconds(1)) { try await round() } }
 
     /// Removes what there is. Rows go in pieces, with a pause as long as each took, so that this uses half of a connection at most.
     func round() async throws {

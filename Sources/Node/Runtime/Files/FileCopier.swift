@@ -1,30 +1,21 @@
 import FluxAPI
 import FluxStore
-import Logging
 
 /// Gives this node a copy of every file, so that no node takes a file with it when it goes.
 ///
 /// Nodes that have mounted one directory find each file there already and copy nothing.
 struct FileCopier: Sendable {
-    private static let interval = Duration.seconds(1)
-
     let storage: ClusterStorage
     let spool: UploadSpool
     /// The path or address of the node's own storage.
     let place: String
-    let logger: Logger
 
     /// Makes the node's storage known to its peers. Before the first upload.
     func register() async throws(StoreError) {
         try await storage.copies.register(place: place, isBucket: storage.own.isShared)
     }
 
-    /// Runs until the task is cancelled.
-    func run() async {
-        await Rounds.run(every: Self.interval, orWarn: "files are copied between nodes later", logger) {
-            while try await round() { try Task.checkCancellation() }
-        }
-    }
+    var job: Job { Job("files.copy", every: .seconds(1)) { while try await round() { try Task.checkCancellation() } } }
 
     /// - Returns: whether a copy was finished, so that more may wait.
     private func round() async throws -> Bool {

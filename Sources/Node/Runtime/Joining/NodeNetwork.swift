@@ -1,9 +1,11 @@
+import FluxAPI
 import FluxCluster
 import FluxConfiguration
 import FluxCore
 import FluxSecurity
 import FluxStore
 import Logging
+import NIOConcurrencyHelpers
 
 /// A node's place on the network of its cluster, made of its identity: what it shows, whom it believes, where it listens,
 /// and the desk that lets new nodes in.
@@ -69,54 +71,38 @@ struct NodeNetwork: Sendable {
         return result
     }
 
-    /// Keeps the transport true to the table of certificates, and the node's own certificate good, until the task is
-    /// cancelled. Without Postgres it goes on with what it knows.
-    func keep(_ accept: @escaping @Sendable (Set<CertificateFingerprint>) -> Void) async {
-        async let renewing: Void = keepRenewed()
-        while !Task.isCancelled {
-            if let accepted = await accepted() { accept(accepted) }
-            try? await Task.sleep(for: Self.interval)
-        }
-        await renewing
+    /// They keep the transport true to the table of certificates, and the node's own certificate valid. Without Postgres
+    /// the node goes on with what it knows.
+    func jobs(accept: @escaping @Sendable (Set<CertificateFingerprint>) -> Void) -> [Job] {
+        let current = NIOLockedValueBox(identity)
+        return [
+            Job("certificates.refresh", every: Self.interval) {
+                accept(Set(try await store.fingerprints().compactMap { CertificateFingerprint(bytes: $0) }))
+            },
+            Job("certificates.renew", every: Self.renewalInterval) {
+                let old = current.withLockedValue(\.self)
+                guard Timestamp.now() >= Self.renewal(of: old) else { return }
+                let renewed = try await renew(old)
+                current.withLockedValue { $0 = renewed }
+            },
+        ]
     }
 
-    private func keepRenewed() async {
-        var current = identity
-        while !Task.isCancelled {
-            if Timestamp.now() >= Self.renewal(of: current), let renewed = await renew(current) { current = renewed }
-            try? await Task.sleep(for: Self.renewalInterval)
-        }
-    }
-
-    /// The certificates of members; nil when Postgres does not say.
-    private func accepted() async -> Set<CertificateFingerprint>? {
-        guard let fingerprints = try? await store.fingerprints() else { return nil }
-        return Set(fingerprints.compactMap { CertificateFingerprint(bytes: $0) })
-    }
-
-    /// Makes a new certificate, tells it to the others, keeps it, and shows it from then on; nil when that failed, and the
-    /// old one stays.
+    /// Makes a new certificate, tells it to the others, keeps it, and shows it from then on. After a failure the old one stays.
     func renew(
         _ current: MemberIdentity, at now: Timestamp = .now(), headStart: Duration = Self.headStart
-    ) async -> MemberIdentity? {
-        do {
-            let renewed = try current.renewed(at: now)
-            try await store.add(
-                CertificateRow(
-                    fingerprint: try renewed.certificate.fingerprint(),
-                    expiresAt: try renewed.certificate.validity().until),
-                ofNode: renewed.node.rawValue)
-            try file.write(renewed)
-            try? await Task.sleep(for: headStart)
-            try credentials.renew(renewed.certificate)
-            logger.notice("the node's certificate was renewed")
-            return renewed
-        } catch {
-            logger.error(
-                "the node's certificate could not be renewed; the next try is in a minute",
-                metadata: ["error": "\(error)"])
-            return nil
-        }
+    ) async throws -> MemberIdentity {
+        let renewed = try current.renewed(at: now)
+        try await store.add(
+            CertificateRow(
+                fingerprint: try renewed.certificate.fingerprint(),
+                expiresAt: try renewed.certificate.validity().until),
+            ofNode: renewed.node.rawValue)
+        try file.write(renewed)
+        try? await Task.sleep(for: headStart)
+        try credentials.renew(renewed.certificate)
+        logger.notice("the node's certificate was renewed")
+        return renewed
     }
 
     /// When that certificate is to be renewed. Nodes of one day spread out by their numbers.

@@ -42,6 +42,11 @@ public enum MetricCatalog {
         MetricDefinition("flux_postgres_connections_lost_total", .counter, "Connections to Postgres that broke."),
         MetricDefinition("flux_pushes_total", .counter, "Tries to push a notification, by outcome."),
         MetricDefinition("flux_file_room_bytes", .gauge, "Disk space that uploads may still take, beside the reserve."),
+        MetricDefinition("flux_job_failures_total", .counter, "Failed runs of a background job, by name."),
+        MetricDefinition(
+            "flux_job_consecutive_failures", .gauge, "Failed runs of a job since its last success, by name."),
+        MetricDefinition(
+            "flux_job_last_success_seconds", .gauge, "Unix time of a job's last success, by name; 0 before the first."),
         MetricDefinition("flux_actor_activations_total", .counter, "Guilds, channels and users brought into memory."),
         MetricDefinition("flux_actor_activation_failures_total", .counter, "Of them, those that failed."),
         MetricDefinition("flux_actor_passivations_total", .counter, "Idle actors let go."),

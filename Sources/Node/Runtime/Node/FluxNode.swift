@@ -14,7 +14,7 @@ import NIOPosix
 ///
 /// It starts from the bottom (data directory, admin port, Postgres, engine, client port) and is ready when the client port
 /// listens. It stops from the top: unready, slots handed over, clients told to reconnect, their sessions fetched by other nodes,
-/// client port closed, lanes emptied, the cluster left, Postgres closed, admin port last, so that health and metrics can be watched to the end.
+/// client port closed, jobs stopped, lanes emptied, the cluster left, Postgres closed, admin port last, so that health and metrics can be watched to the end.
 public final class FluxNode: Sendable {
     private struct Serving {
         var edge: NodeEdge
@@ -25,6 +25,8 @@ public final class FluxNode: Sendable {
     private static let handoverTime = Duration.seconds(30)
     /// How long clients have to hear that their connection ends: a second after they were told to come back.
     private static let farewellTime = TimeAmount.seconds(8)
+    /// How long a stopping node waits for its jobs.
+    private static let jobTimeout = Duration.seconds(1)
 
     private let configuration: NodeConfiguration
     private let dialect: WireDialect
@@ -34,6 +36,7 @@ public final class FluxNode: Sendable {
     private let quietLogger: Logger
     private let readiness = Readiness()
     private let engineMetrics: RealtimeMetrics
+    private let jobs: JobRunner
     private let stopping = StopRequest()
     private let serviceManager = ServiceManager()
     private let hasLostItsPlace = NIOLockedValueBox(false)
@@ -54,6 +57,7 @@ public final class FluxNode: Sendable {
         quiet.logLevel = max(logger.logLevel, .warning)
         quietLogger = quiet
         engineMetrics = RealtimeMetrics(readiness: readiness)
+        jobs = JobRunner(metrics: metrics, logger: logger)
     }
 
     /// Asks the node to stop in good order; ``run()`` returns when it has.
@@ -76,8 +80,6 @@ public final class FluxNode: Sendable {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: configuration.loops ?? System.coreCount)
         CrashReport.cover(group)
         let lag = EventLoopLag(group: group, factory: metrics)
-        let trimming = Task { await FreedMemory.keepReturning() }
-        defer { trimming.cancel() }
         let process = ProcessMetrics()
         metrics.addCollector { process.collect(into: &$0) }
         metrics.addCollector { [engineMetrics] in engineMetrics.collect(into: &$0) }
@@ -179,8 +181,8 @@ public final class FluxNode: Sendable {
         engineMetrics.observe(engine.realtime)
         cluster.withLockedValue { $0?.part = engine.cluster }
         let transport = engine.transport
-        let certificates = Task { await network.keep { transport.accept(only: $0) } }
-        let housekeeping = Task { await Housekeeping(store.database, logger: self.logger).run() }
+        await jobs.start(network.jobs { transport.accept(only: $0) })
+        await jobs.start(Housekeeping(store.database, logger: logger).jobs + [store.settings.job, FreedMemory.job])
         let outcome = await attempt {
             do throws(StoreError) {
                 try await engine.cluster.start(
@@ -197,13 +199,16 @@ public final class FluxNode: Sendable {
             try await self.serve(edge, engine, store, card, in: place.directory)
         }
         cluster.withLockedValue { $0?.part = nil }
+        let unfinished = await jobs.stop(within: Self.jobTimeout)
+        if !unfinished.isEmpty {
+            logger.notice(
+                "stopping without waiting for jobs", metadata: ["jobs": "\(unfinished.joined(separator: ", "))"])
+        }
         await engine.stop()
         if let unused = engine.identifiers.close() {
             // If it fails, the next run begins ahead of the clock, as after a crash.
             try? await LeaseStore(store.control).unreserve(store.registration.identity, from: unused)
         }
-        certificates.cancel()
-        housekeeping.cancel()
         engineMetrics.observe(nil)
         try outcome.get()
     }
@@ -212,34 +217,8 @@ public final class FluxNode: Sendable {
         _ edge: NodeEdge, _ engine: NodeEngine, _ store: NodeStore, _ card: NodeInfoFile, in directory: DataDirectory
     ) async throws {
         try await edge.accounts.refresh()
-        let upkeep = Task { await edge.accounts.maintain() }
-        defer { upkeep.cancel() }
-        let following = Task { await store.settings.follow() }
-        defer { following.cancel() }
-        // Before the first page leaves: another node may be asked for its scripts.
-        await edge.webClient.share(logger: logger)
-        let sharing = Task { await edge.webClient.maintain(logger: self.logger) }
-        defer { sharing.cancel() }
         do { try await edge.copier.register() } catch { throw CommandFailure(error) }
-        let copying = Task { await edge.copier.run() }
-        defer { copying.cancel() }
-        let fileCheck = Task {
-            await MissingFiles(database: store.database, node: store.identity.node.rawValue)
-                .report(in: edge.storage.own, at: edge.copier.place, to: self.logger)
-        }
-        defer { fileCheck.cancel() }
-        let removal = Task {
-            await DeletionJob(
-                store.database, storage: edge.storage, node: store.identity.node.rawValue, logger: self.logger
-            ).run()
-        }
-        defer { removal.cancel() }
-        let chores = edge.chores.map { chore in Task { await chore() } }
-        defer { for chore in chores { chore.cancel() } }
-        let probe = StorageProbe(
-            edge.storage.own, node: store.identity.node.rawValue, readiness: readiness, logger: logger)
-        let probing = await probe?.begin()
-        defer { probing?.cancel() }
+        await jobs.start(edge.jobs)
         let server = try await RunningServer.start(named: "listen \(card.listen)", logger: quietLogger) { onListening in
             try edge.server(quietLogger: self.quietLogger, onListening: onListening)
         }

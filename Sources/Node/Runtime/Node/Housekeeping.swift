@@ -1,79 +1,75 @@
+import FluxAPI
 import FluxCore
 import FluxStore
 import Logging
 
-/// Does in the background what nobody waits for: makes the partitions that messages of the next weeks will need, and
-/// removes what is kept for a time only (the channels' logs and the tombstones of deleted messages for seven days, ended
-/// logins for one, refresh tokens and the time-outs of people who have left until they are over, which commands were performed
-/// for ten minutes).
+/// Makes the partitions that messages of the next weeks will need, and removes what is kept for a time only: the channels'
+/// logs and the tombstones of deleted messages for seven days, ended logins for one, performed commands for ten minutes,
+/// and refresh tokens and the time-outs of people who have left until they are over.
 ///
-/// Every node does it; two at once do no harm. It works in small pieces, with a pause as long as each piece took, so it
-/// uses half of one connection at most. A failure is left to the next round.
-struct Housekeeping: Sendable {
-    /// From the end of one round to the beginning of the next.
-    static let interval = Duration.seconds(3_600)
-    /// The most pieces of one kind in a round; what is left waits for the next.
-    static let piecesPerRound = 1_000
+/// Every node does it; two at once do no harm. The jobs take turns and work in small batches, with a pause as long as each
+/// batch took, so together they use half of one connection at most.
+actor Housekeeping {
+    /// The most batches of one run; what is left waits for the next.
+    private static let batchLimit = 1_000
 
-    private let maintenance: Maintenance
-    private let cluster: ClusterStore
+    private let database: Database
+    private let now: @Sendable () -> Timestamp
     private let logger: Logger
+    private var isBusy = false
 
-    init(_ database: Database, logger: Logger) {
-        maintenance = Maintenance(database)
-        cluster = ClusterStore(database)
+    init(_ database: Database, now: @escaping @Sendable () -> Timestamp = Timestamp.now, logger: Logger) {
+        self.database = database
+        self.now = now
         self.logger = logger
     }
 
-    /// Runs until the task is cancelled.
-    func run() async {
-        while !Task.isCancelled {
-            await round(at: .now())
-            try? await Task.sleep(for: Self.interval)
+    nonisolated var jobs: [Job] {
+        let maintenance = Maintenance(database)
+        return [
+            hourly("partitions.extend") { try await maintenance.extendPartitions(at: $0) },
+            hourly("cluster.purge") { _ in _ = try await ClusterStore(self.database).purge() },
+            purge("channel_log.purge", after: Maintenance.logSeconds) { try await maintenance.purgeLog(before: $0) },
+            purge("tombstones.purge", after: Maintenance.logSeconds) {
+                try await maintenance.purgeTombstones(before: $0)
+            },
+            purge("refresh_tokens.purge") { try await maintenance.purgeTokens(at: $0) },
+            purge("logins.purge", after: Maintenance.endedLoginSeconds) {
+                try await maintenance.purgeLogins(endedBefore: $0)
+            },
+            purge("commands.purge", after: Maintenance.performedCommandSeconds) {
+                try await maintenance.purgePerformedCommands(before: $0)
+            },
+            purge("time_outs.purge") { try await maintenance.purgeTimeOuts(at: $0) },
+        ]
+    }
+
+    private nonisolated func hourly(_ name: String, _ work: @escaping @Sendable (Timestamp) async throws -> Void) -> Job
+    {
+        Job(name, every: .seconds(3_600)) { try await self.alone(work) }
+    }
+
+    /// - Parameter batch: removes some rows that are older than the time given, and returns how many.
+    private nonisolated func purge(
+        _ name: String, after seconds: Int64 = 0, _ batch: @escaping @Sendable (Timestamp) async throws -> Int
+    ) -> Job {
+        hourly(name) { [logger] now in
+            var removed = 0
+            for _ in 0..<Self.batchLimit {
+                let begun = ContinuousClock.now
+                let count = try await batch(now.adding(seconds: -seconds))
+                removed += count
+                if count == 0 { break }
+                try await Task.sleep(for: .now - begun)
+            }
+            if removed > 0 { logger.info("old rows removed", metadata: ["job": "\(name)", "count": "\(removed)"]) }
         }
     }
 
-    /// One round.
-    func round(at now: Timestamp) async {
-        do throws(StoreError) {
-            try await maintenance.extendPartitions(at: now)
-            _ = try await cluster.purge()
-            let oldest = now.adding(seconds: -Maintenance.logSeconds)
-            let ended = now.adding(seconds: -Maintenance.endedLoginSeconds)
-            try await inPieces("log entries") { () throws(StoreError) in
-                try await maintenance.purgeLog(before: oldest)
-            }
-            try await inPieces("tombstones") { () throws(StoreError) in
-                try await maintenance.purgeTombstones(before: oldest)
-            }
-            try await inPieces("refresh tokens") { () throws(StoreError) in try await maintenance.purgeTokens(at: now) }
-            try await inPieces("logins") { () throws(StoreError) in
-                try await maintenance.purgeLogins(endedBefore: ended)
-            }
-            let repeatable = now.adding(seconds: -Maintenance.performedCommandSeconds)
-            try await inPieces("performed commands") { () throws(StoreError) in
-                try await maintenance.purgePerformedCommands(before: repeatable)
-            }
-            try await inPieces("time-outs of people who have left") { () throws(StoreError) in
-                try await maintenance.purgeTimeOuts(at: now)
-            }
-        } catch {
-            guard !Task.isCancelled else { return }
-            logger.warning("housekeeping goes on in the next round", metadata: ["error": "\(error)"])
-        }
-    }
-
-    private func inPieces(
-        _ what: String, _ piece: () async throws(StoreError) -> Int
-    ) async throws(StoreError) {
-        var removed = 0
-        for _ in 0..<Self.piecesPerRound where !Task.isCancelled {
-            let begun = ContinuousClock.now
-            let count = try await piece()
-            removed += count
-            if count == 0 { break }
-            try? await Task.sleep(for: .now - begun)
-        }
-        if removed > 0 { logger.info("housekeeping: removed \(removed) \(what)") }
+    private func alone(_ work: @Sendable (Timestamp) async throws -> Void) async throws {
+        while isBusy { try await Task.sleep(for: .milliseconds(50)) }
+        isBusy = true
+        defer { isBusy = false }
+        try await work(now())
     }
 }

@@ -13,6 +13,8 @@ struct NodeStore: Sendable {
     let configuration: DatabaseConfiguration
     /// For reads and control writes.
     let database: Database
+    /// For search and imports, so that their slow queries cannot hold up log-ins and history.
+    let search: Database
     /// For leases and verdicts, which must not wait behind reads.
     let leases: Database
     /// Who this run of the node is.
@@ -55,12 +57,16 @@ struct NodeStore: Sendable {
         let leases = DatabaseConfiguration(
             url: opened.url, applicationName: registration.identity.applicationName("leases"),
             connections: leaseConnections)
+        var search = settings
+        search.connections = 2
+        search.waitingLimit = 256
         let database = try Database(configuration: settings, logger: logger)
         do {
             let shared = try await SharedSettings(
                 configuration, node: registration.identity.node, database: database, logger: logger)
             return NodeStore(
                 opened: opened, configuration: settings, database: database,
+                search: try Database(configuration: search, logger: logger),
                 leases: try Database(configuration: leases, logger: logger), registration: registration,
                 settings: shared)
         } catch {
@@ -72,6 +78,7 @@ struct NodeStore: Sendable {
     /// Closes the connections and stops the node's own server.
     func close(logger: Logger) async {
         await database.close()
+        await search.close()
         await leases.close()
         await opened.close(logger: logger)
     }

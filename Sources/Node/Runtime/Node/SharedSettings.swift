@@ -8,9 +8,7 @@ import Logging
 import NIOConcurrencyHelpers
 
 /// The settings that are equal on every node, as this node follows them. Postgres holds them; a change is in force within a second.
-final class SharedSettings: Sendable {
-    private static let interval = Duration.seconds(1)
-
+final class SharedSettings: AdministeredSettings {
     /// The values in the forms that their readers need, so that no request converts them.
     struct Rules: Sendable {
         let values: StoredSettings.Values
@@ -64,15 +62,15 @@ final class SharedSettings: Sendable {
     /// Admits new accounts by `auth.registration`.
     var registrationGate: RegistrationGate { RegistrationGate(database) { self.current(\.registration) } }
 
-    /// Follows changes until the task is cancelled. While Postgres is away the last values stand.
-    func follow() async {
-        while (try? await Task.sleep(for: Self.interval)) != nil {
-            let before = current(\.values)
-            guard let values = try? await store.values(), values != before else { continue }
-            let next = Rules(values, over: own)
-            rules.withLockedValue { $0 = next }
-            logChanges(from: before, to: values)
-        }
+    /// While Postgres is away the last values stand.
+    var job: Job { Job("settings.refresh", every: .seconds(1)) { try await self.refresh() } }
+
+    private func refresh() async throws {
+        let (before, values) = (current(\.values), try await store.values())
+        guard values != before else { return }
+        let next = Rules(values, over: own)
+        rules.withLockedValue { $0 = next }
+        logChanges(from: before, to: values)
     }
 
     private func logChanges(from before: StoredSettings.Values, to after: StoredSettings.Values) {
@@ -92,6 +90,15 @@ final class SharedSettings: Sendable {
             return ["key": .string(key.path), "value": .string(values[key.path] ?? usual), "default": .string(usual)]
         }
         return ["settings": .array(rows)]
+    }
+
+    func change(_ key: String, to value: String) async throws -> JSON {
+        do {
+            return try await set(key, to: value)
+        } catch {
+            guard error.status == .usage else { throw APIError.serviceUnavailable }
+            throw APIError.form(["value"], code: "BASE_TYPE_INVALID", message: error.message)
+        }
     }
 
     /// Changes a setting for all nodes: `{key, value}`.

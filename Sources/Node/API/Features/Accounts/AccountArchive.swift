@@ -7,14 +7,23 @@ import NIOCore
 struct AccountArchive {
     let system: AccountSystem
 
-    func register(in routes: RouteTable) {
-        let confirm = system.accounts.confirmation(in: routes)
-        routes.add(.post, "/users/@me/archive", access: .person) { request in
-            try await confirm(request, request.json())
+    @RouteBuilder var routes: [Route] {
+        Route(
+            .post, "/users/@me/archive", "Ask for an archive of own data", access: .person, body: .confirmation,
+            response: ["url": .text]
+        ) { request in
+            try await system.accounts.confirmPassword(of: request, in: request.json())
             let ticket = try await system.tickets.issue(.archive, to: request.caller.userID.description)
             return .secret(["url": .string("/api/v10/users/@me/archive/\(ticket)")])
         }
-        routes.add(.get, "/users/@me/archive/{code}", access: .person) { request in
+        Route(
+            .get, "/users/@me/archive/{code}", "Download the archive", access: .person, segments: ["code": .text],
+            response: [
+                "version": .integer, "created_at": .time, "user": .ownUser, "settings": .object,
+                "logins": .list(.object), "relationships": .list(.object), "guilds": .list(.object),
+                "messages": .list(.object),
+            ]
+        ) { request in
             let ticket = try request.text("code")
             let user = try await system.tickets.user(of: ticket, .archive, spending: false)
             guard try user.id == request.caller.userID else { throw APIError.badTicket }

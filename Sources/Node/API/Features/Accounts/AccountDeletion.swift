@@ -21,10 +21,9 @@ struct AccountDeletion: Sendable {
             database: system.database, system: system, owners: services.owners, directory: services.directory)
     }
 
-    func register(in routes: RouteTable) {
-        let confirm = system.accounts.confirmation(in: routes)
-        routes.add(.post, "/users/@me/delete", access: .person) { request in
-            try await confirm(request, request.json())
+    @RouteBuilder var routes: [Route] {
+        Route(.post, "/users/@me/delete", "Delete the own account", access: .person, body: .confirmation) { request in
+            try await system.accounts.confirmPassword(of: request, in: request.json())
             try await delete(request.caller.userID)
             return .noContent
         }

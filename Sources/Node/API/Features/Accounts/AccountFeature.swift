@@ -7,7 +7,8 @@ import HTTPTypes
 ///
 /// Routes that set cookies refuse requests that another site caused, so that nobody can log a browser in to an account of
 /// theirs. A refresh token in the body is for clients without a cookie jar: it is answered in the body and sets no cookie.
-public struct AccountFeature: Sendable {
+public struct AccountFeature: Feature {
+    public let tag = "Accounts"
     private let system: AccountSystem
     private let owners: any Owners
     private let directory: any Directory
@@ -30,21 +31,57 @@ public struct AccountFeature: Sendable {
         deletion = AccountDeletion(system: system, services: services)
     }
 
-    /// Adds the routes.
-    public func register(in routes: RouteTable) {
-        routes.add(.post, "/auth/register", access: .anyone, limit: .register) { try await register($0) }
-        routes.add(.post, "/auth/login", access: .anyone, limit: .login) { try await logIn($0) }
-        routes.add(.post, "/auth/refresh", access: .anyone, limit: .refresh) { try await refresh($0) }
-        routes.add(.post, "/auth/logout", access: .person) { try await logOut($0) }
-        routes.add(.get, "/auth/sessions", access: .person) { try await sessions($0) }
-        routes.add(.post, "/auth/sessions/logout", access: .person) { try await endSessions($0) }
-        routes.add(.get, "/auth/methods", access: .anyone) { _ in methods() }
-        routes.add(.get, "/users/@me/security", access: .person) { try await security($0) }
-        deletion.register(in: routes)
-        SecondFactorRoutes(system: system, owners: owners).register(in: routes)
-        AccountArchive(system: system).register(in: routes)
-        OpenIDRoutes(system: system, configured: provider).register(in: routes)
-        MailRoutes(system: system, configured: mail).register(in: routes)
+    public var jobs: [Job] {
+        system.jobs + (mail?.jobs ?? [])
+    }
+
+    public var routes: [Route] {
+        Route(
+            .post, "/auth/register", "Register", access: .anyone, limit: .register,
+            body: .all(.newAccount, ["invite?": .string(0, 100), "oidc_ticket?": .text, "return_token?": .bool]),
+            responses: [201: .session]
+        ) { try await register($0) }
+        Route(
+            .post, "/auth/login", "Log in", access: .anyone, limit: .login,
+            body: ["login": .text, "password": .text, "return_token?": .bool],
+            response: .either(.session, .secondFactorNeeded)
+        ) { try await logIn($0) }
+        Route(
+            .post, "/auth/refresh", "Renew a session", access: .anyone, limit: .refresh,
+            body: ["refresh_token?": .text], response: .session
+        ) { try await refresh($0) }
+        Route(.post, "/auth/logout", "Log out", access: .person) { try await logOut($0) }
+        Route(
+            .get, "/auth/sessions", "List logins", access: .person,
+            response: [
+                "user_sessions": .list([
+                    "id": .id, "created_at": .time, "last_used_at": .time, "client_info": .nullable(.text),
+                    "address": .nullable(.text), "current": .bool,
+                ])
+            ]
+        ) { try await sessions($0) }
+        Route(.post, "/auth/sessions/logout", "End logins", access: .person, body: ["session_ids": .list(.id, 1, 100)])
+        { try await endSessions($0) }
+        Route(
+            .get, "/auth/methods", "List the ways to sign in", access: .anyone,
+            response: ["registration": .text, "email": .bool, "oidc": .nullable(.text)]
+        ) { _ in methods() }
+        Route(
+            .get, "/auth/registration", "Get the registration mode", access: .anyone, response: ["mode": .text]
+        ) { _ in .json(["mode": .string(gate.mode.rawValue)])
+        }
+        Route(
+            .get, "/users/@me/security", "Get the account's protection", access: .person,
+            response: [
+                "has_password": .bool, "mfa_enabled": .bool, "backup_codes_left": .integer, "email_verified": .bool,
+                "oidc_linked": .bool,
+            ]
+        ) { try await security($0) }
+        deletion.routes
+        SecondFactorRoutes(system: system, owners: owners).routes
+        AccountArchive(system: system).routes
+        OpenIDRoutes(system: system, configured: provider).routes
+        MailRoutes(system: system, configured: mail).routes
     }
 
     private func methods() -> APIResponse {

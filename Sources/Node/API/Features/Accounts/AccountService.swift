@@ -106,13 +106,10 @@ public struct AccountService: Sendable {
 }
 
 extension AccountService {
-    /// Makes the check of a body's `password`. Each check counts as a sign-in of its address.
-    func confirmation(in routes: RouteTable) -> @Sendable (APIRequest, JSON) async throws -> Void {
-        let admitGuess = routes.admission(to: .login)
-        return { request, body in
-            let password = try FormReader.only("password", of: body)
-            try await admitGuess(request)
-            try await confirm(password, of: request.caller)
-        }
+    /// Checks a body's `password`. Each check counts as a sign-in of its address.
+    func confirmPassword(of request: APIRequest, in body: JSON) async throws {
+        let password = try FormReader.only("password", of: body)
+        try await request.admit(to: .login)
+        try await confirm(password, of: request.caller)
     }
 }

@@ -6,12 +6,8 @@ import Logging
 
 /// Everything of a node that knows accounts and credentials, put together once.
 ///
-/// Call ``refresh()`` before the first request, run ``maintain()`` as long as the node lives, add the routes, and give
-/// ``authenticator`` to the route table and the gateway.
+/// Call ``refresh()`` before the first request, and give ``authenticator`` to the route table and the gateway.
 public struct AccountSystem: Sendable {
-    /// How often the signing keys are read again.
-    private static let keyRefreshSeconds: Int64 = 60
-
     /// Tells who sends a request.
     public let authenticator: AccountAuthenticator
     public let origin: PublicOrigin
@@ -61,22 +57,12 @@ public struct AccountSystem: Sendable {
         try await ended.refresh()
     }
 
-    /// Keeps both fresh until its task is cancelled. A store that is away is tried again with the next turn.
-    public func maintain() async {
-        var sinceKeys: Int64 = 0
-        while !Task.isCancelled {
-            try? await Task.sleep(for: .seconds(EndedLogins.refreshSeconds))
-            sinceKeys += EndedLogins.refreshSeconds
-            do {
-                try await ended.refresh()
-                if sinceKeys >= Self.keyRefreshSeconds {
-                    sinceKeys = 0
-                    try await tokens.refresh()
-                }
-            } catch {
-                logger.warning("ended logins or signing keys could not be read", metadata: ["error": "\(error)"])
-            }
-        }
+    /// They keep both fresh.
+    var jobs: [Job] {
+        [
+            Job("logins.refresh", every: .seconds(EndedLogins.refreshSeconds)) { try await ended.refresh() },
+            Job("signing_keys.refresh", every: .seconds(60)) { try await tokens.refresh() },
+        ]
     }
 
     /// An access token of a login that is in the store already: for the admin port alone, which makes many at once.

@@ -7,28 +7,53 @@ extension Administration {
     /// The most files that one request removes, so that it answers within seconds.
     private static let removalLimit = 100
 
-    func addFiles(_ add: Add) {
+    @RouteBuilder var fileRoutes: [Route] {
         let uploads = Uploads(system.database)
-        add(.get, "/files") { request in
+        admin(
+            .get, "/admin/files", "List files", query: .fileFilter,
+            response: [
+                "count": .integer, "bytes": .integer,
+                "files": .list([
+                    "id": .id, "filename": .nullable(.text), "bytes": .integer, "user_id": .id,
+                    "username": .nullable(.text), "channel_id": .id, "message_id": .id, "quarantined": .bool,
+                    "created_at": .time,
+                ]),
+            ]
+        ) { request in
             let filter = try await filter(request)
             let files = try await uploads.list(filter, limit: ListPage(request.query).limit)
             let total = try await uploads.total(filter)
             return ["count": JSON(total.count), "bytes": JSON(total.bytes), "files": .array(files)]
         }
-        add(.delete, "/files") { request in
+        admin(
+            .delete, "/admin/files", "Delete files", query: .fileFilter,
+            response: ["removed": .integer, "remaining": .integer]
+        ) { request in
             let filter = try await filter(request)
             guard filter != Uploads.Filter() else { throw APIError.notAdministrable("Give at least one condition.") }
             let removed = try await remove(uploads.list(filter, limit: Self.removalLimit))
             return ["removed": JSON(removed), "remaining": JSON(try await uploads.total(filter).count)]
         }
-        add(.get, "/files/usage") { request in
+        admin(
+            .get, "/admin/files/usage", "List the use of storage", query: ["limit?": .range(1, 200)],
+            response: [
+                "quota_bytes": .nullable(.integer),
+                "users": .list([
+                    "user_id": .id, "username": .nullable(.text), "count": .integer, "bytes": .integer,
+                    "quota_bytes": .nullable(.integer),
+                ]),
+            ]
+        ) { request in
             let quota = try await uploads.defaultQuota().map { JSON($0) }
             return [
                 "quota_bytes": quota ?? .null,
                 "users": .array(try await uploads.usage(limit: ListPage(request.query).limit)),
             ]
         }
-        add(.put, "/files/quota") { request in
+        admin(
+            .put, "/admin/files/quota", "Set the default quota", body: ["quota_bytes": .nullable(.byteCount)],
+            response: ["quota_bytes": .nullable(.integer)]
+        ) { request in
             var reader = BodyReader(try await request.json())
             let quota = reader.integer("quota_bytes", in: Self.byteCounts)
             if !quota.isPresent { _ = reader.require("quota_bytes", quota) }
@@ -36,18 +61,29 @@ extension Administration {
             try await uploads.setQuota(quota.value, of: nil)
             return ["quota_bytes": quota.value.map { JSON($0) } ?? .null]
         }
-        add(.delete, "/channels/{channel}/messages/{message}") { request in
-            ["deleted": .bool(try await expunge(request.id("message"), file: nil, in: request.id("channel")))]
+        admin(.delete, "/admin/channels/{channel}/messages/{message}", "Delete any message", response: .deleted) {
+            ["deleted": .bool(try await expunge($0.id("message"), file: nil, in: $0.id("channel")))]
         }
     }
 
-    func addQuarantine(_ add: Add) {
+    @RouteBuilder var quarantineRoutes: [Route] {
         let quarantine = orders.quarantine
-        add(.get, "/quarantine") { request in
+        admin(
+            .get, "/admin/quarantine", "List quarantined files", query: ["before?": .id, "limit?": .range(1, 200)],
+            response: [
+                "files": .list([
+                    "id": .id, "filename": .nullable(.text), "username": .nullable(.text), "reason": .text,
+                    "created_at": .time,
+                ])
+            ]
+        ) { request in
             let page = try ListPage(request.query)
             return ["files": .array(try await quarantine.list(before: page.before, limit: page.limit))]
         }
-        add(.put, "/quarantine/{file}") { request in
+        admin(
+            .put, "/admin/quarantine/{file}", "Quarantine a file", segments: ["file": .id],
+            body: ["reason?": .string(0, 512)], response: ["quarantined": .bool]
+        ) { request in
             var reader = BodyReader(try await request.json())
             let reason = reader.string("reason", length: 0...512).value ?? ""
             try reader.finish()
@@ -58,7 +94,10 @@ extension Administration {
             try await orders.refresh()
             return ["quarantined": true]
         }
-        add(.delete, "/quarantine/{file}") { request in
+        admin(
+            .delete, "/admin/quarantine/{file}", "Release a file", segments: ["file": .id],
+            response: ["quarantined": .bool]
+        ) { request in
             guard try await quarantine.release(request.id("file")) else { throw APIError.unknownFile }
             try await orders.refresh()
             return ["quarantined": false]

@@ -3,17 +3,25 @@ import FluxCore
 import FluxStore
 
 extension Administration {
-    func addGuilds(_ add: Add) {
+    @RouteBuilder var guildRoutes: [Route] {
         let survey = ServerOverview(system.database)
-        add(.get, "/guilds") { request in
+        admin(
+            .get, "/admin/guilds", "List hosted guilds",
+            query: ["query?": .text, "before?": .id, "limit?": .range(1, 200)],
+            response: ["guilds": .list(.hostedGuild)]
+        ) { request in
             let page = try ListPage(request.query)
             return [
                 "guilds": .array(
                     try await survey.guilds(request.query["query"] ?? "", before: page.before, limit: page.limit))
             ]
         }
-        add(.get, "/guilds/{guild}") { try await guild($0) }
-        add(.get, "/guilds/{guild}/members") { request in
+        admin(.get, "/admin/guilds/{guild}", "Get a hosted guild", response: .hostedGuild) { try await guild($0) }
+        admin(
+            .get, "/admin/guilds/{guild}/members", "List a hosted guild's members",
+            query: ["before?": .id, "limit?": .range(1, 200)],
+            response: ["members": .list(["id": .id, "username": .text, "bot": .bool, "joined_at": .time])]
+        ) { request in
             _ = try await guild(request)
             let page = try ListPage(request.query)
             return [
@@ -21,14 +29,17 @@ extension Administration {
                     try await survey.members(of: request.id("guild"), before: page.before, limit: page.limit))
             ]
         }
-        add(.patch, "/guilds/{guild}") { request in
+        admin(
+            .patch, "/admin/guilds/{guild}", "Transfer a hosted guild", body: ["owner": .string(1, 100)],
+            response: .hostedGuild
+        ) { request in
             var reader = BodyReader(try await request.json())
             let name = reader.require("owner", reader.string("owner", length: 1...100)) ?? ""
             try reader.finish()
             try await performAsOwner(.update, body: ["owner_id": JSON(account(name).id)], request)
             return try await guild(request)
         }
-        add(.delete, "/guilds/{guild}") { request in
+        admin(.delete, "/admin/guilds/{guild}", "Delete a hosted guild", response: .deleted) { request in
             try await performAsOwner(.delete, request)
             return ["deleted": true]
         }

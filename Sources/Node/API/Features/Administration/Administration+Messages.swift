@@ -6,8 +6,11 @@ extension Administration {
     /// The most messages that one request deletes, and that one event names.
     private static let batch = (request: 500, event: 100)
 
-    func addMessages(_ add: Add) {
-        add(.get, "/messages") { request in
+    @RouteBuilder var messageRoutes: [Route] {
+        admin(
+            .get, "/admin/messages", "Count old messages", query: .oldMessages,
+            response: ["count": .integer, "direct_count": .integer, "exact": .bool, "before": .id]
+        ) { request in
             let messages = try await oldMessages(request)
             let count = try await messages.count()
             return [
@@ -15,7 +18,10 @@ extension Administration {
                 "exact": .bool(count.all < OldMessages.countLimit), "before": JSON(messages.before),
             ]
         }
-        add(.delete, "/messages") { request in
+        admin(
+            .delete, "/admin/messages", "Delete old messages", query: .oldMessages,
+            response: ["deleted": .integer, "cursor": .nullable(.text)]
+        ) { request in
             let page = try await oldMessages(request).page(
                 after: request.query["cursor"].map(Self.place), limit: Self.batch.request)
             let counts = try await boundedMap(Array(Dictionary(grouping: page, by: \.channel)), concurrency: 4) {

@@ -4,8 +4,11 @@ import FluxStore
 extension Administration {
     var notices: ServerNotices { ServerNotices(system.database) }
 
-    func addNotices(_ add: Add) {
-        add(.post, "/users/{user}/notices") { request in
+    @RouteBuilder var noticeRoutes: [Route] {
+        admin(
+            .post, "/admin/users/{user}/notices", "Send a notice", segments: ["user": .text],
+            body: ["text": .string(1, 1000)], response: .serverNotice
+        ) { request in
             var reader = BodyReader(try await request.json())
             let text = reader.require("text", reader.name("text", 1...1_000)) ?? ""
             try reader.finish()

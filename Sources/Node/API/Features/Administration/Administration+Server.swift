@@ -7,24 +7,61 @@ extension Administration {
     /// Seconds, up to ten years.
     static let durations = 1...(3_650 * 86_400)
 
-    func addServer(_ add: Add) {
-        add(.get, "/statistics") { _ in try await ServerOverview(system.database).statistics() }
-        add(.get, "/settings") { _ in try await settings.list() }
-        add(.post, "/settings") { request in
+    @RouteBuilder var serverRoutes: [Route] {
+        admin(.get, "/admin/statistics", "Get statistics", response: .map(.integer)) { _ in
+            try await ServerOverview(system.database).statistics()
+        }
+        admin(.get, "/admin/settings", "List server settings", response: .object) { _ in try await settings.list() }
+        admin(
+            .post, "/admin/settings", "Change a server setting",
+            body: ["key": .string(1, 100), "value": .string(1, 100)], response: .object
+        ) { request in
             var reader = BodyReader(try await request.json())
             let key = reader.require("key", reader.string("key", length: 1...100)) ?? ""
             let value = reader.require("value", reader.string("value", length: 1...100)) ?? ""
             try reader.finish()
             return try await settings.change(key, to: value)
         }
-        addOrder(.announcement, at: "/announcement", usualSeconds: nil, add) { $0.name("text", 1...1_000) }
-        // A forgotten `debug` would fill the disk, so a level ends by itself.
-        addOrder(.logLevel, at: "/log-level", usualSeconds: 3_600, add) { reader in
-            (reader.word("text") as BodyField<Logger.Level>).map(\.rawValue)
+        let announcement: Schema = ["announcement": .standingOrder]
+        admin(.get, "/admin/announcement", "Get the announcement", response: announcement) { _ in
+            try await current(.announcement)
         }
-        add(.get, "/address-bans") { _ in ["bans": .array(try await orders.store.bans())] }
-        add(.post, "/address-bans") { try await ban($0) }
-        add(.delete, "/address-bans") { request in
+        admin(
+            .put, "/admin/announcement", "Set the announcement",
+            body: ["text": .string(1, 1000), "seconds?": .seconds], response: announcement
+        ) { request in
+            try await give(.announcement, usualSeconds: nil, request) { $0.name("text", 1...1_000) }
+        }
+        admin(.delete, "/admin/announcement", "Withdraw the announcement", response: announcement) { _ in
+            try await withdraw(.announcement)
+        }
+        let logLevel: Schema = ["log_level": .standingOrder]
+        admin(.get, "/admin/log-level", "Get the log level", response: logLevel) { _ in try await current(.logLevel) }
+        admin(
+            .put, "/admin/log-level", "Set the log level",
+            body: [
+                "text": .choice("trace", "debug", "info", "notice", "warning", "error", "critical"),
+                "seconds?": .seconds,
+            ], response: logLevel
+        ) { request in
+            // A forgotten `debug` would fill the disk, so a level ends by itself.
+            try await give(.logLevel, usualSeconds: 3_600, request) {
+                ($0.word("text") as BodyField<Logger.Level>).map(\.rawValue)
+            }
+        }
+        admin(.delete, "/admin/log-level", "Restore the log level", response: logLevel) { _ in
+            try await withdraw(.logLevel)
+        }
+        admin(.get, "/admin/address-bans", "List address bans", response: ["bans": .list(.addressBan)]) { _ in
+            ["bans": .array(try await orders.store.bans())]
+        }
+        admin(
+            .post, "/admin/address-bans", "Ban an address",
+            body: ["address": .string(1, 100), "reason?": .string(0, 512), "seconds?": .seconds], response: .addressBan
+        ) { try await ban($0) }
+        admin(
+            .delete, "/admin/address-bans", "Lift an address ban", query: ["address": .text], response: .deleted
+        ) { request in
             guard try await orders.store.unban(Self.network(request.query["address"] ?? "")) else {
                 throw APIError.unknownBan
             }
@@ -33,27 +70,26 @@ extension Administration {
         }
     }
 
-    private func addOrder(
-        _ name: AdminState.Name, at path: String, usualSeconds: Int?, _ add: Add,
-        readText: @escaping @Sendable (inout BodyReader) -> BodyField<String>
-    ) {
-        @Sendable func current() async throws -> JSON {
-            try await orders.refresh()
-            return [name.rawValue: orders[name] ?? .null]
-        }
-        add(.get, path) { _ in try await current() }
-        add(.put, path) { request in
-            var reader = BodyReader(try await request.json())
-            let text = reader.require("text", readText(&reader)) ?? ""
-            let seconds = reader.integer("seconds", in: Self.durations).value ?? usualSeconds
-            try reader.finish()
-            try await orders.store.give(name, id: services.owners.mintID(), text: text, seconds: seconds)
-            return try await current()
-        }
-        add(.delete, path) { _ in
-            try await orders.store.withdraw(name)
-            return try await current()
-        }
+    private func current(_ name: AdminState.Name) async throws -> JSON {
+        try await orders.refresh()
+        return [name.rawValue: orders[name] ?? .null]
+    }
+
+    private func give(
+        _ name: AdminState.Name, usualSeconds: Int?, _ request: APIRequest,
+        readText: (inout BodyReader) -> BodyField<String>
+    ) async throws -> JSON {
+        var reader = BodyReader(try await request.json())
+        let text = reader.require("text", readText(&reader)) ?? ""
+        let seconds = reader.integer("seconds", in: Self.durations).value ?? usualSeconds
+        try reader.finish()
+        try await orders.store.give(name, id: services.owners.mintID(), text: text, seconds: seconds)
+        return try await current(name)
+    }
+
+    private func withdraw(_ name: AdminState.Name) async throws -> JSON {
+        try await orders.store.withdraw(name)
+        return try await current(name)
     }
 
     private func ban(_ request: APIRequest) async throws -> JSON {

@@ -4,25 +4,60 @@ import FluxSecurity
 import FluxStore
 
 extension Administration {
-    func addUsers(_ add: Add) {
-        add(.get, "/users") { request in
+    @RouteBuilder var userRoutes: [Route] {
+        admin(
+            .get, "/admin/users", "List accounts",
+            query: [
+                "query?": .text, "filter?": .choice("people", "bots", "administrators", "locked", "active"),
+                "before?": .id, "limit?": .range(1, 200),
+            ], response: ["users": .list(.account)]
+        ) { request in
             let page = try ListPage(request.query)
             let found = try await users.list(
                 request.query["query"] ?? "", request.query.word("filter"), before: page.before, limit: page.limit)
             return ["users": .array(found)]
         }
-        add(.get, "/online") { try await online(ListPage($0.query)) }
-        add(.post, "/users") { try await create($0.json()) }
-        add(.get, "/users/{user}") { try await details(account($0.text("user")).id) }
-        add(.patch, "/users/{user}") { try await change(account($0.text("user")), $0) }
-        add(.patch, "/users/{user}/profile") { try await editProfile(of: account($0.text("user")), $0) }
-        add(.post, "/users/{user}/password") { try await setPassword(of: account($0.text("user")), $0) }
-        add(.post, "/users/{user}/logout") { request in
+        admin(
+            .get, "/admin/online", "List who is online", query: ["before?": .id, "limit?": .range(1, 200)],
+            response: ["users": .list(.all(.account, ["nodes": .list(.text)])), "silent_nodes": .list(.text)]
+        ) { try await online(ListPage($0.query)) }
+        admin(
+            .post, "/admin/users", "Create an account", body: .all(.newAccount, ["administrator?": .bool]),
+            response: .accountDetails
+        ) { try await create($0.json()) }
+        admin(.get, "/admin/users/{user}", "Get an account", segments: ["user": .text], response: .accountDetails) {
+            try await details(account($0.text("user")).id)
+        }
+        admin(
+            .patch, "/admin/users/{user}", "Change an account", segments: ["user": .text],
+            body: [
+                "administrator?": .bool, "locked?": .bool, "lock_reason?": .string(0, 512),
+                "quota_bytes?": .nullable(.byteCount),
+            ], response: .accountDetails
+        ) { try await change(account($0.text("user")), $0) }
+        admin(
+            .patch, "/admin/users/{user}/profile", "Change an account's profile", segments: ["user": .text],
+            body: [
+                "username?": .string(2, 32), "global_name?": .nullable(.string(0, 32)), "avatar?": .imageData,
+                "banner?": .imageData, "bio?": .nullable(.string(0, 190)), "pronouns?": .nullable(.string(0, 40)),
+                "email?": .nullable(.string(3, 254)),
+            ], response: .accountDetails
+        ) { try await editProfile(of: account($0.text("user")), $0) }
+        admin(
+            .post, "/admin/users/{user}/password", "Set an account's password", segments: ["user": .text],
+            body: ["password?": .password, "remove_totp?": .bool], response: .accountDetails
+        ) { try await setPassword(of: account($0.text("user")), $0) }
+        admin(
+            .post, "/admin/users/{user}/logout", "Log an account out", segments: ["user": .text],
+            response: .accountDetails
+        ) { request in
             let user = try await account(request.text("user"))
             try await logOut(user)
             return try await details(user.id)
         }
-        add(.delete, "/users/{user}") { request in
+        admin(
+            .delete, "/admin/users/{user}", "Delete an account", segments: ["user": .text], response: .deleted
+        ) { request in
             let user = try await account(request.text("user"))
             try refuseSelf(user, request)
             if user.isBot {

@@ -5,8 +5,6 @@ import Logging
 
 /// The settings that a cluster keeps for all its nodes.
 public protocol AdministeredSettings: Sendable {
-    /// Admits new accounts.
-    var registrationGate: RegistrationGate { get }
     /// `{settings: [{key, value, default}]}`.
     func list() async throws -> JSON
     /// Changes one and returns `{key, value}`. Throws `APIError` for an unknown key or a wrong value.
@@ -16,13 +14,11 @@ public protocol AdministeredSettings: Sendable {
 /// The API that `flux admin` and the client's pages share (docs/operating/administration.md).
 ///
 /// The client port serves it to administrators. The admin port serves the same routes without a login.
-public struct Administration: Sendable {
-    /// Adds one route below `/admin`.
-    typealias Add = (HTTPRequest.Method, String, @escaping @Sendable (APIRequest) async throws -> JSON) -> Void
-
+public struct Administration: Feature {
     /// Asks one node for a page of the users that are connected to it, by falling id.
     public typealias ConnectedUsers = @Sendable (_ node: Int, _ before: UserID, _ limit: Int) async throws -> [UserID]
 
+    public let tag = "Administration"
     /// The orders in force on this node.
     public let orders: AdminStateCache
     let system: AccountSystem
@@ -43,25 +39,23 @@ public struct Administration: Sendable {
         users = AdministeredUsers(system.database)
     }
 
-    /// Adds the routes of the client port.
-    public func register(in routes: RouteTable) {
-        addAll { method, path, handler in
-            routes.add(method, "/admin" + path, access: .person) { request in
-                try await requireAdministrator(request)
-                return try await respond(request.rechecking { try await requireAdministrator(request) }, handler)
-            }
-        }
-        routes.add(.get, "/auth/registration", access: .anyone) { _ in
-            .json(["mode": .string(settings.registrationGate.mode.rawValue)])
-        }
-        routes.add(.get, "/users/@me/server", access: .person) { request in
+    public var jobs: [Job] {
+        [Job("admin_state.refresh", every: .seconds(1)) { try await orders.refresh() }]
+    }
+
+    public var routes: [Route] {
+        adminRoutes
+        Route(
+            .get, "/users/@me/server", "Get the own standing on the server", access: .person,
+            response: ["administrator": .bool, "announcement": .standingOrder, "notices": .list(.serverNotice)]
+        ) { request in
             .json([
                 "administrator": .bool(try await isAdministrator(request)),
                 "announcement": orders[.announcement] ?? .null,
                 "notices": .array(try await notices.list(for: request.caller.userID)),
             ])
         }
-        routes.add(.delete, "/users/@me/notices/{notice}", access: .person) { request in
+        Route(.delete, "/users/@me/notices/{notice}", "Dismiss a notice", access: .person) { request in
             try await dismissNotice(request.id("notice"), for: request.caller.userID)
             return .noContent
         }
@@ -71,34 +65,59 @@ public struct Administration: Sendable {
     public func operatorResponder() -> APIResponder {
         let limits = RateLimitGate(
             configuration: RateLimitConfiguration(isOn: false), limiter: LocalRateLimiter(capacity: 64))
-        let routes = RouteTable(authenticator: system.authenticator, limits: limits)
-        addAll { method, path, handler in
-            routes.add(method, "/admin" + path, access: .anyone) { try await respond($0, handler) }
+        let table = RouteTable(authenticator: system.authenticator, limits: limits)
+        for var route in adminRoutes {
+            route.access = .anyone
+            table.add([route], tag: tag)
         }
-        return routes.makeResponder(configuration: .init(logger: system.logger))
+        return table.makeResponder(configuration: .init(logger: system.logger))
     }
 
-    private func addAll(_ add: Add) {
-        addUsers(add)
-        addGuilds(add)
-        addFiles(add)
-        addQuarantine(add)
-        addMessages(add)
-        addNotices(add)
-        addServer(add)
+    @RouteBuilder private var adminRoutes: [Route] {
+        userRoutes
+        guildRoutes
+        fileRoutes
+        quarantineRoutes
+        messageRoutes
+        noticeRoutes
+        serverRoutes
         let desk = ReportService(system.database, services: services)
-        add(.get, "/reports") { request in
+        admin(
+            .get, "/admin/reports", "List reports",
+            query: [
+                "queue?": .reportQueue, "guild_id?": .id, "state?": .reportState, "before?": .id,
+                "limit?": .range(1, 200),
+            ], response: ["reports": .list(.report)]
+        ) { request in
             let scope = Reports.Scope(
                 queue: try request.query.word("queue") ?? .server, guild: try request.query.snowflake("guild_id"))
             return try await desk.list(scope, request)
         }
-        add(.get, "/reports/{report}") { request in
+        admin(.get, "/admin/reports/{report}", "Get a report", response: .report) { request in
             guard let report = try await desk.reports.find(request.id("report"), in: .init()) else {
                 throw APIError.unknownReport
             }
             return report
         }
-        add(.patch, "/reports/{report}") { try await desk.update(in: .init(), by: $0.json(), $0) }
+        admin(.patch, "/admin/reports/{report}", "Handle a report", body: .reportEdit, response: .report) {
+            try await desk.update(in: .init(), by: $0.json(), $0)
+        }
+    }
+
+    /// A route for administrators, which the admin port serves too.
+    func admin(
+        _ method: HTTPRequest.Method, _ path: String, _ summary: String, segments: [String: Schema]? = nil,
+        query: Schema? = nil, body: Schema? = nil, response: Schema,
+        handler: @escaping @Sendable (APIRequest) async throws -> JSON
+    ) -> Route {
+        Route(
+            method, path, summary, access: .person, segments: segments, query: query, body: body, response: response
+        ) { request in
+            // Only the admin port lets a request without a caller come this far.
+            guard request.credential != nil else { return try await respond(request, handler) }
+            try await requireAdministrator(request)
+            return try await respond(request.rechecking { try await requireAdministrator(request) }, handler)
+        }
     }
 
     /// Asked at each request, so that a demotion holds at once on every node.

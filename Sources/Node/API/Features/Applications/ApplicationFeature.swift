@@ -4,30 +4,33 @@ import FluxStore
 import HTTPTypes
 
 /// Applications, their bots, and how a bot comes into a guild (protocol 5.8).
-public struct ApplicationFeature: Sendable {
+public struct ApplicationFeature: Feature {
+    public let tag = "Applications"
     private let applications: ApplicationService
-    private let commands: ApplicationCommands
+
     private let endpoints: InteractionEndpoints
     private let services: Services
 
-    public init(database: Database, system: AccountSystem, services: Services, outgoing: OutgoingHTTP = OutgoingHTTP())
-    {
-        commands = ApplicationCommands(database)
+    public init(services: Services, database: Database, system: AccountSystem, outgoing: OutgoingHTTP) {
         endpoints = InteractionEndpoints(outgoing: outgoing)
         applications = ApplicationService(
             database: database, system: system, owners: services.owners, directory: services.directory)
         self.services = services
     }
 
-    /// Adds the routes.
-    public func register(in routes: RouteTable) {
-        routes.add(.post, "/applications", access: .person, limit: .applicationCreate) { request in
+    public var routes: [Route] {
+        Route(
+            .post, "/applications", "Create an application", access: .person, limit: .applicationCreate,
+            body: .all(.applicationEdit, ["name": .text]), responses: [201: .application]
+        ) { request in
             let entry = try await applications.create(form(request), ownedBy: request.caller.userID)
             var response = APIResponse.writing { entry.write(to: &$0) }
             response.status = 201
             return response
         }
-        routes.add(.get, "/applications", access: .person) { request in
+        Route(
+            .get, "/applications", "List own applications", access: .person, response: .list(.application)
+        ) { request in
             let entries = try await applications.list(ownedBy: request.caller.userID)
             return APIResponse.writing { writer in
                 writer.beginArray()
@@ -35,13 +38,16 @@ public struct ApplicationFeature: Sendable {
                 writer.endArray()
             }
         }
-        for path in ["/applications/@me", "/oauth2/applications/@me"] {
-            routes.add(.get, path, access: .bot) { request in
+        for (path, suffix) in [("/applications/@me", ""), ("/oauth2/applications/@me", " (old path)")] {
+            Route(.get, path, "Get the bot's application" + suffix, access: .bot, response: .application) { request in
                 let entry = try await applications.find(ofBot: request.caller.userID)
                 return APIResponse.writing { entry.write(to: &$0) }
             }
         }
-        routes.add(.patch, "/applications/@me", access: .bot, limit: .applicationCreate) { request in
+        Route(
+            .patch, "/applications/@me", "Change the bot's application", access: .bot, limit: .applicationCreate,
+            body: .applicationEdit, response: .application
+        ) { request in
             let own = try await applications.find(ofBot: request.caller.userID).application
             var form = try await form(request)
             // Only the owner decides who may install the bot.
@@ -49,63 +55,74 @@ public struct ApplicationFeature: Sendable {
             let entry = try await applications.update(own.id, for: own.ownerID, form, endpoints: endpoints)
             return APIResponse.writing { entry.write(to: &$0) }
         }
-        registerOne(in: routes)
-        registerBot(in: routes)
-        registerAbsent(in: routes)
-        ApplicationCommandRoutes(applications: applications, commands: commands, services: services).register(
-            in: routes)
-        CommandAccessRoutes(applications: applications, commands: commands, services: services).register(in: routes)
-        routes.add(.get, "/oauth2/authorize", access: .person) { try await describeAuthorization($0) }
-        routes.add(.post, "/oauth2/authorize", access: .person, limit: .guildChange) { try await authorize($0) }
+        ownerRoutes
+        botRoutes
+        absentRoutes
+        Route(
+            .get, "/oauth2/authorize", "Describe a bot to add", access: .person, query: ["client_id": .id],
+            response: [
+                "application": .application, "bot?": .user, "user": .user, "guilds": .list(.guildSummary),
+                "authorized": .bool,
+            ]
+        ) { try await describeAuthorization($0) }
+        Route(
+            .post, "/oauth2/authorize", "Add a bot to a guild", access: .person, limit: .guildChange,
+            query: ["client_id": .id, "scope?": .text],
+            body: ["guild_id": .id, "permissions?": .permissions, "authorize?": .bool], response: ["location": .text]
+        ) { try await authorize($0) }
     }
 
-    private func registerOne(in routes: RouteTable) {
-        let path = "/applications/{application}"
-        routes.add(.get, path, access: .person) { request in
+    @RouteBuilder private var ownerRoutes: [Route] {
+        Route(
+            .get, "/applications/{application}", "Get an application", access: .person, response: .application
+        ) { request in
             let entry = try await applications.find(request.id("application"), for: request.caller.userID)
             return APIResponse.writing { entry.write(to: &$0) }
         }
-        routes.add(.patch, path, access: .person) { request in
+        Route(
+            .patch, "/applications/{application}", "Change an application", access: .person, body: .applicationEdit,
+            response: .application
+        ) { request in
             let entry = try await applications.update(
                 request.id("application"), for: request.caller.userID, form(request), endpoints: endpoints)
             return APIResponse.writing { entry.write(to: &$0) }
         }
-        routes.add(.delete, path, access: .person) { request in
+        Route(.delete, "/applications/{application}", "Delete an application", access: .person) { request in
             try await applications.delete(request.id("application"), for: request.caller.userID)
             return .noContent
         }
     }
 
     /// Libraries ask for these lists, of which Flux has no entries.
-    private func registerAbsent(in routes: RouteTable) {
-        let lists: [(String, JSON)] = [
-            ("emojis", ["items": []]), ("role-connections/metadata", []), ("entitlements", []), ("skus", []),
-        ]
-        for (path, response) in lists {
-            routes.add(.get, "/applications/{application}/\(path)", access: .user) { request in
-                _ = try await applications.own(request)
-                return .json(response)
-            }
+    @RouteBuilder private var absentRoutes: [Route] {
+        absent("emojis", "List an application's emoji", ["items": []], ["items": .emptyList])
+        absent("role-connections/metadata", "List role connection metadata")
+        absent("entitlements", "List entitlements")
+        absent("skus", "List SKUs")
+    }
+
+    private func absent(_ path: String, _ summary: String, _ json: JSON = [], _ schema: Schema = .emptyList) -> Route {
+        Route(.get, "/applications/{application}/\(path)", summary, access: .user, response: schema) { request in
+            _ = try await applications.own(request)
+            return .json(json)
         }
     }
 
-    private func registerBot(in routes: RouteTable) {
-        let path = "/applications/{application}/bot"
-        for tokenPath in [path, path + "/reset"] {
-            routes.add(.post, tokenPath, access: .person, limit: .applicationCreate) { request in
+    @RouteBuilder private var botRoutes: [Route] {
+        for (suffix, summary) in [("", "Create a bot token"), ("/reset", "Reset a bot token")] {
+            Route(
+                .post, "/applications/{application}/bot" + suffix, summary, access: .person, limit: .applicationCreate,
+                response: ["token": .text]
+            ) { request in
                 let token = try await applications.newToken(request.id("application"), for: request.caller.userID)
-                var response = APIResponse.writing { writer in
-                    writer.beginObject()
-                    writer.field("token", token.text)
-                    writer.endObject()
-                }
-                response.headers[.cacheControl] = "no-store"
-                return response
+                return .secret(["token": .string(token.text)])
             }
         }
-        routes.add(.patch, path, access: .person) { request in
-            let body = try await services.images.replaceImages(
-                in: request.json(pictures: ["avatar"]), keys: ["avatar"])
+        Route(
+            .patch, "/applications/{application}/bot", "Change a bot", access: .person,
+            body: ["username?": .string(2, 32), "avatar?": .imageData], response: .user
+        ) { request in
+            let body = try await services.body(of: request, pictures: ["avatar"])
             let bot = try await applications.updateBot(
                 request.id("application"), for: request.caller.userID, BotForm.kept(of: body))
             return APIResponse.writing { bot.write(to: &$0) }
@@ -113,8 +130,7 @@ public struct ApplicationFeature: Sendable {
     }
 
     private func form(_ request: APIRequest) async throws -> ApplicationForm {
-        let body = try await services.images.replaceImages(
-            in: request.json(pictures: ["icon"]), keys: ["icon"])
+        let body = try await services.body(of: request, pictures: ["icon"])
         return try ApplicationForm(body)
     }
 

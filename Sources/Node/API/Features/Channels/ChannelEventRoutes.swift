@@ -8,9 +8,16 @@ struct ChannelEventRoutes {
 
     let services: Services
 
-    func register(in routes: RouteTable) {
-        routes.add(.get, "/channels/{channel}/events", access: .user) { try await one($0) }
-        routes.add(.post, "/channels/events", access: .user) { try await many($0) }
+    @RouteBuilder var routes: [Route] {
+        Route(
+            .get, "/channels/{channel}/events", "List a channel's events", access: .user,
+            query: ["after_seq": .integer, "epoch?": .integer, "limit?": .range(1, 500)], response: .eventPage
+        ) { try await one($0) }
+        Route(
+            .post, "/channels/events", "List events of several channels", access: .user,
+            body: ["channels": .list(["id": .id, "after_seq": .integer, "epoch?": .integer], 1, 100)],
+            response: ["channels": .list(.all(["id": .id], .either(.eventPage, ["error": .error])))]
+        ) { try await many($0) }
     }
 
     private func one(_ request: APIRequest) async throws -> APIResponse {

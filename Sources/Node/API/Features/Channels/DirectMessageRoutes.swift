@@ -5,21 +5,26 @@ import FluxCore
 struct DirectMessageRoutes {
     let services: Services
 
-    func register(in routes: RouteTable) {
-        let services = services
-        routes.add(.get, "/users/@me/channels", access: .person) { request in
-            try await services.perform(.listDirectMessages, request)
+    @RouteBuilder var routes: [Route] {
+        Route(.get, "/users/@me/channels", "List direct conversations", access: .person, response: .list(.channel)) {
+            try await services.perform(.listDirectMessages, $0)
         }
-        routes.add(.post, "/users/@me/channels", access: .user) { request in
+        Route(
+            .post, "/users/@me/channels", "Open a direct conversation", access: .user,
+            body: .either(["recipient_id": .id], ["recipients": .list(.id, 1, 9)]), response: .channel
+        ) { request in
             try await services.perform(.openDirectMessage, request, body: request.json())
         }
-        let recipient = "/channels/{channel}/recipients/{user}"
-        routes.add(.put, recipient, access: .person, limit: .guildChange) { request in
+        Route(
+            .put, "/channels/{channel}/recipients/{user}", "Add a recipient", access: .person, limit: .guildChange
+        ) { request in
             _ = try await services.channelReply(
                 .changeGroup(.add(request.userID())), on: request.id("channel"), request)
             return .noContent
         }
-        routes.add(.delete, recipient, access: .person, limit: .guildChange) { request in
+        Route(
+            .delete, "/channels/{channel}/recipients/{user}", "Remove a recipient", access: .person, limit: .guildChange
+        ) { request in
             _ = try await services.channelReply(
                 .changeGroup(.remove(request.userID())), on: request.id("channel"), request)
             return .noContent

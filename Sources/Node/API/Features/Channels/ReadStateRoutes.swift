@@ -5,17 +5,26 @@ import FluxCore
 struct ReadStateRoutes {
     let services: Services
 
-    func register(in routes: RouteTable) {
-        let services = services
-        routes.add(.post, "/channels/{channel}/messages/{message}/ack", access: .person, limit: .acknowledge) {
+    @RouteBuilder var routes: [Route] {
+        Route(
+            .post, "/channels/{channel}/messages/{message}/ack", "Mark a channel as read", access: .person,
+            limit: .acknowledge, body: ["manual?": .bool, "mention_count?": .range(0, 1_000_000)],
+            response: ["token": .null]
+        ) {
             request in
             try await services.perform(
                 .acknowledge(request.id("channel"), request.id("message")), request, body: request.json())
         }
-        routes.add(.post, "/read-states/ack-bulk", access: .person, limit: .acknowledge) { request in
+        Route(
+            .post, "/read-states/ack-bulk", "Mark channels as read", access: .person, limit: .acknowledge,
+            body: ["read_states": .list(["channel_id": .id, "message_id": .id], 1, 100)]
+        ) { request in
             try await services.perform(.acknowledgeMany, request, body: request.json())
         }
-        routes.add(.get, "/channels/{channel}/receipts", access: .person) { request in
+        Route(
+            .get, "/channels/{channel}/receipts", "List read receipts", access: .person,
+            response: .list(["user_id": .id, "message_id": .id, "seq": .integer, "timestamp": .time])
+        ) { request in
             try await services.perform(.receipts(request.id("channel")), request)
         }
     }

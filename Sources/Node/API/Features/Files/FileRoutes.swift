@@ -19,18 +19,17 @@ public struct FileRoutes: Sendable {
         self.orders = orders
     }
 
-    /// Adds the routes to a table.
-    public func register(in routes: RouteTable) {
+    @RouteBuilder public var routes: [Route] {
         for method in [HTTPRequest.Method.get, .head] {
-            routes.addAtRoot(method, "/attachments/{channel}/{attachment}/{file}") { try await attachment($0) }
-            routes.addAtRoot(method, "/embed/avatars/{file}") { try defaultAvatar($0) }
+            Route(method, atRoot: "/attachments/{channel}/{attachment}/{file}") { try await attachment($0) }
+            Route(method, atRoot: "/embed/avatars/{file}") { try defaultAvatar($0) }
             for kind in ["avatars", "icons", "banners", "role-icons", "app-icons", "channel-icons"] {
-                routes.addAtRoot(method, "/\(kind)/{owner}/{file}") { try await image($0) }
+                Route(method, atRoot: "/\(kind)/{owner}/{file}") { try await image($0) }
             }
-            routes.addAtRoot(method, "/emojis/{file}") { request in
+            Route(method, atRoot: "/emojis/{file}") { request in
                 try await image(request) { Snowflake(String($0)).flatMap(ImageStore.emojiKey) }
             }
-            routes.addAtRoot(method, "/guilds/{guild}/users/{user}/avatars/{file}") { try await image($0) }
+            Route(method, atRoot: "/guilds/{guild}/users/{user}/avatars/{file}") { try await image($0) }
         }
     }
 

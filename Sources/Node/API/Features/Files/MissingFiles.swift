@@ -4,7 +4,7 @@ import Logging
 /// Finds files that the database names and a node's storage lacks, as when a disk is not mounted or the storage was changed.
 ///
 /// Files that are on their way from another node do not count.
-package struct MissingFiles {
+package struct MissingFiles: Sendable {
     /// The attachments, and the other files, that a starting node looks for.
     private static let sampleSize = 100
     /// How long a starting node lets its peers list their files.
@@ -34,28 +34,22 @@ package struct MissingFiles {
     }
 
     /// Looks for a sample of the files, and logs an error if some are missing.
-    package func report(in storage: any ObjectStorage, at place: String, to logger: Logger) async {
-        do {
-            let deadline = ContinuousClock.now + Self.peerTimeout
-            while try await !copies.peersYetToOffer(to: node).isEmpty, .now < deadline {
-                try await Task.sleep(for: .milliseconds(500))
-            }
-            let sample = try await FilesInUse(database).sample(Self.sampleSize)
-            guard !sample.isEmpty else { return }
-            var missing: Set<String> = []
-            for key in sample.subtracting(try await copies.awaitedFiles(of: node)).compactMap(ObjectKey.init(path:)) {
-                if try await storage.open(key, range: nil) == nil { missing.insert(key.description) }
-            }
-            missing = try await stillInUse(missing)
-            guard !missing.isEmpty else { return }
-            logger.error(
-                "\(missing.count) of \(sample.count) checked files are missing from \(place). \(Self.remedy) `flux doctor` counts them all."
-            )
-        } catch {
-            if !Task.isCancelled {
-                logger.warning("the stored files were not checked", metadata: ["error": "\(error)"])
-            }
+    package func report(in storage: any ObjectStorage, at place: String, to logger: Logger) async throws {
+        let deadline = ContinuousClock.now + Self.peerTimeout
+        while try await !copies.peersYetToOffer(to: node).isEmpty, .now < deadline {
+            try await Task.sleep(for: .milliseconds(500))
         }
+        let sample = try await FilesInUse(database).sample(Self.sampleSize)
+        guard !sample.isEmpty else { return }
+        var missing: Set<String> = []
+        for key in sample.subtracting(try await copies.awaitedFiles(of: node)).compactMap(ObjectKey.init(path:)) {
+            if try await storage.open(key, range: nil) == nil { missing.insert(key.description) }
+        }
+        missing = try await stillInUse(missing)
+        guard !missing.isEmpty else { return }
+        logger.error(
+            "\(missing.count) of \(sample.count) checked files are missing from \(place). \(Self.remedy) `flux doctor` counts them all."
+        )
     }
 
     package static let remedy = "Mount their disk, correct the storage settings, or copy them from a backup."

@@ -5,21 +5,27 @@ import FluxCore
 struct EmojiRoutes {
     let services: Services
 
-    func register(in routes: RouteTable) {
-        let services = services
-        let path = "/guilds/{guild}/emojis"
-        routes.add(.get, path, access: .user) { request in
+    @RouteBuilder var routes: [Route] {
+        Route(.get, "/guilds/{guild}/emojis", "List emoji", access: .user, response: .list(.guildEmoji)) { request in
             try await services.perform(.listEmojis, on: request.id("guild"), request)
         }
-        routes.add(.get, path + "/{emoji}", access: .user) { request in
+        Route(.get, "/guilds/{guild}/emojis/{emoji}", "Get an emoji", access: .user, response: .guildEmoji) { request in
             try await services.perform(.emoji(request.id("emoji")), on: request.id("guild"), request)
         }
-        routes.add(.post, path, access: .user, limit: .guildChange) { try await create($0) }
-        routes.add(.patch, path + "/{emoji}", access: .user, limit: .guildChange) { request in
+        Route(
+            .post, "/guilds/{guild}/emojis", "Create an emoji", access: .user, limit: .guildChange,
+            body: ["name": .emojiName, "image": .imageData], responses: [201: .guildEmoji]
+        ) { try await create($0) }
+        Route(
+            .patch, "/guilds/{guild}/emojis/{emoji}", "Rename an emoji", access: .user, limit: .guildChange,
+            body: ["name?": .emojiName], response: .guildEmoji
+        ) { request in
             try await services.perform(
                 .updateEmoji(request.id("emoji")), on: request.id("guild"), request, body: request.json())
         }
-        routes.add(.delete, path + "/{emoji}", access: .user, limit: .guildChange) { request in
+        Route(
+            .delete, "/guilds/{guild}/emojis/{emoji}", "Delete an emoji", access: .user, limit: .guildChange
+        ) { request in
             let id = try request.id("emoji")
             let response = try await services.perform(.deleteEmoji(id), on: request.id("guild"), request)
             await services.images.forgetEmoji(id)

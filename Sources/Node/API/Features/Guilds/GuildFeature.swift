@@ -1,43 +1,51 @@
 import FluxCommands
 import FluxCore
 
-/// Guilds and the list of their channels (protocol 5.4).
-struct GuildFeature {
+/// Guilds, their emoji and their invites (protocol 5.4).
+public struct GuildFeature: Feature {
+    public let tag = "Guilds"
     let services: Services
 
-    func register(in routes: RouteTable) {
-        let services = services
-        ThreadFeature(services: services).register(in: routes)
-        SafetyRoutes(services: services).register(in: routes)
-        VoiceFeature(services: services).register(in: routes)
-        routes.add(.post, "/guilds", access: .user, limit: .guildCreate) { request in
-            let body = try await services.images.replaceImages(
-                in: request.json(pictures: ["icon"]), keys: ["icon"])
+    public init(services: Services) { self.services = services }
+
+    public var routes: [Route] {
+        Route(
+            .post, "/guilds", "Create a guild", access: .user, limit: .guildCreate,
+            body: .all(
+                .guildOptions,
+                [
+                    "name": .string(1, 100), "icon?": .imageData, "roles?": .list(.roleEdit, 0, 250),
+                    "channels?": .list(.newChannel, 0, 500),
+                ]), responses: [201: .guild]
+        ) { request in
+            let body = try await services.body(of: request, pictures: ["icon"])
             return try await services.perform(.create, on: services.owners.mintID(), request, body: body)
         }
-        routes.add(.get, "/guilds/{guild}", access: .user) { request in
+        Route(
+            .get, "/guilds/{guild}", "Get a guild", access: .user, query: ["with_counts?": .bool], response: .guild
+        ) { request in
             let withCounts = try request.query.flag("with_counts") ?? false
             return try await services.perform(.get(withCounts: withCounts), on: request.id("guild"), request)
         }
-        routes.add(.patch, "/guilds/{guild}", access: .user, limit: .guildChange) { request in
-            let body = try await services.images.replaceImages(
-                in: request.json(pictures: ["icon", "banner", "splash"]), keys: ["icon", "banner", "splash"])
+        Route(
+            .patch, "/guilds/{guild}", "Change a guild", access: .user, limit: .guildChange,
+            body: .all(
+                .guildOptions,
+                [
+                    "name?": .string(1, 100), "icon?": .imageData, "banner?": .imageData, "splash?": .imageData,
+                    "owner_id?": .id, "features?": .list(.text, 0, 64),
+                ]), response: .guild
+        ) { request in
+            let body = try await services.body(of: request, pictures: ["icon", "banner", "splash"])
             return try await services.perform(.update, on: request.id("guild"), request, body: body)
         }
-        routes.add(.delete, "/guilds/{guild}", access: .user, limit: .guildChange) { request in
+        Route(.delete, "/guilds/{guild}", "Delete a guild", access: .user, limit: .guildChange) { request in
             try await services.perform(.delete, on: request.id("guild"), request)
         }
-        routes.add(.post, "/guilds/{guild}/delete", access: .user, limit: .guildChange) { request in
-            try await services.perform(.delete, on: request.id("guild"), request)
+        Route(.post, "/guilds/{guild}/delete", "Delete a guild by POST", access: .user, limit: .guildChange) {
+            try await services.perform(.delete, on: $0.id("guild"), $0)
         }
-        routes.add(.get, "/guilds/{guild}/channels", access: .user) { request in
-            try await services.perform(.listChannels, on: request.id("guild"), request)
-        }
-        routes.add(.post, "/guilds/{guild}/channels", access: .user, limit: .guildChange) { request in
-            try await services.perform(.createChannel, on: request.id("guild"), request, body: request.json())
-        }
-        routes.add(.patch, "/guilds/{guild}/channels", access: .user, limit: .guildChange) { request in
-            try await services.perform(.reorderChannels, on: request.id("guild"), request, body: request.json())
-        }
+        EmojiRoutes(services: services).routes
+        InviteRoutes(services: services).routes
     }
 }

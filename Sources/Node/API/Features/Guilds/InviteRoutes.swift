@@ -6,28 +6,37 @@ import FluxSecurity
 struct InviteRoutes {
     let services: Services
 
-    func register(in routes: RouteTable) {
-        let services = services
-        routes.add(.post, "/channels/{channel}/invites", access: .user, limit: .guildChange) { request in
+    @RouteBuilder var routes: [Route] {
+        Route(
+            .post, "/channels/{channel}/invites", "Create an invite", access: .user, limit: .guildChange,
+            body: ["max_age?": .range(0, 604_800), "max_uses?": .range(0, 100), "temporary?": .bool, "unique?": .bool],
+            response: .invite
+        ) { request in
             let channel = try request.id("channel")
             return try await services.performInGuild(
                 of: channel, request, body: request.json(), .createInvite(channel, code: Self.newCode()))
         }
-        routes.add(.get, "/channels/{channel}/invites", access: .user) { request in
+        Route(
+            .get, "/channels/{channel}/invites", "List a channel's invites", access: .user, response: .list(.invite)
+        ) { request in
             let channel = try request.id("channel")
             return try await services.performInGuild(of: channel, request, .listInvites(channel))
         }
-        routes.add(.get, "/guilds/{guild}/invites", access: .user) { request in
-            try await services.perform(.listInvites(nil), on: request.id("guild"), request)
+        Route(.get, "/guilds/{guild}/invites", "List a guild's invites", access: .user, response: .list(.invite)) {
+            try await services.perform(.listInvites(nil), on: $0.id("guild"), $0)
         }
-        routes.add(.get, "/invites/{code}", access: .anyone) { request in
+        Route(
+            .get, "/invites/{code}", "Get an invite", access: .anyone, query: ["with_counts?": .bool], response: .invite
+        ) { request in
             let withCounts = try request.query.flag("with_counts") ?? false
             return try await perform(request) { .invite(code: $0, withCounts: withCounts) }
         }
-        routes.add(.post, "/invites/{code}", access: .person) { request in
+        Route(.post, "/invites/{code}", "Accept an invite", access: .person, response: .invite) { request in
             try await perform(request, body: request.json()) { .acceptInvite(code: $0) }
         }
-        routes.add(.delete, "/invites/{code}", access: .user, limit: .guildChange) { request in
+        Route(
+            .delete, "/invites/{code}", "Delete an invite", access: .user, limit: .guildChange, response: .invite
+        ) { request in
             try await perform(request) { .deleteInvite(code: $0) }
         }
     }

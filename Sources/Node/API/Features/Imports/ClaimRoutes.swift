@@ -12,8 +12,11 @@ public struct ClaimRoutes: Sendable {
         self.database = database
     }
 
-    public func register(in routes: RouteTable) {
-        routes.add(.get, "/guilds/{guild}/imported-authors", access: .person) { request in
+    @RouteBuilder public var routes: [Route] {
+        Route(
+            .get, "/guilds/{guild}/imported-authors", "List unclaimed imported authors", access: .person,
+            query: ["query?": .string(0, 100), "limit?": .range(1, 100)], response: .list(.importedAuthor)
+        ) { request in
             let limit = try request.query.integer("limit", in: 1...100) ?? 25
             let text = request.query["query"] ?? ""
             guard text.unicodeScalars.count <= 100 else {
@@ -26,21 +29,32 @@ public struct ClaimRoutes: Sendable {
                 writer.endArray()
             }
         }
-        routes.add(.get, "/guilds/{guild}/author-claims", access: .person) { try await list($0) }
-        let claim = "/guilds/{guild}/imported-authors/{author}/claims/{user}"
-        routes.add(.put, claim, access: .person, limit: .guildChange) { request in
+        Route(
+            .get, "/guilds/{guild}/author-claims", "List claims", access: .person,
+            response: .list(["author": .importedAuthor, "user": .user])
+        ) { try await list($0) }
+        Route(
+            .put, "/guilds/{guild}/imported-authors/{author}/claims/{user}", "Claim an imported author",
+            access: .person, limit: .guildChange, segments: ["user": .idOrMe]
+        ) { request in
             let (authors, claimant) = (try await authors(for: request), try request.userID())
             guard try claimant == request.caller.userID else { throw APIError.missingPermissions }
             guard try await authors.claim(request.id("author"), by: claimant) else { throw APIError.unknownUser }
             return .noContent
         }
-        routes.add(.delete, claim, access: .person, limit: .guildChange) { request in
+        Route(
+            .delete, "/guilds/{guild}/imported-authors/{author}/claims/{user}", "Drop a claim", access: .person,
+            limit: .guildChange, segments: ["user": .idOrMe]
+        ) { request in
             let claimant = try request.userID()
             try await authors(for: request, needing: claimant == request.caller.userID ? [] : .administrator)
                 .dropClaim(request.id("author"), by: claimant)
             return .noContent
         }
-        routes.add(.post, claim + "/confirm", access: .person, limit: .guildChange) { try await confirm($0) }
+        Route(
+            .post, "/guilds/{guild}/imported-authors/{author}/claims/{user}/confirm", "Confirm a claim",
+            access: .person, limit: .guildChange, segments: ["user": .idOrMe]
+        ) { try await confirm($0) }
     }
 
     private func authors(for request: APIRequest, needing permissions: Permissions = []) async throws -> ImportedAuthors

@@ -7,34 +7,46 @@ struct ApplicationCommandRoutes: Sendable {
     let commands: ApplicationCommands
     let services: Services
 
-    func register(in routes: RouteTable) {
-        for path in ["/applications/{application}/commands", "/applications/{application}/guilds/{guild}/commands"] {
-            routes.add(.get, path, access: .user) { request in
+    @RouteBuilder var routes: [Route] {
+        for (scope, path) in [
+            ("global", "/applications/{application}/commands"),
+            ("guild", "/applications/{application}/guilds/{guild}/commands"),
+        ] {
+            Route(.get, path, "List \(scope) commands", access: .user, response: .list(.command)) { request in
                 .json(JSON.array(try await list(request).map(\.json)))
             }
-            routes.add(.put, path, access: .user) { request in
+            Route(
+                .put, path, "Replace \(scope) commands", access: .user, body: .list(.newCommand),
+                response: .list(.command)
+            ) { request in
                 let entries = try CommandDefinition.list(await request.json()).map {
                     (definition: $0, fresh: try services.owners.mintID())
                 }
                 return .json(JSON.array(try await apply(.replace(entries), request).map(\.json)))
             }
-            routes.add(.post, path, access: .user) { request in
+            Route(
+                .post, path, "Create a \(scope) command", access: .user, body: .newCommand,
+                responses: [200: .command, 201: .command]
+            ) { request in
                 let fresh = try services.owners.mintID()
                 let command = try await apply(.put(CommandDefinition(body: request.json()), fresh: fresh), request).last
                 return try respond(command, status: command?.id == fresh ? 201 : 200)
             }
-            routes.add(.get, path + "/{command}", access: .user) { request in
+            Route(.get, path + "/{command}", "Get a \(scope) command", access: .user, response: .command) { request in
                 let id = try request.id("command")
                 return try respond(await list(request).first { $0.id == id })
             }
-            routes.add(.patch, path + "/{command}", access: .user) { request in
+            Route(
+                .patch, path + "/{command}", "Change a \(scope) command", access: .user, body: .commandEdit,
+                response: .command
+            ) { request in
                 try respond(
                     await apply(
                         .edit(request.id("command"), body: request.json(), fresh: services.owners.mintID()), request
                     )
                     .last)
             }
-            routes.add(.delete, path + "/{command}", access: .user) { request in
+            Route(.delete, path + "/{command}", "Delete a \(scope) command", access: .user) { request in
                 _ = try await apply(.delete(request.id("command")), request)
                 return .noContent
             }

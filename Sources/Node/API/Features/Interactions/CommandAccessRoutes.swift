@@ -8,26 +8,41 @@ struct CommandAccessRoutes: Sendable {
     let commands: ApplicationCommands
     let services: Services
 
-    func register(in routes: RouteTable) {
-        routes.add(.get, "/guilds/{guild}/application-command-index", access: .person) { request in
+    @RouteBuilder var routes: [Route] {
+        Route(
+            .get, "/guilds/{guild}/application-command-index", "List commands offered in a guild", access: .person,
+            response: .commandIndex
+        ) { request in
             let guild = try request.id("guild")
             _ = try await services.access(of: request.caller.userID, in: guild)
             return try await index(commands.offered(in: guild).filter { $0.isOffered(inGuilds: true) })
         }
-        routes.add(.get, "/channels/{channel}/application-command-index", access: .person) { request in
+        Route(
+            .get, "/channels/{channel}/application-command-index", "List commands usable in a channel", access: .person,
+            response: .commandIndex
+        ) { request in
             try await index(usable(at: InteractionContext(request.id("channel"), for: request.caller.userID, services)))
         }
-        let path = "/applications/{application}/guilds/{guild}/commands"
-        routes.add(.get, path + "/permissions", access: .user) { request in
+        Route(
+            .get, "/applications/{application}/guilds/{guild}/commands/permissions", "List command permissions",
+            access: .user, response: .list(.commandPermissions)
+        ) { request in
             .json(JSON.array(try await permissions(request).values.sorted { $0.id < $1.id }.map(\.json)))
         }
-        routes.add(.get, path + "/{command}/permissions", access: .user) { request in
+        Route(
+            .get, "/applications/{application}/guilds/{guild}/commands/{command}/permissions",
+            "Get command permissions", access: .user, response: .commandPermissions
+        ) { request in
             guard let found = try await permissions(request)[request.id("command")] else {
                 throw APIError(status: 404, code: 10066, message: "Unknown application command permissions")
             }
             return .json(found.json)
         }
-        routes.add(.put, path + "/{command}/permissions", access: .person, limit: .guildChange) { request in
+        Route(
+            .put, "/applications/{application}/guilds/{guild}/commands/{command}/permissions",
+            "Set command permissions", access: .person, limit: .guildChange, body: .commandRules,
+            response: .commandPermissions
+        ) { request in
             let operation = IntegrationOperation.setCommandPermissions(
                 try request.id("application"), try request.id("command"))
             return try await services.perform(

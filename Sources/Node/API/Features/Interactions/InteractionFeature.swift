@@ -5,35 +5,48 @@ import HTTPTypes
 import Hummingbird
 import NIOCore
 
-/// `POST /interactions`: checks a person's use of a command, a component or a modal, and delivers it to the bot (protocol 8).
-public struct InteractionFeature: Sendable {
+/// Application commands and interactions. `POST /interactions` checks a person's use of a command, a component or a modal, and delivers it to the bot (protocol 8).
+public struct InteractionFeature: Feature {
+    public let tag = "Interactions"
     private let applications: Applications
+    private let applicationService: ApplicationService
     private let accounts: AdministeredUsers
     private let commands: ApplicationCommands
     private let interactions: Interactions
     private let answers: InteractionResponses
     private let endpoints: InteractionEndpoints
     private let services: Services
-    private let limits: RateLimitGate
     private let publicOrigin: String
 
     public init(
-        database: Database, services: Services, outgoing: OutgoingHTTP, limits: RateLimitGate, publicOrigin: String
+        services: Services, database: Database, system: AccountSystem, outgoing: OutgoingHTTP, publicOrigin: String
     ) {
         applications = Applications(database)
+        applicationService = ApplicationService(
+            database: database, system: system, owners: services.owners, directory: services.directory)
         accounts = AdministeredUsers(database)
         commands = ApplicationCommands(database)
         interactions = Interactions(database)
         answers = InteractionResponses(database: database, services: services)
         endpoints = InteractionEndpoints(outgoing: outgoing)
         self.services = services
-        self.limits = limits
         self.publicOrigin = publicOrigin
     }
 
-    /// Adds the route.
-    public func register(in routes: RouteTable) {
-        routes.add(.post, "/interactions", access: .person) { try await begin($0) }
+    public var jobs: [Job] {
+        [
+            Job("interactions.time_out", every: .seconds(1)) { try await answers.failOverdue() },
+            Job("interactions.purge", every: .seconds(60)) { try await interactions.forgetExpired() },
+        ]
+    }
+
+    public var routes: [Route] {
+        Route(.post, "/interactions", "Begin an interaction", access: .person, body: .interaction, takesFiles: true) {
+            try await begin($0)
+        }
+        answers.routes
+        ApplicationCommandRoutes(applications: applicationService, commands: commands, services: services).routes
+        CommandAccessRoutes(applications: applicationService, commands: commands, services: services).routes
     }
 
     private func begin(_ request: APIRequest) async throws -> APIResponse {
@@ -46,7 +59,7 @@ public struct InteractionFeature: Sendable {
         let uploads = invocation.kind == .autocomplete ? [] : form?.files ?? []
         var place = try await admit(request, to: invocation.channelID, withFiles: !uploads.isEmpty)
         if invocation.kind != .autocomplete,
-            case .refused(let refusal) = await limits.admit(
+            case .refused(let refusal) = await request.limits.admit(
                 bucket: .messageCreate, credential: request.credential, address: request.context.clientAddress,
                 major: invocation.channelID.rawValue, at: Double(Timestamp.now().milliseconds) / 1_000)
         {
@@ -70,7 +83,7 @@ public struct InteractionFeature: Sendable {
         }
         guard try await interactions.insert(interaction, tokenHash: token.hash) else { return .noContent }
         await answers.tell(.interactionCreate, of: interaction)
-        if try await !deliver(event, of: interaction, to: application, request.context) {
+        if try await !deliver(event, of: interaction, to: application, request) {
             try await answers.fail(interaction)
         }
         return .noContent
@@ -176,7 +189,7 @@ public struct InteractionFeature: Sendable {
 
     /// Returns false if no answer will come: the bot has no session, or its endpoint failed or is a locked person's.
     private func deliver(
-        _ event: JSON, of interaction: Interaction, to application: FluxCore.Application, _ context: FluxRequestContext
+        _ event: JSON, of interaction: Interaction, to application: FluxCore.Application, _ request: APIRequest
     ) async throws -> Bool {
         guard application.interactionsEndpointURL != nil else {
             return try await services.publish(.interactionCreate, event, to: application.id).hasSessions
@@ -191,10 +204,11 @@ public struct InteractionFeature: Sendable {
             head.headerFields[.contentType] = response.headers.first(name: "content-type")
             let callback = Request(head: head, body: RequestBody(buffer: ByteBuffer(bytes: response.body)))
             _ = try await answers.takeCallback(
-                APIRequest(http: callback, context: context, credential: nil), of: interaction)
+                APIRequest(http: callback, context: request.context, credential: nil, limits: request.limits),
+                of: interaction)
             return true
         } catch {
-            context.logger.info(
+            request.context.logger.info(
                 "a bot's endpoint failed", metadata: ["application": "\(application.id)", "error": "\(error)"])
             return false
         }

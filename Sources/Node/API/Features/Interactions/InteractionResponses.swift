@@ -3,20 +3,24 @@ import FluxCore
 import FluxStore
 
 /// Carries out a bot's answers to interactions: one callback, then any follow-ups (protocol 8). The token is their only credential.
-public struct InteractionResponses: FollowUps {
+struct InteractionResponses: Sendable {
     private let interactions: Interactions
     private let ephemeral: EphemeralMessages
     private let services: Services
 
-    public init(database: Database, services: Services) {
+    init(database: Database, services: Services) {
         interactions = Interactions(database)
         ephemeral = EphemeralMessages(database)
         self.services = services
     }
 
-    /// Adds the callback's route. Follow-ups come by the routes of webhooks.
-    public func register(in routes: RouteTable) {
-        routes.add(.post, "/interactions/{interaction}/{token}/callback", access: .anyone) { request in
+    /// The callback. Follow-ups come by the routes of webhooks.
+    @RouteBuilder var routes: [Route] {
+        Route(
+            .post, "/interactions/{interaction}/{token}/callback", "Answer an interaction", access: .anyone,
+            query: ["with_response?": .bool], body: .interactionResponse, takesFiles: true,
+            responses: [200: .interactionResult, 204: nil]
+        ) { request in
             let (id, wantsResult) = (try request.id("interaction"), try request.query.flag("with_response") ?? false)
             guard let token = InteractionToken(try request.text("token")),
                 let interaction = try await interactions.find(tokenHash: token.hash), interaction.id == id
@@ -35,7 +39,7 @@ public struct InteractionResponses: FollowUps {
     }
 
     /// Tells people of their interactions that no bot has answered in time. Any node may do so for any other.
-    public func failOverdue() async throws {
+    func failOverdue() async throws {
         _ = try await boundedMap(try await interactions.failOverdue(), concurrency: 16) {
             await tell(.interactionFailure, of: $0)
         }
@@ -110,7 +114,8 @@ public struct InteractionResponses: FollowUps {
 
     // MARK: Follow-ups
 
-    public func respond(_ action: WebhookMessageAction, _ request: APIRequest) async throws -> APIResponse? {
+    /// Returns nil, without reading the body, if the segment `token` does not have the form of an interaction's.
+    func respond(_ action: WebhookMessageAction, _ request: APIRequest) async throws -> APIResponse? {
         guard let token = InteractionToken(try request.text("token")) else { return nil }
         let interaction = try await answered(token, of: request.id("webhook"))
         let request = rechecking(token, request, else: .invalidWebhookToken)

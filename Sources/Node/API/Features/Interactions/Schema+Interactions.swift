@@ -1,5 +1,3 @@
-import FluxCore
-
 extension Schema {
     static let translations = named("Translations", .nullable(.map(.text)))
     static let commandChoice = named(
@@ -59,54 +57,4 @@ extension Schema {
                 "response_message_ephemeral?": .bool,
             ], "resource?": ["type": .integer, "message?": .message],
         ])
-}
-
-extension RouteDescription {
-    static let interactions: [Self] = [
-        Self("GET /applications/{application}/commands", "List global commands", answer: .list(.command)),
-        Self(
-            "PUT /applications/{application}/commands", "Replace global commands", body: .list(.newCommand),
-            answer: .list(.command)),
-        Self(
-            "POST /applications/{application}/commands", "Create a global command", body: .newCommand,
-            answers: [200: .command, 201: .command]),
-        Self("GET /applications/{application}/commands/{command}", "Get a global command", answer: .command),
-        Self(
-            "PATCH /applications/{application}/commands/{command}", "Change a global command", body: .commandEdit,
-            answer: .command),
-        Self("DELETE /applications/{application}/commands/{command}", "Delete a global command"),
-        Self("GET /applications/{application}/guilds/{guild}/commands", "List guild commands", answer: .list(.command)),
-        Self(
-            "PUT /applications/{application}/guilds/{guild}/commands", "Replace guild commands",
-            body: .list(.newCommand), answer: .list(.command)),
-        Self(
-            "POST /applications/{application}/guilds/{guild}/commands", "Create a guild command", body: .newCommand,
-            answers: [200: .command, 201: .command]),
-        Self(
-            "GET /applications/{application}/guilds/{guild}/commands/{command}", "Get a guild command", answer: .command
-        ),
-        Self(
-            "PATCH /applications/{application}/guilds/{guild}/commands/{command}", "Change a guild command",
-            body: .commandEdit, answer: .command),
-        Self("DELETE /applications/{application}/guilds/{guild}/commands/{command}", "Delete a guild command"),
-        Self(
-            "GET /applications/{application}/guilds/{guild}/commands/permissions", "List command permissions",
-            answer: .list(.commandPermissions)),
-        Self(
-            "GET /applications/{application}/guilds/{guild}/commands/{command}/permissions", "Get command permissions",
-            answer: .commandPermissions),
-        Self(
-            "PUT /applications/{application}/guilds/{guild}/commands/{command}/permissions", "Set command permissions",
-            body: .commandRules, answer: .commandPermissions),
-        Self(
-            "GET /guilds/{guild}/application-command-index", "List commands offered in a guild", answer: .commandIndex),
-        Self(
-            "GET /channels/{channel}/application-command-index", "List commands usable in a channel",
-            answer: .commandIndex),
-        Self("POST /interactions", "Begin an interaction", body: .interaction, takesFiles: true),
-        Self(
-            "POST /interactions/{interaction}/{token}/callback", "Answer an interaction",
-            query: ["with_response?": .bool], body: .interactionResponse, takesFiles: true,
-            answers: [200: .interactionResult, 204: nil]),
-    ]
 }

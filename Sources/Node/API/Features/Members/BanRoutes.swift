@@ -5,23 +5,27 @@ import FluxCore
 struct BanRoutes {
     let services: Services
 
-    func register(in routes: RouteTable) {
-        let services = services
-        let path = "/guilds/{guild}/bans"
-        routes.add(.get, path, access: .user) { request in
+    @RouteBuilder var routes: [Route] {
+        Route(
+            .get, "/guilds/{guild}/bans", "List bans", access: .user,
+            query: ["before?": .id, "after?": .id, "limit?": .range(1, 1000)], response: .list(.ban)
+        ) { request in
             let operation = GuildOperation.listBans(
                 before: try request.query.snowflake("before"), after: try request.query.snowflake("after"),
                 limit: try request.query.integer("limit", in: 1...1_000) ?? 1_000)
             return try await services.perform(operation, on: request.id("guild"), request)
         }
-        routes.add(.get, path + "/{user}", access: .user) { request in
+        Route(.get, "/guilds/{guild}/bans/{user}", "Get a ban", access: .user, response: .ban) { request in
             try await services.perform(.getBan(request.id("user")), on: request.id("guild"), request)
         }
-        routes.add(.put, path + "/{user}", access: .user, limit: .guildChange) { request in
+        Route(
+            .put, "/guilds/{guild}/bans/{user}", "Ban a user", access: .user, limit: .guildChange, query: .banPurge,
+            body: .banPurge
+        ) { request in
             try await services.perform(
                 .ban(request.id("user")), on: request.id("guild"), request, body: body(ofBan: request))
         }
-        routes.add(.delete, path + "/{user}", access: .user, limit: .guildChange) { request in
+        Route(.delete, "/guilds/{guild}/bans/{user}", "Lift a ban", access: .user, limit: .guildChange) { request in
             try await services.perform(.unban(request.id("user")), on: request.id("guild"), request)
         }
     }

@@ -1,29 +1,48 @@
 import FluxCommands
 import FluxCore
 
-/// Members and the roles they have (protocol 5.4).
-struct MemberFeature {
+/// Members, roles and bans (protocol 5.4).
+public struct MemberFeature: Feature {
+    public let tag = "Members"
     let services: Services
 
-    func register(in routes: RouteTable) {
-        let services = services
-        let path = "/guilds/{guild}/members"
-        routes.add(.get, path, access: .user) { request in
+    public init(services: Services) { self.services = services }
+
+    public var routes: [Route] {
+        Route(
+            .get, "/guilds/{guild}/members", "List members", access: .user,
+            query: ["limit?": .range(1, 1000), "after?": .id], response: .list(.member)
+        ) { request in
             let limit = try request.query.integer("limit", in: 1...1_000) ?? 1
             let after = try request.query.snowflake("after")
             return try await services.perform(
                 .listMembers(after: after, limit: limit), on: request.id("guild"), request)
         }
-        routes.add(.get, path + "/search", access: .user) { request in
+        Route(
+            .get, "/guilds/{guild}/members/search", "Search members", access: .user,
+            query: ["query?": .text, "limit?": .range(1, 1000)], response: .list(.member)
+        ) { request in
             let limit = try request.query.integer("limit", in: 1...1_000) ?? 1
             let query = request.query["query"] ?? ""
             return try await services.perform(
                 .searchMembers(query: query, limit: limit), on: request.id("guild"), request)
         }
-        routes.add(.get, path + "/{user}", access: .user) { request in
+        Route(
+            .get, "/guilds/{guild}/members/{user}", "Get a member", access: .user, segments: ["user": .idOrMe],
+            response: .member
+        ) { request in
             try await services.perform(.member(request.userID()), on: request.id("guild"), request)
         }
-        routes.add(.patch, path + "/{user}", access: .user, limit: .guildChange) { request in
+        Route(
+            .patch, "/guilds/{guild}/members/{user}", "Change a member", access: .user, limit: .guildChange,
+            segments: ["user": .idOrMe],
+            body: [
+                "nick?": .nullable(.string(0, 32)), "roles?": .list(.id, 0, 250), "mute?": .bool, "deaf?": .bool,
+                "channel_id?": .nullable(.id),
+                "flags?": .integer, "communication_disabled_until?": .nullable(.time), "avatar?": .imageData,
+                "banner?": .imageData, "bio?": .nullable(.string(0, 190)),
+            ], response: .member
+        ) { request in
             // Only members themselves set their pictures.
             let isOwn = try request.text("user") == "@me"
             var body = try await request.json(pictures: ["avatar", "banner"])
@@ -36,19 +55,28 @@ struct MemberFeature {
             return try await services.perform(operation, on: request.id("guild"), request, body: body)
         }
         // discord.py still renames itself at this path.
-        routes.add(.patch, path + "/{user}/nick", access: .user, limit: .guildChange) { request in
+        Route(
+            .patch, "/guilds/{guild}/members/{user}/nick", "Change the own nickname", access: .user,
+            limit: .guildChange, segments: ["user": .choice("@me")], body: ["nick": .nullable(.string(0, 32))],
+            response: .member
+        ) { request in
             guard try request.text("user") == "@me" else { throw APIError.notFound }
             return try await services.perform(.updateOwnMember, on: request.id("guild"), request, body: request.json())
         }
-        routes.add(.delete, path + "/{user}", access: .user, limit: .guildChange) { request in
-            try await services.perform(.kick(request.id("user")), on: request.id("guild"), request)
+        Route(.delete, "/guilds/{guild}/members/{user}", "Kick a member", access: .user, limit: .guildChange) {
+            try await services.perform(.kick($0.id("user")), on: $0.id("guild"), $0)
         }
-        routes.add(.put, path + "/{user}/roles/{role}", access: .user, limit: .guildChange) { request in
-            try await services.perform(.addRole(request.userID(), request.id("role")), on: request.id("guild"), request)
+        Route(.put, "/guilds/{guild}/members/{user}/roles/{role}", "Give a role", access: .user, limit: .guildChange) {
+            try await services.perform(.addRole($0.userID(), $0.id("role")), on: $0.id("guild"), $0)
         }
-        routes.add(.delete, path + "/{user}/roles/{role}", access: .user, limit: .guildChange) { request in
+        Route(
+            .delete, "/guilds/{guild}/members/{user}/roles/{role}", "Take a role away", access: .user,
+            limit: .guildChange
+        ) { request in
             try await services.perform(
                 .removeRole(request.userID(), request.id("role")), on: request.id("guild"), request)
         }
+        RoleRoutes(services: services).routes
+        BanRoutes(services: services).routes
     }
 }

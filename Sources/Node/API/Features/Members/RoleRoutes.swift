@@ -5,27 +5,32 @@ import FluxCore
 struct RoleRoutes {
     let services: Services
 
-    func register(in routes: RouteTable) {
-        let services = services
-        let path = "/guilds/{guild}/roles"
-        routes.add(.get, path, access: .user) { request in
+    @RouteBuilder var routes: [Route] {
+        Route(.get, "/guilds/{guild}/roles", "List roles", access: .user, response: .list(.role)) { request in
             try await services.perform(.listRoles, on: request.id("guild"), request)
         }
-        routes.add(.post, path, access: .user, limit: .guildChange) { request in
-            let body = try await services.images.replaceImages(
-                in: request.json(pictures: ["icon"]), keys: ["icon"])
+        Route(
+            .post, "/guilds/{guild}/roles", "Create a role", access: .user, limit: .guildChange, body: .roleEdit,
+            response: .role
+        ) { request in
+            let body = try await services.body(of: request, pictures: ["icon"])
             return try await services.perform(.createRole, on: request.id("guild"), request, body: body)
         }
-        routes.add(.patch, path, access: .user, limit: .guildChange) { request in
+        Route(
+            .patch, "/guilds/{guild}/roles", "Reorder roles", access: .user, limit: .guildChange,
+            body: .list(["id": .id, "position?": .range(0, 500)]), response: .list(.role)
+        ) { request in
             try await services.perform(.reorderRoles, on: request.id("guild"), request, body: request.json())
         }
-        routes.add(.patch, path + "/{role}", access: .user, limit: .guildChange) { request in
-            let body = try await services.images.replaceImages(
-                in: request.json(pictures: ["icon"]), keys: ["icon"])
+        Route(
+            .patch, "/guilds/{guild}/roles/{role}", "Change a role", access: .user, limit: .guildChange,
+            body: .roleEdit, response: .role
+        ) { request in
+            let body = try await services.body(of: request, pictures: ["icon"])
             return try await services.perform(
                 .updateRole(request.id("role")), on: request.id("guild"), request, body: body)
         }
-        routes.add(.delete, path + "/{role}", access: .user, limit: .guildChange) { request in
+        Route(.delete, "/guilds/{guild}/roles/{role}", "Delete a role", access: .user, limit: .guildChange) { request in
             try await services.perform(.deleteRole(request.id("role")), on: request.id("guild"), request)
         }
     }

@@ -1,34 +1,51 @@
 import FluxCommands
 import FluxCore
 
-/// Messages (protocol 5.5).
-struct MessageFeature {
+/// Messages, pins and reactions (protocol 5.5, 5.6).
+public struct MessageFeature: Feature {
+    public let tag = "Messages"
     let services: Services
 
-    func register(in routes: RouteTable) {
-        let services = services
-        let path = "/channels/{channel}/messages"
-        routes.add(.get, path, access: .user) { request in
+    public init(services: Services) { self.services = services }
+
+    public var routes: [Route] {
+        Route(
+            .get, "/channels/{channel}/messages", "List messages", access: .user,
+            query: ["before?": .id, "after?": .id, "around?": .id, "limit?": .range(1, 100)], response: .list(.message)
+        ) { request in
             let limit = try request.query.integer("limit", in: 1...100) ?? 50
             return try await services.list(
                 .history(page(of: request), limit: limit), on: request.id("channel"), request)
         }
-        routes.add(.get, path + "/{message}", access: .user) { request in
-            try await services.perform(.message(request.id("message")), on: request.id("channel"), request)
+        Route(.get, "/channels/{channel}/messages/{message}", "Get a message", access: .user, response: .message) {
+            try await services.perform(.message($0.id("message")), on: $0.id("channel"), $0)
         }
-        routes.add(.post, path, access: .user, limit: .messageCreate) { request in
+        Route(
+            .post, "/channels/{channel}/messages", "Send a message", access: .user, limit: .messageCreate,
+            body: .all(.newMessage, ["message_reference?": .messageReference]), takesFiles: true, response: .message
+        ) { request in
             try await write(request) { .send(attachments: $0) }
         }
-        routes.add(.patch, path + "/{message}", access: .user, limit: .messageChange) { request in
+        Route(
+            .patch, "/channels/{channel}/messages/{message}", "Edit a message", access: .user, limit: .messageChange,
+            body: .messageEdit, takesFiles: true, response: .message
+        ) { request in
             let message = try request.id("message")
             return try await write(request) { .edit(message, attachments: $0) }
         }
-        routes.add(.delete, path + "/{message}", access: .user, limit: .messageChange) { request in
+        Route(
+            .delete, "/channels/{channel}/messages/{message}", "Delete a message", access: .user, limit: .messageChange
+        ) { request in
             try await services.perform(.delete(request.id("message")), on: request.id("channel"), request)
         }
-        routes.add(.post, path + "/bulk-delete", access: .user, limit: .bulkDelete) { request in
+        Route(
+            .post, "/channels/{channel}/messages/bulk-delete", "Delete several messages", access: .user,
+            limit: .bulkDelete, body: ["messages": .list(.id, 2, 100)]
+        ) { request in
             try await services.perform(.bulkDelete, on: request.id("channel"), request, body: request.json())
         }
+        PinRoutes(services: services).routes
+        ReactionRoutes(services: services).routes
     }
 
     private func page(of request: APIRequest) throws(APIError) -> ChannelOperation.Page {

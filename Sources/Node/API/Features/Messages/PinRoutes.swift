@@ -5,9 +5,12 @@ import FluxCore
 struct PinRoutes {
     let services: Services
 
-    func register(in routes: RouteTable) {
-        let services = services
-        routes.add(.get, "/channels/{channel}/messages/pins", access: .user) { request in
+    @RouteBuilder var routes: [Route] {
+        Route(
+            .get, "/channels/{channel}/messages/pins", "List pins", access: .user,
+            query: ["before?": .time, "limit?": .range(1, 50)],
+            response: ["items": .list(["pinned_at": .time, "message": .message]), "has_more": .bool]
+        ) { request in
             let limit = try request.query.integer("limit", in: 1...50) ?? 50
             var before: Timestamp?
             if let text = request.query["before"] {
@@ -19,14 +22,16 @@ struct PinRoutes {
             return try await services.list(
                 .pins(before: before, limit: limit, legacy: false), on: request.id("channel"), request)
         }
-        routes.add(.get, "/channels/{channel}/pins", access: .user) { request in
-            try await services.list(.pins(before: nil, limit: 50, legacy: true), on: request.id("channel"), request)
+        Route(.get, "/channels/{channel}/pins", "List pins (old path)", access: .user, response: .list(.message)) {
+            try await services.list(.pins(before: nil, limit: 50, legacy: true), on: $0.id("channel"), $0)
         }
-        for path in ["/channels/{channel}/messages/pins/{message}", "/channels/{channel}/pins/{message}"] {
-            routes.add(.put, path, access: .user, limit: .messageChange) { request in
+        for (path, suffix) in [
+            ("/channels/{channel}/messages/pins/{message}", ""), ("/channels/{channel}/pins/{message}", " (old path)"),
+        ] {
+            Route(.put, path, "Pin a message" + suffix, access: .user, limit: .messageChange) { request in
                 try await services.perform(.pin(request.id("message")), on: request.id("channel"), request)
             }
-            routes.add(.delete, path, access: .user, limit: .messageChange) { request in
+            Route(.delete, path, "Unpin a message" + suffix, access: .user, limit: .messageChange) { request in
                 try await services.perform(.unpin(request.id("message")), on: request.id("channel"), request)
             }
         }

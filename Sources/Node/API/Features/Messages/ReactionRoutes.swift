@@ -5,30 +5,43 @@ import FluxCore
 struct ReactionRoutes {
     let services: Services
 
-    func register(in routes: RouteTable) {
-        let services = services
-        let path = "/channels/{channel}/messages/{message}/reactions"
-        routes.add(.put, path + "/{emoji}/{user}", access: .user, limit: .reaction) { request in
+    @RouteBuilder var routes: [Route] {
+        Route(
+            .put, "/channels/{channel}/messages/{message}/reactions/{emoji}/{user}", "Add a reaction", access: .user,
+            limit: .reaction, segments: ["emoji": .text, "user": .choice("@me")]
+        ) { request in
             guard try request.text("user") == "@me" else { throw APIError.notFound }
             return try await services.perform(
                 .addReaction(request.id("message"), emoji(of: request)), on: request.id("channel"), request)
         }
-        routes.add(.delete, path + "/{emoji}/{user}", access: .user, limit: .reaction) { request in
+        Route(
+            .delete, "/channels/{channel}/messages/{message}/reactions/{emoji}/{user}", "Remove a reaction",
+            access: .user, limit: .reaction, segments: ["emoji": .text, "user": .idOrMe]
+        ) { request in
             try await services.perform(
                 .removeReaction(request.id("message"), emoji(of: request), request.userID()), on: request.id("channel"),
                 request)
         }
-        routes.add(.get, path + "/{emoji}", access: .user) { request in
+        Route(
+            .get, "/channels/{channel}/messages/{message}/reactions/{emoji}", "List who reacted", access: .user,
+            segments: ["emoji": .text], query: .pageOfUsers, response: .list(.user)
+        ) { request in
             let operation = ChannelOperation.listReactions(
                 try request.id("message"), try emoji(of: request), after: try request.query.snowflake("after"),
                 limit: try request.query.integer("limit", in: 1...100) ?? 25)
             return try await services.perform(operation, on: request.id("channel"), request)
         }
-        routes.add(.delete, path + "/{emoji}", access: .user, limit: .reaction) { request in
+        Route(
+            .delete, "/channels/{channel}/messages/{message}/reactions/{emoji}", "Clear an emoji's reactions",
+            access: .user, limit: .reaction, segments: ["emoji": .text]
+        ) { request in
             try await services.perform(
                 .clearReactions(request.id("message"), emoji(of: request)), on: request.id("channel"), request)
         }
-        routes.add(.delete, path, access: .user, limit: .reaction) { request in
+        Route(
+            .delete, "/channels/{channel}/messages/{message}/reactions", "Clear all reactions", access: .user,
+            limit: .reaction
+        ) { request in
             try await services.perform(.clearReactions(request.id("message"), nil), on: request.id("channel"), request)
         }
     }

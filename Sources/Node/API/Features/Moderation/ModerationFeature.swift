@@ -1,8 +1,9 @@
 import FluxCore
 import FluxStore
 
-/// The audit log. The guild checks the permission, and the entries come straight from Postgres.
-public struct ModerationFeature: Sendable {
+/// The audit log and a guild's safety rules. The guild checks who may read the log, and the entries come straight from Postgres.
+public struct ModerationFeature: Feature {
+    public let tag = "Moderation"
     private let services: Services
     private let database: Database
 
@@ -17,9 +18,18 @@ public struct ModerationFeature: Sendable {
         self.database = database
     }
 
-    /// Adds the route.
-    public func register(in routes: RouteTable) {
-        routes.add(.get, "/guilds/{guild}/audit-logs", access: .user) { request in
+    public var jobs: [Job] {
+        [Job("audit_log.purge", every: .seconds(3_600)) { try await AuditLog(database).purge(at: .now()) }]
+    }
+
+    public var routes: [Route] {
+        Route(
+            .get, "/guilds/{guild}/audit-logs", "Read the audit log", access: .user,
+            query: [
+                "user_id?": .id, "action_type?": .range(0, 32767), "before?": .id, "after?": .id,
+                "limit?": .range(1, 100),
+            ], response: ["audit_log_entries": .list(.auditEntry), "users": .list(.user)]
+        ) { request in
             let (guild, query) = (try request.id("guild"), request.query)
             try await services.access(of: request.caller.userID, in: guild).require(.viewAuditLog)
             let entries = try await AuditLog(database).page(
@@ -39,5 +49,6 @@ public struct ModerationFeature: Sendable {
                 writer.endObject()
             }
         }
+        SafetyRoutes(services: services).routes
     }
 }

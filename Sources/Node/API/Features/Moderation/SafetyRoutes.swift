@@ -1,27 +1,47 @@
 import FluxCommands
 import FluxCore
-import HTTPTypes
 
 /// Moderation rules, limits for new members and the lockdown.
 struct SafetyRoutes {
     let services: Services
 
-    private static let rules = "auto-moderation/rules"
-    private static let table: [(HTTPRequest.Method, String, SafetyOperation)] = [
-        (.get, rules, .listRules), (.post, rules, .createRule), (.get, "\(rules)/{rule}", .rule),
-        (.patch, "\(rules)/{rule}", .updateRule), (.delete, "\(rules)/{rule}", .deleteRule),
-        (.get, "safety", .settings), (.patch, "safety", .updateSettings),
-        (.put, "lockdown", .beginLockdown), (.delete, "lockdown", .endLockdown),
-    ]
-
-    func register(in routes: RouteTable) {
-        for (method, path, operation) in Self.table {
-            routes.add(method, "/guilds/{guild}/\(path)", access: .user, limit: method == .get ? nil : .guildChange) {
-                request in
-                let rule = path.hasSuffix("{rule}") ? try request.id("rule") : nil
-                return try await services.perform(
-                    .safety(operation, rule: rule), on: request.id("guild"), request, body: request.json())
-            }
+    @RouteBuilder var routes: [Route] {
+        Route(.get, "/guilds/{guild}/auto-moderation/rules", "List filter rules", access: .user, response: .list(.rule))
+        { try await perform(.listRules, $0) }
+        Route(
+            .post, "/guilds/{guild}/auto-moderation/rules", "Create a filter rule", access: .user, limit: .guildChange,
+            body: .newRule, response: .rule
+        ) { try await perform(.createRule, $0) }
+        Route(.get, "/guilds/{guild}/auto-moderation/rules/{rule}", "Get a filter rule", access: .user, response: .rule)
+        { try await perform(.rule, rule: $0.id("rule"), $0) }
+        Route(
+            .patch, "/guilds/{guild}/auto-moderation/rules/{rule}", "Change a filter rule", access: .user,
+            limit: .guildChange, body: .ruleEdit, response: .rule
+        ) { try await perform(.updateRule, rule: $0.id("rule"), $0) }
+        Route(
+            .delete, "/guilds/{guild}/auto-moderation/rules/{rule}", "Delete a filter rule", access: .user,
+            limit: .guildChange
+        ) { try await perform(.deleteRule, rule: $0.id("rule"), $0) }
+        Route(.get, "/guilds/{guild}/safety", "Get safety settings", access: .user, response: .safety) {
+            try await perform(.settings, $0)
         }
+        Route(
+            .patch, "/guilds/{guild}/safety", "Change limits for new members", access: .user, limit: .guildChange,
+            body: .newMemberLimits, response: .safety
+        ) { try await perform(.updateSettings, $0) }
+        Route(
+            .put, "/guilds/{guild}/lockdown", "Begin a lockdown", access: .user, limit: .guildChange,
+            body: ["joined_within_minutes?": .range(0, 10080)], response: .safety
+        ) { try await perform(.beginLockdown, $0) }
+        Route(
+            .delete, "/guilds/{guild}/lockdown", "End a lockdown", access: .user, limit: .guildChange, response: .safety
+        ) { try await perform(.endLockdown, $0) }
+    }
+
+    private func perform(_ operation: SafetyOperation, rule: Snowflake? = nil, _ request: APIRequest) async throws
+        -> APIResponse
+    {
+        try await services.perform(
+            .safety(operation, rule: rule), on: request.id("guild"), request, body: request.json())
     }
 }

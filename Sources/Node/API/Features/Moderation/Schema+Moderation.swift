@@ -1,5 +1,3 @@
-import FluxCore
-
 extension Schema {
     static let auditEntry = named(
         "AuditEntry",
@@ -64,52 +62,4 @@ extension Schema {
             ]))
     static let importedAuthor = named(
         "ImportedAuthor", ["user": .user, "name": .text, "roles": .list(.id), "message_count": .integer])
-}
-
-extension RouteDescription {
-    static let moderation: [Self] = [
-        Self(
-            "GET /guilds/{guild}/audit-logs", "Read the audit log",
-            query: [
-                "user_id?": .id, "action_type?": .range(0, 32767), "before?": .id, "after?": .id,
-                "limit?": .range(1, 100),
-            ], answer: ["audit_log_entries": .list(.auditEntry), "users": .list(.user)]),
-        Self("GET /guilds/{guild}/auto-moderation/rules", "List filter rules", answer: .list(.rule)),
-        Self("POST /guilds/{guild}/auto-moderation/rules", "Create a filter rule", body: .newRule, answer: .rule),
-        Self("GET /guilds/{guild}/auto-moderation/rules/{rule}", "Get a filter rule", answer: .rule),
-        Self(
-            "PATCH /guilds/{guild}/auto-moderation/rules/{rule}", "Change a filter rule", body: .ruleEdit, answer: .rule
-        ),
-        Self("DELETE /guilds/{guild}/auto-moderation/rules/{rule}", "Delete a filter rule"),
-        Self("GET /guilds/{guild}/safety", "Get safety settings", answer: .safety),
-        Self("PATCH /guilds/{guild}/safety", "Change limits for new members", body: .newMemberLimits, answer: .safety),
-        Self(
-            "PUT /guilds/{guild}/lockdown", "Begin a lockdown", body: ["joined_within_minutes?": .range(0, 10080)],
-            answer: .safety),
-        Self("DELETE /guilds/{guild}/lockdown", "End a lockdown", answer: .safety),
-        Self(
-            "POST /channels/{channel}/messages/{message}/reports", "Report a message", body: .newReport,
-            answer: ["id": .id, "queue": .reportQueue]),
-        Self(
-            "POST /users/{user}/reports", "Report a user", body: .all(.newReport, ["guild_id?": .id]),
-            answer: ["id": .id, "queue": .reportQueue]),
-        Self(
-            "GET /guilds/{guild}/reports", "List a guild's reports",
-            query: ["state?": .reportState, "before?": .id, "limit?": .range(1, 200)],
-            answer: ["reports": .list(.report)]),
-        Self("PATCH /guilds/{guild}/reports/{report}", "Handle a guild's report", body: .reportEdit, answer: .report),
-        Self(
-            "GET /guilds/{guild}/imported-authors", "List unclaimed imported authors",
-            query: ["query?": .string(0, 100), "limit?": .range(1, 100)], answer: .list(.importedAuthor)),
-        Self(
-            "GET /guilds/{guild}/author-claims", "List claims",
-            answer: .list(["author": .importedAuthor, "user": .user])),
-        Self(
-            "PUT /guilds/{guild}/imported-authors/{author}/claims/{user}", "Claim an imported author",
-            path: ["user": .idOrMe]),
-        Self("DELETE /guilds/{guild}/imported-authors/{author}/claims/{user}", "Drop a claim", path: ["user": .idOrMe]),
-        Self(
-            "POST /guilds/{guild}/imported-authors/{author}/claims/{user}/confirm", "Confirm a claim",
-            path: ["user": .idOrMe]),
-    ]
 }

@@ -3,7 +3,8 @@ import FluxCore
 import FluxStore
 
 /// Votes, voters and the end of polls. A poll is made as a message.
-public struct PollFeature: Sendable {
+public struct PollFeature: Feature {
+    public let tag = "Messages"
     private let services: Services
     private let polls: Polls
 
@@ -12,26 +13,38 @@ public struct PollFeature: Sendable {
         polls = Polls(database)
     }
 
-    public func register(in routes: RouteTable) {
-        let path = "/channels/{channel}/polls/{message}"
-        routes.add(.put, path + "/answers/@me", access: .person, limit: .reaction) { request in
+    public var jobs: [Job] {
+        [Job("polls.close", every: .seconds(5)) { try await closeDue() }]
+    }
+
+    public var routes: [Route] {
+        Route(
+            .put, "/channels/{channel}/polls/{message}/answers/@me", "Vote", access: .person, limit: .reaction,
+            body: ["answer_ids": .list(.range(1, 10), 0, 10)]
+        ) { request in
             try await services.perform(
                 .vote(request.id("message")), on: request.id("channel"), request, body: request.json())
         }
-        routes.add(.get, path + "/answers/{answer}", access: .user) { request in
+        Route(
+            .get, "/channels/{channel}/polls/{message}/answers/{answer}", "List voters", access: .user,
+            segments: ["answer": .range(1, 10)], query: .pageOfUsers, response: ["users": .list(.user)]
+        ) { request in
             let operation = ChannelOperation.voters(
                 try request.id("message"), answer: Int(clamping: try request.id("answer").rawValue),
                 after: try request.query.snowflake("after"),
                 limit: try request.query.integer("limit", in: 1...100) ?? 25)
             return try await services.perform(operation, on: request.id("channel"), request)
         }
-        routes.add(.post, path + "/expire", access: .user, limit: .messageChange) { request in
+        Route(
+            .post, "/channels/{channel}/polls/{message}/expire", "End a poll", access: .user, limit: .messageChange,
+            response: .message
+        ) { request in
             try await services.perform(.closePoll(request.id("message")), on: request.id("channel"), request)
         }
     }
 
     /// Closes polls whose time is over. One that fails does not hold up the others, and is due again later.
-    public func closeDue() async throws {
+    private func closeDue() async throws {
         var failure: (any Error)?
         for (channel, message) in try await polls.takeDue() {
             do {

@@ -1,33 +1,54 @@
+import FluxCommands
 import FluxCore
 import FluxSecurity
 import FluxStore
+import Logging
 
 /// The push subscription of the calling login, for browsers and UnifiedPush apps alike (docs/api/push.md).
-public struct PushFeature: Sendable {
-    private let courier: WebPushClient
+public struct PushFeature: Feature {
+    public let tag = "Accounts"
+    private let client: WebPushClient
+    private let sender: PushSender
 
-    public init(courier: WebPushClient) { self.courier = courier }
+    public init(services: Services, queue: PushQueue, client: WebPushClient, logger: Logger) {
+        self.client = client
+        sender = PushSender(queue, client: client, services: services, logger: logger)
+    }
 
-    /// Adds the routes.
-    public func register(in routes: RouteTable) {
-        let (path, subscriptions) = ("/users/@me/push", courier.subscriptions)
-        routes.add(.get, path, access: .person) { request in
+    public var jobs: [Job] {
+        [
+            Job("push.plan", every: .milliseconds(500)) { try await sender.plan() },
+            Job("push.send") { await sender.run() },
+        ]
+    }
+
+    public var routes: [Route] {
+        let subscriptions = client.subscriptions
+        Route(
+            .get, "/users/@me/push", "Get the push subscription", access: .person,
+            response: ["public_key": .text, "endpoint": .nullable(.text)]
+        ) { request in
             let endpoint = try await subscriptions.find(of: login(request))?.endpoint
-            let key = Base64URL.encode(try await courier.key().point)
+            let key = Base64URL.encode(try await client.key().point)
             return .json(["public_key": .string(key), "endpoint": endpoint.map(JSON.string) ?? .null])
         }
-        routes.add(.put, path, access: .person) { request in
+        Route(
+            .put, "/users/@me/push", "Subscribe to push messages", access: .person,
+            body: ["endpoint": .link, "keys": ["p256dh": .text, "auth": .text]]
+        ) { request in
             try await subscriptions.set(PushSubscription(request.json()), of: login(request), request.caller.userID)
             return .noContent
         }
-        routes.add(.delete, path, access: .person) { request in
+        Route(.delete, "/users/@me/push", "End the push subscription", access: .person) { request in
             try await subscriptions.remove(of: login(request))
             return .noContent
         }
         // It makes the server call out, so it has a strict limit.
-        routes.add(.post, path + "/test", access: .person, limit: .friendRequest) { request in
+        Route(
+            .post, "/users/@me/push/test", "Send a test push message", access: .person, limit: .friendRequest
+        ) { request in
             guard let device = try await subscriptions.find(of: login(request)) else { throw APIError.notFound }
-            switch try await courier.send(["type": "test"], topic: "test", to: device, of: login(request)) {
+            switch try await client.send(["type": "test"], topic: "test", to: device, of: login(request)) {
             case .sent: return .noContent
             case .refused(let reason), .failed(let reason, _):
                 throw APIError.form(["endpoint"], code: "PUSH_FAILED", message: reason)

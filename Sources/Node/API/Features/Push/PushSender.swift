@@ -5,32 +5,32 @@ import Logging
 import Metrics
 
 /// Pushes the DMs and mentions that this node has committed. Pushes wait in memory, so those of a stopped node are lost.
-public actor PushSender {
-    private static let interval = Duration.milliseconds(500)
+actor PushSender {
     /// The most tries at a time.
     private static let concurrency = 32
 
     private let source: PushQueue
-    private let courier: WebPushClient
+    private let client: WebPushClient
     private let services: Services
     private let logger: Logger
+    /// Wakes `run` after each `plan`.
+    private let planned = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
     private var schedule = PushSchedule()
     private var workers = 0
 
-    public init(_ source: PushQueue, courier: WebPushClient, services: Services, logger: Logger) {
+    init(_ source: PushQueue, client: WebPushClient, services: Services, logger: Logger) {
         self.source = source
-        self.courier = courier
+        self.client = client
         self.services = services
         self.logger = logger
     }
 
-    /// Runs until the task is cancelled.
-    public func run() async {
+    /// Sends the pushes that are due, until the task is cancelled.
+    func run() async {
         // Prometheus misses the first growth of a series that did not begin at 0.
         count("sent", 0)
         await withDiscardingTaskGroup { group in
-            while (try? await Task.sleep(for: Self.interval)) != nil {
-                await plan()
+            for await _ in planned.stream {
                 schedule.advance(to: .now())
                 while workers < Self.concurrency, let push = schedule.next() {
                     workers += 1
@@ -40,12 +40,14 @@ public actor PushSender {
         }
     }
 
-    private func plan() async {
+    /// Schedules the pushes of the messages that were committed since the last call.
+    func plan() async throws {
+        defer { planned.continuation.yield() }
         let (places, dropped) = source.take()
         if dropped > 0 { count("dropped", dropped) }
         guard !places.isEmpty else { return }
         do {
-            let found = try await courier.subscriptions.candidates(for: places, limit: PushSchedule.limit)
+            let found = try await client.subscriptions.candidates(for: places, limit: PushSchedule.limit)
             let now = Timestamp.now()
             for one in found
             where PushPreferences(settings: one.settings).allows(one.calling, in: one.channels, at: now) {
@@ -57,7 +59,7 @@ public actor PushSender {
             }
         } catch {
             count("dropped", places.count)
-            logger.warning("messages were not pushed", metadata: ["error": "\(error)"])
+            throw error
         }
     }
 
@@ -79,7 +81,7 @@ public actor PushSender {
     /// Reads the message as its receiver, so that access, edits and deletion count as they stand at this moment.
     private func deliver(_ push: PushSchedule.Push) async throws -> WebPushClient.Outcome {
         guard
-            let device = try await courier.subscriptions.find(
+            let device = try await client.subscriptions.find(
                 of: push.login, unlessRead: push.message, in: push.channel)
         else { return .unwanted }
         let reach = try await services.reach(of: push.user)
@@ -89,7 +91,7 @@ public actor PushSender {
         let message = try MessageReply(await services.read(.message(push.message), in: push.channel, as: receiver))
         let channel = try ChannelReply(await services.read(.get, in: push.channel, as: receiver))
         let payload = PushPayload.of(message.json, in: channel.json)
-        return try await courier.send(payload, topic: "\(push.channel)", to: device, of: push.login)
+        return try await client.send(payload, topic: "\(push.channel)", to: device, of: push.login)
     }
 
     private func settle(_ push: PushSchedule.Push, _ outcome: WebPushClient.Outcome) {

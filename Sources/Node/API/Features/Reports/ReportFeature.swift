@@ -3,7 +3,7 @@ import FluxCore
 import FluxStore
 
 /// Making a report, and a guild's queue of them (docs/api/reports.md).
-public struct ReportFeature: Sendable {
+public struct ReportFeature: Feature {
     private enum Category: String, CaseIterable {
         case spam, harassment, illegal, other
     }
@@ -13,29 +13,46 @@ public struct ReportFeature: Sendable {
         "content", "timestamp", "attachments", "embeds", "components", "message_snapshots", "poll",
     ]
 
+    public let tag = "Moderation"
     private let desk: ReportService
     private let services: Services
 
-    public init(_ database: Database, services: Services) {
+    public init(services: Services, database: Database) {
         desk = ReportService(database, services: services)
         self.services = services
     }
 
-    /// Adds the routes.
-    public func register(in routes: RouteTable) {
-        routes.add(.post, "/channels/{channel}/messages/{message}/reports", access: .person) { request in
+    public var jobs: [Job] {
+        [Job("reports.purge", every: .seconds(3_600)) { try await desk.reports.purge() }]
+    }
+
+    public var routes: [Route] {
+        Route(
+            .post, "/channels/{channel}/messages/{message}/reports", "Report a message", access: .person,
+            body: .newReport, response: ["id": .id, "queue": .reportQueue]
+        ) { request in
             let reader = BodyReader(try await request.json())
             return try await report(message(request), reader, request)
         }
-        routes.add(.post, "/users/{user}/reports", access: .person) { request in
+        Route(
+            .post, "/users/{user}/reports", "Report a user", access: .person,
+            body: .all(.newReport, ["guild_id?": .id]), response: ["id": .id, "queue": .reportQueue]
+        ) { request in
             var reader = BodyReader(try await request.json())
             let guild = reader.snowflake("guild_id").value
             if let guild { _ = try await services.access(of: request.caller.userID, in: guild) }
             guard let user = try await services.directory.user(request.id("user")) else { throw APIError.unknownUser }
             return try await report(.init(user: user.id, username: user.username, guild: guild), reader, request)
         }
-        routes.add(.get, "/guilds/{guild}/reports", access: .user) { .json(try await desk.list(scope($0), $0)) }
-        routes.add(.patch, "/guilds/{guild}/reports/{report}", access: .user, limit: .guildChange) { request in
+        Route(
+            .get, "/guilds/{guild}/reports", "List a guild's reports", access: .user,
+            query: ["state?": .reportState, "before?": .id, "limit?": .range(1, 200)],
+            response: ["reports": .list(.report)]
+        ) { .json(try await desk.list(scope($0), $0)) }
+        Route(
+            .patch, "/guilds/{guild}/reports/{report}", "Handle a guild's report", access: .user, limit: .guildChange,
+            body: .reportEdit, response: .report
+        ) { request in
             let body = try await request.json()
             return .json(try await desk.update(in: scope(request), by: body, request))
         }

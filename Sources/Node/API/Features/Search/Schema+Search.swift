@@ -1,5 +1,3 @@
-import FluxCore
-
 extension Schema {
     static let searchQuery: Schema = [
         "content?": .text, "author_id?": .list(.id), "channel_id?": .list(.id), "mentions?": .list(.id),
@@ -14,15 +12,4 @@ extension Schema {
             "doing_deep_historical_index": .bool,
         ])
     static let indexNotReady = named("IndexNotReady", ["message": .text, "code": .integer, "retry_after": .number])
-}
-
-extension RouteDescription {
-    static let search: [Self] = [
-        Self(
-            "GET /guilds/{guild}/messages/search", "Search a guild", query: .searchQuery,
-            answers: [200: .searchResults, 202: .indexNotReady]),
-        Self(
-            "GET /channels/{channel}/messages/search", "Search a channel", query: .searchQuery,
-            answers: [200: .searchResults, 202: .indexNotReady]),
-    ]
 }

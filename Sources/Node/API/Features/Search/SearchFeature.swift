@@ -3,29 +3,42 @@ import FluxCore
 import FluxStore
 
 /// Search in a guild or in one channel (protocol 5.11).
-public struct SearchFeature: Sendable {
+public struct SearchFeature: Feature {
     /// Steps of indexing that a search does itself, so that it finds a message that was sent just before.
     private static let stepLimit = 3
 
+    public let tag = "Search"
     private let services: Services
     private let index: SearchIndex
     private let search: MessageSearch
+    private let sweep: SearchSweep
 
-    public init(services: Services, database: Database) {
+    public init(services: Services, database: Database, node: UInt16) {
         self.services = services
         index = SearchIndex(database)
         search = MessageSearch(database)
+        sweep = SearchSweep(index: index, node: node)
     }
 
-    public func register(in routes: RouteTable) {
-        routes.add(.get, "/guilds/{guild}/messages/search", access: .person, limit: .search) { request in
+    public var jobs: [Job] {
+        [Job("search.index", every: .seconds(1)) { try await sweep.round() }]
+    }
+
+    public var routes: [Route] {
+        Route(
+            .get, "/guilds/{guild}/messages/search", "Search a guild", access: .person, limit: .search,
+            query: .searchQuery, responses: [200: .searchResults, 202: .indexNotReady]
+        ) { request in
             let (guild, query) = (try request.id("guild"), try SearchQuery(request.query))
             let asked = try request.query.filterIDs("channel_id")
             let readable = try await services.access(of: request.caller.userID, in: guild, channels: .all).channels
                 .filter { $0.value.contains(.readMessageHistory) && (asked.isEmpty || asked.contains($0.key)) }
             return try await respond(query, in: Array(readable.keys), of: guild, request)
         }
-        routes.add(.get, "/channels/{channel}/messages/search", access: .person, limit: .search) { request in
+        Route(
+            .get, "/channels/{channel}/messages/search", "Search a channel", access: .person, limit: .search,
+            query: .searchQuery, responses: [200: .searchResults, 202: .indexNotReady]
+        ) { request in
             let (channel, query) = (try request.id("channel"), try SearchQuery(request.query))
             // Whoever may read a page may search.
             _ = try await services.channelReply(.history(.newest, limit: 1), on: channel, request)

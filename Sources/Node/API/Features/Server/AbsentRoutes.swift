@@ -1,35 +1,40 @@
 import FluxCommands
 import FluxCore
-import HTTPTypes
 
 /// Routes for features that this server lacks but libraries request unprompted: stickers, scheduled events and sounds. They
 /// answer an empty list to those who may see it; a 404 makes a library give up.
 struct AbsentRoutes {
     let services: Services
 
-    private static let sounds: JSON = ["items": []]
+    @RouteBuilder var routes: [Route] {
+        fixed("/voice/regions", "List voice regions")
+        fixed("/sticker-packs", "List sticker packs", ["sticker_packs": []], ["sticker_packs": .emptyList])
+        fixed("/soundboard-default-sounds", "List default sounds")
+        fixed("/users/@me/connections", "List connected accounts", access: .person)
+        ofGuild("stickers", "List stickers")
+        ofGuild("soundboard-sounds", "List sounds", ["items": []], ["items": .emptyList])
+        ofGuild("scheduled-events", "List scheduled events")
+        ofGuild("regions", "List a guild's voice regions")
+        ofGuild("templates", "List templates", needs: .manageGuild)
+        ofGuild("integrations", "List integrations", needs: .manageGuild)
+        ofGuild(
+            "vanity-url", "Get the vanity URL", needs: .manageGuild, ["code": nil, "uses": 0],
+            ["code": .null, "uses": .integer])
+    }
 
-    /// Lists of a guild, with what one has to be allowed to there.
-    private static let ofGuild: [(path: String, needed: Permissions, response: JSON)] = [
-        ("stickers", [], []), ("soundboard-sounds", [], sounds), ("scheduled-events", [], []),
-        ("regions", [], []), ("templates", .manageGuild, []),
-        ("integrations", .manageGuild, []),
-        ("vanity-url", .manageGuild, ["code": nil, "uses": 0]),
-    ]
+    private func fixed(
+        _ path: String, _ summary: String, access: Access = .user, _ json: JSON = [], _ schema: Schema = .emptyList
+    ) -> Route {
+        Route(.get, path, summary, access: access, response: schema) { _ in .json(json) }
+    }
 
-    /// Lists that belong to nobody, or to the caller.
-    private static let general: [(path: String, access: Access, response: JSON)] = [
-        ("/voice/regions", .user, []), ("/sticker-packs", .user, ["sticker_packs": []]),
-        ("/soundboard-default-sounds", .user, []), ("/users/@me/connections", .person, []),
-    ]
-
-    func register(in routes: RouteTable) {
-        for (path, access, response) in Self.general { routes.add(.get, path, access: access) { _ in .json(response) } }
-        for (path, needed, response) in Self.ofGuild {
-            routes.add(.get, "/guilds/{guild}/\(path)", access: .user) { request in
-                try await require(needed, in: request.id("guild"), request)
-                return .json(response)
-            }
+    private func ofGuild(
+        _ path: String, _ summary: String, needs needed: Permissions = [], _ json: JSON = [],
+        _ schema: Schema = .emptyList
+    ) -> Route {
+        Route(.get, "/guilds/{guild}/\(path)", summary, access: .user, response: schema) { request in
+            try await require(needed, in: request.id("guild"), request)
+            return .json(json)
         }
     }
 

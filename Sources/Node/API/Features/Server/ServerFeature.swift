@@ -1,12 +1,21 @@
 import FluxCore
 
-/// Where the gateway is and how large files may be (protocol 5.7).
-struct ServerFeature {
+/// Where the gateway is and how large files may be (protocol 5.7), and the features that Flux lacks.
+public struct ServerFeature: Feature {
+    public let tag = "Server"
     let services: Services
 
-    func register(in routes: RouteTable) {
+    public init(services: Services) { self.services = services }
+
+    public var routes: [Route] {
         let url = services.gatewayURL
-        routes.add(.get, "/gateway", access: .anyone) { _ in
+        Route(
+            .get, "/gateway", "Get the gateway's address", access: .anyone,
+            response: [
+                "url": .text,
+                "limits": ["attachment_size": .integer, "attachments": .integer, "message_length": .integer],
+            ]
+        ) { _ in
             let uploads = services.multipart()
             let limits: JSON = [
                 "attachment_size": JSON(uploads.fileBytes), "attachments": JSON(uploads.files),
@@ -14,7 +23,15 @@ struct ServerFeature {
             ]
             return .json(["url": .string(url), "limits": limits])
         }
-        routes.add(.get, "/gateway/bot", access: .bot) { _ in
+        Route(
+            .get, "/gateway/bot", "Get the gateway's address for a bot", access: .bot,
+            response: [
+                "url": .text, "shards": .integer,
+                "session_start_limit": [
+                    "total": .integer, "remaining": .integer, "reset_after": .integer, "max_concurrency": .integer,
+                ],
+            ]
+        ) { _ in
             // The starts of sessions are paced by the gateway itself, so the budget is never used up. hikari needs all keys.
             .json([
                 "url": .string(url), "shards": 1,
@@ -23,5 +40,6 @@ struct ServerFeature {
                 ],
             ])
         }
+        AbsentRoutes(services: services).routes
     }
 }

@@ -1,17 +1,24 @@
 import FluxCommands
 import FluxCore
-import HTTPTypes
 
 /// Starting and listing threads, and their members. A thread's other routes are those of a channel.
-struct ThreadFeature {
+public struct ThreadFeature: Feature {
+    public let tag = "Threads"
     let services: Services
 
-    func register(in routes: RouteTable) {
-        let path = "/channels/{channel}"
-        routes.add(.post, path + "/threads", access: .user, limit: .guildChange) { request in
+    public init(services: Services) { self.services = services }
+
+    public var routes: [Route] {
+        Route(
+            .post, "/channels/{channel}/threads", "Start a thread", access: .user, limit: .guildChange,
+            body: .newThread, responses: [201: .channel]
+        ) { request in
             try await perform(.start, request, body: request.json())
         }
-        routes.add(.post, path + "/messages/{message}/threads", access: .user, limit: .guildChange) { request in
+        Route(
+            .post, "/channels/{channel}/messages/{message}/threads", "Start a thread from a message", access: .user,
+            limit: .guildChange, body: .newThread, responses: [201: .channel]
+        ) { request in
             let (id, body) = (try request.id("message"), try await request.json())
             let message = try MessageReply(
                 await services.channelReply(.message(id), on: request.id("channel"), request))
@@ -19,40 +26,51 @@ struct ThreadFeature {
             guard message.flags & ThreadDetails.starterFlag == 0 else { throw APIError.threadExists }
             return try await perform(.start, target: id, request, body: body)
         }
-        routes.add(.get, "/guilds/{guild}/threads/active", access: .user) { request in
-            try await services.perform(.thread(.listActive, request.id("guild")), on: request.id("guild"), request)
+        Route(.get, "/guilds/{guild}/threads/active", "List active threads", access: .user, response: .threadList) {
+            try await services.perform(.thread(.listActive, $0.id("guild")), on: $0.id("guild"), $0)
         }
-        let archives: [(String, ThreadOperation)] = [
-            ("/threads/archived/public", .listPublic), ("/threads/archived/private", .listPrivate),
-            ("/users/@me/threads/archived/private", .listJoined),
-        ]
-        for (list, operation) in archives {
-            routes.add(.get, path + list, access: .user) { request in
-                try await perform(operation, request, body: options(request))
-            }
-        }
-        routes.add(.get, path + "/thread-members", access: .user) { request in
+        Route(
+            .get, "/channels/{channel}/threads/archived/public", "List archived public threads", access: .user,
+            query: ["before?": .time, "limit?": .range(1, 100)], response: .threadList
+        ) { try await perform(.listPublic, $0, body: options($0)) }
+        Route(
+            .get, "/channels/{channel}/threads/archived/private", "List archived private threads", access: .user,
+            query: ["before?": .time, "limit?": .range(1, 100)], response: .threadList
+        ) { try await perform(.listPrivate, $0, body: options($0)) }
+        Route(
+            .get, "/channels/{channel}/users/@me/threads/archived/private", "List own archived private threads",
+            access: .user, query: ["before?": .id, "limit?": .range(1, 100)], response: .threadList
+        ) { try await perform(.listJoined, $0, body: options($0)) }
+        Route(
+            .get, "/channels/{channel}/thread-members", "List thread members", access: .user,
+            query: ["with_member?": .bool, "after?": .id, "limit?": .range(1, 100)], response: .list(.threadMember)
+        ) { request in
             try await perform(.listMembers, target: request.query.snowflake("after"), request, body: options(request))
         }
-        routes.add(.get, path + "/thread-members/{user}", access: .user) { request in
+        Route(
+            .get, "/channels/{channel}/thread-members/{user}", "Get a thread member", access: .user,
+            segments: ["user": .idOrMe], query: ["with_member?": .bool], response: .threadMember
+        ) { request in
             try await perform(.member, target: request.userID(), request, body: options(request))
         }
+        Route(
+            .put, "/channels/{channel}/thread-members/{user}", "Add a thread member", access: .user,
+            limit: .guildChange, segments: ["user": .idOrMe]
+        ) { try await perform(.addMember, target: $0.userID(), $0) }
         // nextcord joins with POST.
-        let changes: [(HTTPRequest.Method, ThreadOperation)] = [
-            (.put, .addMember), (.post, .addMember), (.delete, .removeMember),
-        ]
-        for (method, operation) in changes {
-            routes.add(method, path + "/thread-members/{user}", access: .user, limit: .guildChange) { request in
-                try await perform(operation, target: request.userID(), request)
-            }
-        }
+        Route(
+            .post, "/channels/{channel}/thread-members/{user}", "Add a thread member by POST", access: .user,
+            limit: .guildChange, segments: ["user": .idOrMe]
+        ) { try await perform(.addMember, target: $0.userID(), $0) }
+        Route(
+            .delete, "/channels/{channel}/thread-members/{user}", "Remove a thread member", access: .user,
+            limit: .guildChange, segments: ["user": .idOrMe]
+        ) { try await perform(.removeMember, target: $0.userID(), $0) }
     }
 
     private func perform(
         _ operation: ThreadOperation, target: Snowflake? = nil, _ request: APIRequest, body: JSON = .null
-    )
-        async throws -> APIResponse
-    {
+    ) async throws -> APIResponse {
         let channel = try request.id("channel")
         return try await services.performInGuild(
             of: channel, request, body: body, .thread(operation, channel, target: target))

@@ -11,8 +11,11 @@ struct MentionRoutes {
 
     let services: Services
 
-    func register(in routes: RouteTable) {
-        routes.add(.get, "/users/@me/mentions", access: .person) { try await list($0) }
+    @RouteBuilder var routes: [Route] {
+        Route(
+            .get, "/users/@me/mentions", "List recent mentions", access: .person,
+            query: ["limit?": .range(1, 100), "before?": .id, "guild_id?": .id], response: .list(.message)
+        ) { try await list($0) }
     }
 
     /// The messages themselves come from their channels, which know who may read them and how they stand now.

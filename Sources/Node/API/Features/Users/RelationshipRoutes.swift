@@ -5,11 +5,14 @@ import FluxCore
 struct RelationshipRoutes {
     let services: Services
 
-    func register(in routes: RouteTable) {
-        let services = services
-        let path = "/users/@me/relationships"
-        routes.add(.get, path, access: .person) { try await services.perform(.listRelationships, $0) }
-        routes.add(.post, path, access: .person, limit: .friendRequest) { request in
+    @RouteBuilder var routes: [Route] {
+        Route(.get, "/users/@me/relationships", "List relationships", access: .person, response: .list(.relationship)) {
+            try await services.perform(.listRelationships, $0)
+        }
+        Route(
+            .post, "/users/@me/relationships", "Ask for friendship by name", access: .person, limit: .friendRequest,
+            body: ["username": .string(2, 32)]
+        ) { request in
             let body = try await request.json()
             guard let name = body["username"]?.stringValue, !name.isEmpty else {
                 throw APIError.form(["username"], code: "BASE_TYPE_REQUIRED", message: "This field is required")
@@ -20,13 +23,19 @@ struct RelationshipRoutes {
             }
             return try await services.perform(.requestFriend(peer.id), request, body: body)
         }
-        routes.add(.put, path + "/{user}", access: .person, limit: .friendRequest) { request in
+        Route(
+            .put, "/users/@me/relationships/{user}", "Befriend or block a user", access: .person, limit: .friendRequest,
+            body: ["type?": .choice(1, 2)]
+        ) { request in
             try await services.perform(.setRelationship(request.id("user")), request, body: request.json())
         }
-        routes.add(.patch, path + "/{user}", access: .person) { request in
+        Route(
+            .patch, "/users/@me/relationships/{user}", "Name a friend", access: .person,
+            body: ["nickname": .nullable(.string(1, 32))]
+        ) { request in
             try await services.perform(.updateRelationship(request.id("user")), request, body: request.json())
         }
-        routes.add(.delete, path + "/{user}", access: .person) { request in
+        Route(.delete, "/users/@me/relationships/{user}", "End a relationship", access: .person) { request in
             try await services.perform(.removeRelationship(request.id("user")), request)
         }
     }

@@ -2,63 +2,89 @@ import FluxCommands
 import FluxCore
 
 /// Users, profiles, settings and the guilds of a user (protocol 5.2).
-struct UserFeature {
+public struct UserFeature: Feature {
+    public let tag = "Users"
     let services: Services
 
-    func register(in routes: RouteTable) {
-        let services = services
-        routes.add(.get, "/users/@me", access: .user) { try await services.perform(.get, $0) }
-        let admitGuess = routes.admission(to: .login)
-        routes.add(.patch, "/users/@me", access: .user) { request in
-            let body = try await services.images.replaceImages(
-                in: request.json(pictures: ["avatar", "banner"]), keys: ["avatar", "banner"])
+    public init(services: Services) { self.services = services }
+
+    public var routes: [Route] {
+        Route(.get, "/users/@me", "Get the own user", access: .user, response: .ownUser) {
+            try await services.perform(.get, $0)
+        }
+        Route(
+            .patch, "/users/@me", "Change the own user", access: .user,
+            body: [
+                "username?": .string(2, 32), "global_name?": .nullable(.string(0, 32)), "avatar?": .imageData,
+                "banner?": .imageData, "bio?": .nullable(.string(0, 190)), "pronouns?": .nullable(.string(0, 40)),
+                "accent_color?": .nullable(.colour), "email?": .nullable(.string(3, 254)), "password?": .text,
+                "new_password?": .password, "code?": .text,
+            ], response: .ownUser
+        ) { request in
+            let body = try await services.body(of: request, pictures: ["avatar", "banner"])
             guard let accounts = services.accounts, try !request.caller.isBot else {
                 return try await services.perform(.updateProfile, request, body: body)
             }
-            return try await update(request, body, accounts, admitGuess)
+            return try await update(request, body, accounts)
         }
-        routes.add(.get, "/users/{user}", access: .user) { request in
+        Route(.get, "/users/{user}", "Get a user", access: .user, response: .user) { request in
             guard let user = try await services.directory.user(try request.id("user")) else {
                 throw APIError.unknownUser
             }
             return APIResponse.writing { user.write(to: &$0) }
         }
-        routes.add(.get, "/users/{user}/profile", access: .person) { try await profile($0) }
-        routes.add(.get, "/users/@me/guilds", access: .user) { try await guilds($0) }
-        routes.add(.delete, "/users/@me/guilds/{guild}", access: .user, limit: .guildChange) { request in
+        Route(
+            .get, "/users/{user}/profile", "Get a profile", access: .person, segments: ["user": .idOrMe],
+            query: ["with_mutual_guilds?": .bool, "with_mutual_friends?": .bool, "guild_id?": .id], response: .profile
+        ) { try await profile($0) }
+        Route(
+            .get, "/users/@me/guilds", "List own guilds", access: .user,
+            query: ["before?": .id, "after?": .id, "limit?": .range(1, 200), "with_counts?": .bool],
+            response: .list(.guildSummary)
+        ) { try await guilds($0) }
+        Route(.delete, "/users/@me/guilds/{guild}", "Leave a guild", access: .user, limit: .guildChange) { request in
             try await services.perform(.leave, on: request.id("guild"), request)
         }
-        routes.add(.get, "/users/@me/guilds/{guild}/member", access: .user) { request in
-            try await services.perform(.member(request.caller.userID), on: request.id("guild"), request)
+        Route(.get, "/users/@me/guilds/{guild}/member", "Get the own member", access: .user, response: .member) {
+            try await services.perform(.member($0.caller.userID), on: $0.id("guild"), $0)
         }
-        routes.add(.get, "/users/@me/settings", access: .person) { try await services.perform(.settings, $0) }
-        routes.add(.patch, "/users/@me/settings", access: .person) { request in
-            try await services.perform(.updateSettings, request, body: request.json())
+        Route(.get, "/users/@me/settings", "Get settings", access: .person, response: .settings) {
+            try await services.perform(.settings, $0)
         }
-        routes.add(.patch, "/users/@me/guilds/{guild}/settings", access: .person) { request in
+        Route(.patch, "/users/@me/settings", "Change settings", access: .person, body: .settings, response: .settings) {
+            try await services.perform(.updateSettings, $0, body: $0.json())
+        }
+        Route(
+            .patch, "/users/@me/guilds/{guild}/settings", "Change notification settings", access: .person,
+            segments: ["guild": .idOrMe], body: .guildSettings, response: .guildSettings
+        ) { request in
             let guild = try request.text("guild") == "@me" ? .directMessages : request.id("guild")
             return try await services.perform(.updateGuildSettings(guild), request, body: request.json())
         }
-        routes.add(.get, "/users/@me/notes/{user}", access: .person) { request in
+        Route(
+            .get, "/users/@me/notes/{user}", "Get a note", access: .person,
+            response: ["user_id": .id, "note_user_id": .id, "note": .text]
+        ) { request in
             try await services.perform(.note(request.id("user")), request)
         }
-        routes.add(.put, "/users/@me/notes/{user}", access: .person) { request in
+        Route(
+            .put, "/users/@me/notes/{user}", "Set a note", access: .person, body: ["note?": .nullable(.string(0, 256))]
+        ) { request in
             try await services.perform(.setNote(request.id("user")), request, body: request.json())
         }
+        RelationshipRoutes(services: services).routes
+        MentionRoutes(services: services).routes
     }
 
     /// Changes a person's account: their actor all but the password, once that is confirmed where it has to be.
-    private func update(
-        _ request: APIRequest, _ body: JSON, _ accounts: AccountService,
-        _ admitGuess: @Sendable (APIRequest) async throws -> Void
-    ) async throws -> APIResponse {
+    private func update(_ request: APIRequest, _ body: JSON, _ accounts: AccountService) async throws -> APIResponse {
         let caller = try request.caller
         let email = body["email"] == nil ? nil : try await services.directory.user(caller.userID)?.email
         guard let form = try CredentialForm(body, email: email) else {
             return try await services.perform(.updateProfile, request, body: body)
         }
         if let password = form.password {
-            try await admitGuess(request)
+            try await request.admit(to: .login)
             try await accounts.confirm(password, of: caller)
         }
         if form.needsSecondFactor { try await accounts.secondFactor.confirm(form.code, of: caller.userID) }

@@ -1,21 +1,27 @@
 import FluxCommands
 import FluxCore
-import HTTPTypes
 
 /// Voice states, live stages and ringing (protocol 9.6).
-struct VoiceFeature {
+public struct VoiceFeature: Feature {
+    public let tag = "Voice"
     let services: Services
 
-    func register(in routes: RouteTable) {
-        for (method, operation) in [(HTTPRequest.Method.get, VoiceOperation.state), (.patch, .updateState)] {
-            routes.add(
-                method, "/guilds/{guild}/voice-states/{user}", access: .user, limit: method == .get ? nil : .guildChange
-            ) { request in
-                try await services.perform(
-                    .voice(operation, request.userID()), on: request.id("guild"), request, body: request.json())
-            }
-        }
-        routes.add(.post, "/stage-instances", access: .user, limit: .guildChange) { request in
+    public init(services: Services) { self.services = services }
+
+    public var routes: [Route] {
+        Route(
+            .get, "/guilds/{guild}/voice-states/{user}", "Get a voice state", access: .user,
+            segments: ["user": .idOrMe], response: .voiceState
+        ) { try await perform(onState: .state, $0) }
+        Route(
+            .patch, "/guilds/{guild}/voice-states/{user}", "Change who speaks on a stage", access: .user,
+            limit: .guildChange, segments: ["user": .idOrMe],
+            body: ["channel_id?": .id, "suppress?": .bool, "request_to_speak_timestamp?": .nullable(.time)]
+        ) { try await perform(onState: .updateState, $0) }
+        Route(
+            .post, "/stage-instances", "Open a stage", access: .user, limit: .guildChange,
+            body: ["channel_id": .id, "topic": .string(1, 120)], response: .stageInstance
+        ) { request in
             let body = try await request.json()
             var reader = BodyReader(body)
             guard let channel = reader.require("channel_id", reader.snowflake("channel_id")) else {
@@ -23,21 +29,37 @@ struct VoiceFeature {
             }
             return try await services.performInGuild(of: channel, request, body: body, .voice(.openStage, channel))
         }
-        for (method, operation) in [
-            (HTTPRequest.Method.get, VoiceOperation.stage), (.patch, .updateStage), (.delete, .closeStage),
-        ] {
-            routes.add(method, "/stage-instances/{channel}", access: .user, limit: method == .get ? nil : .guildChange)
-            { request in
-                let channel = try request.id("channel")
-                return try await services.performInGuild(
-                    of: channel, request, body: request.json(), .voice(operation, channel))
-            }
+        Route(.get, "/stage-instances/{channel}", "Get a live stage", access: .user, response: .stageInstance) {
+            try await perform(onStage: .stage, $0)
         }
-        for (path, rings) in [("ring", true), ("stop-ringing", false)] {
-            routes.add(.post, "/channels/{channel}/call/\(path)", access: .person, limit: rings ? .guildChange : nil) {
-                request in
-                try await services.perform(.setRinging(rings), on: request.id("channel"), request, body: request.json())
-            }
+        Route(
+            .patch, "/stage-instances/{channel}", "Change a stage's topic", access: .user, limit: .guildChange,
+            body: ["topic?": .string(1, 120)], response: .stageInstance
+        ) { try await perform(onStage: .updateStage, $0) }
+        Route(.delete, "/stage-instances/{channel}", "Close a stage", access: .user, limit: .guildChange) {
+            try await perform(onStage: .closeStage, $0)
         }
+        Route(
+            .post, "/channels/{channel}/call/ring", "Ring the recipients of a call", access: .person,
+            limit: .guildChange, body: .callRecipients
+        ) { request in
+            try await services.perform(.setRinging(true), on: request.id("channel"), request, body: request.json())
+        }
+        Route(
+            .post, "/channels/{channel}/call/stop-ringing", "Refuse a call, or stop ringing others", access: .person,
+            body: .callRecipients
+        ) { request in
+            try await services.perform(.setRinging(false), on: request.id("channel"), request, body: request.json())
+        }
+    }
+
+    private func perform(onState operation: VoiceOperation, _ request: APIRequest) async throws -> APIResponse {
+        try await services.perform(
+            .voice(operation, request.userID()), on: request.id("guild"), request, body: request.json())
+    }
+
+    private func perform(onStage operation: VoiceOperation, _ request: APIRequest) async throws -> APIResponse {
+        let channel = try request.id("channel")
+        return try await services.performInGuild(of: channel, request, body: request.json(), .voice(operation, channel))
     }
 }

@@ -1,6 +1,5 @@
 import FluxCore
 import FluxStore
-import Logging
 import NIOConcurrencyHelpers
 import NIOCore
 
@@ -39,32 +38,21 @@ public final class WebArchive: Sendable {
 }
 
 extension WebClient {
-    /// How often a node says that it still serves its files, in seconds.
-    private static let shareSeconds: Int64 = 3_600
+    /// Runs before the first page leaves, because another node may be asked for its scripts.
+    public var job: Job {
+        Job("web_client.share", every: .seconds(3_600), startupWait: .seconds(60)) { try await share() }
+    }
 
-    /// Puts the hashed files into the archive, where they stay for seven days after the last node has said so. A failure is left to the next
-    /// time: the node itself has its files.
-    public func share(logger: Logger) async {
+    /// Puts the hashed files into the archive, where they stay for seven days after the last node has done so.
+    private func share() async throws {
         guard let stored = archive?.stored else { return }
         // Nobody waits for a source map, and they are large.
         let files = files.filter { $0.value.isHashed && !$0.key.hasSuffix(".map") }.flatMap { $0.value.named($0.key) }
-        do throws(StoreError) {
-            let now = Timestamp.now()
-            let missing = try await stored.touch(files.map(\.path), at: now)
-            for file in files where missing.contains(file.path) {
-                try await stored.insert(.init(path: file.path, content: Array(buffer: file.bytes)), at: now)
-            }
-            try await stored.purge(at: now)
-        } catch {
-            logger.warning("other nodes cannot serve this web client yet", metadata: ["error": "\(error)"])
+        let now = Timestamp.now()
+        let missing = try await stored.touch(files.map(\.path), at: now)
+        for file in files where missing.contains(file.path) {
+            try await stored.insert(.init(path: file.path, content: Array(buffer: file.bytes)), at: now)
         }
-    }
-
-    /// Shares the files now and then until the task is cancelled.
-    public func maintain(logger: Logger) async {
-        while !Task.isCancelled {
-            try? await Task.sleep(for: .seconds(Self.shareSeconds))
-            if !Task.isCancelled { await share(logger: logger) }
-        }
+        try await stored.purge(at: now)
     }
 }

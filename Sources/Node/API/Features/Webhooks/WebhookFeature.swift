@@ -4,23 +4,31 @@ import FluxSecurity
 import FluxStore
 
 /// Making, listing, changing and deleting webhooks (protocol 5.9).
-public struct WebhookFeature: Sendable {
+public struct WebhookFeature: Feature {
+    public let tag = "Webhooks"
     private let services: Services
     private let webhooks: Webhooks
     private let origin: String
+    private let messages: WebhookMessageRoutes
 
     /// 68 characters, as libraries expect when they parse a webhook's address.
     private static let tokenBytes = 51
 
-    public init(services: Services, database: Database, publicOrigin: String) {
+    public init(services: Services, database: Database, outgoing: OutgoingHTTP, publicOrigin: String) {
         self.services = services
         webhooks = Webhooks(database)
         origin = publicOrigin
+        messages = WebhookMessageRoutes(services: services, database: database, outgoing: outgoing)
     }
 
-    public func register(in routes: RouteTable) {
-        routes.add(.post, "/channels/{channel}/webhooks", access: .user, limit: .guildChange) { try await create($0) }
-        routes.add(.get, "/channels/{channel}/webhooks", access: .user) { request in
+    public var routes: [Route] {
+        Route(
+            .post, "/channels/{channel}/webhooks", "Create a webhook", access: .user, limit: .guildChange,
+            body: ["name": .string(1, 80), "avatar?": .imageData], response: .webhook
+        ) { try await create($0) }
+        Route(
+            .get, "/channels/{channel}/webhooks", "List a channel's webhooks", access: .user, response: .list(.webhook)
+        ) { request in
             let channel = try request.id("channel")
             guard let guild = try await services.owners.guild(of: channel) else {
                 _ = try await services.channelReply(.get, on: channel, request)
@@ -29,7 +37,9 @@ public struct WebhookFeature: Sendable {
             try await requireManager(of: channel, in: guild, request)
             return respond(try await webhooks.list(in: guild).filter { $0.channelID == channel })
         }
-        routes.add(.get, "/guilds/{guild}/webhooks", access: .user) { request in
+        Route(
+            .get, "/guilds/{guild}/webhooks", "List a guild's webhooks", access: .user, response: .list(.webhook)
+        ) { request in
             let guild = try request.id("guild")
             let access = try await services.access(of: request.caller.userID, in: guild, channels: .all)
             try access.require(.manageWebhooks)
@@ -39,11 +49,26 @@ public struct WebhookFeature: Sendable {
                     access.channels[$0.channelID]?.contains(.manageWebhooks) == true
                 })
         }
-        for (path, access) in [("/webhooks/{webhook}", Access.user), ("/webhooks/{webhook}/{token}", .anyone)] {
-            routes.add(.get, path, access: access) { respond(try await find($0, toRead: true), to: $0) }
-            routes.add(.patch, path, access: access, limit: .guildChange) { try await update($0) }
-            routes.add(.delete, path, access: access, limit: .guildChange) { try await delete($0) }
+        Route(.get, "/webhooks/{webhook}", "Get a webhook", access: .user, response: .webhook) {
+            respond(try await find($0, toRead: true), to: $0)
         }
+        Route(
+            .patch, "/webhooks/{webhook}", "Change a webhook", access: .user, limit: .guildChange,
+            body: ["name?": .string(1, 80), "avatar?": .imageData, "channel_id?": .id], response: .webhook
+        ) { try await update($0) }
+        Route(.delete, "/webhooks/{webhook}", "Delete a webhook", access: .user, limit: .guildChange) {
+            try await delete($0)
+        }
+        Route(.get, "/webhooks/{webhook}/{token}", "Get a webhook by token", access: .anyone, response: .webhook) {
+            respond(try await find($0, toRead: true), to: $0)
+        }
+        Route(
+            .patch, "/webhooks/{webhook}/{token}", "Change a webhook by token", access: .anyone, limit: .guildChange,
+            body: ["name?": .string(1, 80), "avatar?": .imageData], response: .webhook
+        ) { try await update($0) }
+        Route(.delete, "/webhooks/{webhook}/{token}", "Delete a webhook by token", access: .anyone, limit: .guildChange)
+        { try await delete($0) }
+        messages.routes
     }
 
     private func create(_ request: APIRequest) async throws -> APIResponse {
@@ -68,7 +93,7 @@ public struct WebhookFeature: Sendable {
     private func perform(_ operation: IntegrationOperation, on guild: GuildID, _ request: APIRequest) async throws
         -> APIResponse
     {
-        let body = try await services.images.replaceImages(in: request.json(pictures: ["avatar"]), keys: ["avatar"])
+        let body = try await services.body(of: request, pictures: ["avatar"])
         return try await services.perform(.integration(operation), on: guild, request, body: body)
     }
 

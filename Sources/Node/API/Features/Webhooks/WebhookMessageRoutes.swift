@@ -3,32 +3,65 @@ import FluxCore
 import FluxStore
 import HTTPTypes
 
+/// A request about a message below `/webhooks/{webhook}/{token}`.
+enum WebhookMessageAction: Sendable {
+    case send
+    /// These name their message in the segment `message`.
+    case get, edit, delete
+}
+
 /// The messages of webhooks, in our form and in those of Slack and GitHub (protocol 5.9).
-public struct WebhookMessageRoutes: Sendable {
+struct WebhookMessageRoutes: Sendable {
     private let services: Services
     private let webhooks: Webhooks
     private let avatars: WebhookAvatars
-    private let followUps: (any FollowUps)?
+    /// Interactions share these paths. The segment `webhook` is then an application's id.
+    private let followUps: InteractionResponses
 
     /// A large push lists every commit with its files.
     private static let gitHubLimits = JSONLimits(values: 500_000, keys: JSONLimits.request.keys, bytes: 5 << 20)
 
-    public init(services: Services, database: Database, outgoing: OutgoingHTTP, followUps: (any FollowUps)?) {
+    init(services: Services, database: Database, outgoing: OutgoingHTTP) {
         self.services = services
-        self.followUps = followUps
+        followUps = InteractionResponses(database: database, services: services)
         webhooks = Webhooks(database)
         avatars = WebhookAvatars(outgoing: outgoing, images: services.images, webhooks: webhooks)
     }
 
-    public func register(in routes: RouteTable) {
-        let path = "/webhooks/{webhook}/{token}"
-        let message = path + "/messages/{message}"
-        routes.add(.post, path, access: .anyone, limit: .messageCreate) { try await respond(.send, $0) }
-        routes.add(.get, message, access: .anyone) { try await respond(.get, $0) }
-        routes.add(.patch, message, access: .anyone, limit: .messageChange) { try await respond(.edit, $0) }
-        routes.add(.delete, message, access: .anyone, limit: .messageChange) { try await respond(.delete, $0) }
-        routes.add(.post, path + "/slack", access: .anyone, limit: .messageCreate) { try await slack($0) }
-        routes.add(.post, path + "/github", access: .anyone, limit: .messageCreate) { try await gitHub($0) }
+    @RouteBuilder var routes: [Route] {
+        Route(
+            .post, "/webhooks/{webhook}/{token}", "Send a webhook's message or a follow-up", access: .anyone,
+            limit: .messageCreate, query: ["wait?": .bool, "thread_id?": .id, "with_components?": .bool],
+            body: .all(.newMessage, ["username?": .string(1, 80), "avatar_url?": .link]), takesFiles: true,
+            responses: [200: .message, 204: nil]
+        ) { try await respond(.send, $0) }
+        Route(
+            .get, "/webhooks/{webhook}/{token}/messages/{message}", "Get a webhook's message", access: .anyone,
+            segments: ["message": .idOrOriginal], query: ["thread_id?": .id], response: .message
+        ) { try await respond(.get, $0) }
+        Route(
+            .patch, "/webhooks/{webhook}/{token}/messages/{message}", "Edit a webhook's message", access: .anyone,
+            limit: .messageChange, segments: ["message": .idOrOriginal],
+            query: ["thread_id?": .id, "with_components?": .bool], body: .messageEdit, takesFiles: true,
+            response: .message
+        ) { try await respond(.edit, $0) }
+        Route(
+            .delete, "/webhooks/{webhook}/{token}/messages/{message}", "Delete a webhook's message", access: .anyone,
+            limit: .messageChange, segments: ["message": .idOrOriginal], query: ["thread_id?": .id]
+        ) { try await respond(.delete, $0) }
+        Route(
+            .post, "/webhooks/{webhook}/{token}/slack", "Send a Slack message", access: .anyone, limit: .messageCreate,
+            query: ["thread_id?": .id],
+            body: [
+                "text?": .string(0, 40000), "username?": .text, "icon_url?": .text,
+                "attachments?": .list(.slackAttachment, 0, 100), "blocks?": .list(.object, 0, 50),
+            ], response: .text, mediaType: "text/plain"
+        ) { try await slack($0) }
+        Route(
+            .post, "/webhooks/{webhook}/{token}/github", "Deliver a GitHub event", access: .anyone,
+            limit: .messageCreate, query: ["thread_id?": .id], headers: ["X-GitHub-Event": .text],
+            body: ["action?": .text, "repository?": .object, "sender?": .object]
+        ) { try await gitHub($0) }
     }
 
     /// A webhook whose token was checked, and the channel or thread that the request is about.
@@ -52,7 +85,7 @@ public struct WebhookMessageRoutes: Sendable {
     }
 
     private func respond(_ action: WebhookMessageAction, _ request: APIRequest) async throws -> APIResponse {
-        if let response = try await followUps?.respond(action, request) { return response }
+        if let response = try await followUps.respond(action, request) { return response }
         let target = try await target(of: request)
         switch action {
         case .send:

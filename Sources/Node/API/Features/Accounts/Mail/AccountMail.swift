@@ -1,10 +1,10 @@
 import FluxCore
 import FluxStore
 
-/// Mails the links that verify an address and reset a password. Run ``deliver()`` as long as the node lives.
+/// Mails the links that verify an address and reset a password.
 public struct AccountMail: Sendable {
     /// A mail that no request waits for. It is lost if the node stops; the person then asks again.
-    enum Job: Sendable {
+    enum Pending: Sendable {
         case verification(User)
         /// The account is looked up later, so that the request's duration does not tell whether there is one.
         case reset(login: String)
@@ -12,7 +12,7 @@ public struct AccountMail: Sendable {
 
     private let system: AccountSystem
     private let server: MailServer
-    private let queue = AsyncStream.makeStream(of: Job.self, bufferingPolicy: .bufferingOldest(256))
+    private let queue = AsyncStream.makeStream(of: Pending.self, bufferingPolicy: .bufferingOldest(256))
 
     public init(system: AccountSystem, server: MailServer) {
         self.system = system
@@ -21,15 +21,17 @@ public struct AccountMail: Sendable {
 
     /// False if the queue is full.
     @discardableResult
-    func enqueue(_ job: Job) -> Bool {
-        if case .enqueued = queue.continuation.yield(job) { true } else { false }
+    func enqueue(_ mail: Pending) -> Bool {
+        if case .enqueued = queue.continuation.yield(mail) { true } else { false }
     }
 
+    var jobs: [Job] { [Job("mail.send") { await deliver() }] }
+
     /// Sends the queued mails one by one, until its task is cancelled.
-    @Sendable public func deliver() async {
-        for await job in queue.stream where !Task.isCancelled {
+    private func deliver() async {
+        for await mail in queue.stream where !Task.isCancelled {
             do {
-                switch job {
+                switch mail {
                 case .verification(let user): try await send(.verifyEmail, to: user)
                 case .reset(let login):
                     guard let user = try await system.methods.verifiedUser(login: login) else { continue }

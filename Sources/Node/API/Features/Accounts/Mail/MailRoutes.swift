@@ -13,27 +13,34 @@ struct MailRoutes {
         }
     }
 
-    func register(in routes: RouteTable) {
-        routes.add(.post, "/auth/verify/resend", access: .person) { request in
+    @RouteBuilder var routes: [Route] {
+        Route(.post, "/auth/verify/resend", "Ask for a verification mail", access: .person) { request in
             guard let user = try await Users(system.database).find(request.caller.userID) else {
                 throw APIError.unauthorized
             }
             try await mail.send(.verifyEmail, to: user)
             return .noContent
         }
-        routes.add(.post, "/auth/verify", access: .anyone, limit: .login) { request in
+        Route(
+            .post, "/auth/verify", "Verify the mail address", access: .anyone, limit: .login, body: ["token": .text]
+        ) { request in
             let token = try FormReader.only("token", of: await request.json())
             // It grants nothing, so it may be opened twice: by a mail scanner and by the person.
             let user = try await system.tickets.user(of: token, .verifyEmail, spending: false)
             if let email = user.email { try await system.methods.verify(email: email, of: user.id) }
             return .noContent
         }
-        routes.add(.post, "/auth/forgot", access: .anyone, limit: .login) { request in
+        Route(
+            .post, "/auth/forgot", "Ask for a password reset", access: .anyone, limit: .login, body: ["login": .text]
+        ) { request in
             let login = try FormReader.only("login", of: await request.json(limit: 4 << 10))
             guard try mail.enqueue(.reset(login: login)) else { throw APIError.rateLimited(retryAfter: 60) }
             return .noContent
         }
-        routes.add(.post, "/auth/reset", access: .anyone, limit: .login) { request in
+        Route(
+            .post, "/auth/reset", "Reset the password", access: .anyone, limit: .login,
+            body: ["token": .text, "password": .password]
+        ) { request in
             var form = FormReader(try await request.json())
             let (token, password) = (form.required("token"), form.required("password", RegistrationForm.readPassword))
             try form.check()

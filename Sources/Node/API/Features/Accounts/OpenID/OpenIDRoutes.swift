@@ -10,25 +10,36 @@ struct OpenIDRoutes {
     let system: AccountSystem
     let configured: OpenIDProvider?
 
-    func register(in routes: RouteTable) {
-        let confirm = system.accounts.confirmation(in: routes)
-        routes.add(.post, "/auth/oidc/start", access: .anyone, limit: .login) { request in
+    @RouteBuilder var routes: [Route] {
+        Route(
+            .post, "/auth/oidc/start", "Start an OpenID sign-in", access: .anyone, limit: .login,
+            response: ["url": .text]
+        ) { request in
             try system.refuseForeignOrigin(request)
             return try await start(.signIn())
         }
-        routes.add(.post, "/auth/oidc/finish", access: .anyone, limit: .login) { request in
+        Route(
+            .post, "/auth/oidc/finish", "Finish an OpenID sign-in", access: .anyone, limit: .login,
+            body: ["code": .text, "state": .text, "return_token?": .bool],
+            response: .either(.session, .secondFactorNeeded, ["oidc_ticket": .text, "name": .text], ["linked": .bool])
+        ) { request in
             try system.refuseForeignOrigin(request)
             var response = try await finish(request)
             response.headers.append(system.cookies.providerFlow(nil))
             return response
         }
-        routes.add(.post, "/users/@me/oidc/link", access: .person) { request in
-            try await confirm(request, request.json())
+        Route(
+            .post, "/users/@me/oidc/link", "Link an OpenID identity", access: .person, body: .confirmation,
+            response: ["url": .text]
+        ) { request in
+            try await system.accounts.confirmPassword(of: request, in: request.json())
             return try await start(
                 .link(ticket: system.tickets.issue(.linkIdentity, to: request.caller.userID.description)))
         }
-        routes.add(.post, "/users/@me/oidc/unlink", access: .person) { request in
-            try await confirm(request, request.json())
+        Route(
+            .post, "/users/@me/oidc/unlink", "Unlink the OpenID identity", access: .person, body: .confirmation
+        ) { request in
+            try await system.accounts.confirmPassword(of: request, in: request.json())
             guard try await system.methods.summary(of: request.caller.userID).hasPassword else {
                 throw APIError.lastWayIn
             }

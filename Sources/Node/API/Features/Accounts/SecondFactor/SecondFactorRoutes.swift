@@ -5,25 +5,33 @@ struct SecondFactorRoutes {
     let system: AccountSystem
     let owners: any Owners
 
-    func register(in routes: RouteTable) {
-        let confirm = system.accounts.confirmation(in: routes)
-        routes.add(.post, "/auth/mfa/totp", access: .anyone, limit: .login) { try await logIn($0) }
-        routes.add(.post, "/users/@me/mfa/totp/enable", access: .person) { request in
+    @RouteBuilder var routes: [Route] {
+        Route(
+            .post, "/auth/mfa/totp", "Give the second factor", access: .anyone, limit: .login,
+            body: ["ticket": .text, "code": .text, "return_token?": .bool], response: .session
+        ) { try await logIn($0) }
+        Route(
+            .post, "/users/@me/mfa/totp/enable", "Enable TOTP", access: .person,
+            body: ["secret": .text, "code": .text, "password?": .text], response: .recoveryCodes
+        ) { request in
             let body = try await request.json()
             var form = FormReader(body)
             let (secret, code) = (form.required("secret"), form.required("code"))
             try form.check()
-            try await confirm(request, body)
+            try await system.accounts.confirmPassword(of: request, in: body)
             return respond(
                 try await system.secondFactor.add(secret: secret, code: code, of: request.caller.userID, owners: owners)
             )
         }
-        routes.add(.post, "/users/@me/mfa/totp/disable", access: .person) { request in
+        Route(.post, "/users/@me/mfa/totp/disable", "Disable TOTP", access: .person, body: ["code": .text]) { request in
             try await spendCode(of: request)
             try await system.secondFactor.remove(of: request.caller.userID, owners: owners)
             return .noContent
         }
-        routes.add(.post, "/users/@me/mfa/codes", access: .person) { request in
+        Route(
+            .post, "/users/@me/mfa/codes", "Renew recovery codes", access: .person, body: ["code": .text],
+            response: .recoveryCodes
+        ) { request in
             try await spendCode(of: request)
             return respond(try await system.secondFactor.renewRecoveryCodes(of: request.caller.userID))
         }

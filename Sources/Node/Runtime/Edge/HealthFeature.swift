@@ -1,18 +1,25 @@
 import FluxAPI
+import FluxCore
+import FluxSecurity
 import HTTPTypes
 
 /// Health on the client port, in the words of the admin port: a load balancer stands where only clients' ports are reached.
 /// Anyone may ask; what is answered is no secret.
-struct HealthRoutes: Sendable {
+struct HealthFeature: Feature {
     /// The answer of a process that lives.
     static let alive = Array(#"{"alive":true}"#.utf8)
 
+    let tag = "Server"
     let readiness: Readiness
+    let cluster: ClusterID
 
-    func register(in routes: RouteTable) {
-        routes.addAtRoot(.get, "/livez") { _ in Self.respond(Self.alive) }
-        routes.addAtRoot(.get, "/readyz") { [readiness] _ in
-            Self.respond(readiness.encoded(), status: readiness.isReady ? 200 : 503)
+    var routes: [Route] {
+        Route(.get, atRoot: "/livez") { _ in Self.respond(Self.alive) }
+        Route(.get, atRoot: "/readyz") { _ in Self.respond(readiness.encoded(), status: readiness.isReady ? 200 : 503) }
+        let mark = ProxyRoute.mark(of: cluster)
+        Route(.get, atRoot: ProxyRoute.path) { request in
+            let body: JSON = ["server": .string(mark), "client": .string(request.context.clientAddress.description)]
+            return Self.respond(body.encoded())
         }
     }
 

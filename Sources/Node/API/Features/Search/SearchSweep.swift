@@ -1,10 +1,9 @@
-import CoreMetrics
 import FluxCore
 import FluxStore
-import Logging
+import Metrics
 
 /// Walks all channels again and again, and indexes their changes. It rests between steps while people write.
-struct SearchSweep {
+actor SearchSweep {
     /// Steps for one page of channels before the next has its turn.
     private static let stepLimit = 50
     /// Imports and purges pass no lane, so they are looked for this often.
@@ -24,15 +23,13 @@ struct SearchSweep {
     private var indexedUntil = ContinuousClock.now
     private var purgedAt = ContinuousClock.now
 
-    /// Sweeps, whenever it is this node's task, until it is cancelled.
-    static func run(_ index: SearchIndex, node: UInt16, logger: Logger) async {
-        var sweep = SearchSweep(index: index, node: node)
-        await Rounds.run(every: .seconds(1), orWarn: "the search index cannot be updated", logger) {
-            try await sweep.round()
-        }
+    init(index: SearchIndex, node: UInt16) {
+        self.index = index
+        self.node = node
     }
 
-    private mutating func round() async throws {
+    /// Sweeps once, if that is this node's task.
+    func round() async throws {
         defer { reportLag() }
         let start = ContinuousClock.now
         guard let commits = try await index.commits(ifSweptBy: node),
@@ -52,7 +49,7 @@ struct SearchSweep {
     }
 
     /// Returns whether nothing is left behind.
-    private mutating func catchUp(_ channels: [ChannelID]) async throws -> Bool {
+    private func catchUp(_ channels: [ChannelID]) async throws -> Bool {
         var start = ContinuousClock.now
         var waiting = try await index.behind(among: channels)
         // Looking never ends, so it takes little of a processor even on a quiet server.
@@ -75,8 +72,4 @@ struct SearchSweep {
 
     private func reportLag() { lag.record((.now - indexedUntil) / .seconds(1)) }
 
-    private init(index: SearchIndex, node: UInt16) {
-        self.index = index
-        self.node = node
-    }
 }

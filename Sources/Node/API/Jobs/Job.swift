@@ -1,0 +1,22 @@
+/// Background work of a node, which `JobRunner` runs. It has to end when its task is cancelled.
+public struct Job: Sendable {
+    /// `subject.action`, unique in a node. Logs and metrics show it.
+    public let name: String
+    let interval: Duration?
+    let startupWait: Duration
+    /// One run.
+    public let run: @Sendable () async throws -> Void
+
+    /// - Parameters:
+    ///   - interval: from the end of one run, failed or not, to the next. Without it there is one run, which may last until the node stops.
+    ///   - startupWait: how long the node's start waits for the first run.
+    public init(
+        _ name: String, every interval: Duration? = nil, startupWait: Duration = .zero,
+        run: @escaping @Sendable () async throws -> Void
+    ) {
+        self.name = name
+        self.interval = interval
+        self.startupWait = startupWait
+        self.run = run
+    }
+}

@@ -1,0 +1,86 @@
+import FluxCore
+import Logging
+import Metrics
+
+/// Starts, stops and awaits the jobs of a node. Each has a task of its own, so one that fails or hangs holds up no other.
+public actor JobRunner {
+    /// A job that keeps failing is logged at most this often.
+    private static let logInterval = Duration.seconds(600)
+
+    private let metrics: any MetricsFactory
+    private let logger: Logger
+    private var tasks: [Task<Void, Never>] = []
+    private var running: Set<String> = []
+
+    public init(metrics: any MetricsFactory, logger: Logger) {
+        self.metrics = metrics
+        self.logger = logger
+    }
+
+    /// Begins the first run of each job, and returns when every `startupWait` is over.
+    public func start(_ jobs: [Job]) async {
+        let waits = jobs.map { job in
+            let wait = Self.timer(job.startupWait)
+            running.insert(job.name)
+            tasks.append(
+                Task {
+                    await keepRunning(job, afterEachRun: wait.cancel)
+                    running.remove(job.name)
+                })
+            return wait
+        }
+        for wait in waits { await wait.value }
+    }
+
+    /// Cancels all jobs and waits for them. A call to Postgres or to a bucket cannot be cancelled, so the wait has a limit.
+    /// - Returns: the names of the jobs that were still running then.
+    public func stop(within timeout: Duration) async -> [String] {
+        for task in tasks { task.cancel() }
+        let wait = Self.timer(timeout)
+        Task { [tasks] in
+            for task in tasks { await task.value }
+            wait.cancel()
+        }
+        await wait.value
+        return running.sorted()
+    }
+
+    /// Ends after that time, or when it is cancelled.
+    private static func timer(_ duration: Duration) -> Task<Void, Never> {
+        Task { try? await Task.sleep(for: duration) }
+    }
+
+    private nonisolated func keepRunning(_ job: Job, afterEachRun: @Sendable () -> Void) async {
+        // Prometheus keeps the label `job` for itself.
+        let labels = [("name", job.name)]
+        let failures = Counter(label: "flux_job_failures_total", dimensions: labels, factory: metrics)
+        let consecutive = Gauge(label: "flux_job_consecutive_failures", dimensions: labels, factory: metrics)
+        let lastSuccess = Gauge(label: "flux_job_last_success_seconds", dimensions: labels, factory: metrics)
+        var count = 0
+        var loggedAt = ContinuousClock.now
+        defer { afterEachRun() }
+        while !Task.isCancelled {
+            do {
+                try await job.run()
+                if count > 0 {
+                    logger.notice("a job works again", metadata: ["job": "\(job.name)", "failures": "\(count)"])
+                }
+                count = 0
+                lastSuccess.record(Double(Timestamp.now().milliseconds) / 1_000)
+            } catch {
+                if Task.isCancelled { return }
+                count += 1
+                failures.increment()
+                if count == 1 || .now - loggedAt >= Self.logInterval {
+                    loggedAt = .now
+                    logger.warning(
+                        "a job failed", metadata: ["job": "\(job.name)", "failures": "\(count)", "error": "\(error)"])
+                }
+            }
+            consecutive.record(count)
+            afterEachRun()
+            guard let interval = job.interval else { return }
+            try? await Task.sleep(for: interval)
+        }
+    }
+}

@@ -1,0 +1,68 @@
+import HTTPTypes
+
+/// A method and a path, with who may call it and how often, its OpenAPI description and its handler.
+///
+/// Captured segments are written `{guild}`, and one kind of thing has one name everywhere (`guild`, `channel`, `message`,
+/// `user`, `role`, `emoji`, `code`, `application`, `command`, `webhook`, `overwrite`, `ban`): the router tells routes apart by position, not by name.
+public struct Route: Sendable {
+    /// Runs for a verified caller within the limits. What it throws becomes the refusal of protocol 3.5.
+    public typealias Handler = @Sendable (APIRequest) async throws -> APIResponse
+
+    /// What the OpenAPI document says about a route. Nothing is validated against it.
+    struct Description: Sendable {
+        let summary: String
+        let segments: [String: Schema]
+        let query: Schema
+        let headers: Schema
+        let body: Schema?
+        let takesFiles: Bool
+        let responses: [Int: Schema?]
+        let mediaType: String
+    }
+
+    let method: HTTPRequest.Method
+    let path: String
+    var access = Access.anyone
+    var limit: RateLimitBucket?
+    /// Nil for a route at the root.
+    var description: Description?
+    var handler: Handler
+
+    /// A route below `/api`, `/api/v9` and `/api/v10`. Without `response` and `responses` it answers 204.
+    /// - Parameters:
+    ///   - summary: becomes the `operationId`, so keep it once it is released.
+    ///   - segments: the captured segments that are no ids.
+    ///   - takesFiles: whether the body may also be a form with files.
+    ///   - responses: the successful responses by status; nil for one without a body.
+    @inline(never)  // It has hundreds of callers, and each runs once.
+    init(
+        _ method: HTTPRequest.Method, _ path: String, _ summary: String, access: Access, limit: RateLimitBucket? = nil,
+        segments: [String: Schema]? = nil, query: Schema? = nil, headers: Schema? = nil, body: Schema? = nil,
+        takesFiles: Bool = false, response: Schema? = nil, responses: [Int: Schema?]? = nil, mediaType: String? = nil,
+        handler: @escaping Handler
+    ) {
+        self.init(method, atRoot: path, handler: handler)
+        self.access = access
+        self.limit = limit
+        description = Description(
+            summary: summary, segments: segments ?? [:], query: query ?? [:], headers: headers ?? [:], body: body,
+            takesFiles: takesFiles, responses: responses ?? [response == nil ? 204 : 200: response],
+            mediaType: mediaType ?? "application/json")
+    }
+
+    /// A route at the root of the origin, such as a file. It has no access check, no rate limit and no description.
+    public init(_ method: HTTPRequest.Method, atRoot path: String, handler: @escaping Handler) {
+        self.method = method
+        self.path = path
+        self.handler = handler
+    }
+}
+
+/// Collects routes and lists of routes. Unlike an array literal, it lets the compiler check each on its own.
+@resultBuilder
+public enum RouteBuilder {
+    @inline(never) public static func buildExpression(_ route: Route) -> [Route] { [route] }
+    public static func buildExpression(_ routes: [Route]) -> [Route] { routes }
+    public static func buildBlock(_ parts: [Route]...) -> [Route] { buildArray(parts) }
+    @inline(never) public static func buildArray(_ parts: [[Route]]) -> [Route] { parts.flatMap(\.self) }
+}

@@ -1,0 +1,31 @@
+import FluxAPI
+import FluxConfiguration
+import FluxSecurity
+import NIOCore
+
+extension NodeConfiguration {
+    /// Nil where none is configured.
+    func openIDProvider(origin: PublicOrigin, http: OutgoingHTTP) -> OpenIDProvider? {
+        guard let issuer = signIn.issuer, let clientID = signIn.clientID else { return nil }
+        let settings = OpenIDProvider.Settings(
+            issuer: issuer, clientID: clientID, clientSecret: signIn.clientSecret?.exposed, name: signIn.providerName,
+            admitsAll: signIn.admitsAll)
+        return OpenIDProvider(settings, origin: origin, http: http)
+    }
+
+    /// Nil where none is configured.
+    func mailServer(on group: any EventLoopGroup) throws(CommandFailure) -> MailServer? {
+        guard let host = signIn.mailHost, let sender = signIn.sender.flatMap(Mailbox.init) else { return nil }
+        let usualPort =
+            switch signIn.mailSecurity {
+            case .starttls: 587
+            case .tls: 465
+            case .plain: 25
+            }
+        do {
+            return try MailServer(
+                host: host, port: signIn.mailPort ?? usualPort, security: signIn.mailSecurity, sender: sender,
+                account: signIn.mailUsername.map { ($0, signIn.mailPassword?.exposed ?? "") }, group: group)
+        } catch { throw CommandFailure(.configuration, "mail: \(error)") }
+    }
+}

@@ -1,0 +1,50 @@
+import FluxAPI
+import FluxConfiguration
+import FluxSecurity
+import Logging
+import NIOCore
+
+extension NodeEdge {
+    /// Every feature of a node.
+    static func features(
+        _ configuration: NodeConfiguration, engine: NodeEngine, store: NodeStore, services: Services,
+        accounts: AccountSystem,
+        administration: Administration, copier: FileCopier, readiness: Readiness, group: any EventLoopGroup,
+        logger: Logger
+    ) throws(CommandFailure) -> [any Feature] {
+        let (database, node, origin) = (store.database, store.identity.node.rawValue, engine.address.origin)
+        let outgoing = OutgoingHTTP(
+            group: group, allowedNetworks: AddressRanges(configuration.outgoingAllowedNetworks) ?? .none)
+        return [
+            ServerFeature(services: services),
+            UserFeature(services: services),
+            GuildFeature(services: services),
+            MemberFeature(services: services),
+            ChannelFeature(services: services),
+            ThreadFeature(services: services),
+            VoiceFeature(services: services),
+            MessageFeature(services: services),
+            PollFeature(services: services, database: database),
+            ModerationFeature(services: services, database: database),
+            ReportFeature(services: services, database: database),
+            SearchFeature(services: services, database: store.search, node: node),
+            ImportFeature(services: services, store: store, realtime: engine.realtime),
+            WebhookFeature(services: services, database: database, outgoing: outgoing, publicOrigin: origin),
+            ApplicationFeature(services: services, database: database, system: accounts, outgoing: outgoing),
+            InteractionFeature(
+                services: services, database: database, system: accounts, outgoing: outgoing, publicOrigin: origin),
+            AccountFeature(
+                system: accounts, services: services, gate: store.settings.registrationGate,
+                provider: configuration.openIDProvider(origin: accounts.origin, http: outgoing),
+                mail: try configuration.mailServer(on: group).map { AccountMail(system: accounts, server: $0) }),
+            PushFeature(
+                services: services, queue: engine.realtime.pushQueue,
+                client: WebPushClient(database, http: outgoing, contact: origin), logger: logger),
+            FileFeature(
+                copier: copier, adminState: administration.orders, database: database, node: node, readiness: readiness,
+                logger: logger),
+            HealthFeature(readiness: readiness, cluster: store.identity.cluster),
+            administration,
+        ]
+    }
+}

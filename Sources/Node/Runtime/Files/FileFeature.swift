@@ -1,0 +1,38 @@
+import CoreMetrics
+import FluxAPI
+import FluxStore
+import Logging
+
+/// Serves files, and keeps this node's storage complete and free of what was deleted.
+struct FileFeature: Feature {
+    private struct DiskFull: Error, CustomStringConvertible {
+        let description = "uploads are refused; see storage.keep_free"
+    }
+
+    let tag = "Files"
+    let copier: FileCopier
+    let adminState: AdminStateCache
+    let database: Database
+    let node: UInt16
+    let readiness: Readiness
+    let logger: Logger
+
+    var routes: [Route] { FileRoutes(storage: copier.storage, orders: adminState).routes }
+
+    var jobs: [Job] {
+        let own = copier.storage.own
+        return [
+            copier.job,
+            DeletionJob(database, storage: copier.storage, node: node).job,
+            StorageProbe(own, node: node, readiness: readiness, logger: logger).job,
+            Job("files.check") {
+                try await MissingFiles(database: database, node: node).report(in: own, at: copier.place, to: logger)
+            },
+            Job("files.free_space", every: .seconds(10)) {
+                guard let room = try await (own as? DirectoryStorage)?.room() else { return }
+                Gauge(label: "flux_file_room_bytes").record(room)
+                if room == 0 { throw DiskFull() }
+            },
+        ]
+    }
+}
