@@ -18,14 +18,12 @@ public actor WebPushClient {
         case failed(String, backoff: Int64 = 0)
     }
 
-    /// The most push services whose authorization is kept.
-    private static let audienceLimit = 256
-
     let subscriptions: PushSubscriptions
     private let http: OutgoingHTTP
     private let contact: String
     private var knownKey: P256PrivateKey?
-    private var authorizations: [String: (text: String, renewal: Timestamp)] = [:]
+    /// By push service.
+    private var authorizations = GenerationCache<String, (text: String, renewal: Timestamp)>(generationLimit: 128)
 
     /// - Parameter contact: the server's public origin, where a push service finds its operator.
     public init(_ database: Database, http: OutgoingHTTP, contact: String) {
@@ -79,11 +77,10 @@ public actor WebPushClient {
     /// One token serves for hours, so that a push service can remember that it has checked it.
     private func authorization(for audience: String) async throws -> String {
         let (key, now) = (try await key(), Timestamp.now())
-        if let known = authorizations[audience], now < known.renewal { return known.text }
+        if let known = authorizations.find(audience), now < known.renewal { return known.text }
         let text = try WebPush.authorization(
             by: key, audience: audience, contact: contact, until: now.adding(seconds: 12 * 3_600))
-        if authorizations.count >= Self.audienceLimit { authorizations = [:] }
-        authorizations[audience] = (text, now.adding(seconds: 6 * 3_600))
+        authorizations.insert((text, now.adding(seconds: 6 * 3_600)), for: audience)
         return text
     }
 }

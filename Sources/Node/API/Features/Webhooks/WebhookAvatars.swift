@@ -16,8 +16,6 @@ actor WebhookAvatars {
         case downloaded([UInt8])
     }
 
-    /// The cache is emptied at this size.
-    private static let capacity = 4096
     /// Messages beyond this many running downloads go without their picture.
     private static let downloadsAtOnce = 32
     /// Failures are remembered too, so that a dead host does not delay every message.
@@ -29,7 +27,7 @@ actor WebhookAvatars {
     private let outgoing: OutgoingHTTP
     private let images: ImageStore
     private let webhooks: Webhooks
-    private var cache: [Key: (hash: String?, until: ContinuousClock.Instant)] = [:]
+    private var cache = GenerationCache<Key, (hash: String?, until: ContinuousClock.Instant)>(generationLimit: 2_048)
     private var downloads: [Key: Task<[UInt8]?, Never>] = [:]
 
     init(outgoing: OutgoingHTTP, images: ImageStore, webhooks: Webhooks) {
@@ -64,7 +62,7 @@ actor WebhookAvatars {
     }
 
     private func copy(_ key: Key) async -> Copy {
-        if let known = cache[key], known.until > .now { return .known(known.hash) }
+        if let known = cache.find(key), known.until > .now { return .known(known.hash) }
         if let running = downloads[key] { return await running.value.map(Copy.downloaded) ?? .known(nil) }
         guard downloads.count < Self.downloadsAtOnce else { return .known(nil) }
         let running = Task { try? await download(key.address) }
@@ -81,8 +79,7 @@ actor WebhookAvatars {
     }
 
     private func remember(_ hash: String?, for key: Key) {
-        if cache.count >= Self.capacity { cache = [:] }
-        cache[key] = (hash, .now + Self.lifetime)
+        cache.insert((hash, .now + Self.lifetime), for: key)
     }
 
     /// Each redirect is a request of its own, so each passes the guard against private addresses.
