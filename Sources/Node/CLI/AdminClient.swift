@@ -1,8 +1,8 @@
+import FluxAPI
 import FluxConfiguration
 import FluxCore
 import FluxRuntime
 import Foundation
-import NIOConcurrencyHelpers
 import NIOCore
 import NIOHTTP1
 import NIOPosix
@@ -101,60 +101,42 @@ struct AdminClient: Sendable {
     ) async throws {
         let host = url.host ?? "127.0.0.1"
         let port = url.port ?? 80
-        let channel: NIOAsyncChannel<HTTPClientResponsePart, HTTPClientRequestPart>
-        do {
-            channel = try await ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup)
-                .connectTimeout(Self.connectTime)
-                .connect(host: host, port: port) { channel in
-                    channel.eventLoop.makeCompletedFuture {
-                        try channel.pipeline.syncOperations.addHTTPClientHandlers()
-                        return try NIOAsyncChannel(
-                            wrappingChannelSynchronously: channel,
-                            configuration: .init(
-                                inboundType: HTTPClientResponsePart.self, outboundType: HTTPClientRequestPart.self))
-                    }
-                }
-        } catch {
-            throw CommandFailure(.noNode, "no node answers at \(url): is it running, with this admin_listen?")
-        }
-        let watch = SilenceWatch(channel.channel, limit: TimeAmount(limit))
-        defer { watch.end() }
-        watch.restart()
+        guard
+            let connection = try? await ClientConnection.open(
+                host: host, port: port, tls: nil, group: .singletonMultiThreadedEventLoopGroup,
+                timeout: Self.connectTime)
+        else { throw CommandFailure(.noNode, "no node answers at \(url): is it running, with this admin_listen?") }
         let headers: HTTPHeaders = [
             "Host": "\(host):\(port)", "Content-Type": "application/json", "Content-Length": String(body.count),
             "Connection": "close", AdminServer.guardHeader: "1",
         ]
         let head = HTTPRequestHead(version: .http1_1, method: method, uri: path, headers: headers)
-        try await channel.executeThenClose { inbound, outbound in
-            // A node that refuses may answer and close before it has read everything. Then writing fails, and the answer
-            // says why; without one, reading finds that it is missing.
-            try? await outbound.write(contentsOf: [
-                .head(head), .body(.byteBuffer(ByteBuffer(bytes: body))), .end(nil),
-            ])
-            try await Self.read(inbound, watch, onPiece: onPiece)
-        }
-    }
-
-    private static func read(
-        _ inbound: NIOAsyncChannelInboundStream<HTTPClientResponsePart>, _ watch: SilenceWatch,
-        onPiece: (ByteBuffer) throws -> Void
-    ) async throws {
+        // A node that refuses may answer and close before it has read everything, so reading does not wait for writing.
+        async let _ = {
+            for part: HTTPClientRequestPart in [.head(head), .body(.byteBuffer(ByteBuffer(bytes: body))), .end(nil)] {
+                try await connection.send(part)
+            }
+        }()
+        defer { connection.close() }
         var status = HTTPResponseStatus.ok
         var refusal = ""
-        var parts = inbound.makeAsyncIterator()
-        // A connection that broke ends the answer as one that was closed does.
-        while let part = try? await parts.next() {
-            watch.restart()
+        while true {
+            // A process that was stopped keeps its connections open.
+            let deadline = NIODeadline.now() + TimeAmount(limit)
+            let timeout = connection.close(at: deadline)
+            defer { timeout.cancel() }
+            guard let part = try? await connection.next(isPatient: true) else {
+                throw .now() < deadline ? Unanswered.closed : .silent
+            }
             switch part {
             case .head(let head): status = head.status
             case .body(let piece) where status == .ok: try onPiece(piece)
             case .body(let piece): refusal += String(buffer: piece)
             case .end:
-                guard status == .ok else { throw failure(status, refusal) }
+                guard status == .ok else { throw Self.failure(status, refusal) }
                 return
             }
         }
-        throw watch.hasFired ? Unanswered.silent : .closed
     }
 
     /// Builds a failure with the message of the node's refusal, or a generic one.
@@ -173,46 +155,5 @@ struct AdminClient: Sendable {
                 ? CommandFailure(exit, message) : CommandFailure(.usage, fields.joined(separator: " "))
         }
         return CommandFailure(exit, "the node refused with \(status.code): \(body)")
-    }
-}
-
-/// Closes a connection over which nothing has come for a while: a process that was stopped keeps its connections open, and
-/// whoever waits for its answer would wait for ever.
-private final class SilenceWatch: Sendable {
-    private struct State {
-        var alarm: Scheduled<Void>?
-        var hasFired = false
-    }
-
-    private let channel: any NIOCore.Channel
-    private let limit: TimeAmount
-    private let state = NIOLockedValueBox(State())
-
-    init(_ channel: any NIOCore.Channel, limit: TimeAmount) {
-        self.channel = channel
-        self.limit = limit
-    }
-
-    /// Whether the connection was closed for its silence.
-    var hasFired: Bool { state.withLockedValue(\.hasFired) }
-
-    /// Begins to count anew.
-    func restart() {
-        let alarm = channel.eventLoop.scheduleTask(in: limit) { [self] in
-            state.withLockedValue { $0.hasFired = true }
-            channel.close(promise: nil)
-        }
-        replace(with: alarm)
-    }
-
-    /// Looks no more.
-    func end() { replace(with: nil) }
-
-    private func replace(with alarm: Scheduled<Void>?) {
-        let former = state.withLockedValue { state in
-            defer { state.alarm = alarm }
-            return state.alarm
-        }
-        former?.cancel()
     }
 }

@@ -71,7 +71,7 @@ public final class ClientConnection: Sendable {
     func closeAfterTimeout() -> Scheduled<Void> { close(at: .now() + Self.stepTimeout) }
 
     /// Closes the connection at the deadline, which fails the step that is then running.
-    func close(at deadline: NIODeadline) -> Scheduled<Void> {
+    public func close(at deadline: NIODeadline) -> Scheduled<Void> {
         channel.eventLoop.scheduleTask(deadline: deadline) { [channel] in channel.close(promise: nil) }
     }
 }
