@@ -74,6 +74,13 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "New messages cannot be found yet. Check the load on Postgres."
+      - alert: FluxJobFails
+        # FluxDiskFull reports a full disk.
+        expr: flux_job_consecutive_failures{name!="files.free_space"} > 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The job {{ $labels.name }} keeps failing on {{ $labels.instance }}. Its log gives the error."
       - alert: FluxPushFails
         expr: >-
           sum by (job) (increase(flux_pushes_total{outcome=~"failed|refused|dropped"}[1h])) > 20

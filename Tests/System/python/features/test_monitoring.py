@@ -8,7 +8,9 @@ import pytest
 import yaml
 
 from client import Client, until
+from machine import sql
 from nodes import ROOT, free_port
+from operating import metric
 
 FOLDER = ROOT / "cluster-config"
 RULES = yaml.safe_load((FOLDER / "alerts.yml").read_text())["groups"][0]["rules"]
@@ -30,6 +32,7 @@ SERIES = [
     ("process_max_fds", "", "1000x20", "1000x20"),
     ("flux_file_room_bytes", "", "9000000000x20", "0x20"),
     ("flux_search_lag_seconds", "", "1x20", "900x20"),
+    ("flux_job_consecutive_failures", 'name="logins.purge"', "1x20", "2x20"),
     ("flux_pushes_total", 'outcome="sent"', "0+9x20", "0x20"),
     ("flux_pushes_total", 'outcome="failed"', "0+9x20", "0+9x20"),
 ]
@@ -39,6 +42,23 @@ def test_every_metric_that_is_used_exists(cluster):
     served = set(re.findall(r"^\w+", "".join(node.get("/metrics") for node in cluster.nodes), re.M))
     used = set(re.findall(r"\b(?:flux|process)_\w+", " ".join(QUERIES + [rule["expr"] for rule in RULES])))
     assert used - served == set()
+
+
+def test_a_failing_job_shows_in_the_metrics_and_the_log(own_cluster):
+    cluster = own_cluster(1)
+
+    def job(series, name="interactions.time_out"):
+        return metric(cluster, f'flux_job_{series}{{name="{name}"}}')
+
+    sql(cluster.database, "ALTER TABLE interactions RENAME TO away")
+    until(lambda: job("consecutive_failures") >= 2)
+    last_success = job("last_success_seconds")
+    until(lambda: job("last_success_seconds", "settings.refresh") > last_success)
+    sql(cluster.database, "ALTER TABLE away RENAME TO interactions")
+    until(lambda: job("consecutive_failures") == 0)
+    assert job("failures_total") >= 2 and job("last_success_seconds") > last_success
+    log = [line for line in (cluster.home / "node1.log").read_text().splitlines() if "interactions.time_out" in line]
+    assert len(log) == 2 and "a job failed" in log[0] and "a job works again" in log[1], log
 
 
 @pytest.mark.long
