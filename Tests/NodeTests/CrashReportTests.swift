@@ -60,7 +60,7 @@ private enum Fault {
 
     @Test func namesAreReadable() {
         #expect(path("$s11FluxCluster8LoopTurnC3endyyF") == "FluxCluster.LoopTurn.end")
-        #expect(path("$s7FluxOps0A4NodeC4stopyyF") == "FluxRuntime.FluxNode.stop")
+        #expect(path("$s11FluxRuntime0A4NodeC4stopyyF") == "FluxRuntime.FluxNode.stop")
         #expect(path("malloc") == "")
         #expect(path("$sSa6appendyyxnF") == "")
         #expect(path("$s11FluxCluster8LoopTurnC3endyyF", capacity: 5) == "Flux")
