@@ -12,9 +12,9 @@ from playwright.sync_api import Browser, BrowserType, expect, sync_playwright
 sys.path.insert(0, str(Path(__file__).parent))
 
 from support.nodes import Node, Server  # noqa: E402
-from support.people import CHROMIUM, PATIENCE, Person  # noqa: E402
+from support.people import CHROMIUM, TIMEOUT, Person  # noqa: E402
 
-expect.set_options(timeout=PATIENCE)
+expect.set_options(timeout=TIMEOUT)
 number = itertools.count(1)
 BARE = Path(__file__).parents[1] / ".cache/bare.js"
 

@@ -16,7 +16,7 @@ import aiohttp
 import discord
 import yarl
 
-from people import PATIENCE, Disturbance, Person, Refused
+from people import TIMEOUT, Disturbance, Person, Refused
 
 
 class Listener(discord.Client):
@@ -48,10 +48,10 @@ class Listener(discord.Client):
             async with self.news:
                 await self.news.wait_for(lambda: found() is not None)
         try:
-            await asyncio.wait_for(wait(), PATIENCE)
+            await asyncio.wait_for(wait(), TIMEOUT)
         except asyncio.TimeoutError:
             names = sorted({name for name, _ in self.heard if not name.startswith("socket")})
-            raise AssertionError(f"no fitting {event} in {PATIENCE:g} s; heard: {', '.join(names)}") from None
+            raise AssertionError(f"no fitting {event} in {TIMEOUT:g} s; heard: {', '.join(names)}") from None
         return found()
 
     def texts(self, channel):
@@ -82,7 +82,7 @@ class World:
 
     async def close(self):
         await self.bot.close()
-        await asyncio.wait([self.running], timeout=PATIENCE)
+        await asyncio.wait([self.running], timeout=TIMEOUT)
 
 
 async def order_of_many_senders(world):
@@ -230,10 +230,10 @@ async def run(url, disturbance):
     discord.asset.Asset.BASE = url
     failed = 0
     async with aiohttp.ClientSession(cookie_jar=aiohttp.DummyCookieJar()) as http:
-        world = await asyncio.wait_for(World().build(http, url), 4 * PATIENCE)
+        world = await asyncio.wait_for(World().build(http, url), 4 * TIMEOUT)
         for scenario in SCENARIOS:
             try:
-                await disturbance.during(asyncio.wait_for(scenario(world), 4 * PATIENCE))
+                await disturbance.during(asyncio.wait_for(scenario(world), 4 * TIMEOUT))
                 print("PASS", scenario.__doc__.strip(), flush=True)
             except Exception as error:  # each failure becomes a line, the rest goes on
                 failed += 1

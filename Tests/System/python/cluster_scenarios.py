@@ -16,7 +16,7 @@ import aiohttp
 import discord
 
 import bot_scenarios
-from people import PATIENCE, Disturbance
+from people import TIMEOUT, Disturbance
 
 BEFORE = ("READY", "RESUMED", "GUILD_CREATE", "GUILD_MEMBERS_CHUNK")
 """What tells a session how things stand, at its own time."""
@@ -81,7 +81,7 @@ def watch(other):
             twin = Twin(other, token, self.intents.value)
             running = asyncio.ensure_future(twin.run())
             ready = asyncio.ensure_future(twin.is_ready.wait())
-            await asyncio.wait({running, ready}, timeout=PATIENCE, return_when=asyncio.FIRST_COMPLETED)
+            await asyncio.wait({running, ready}, timeout=TIMEOUT, return_when=asyncio.FIRST_COMPLETED)
             assert twin.is_ready.is_set(), f"the second session was not ready: {running}"
             pairs.append((self, twin, running))
             await super().start(token, **more)
@@ -126,7 +126,7 @@ async def compare(bot, twin, running):
     def twin_events():
         return [event for event in twin.heard if lasting(*event)]
 
-    end = asyncio.get_running_loop().time() + PATIENCE
+    end = asyncio.get_running_loop().time() + TIMEOUT
     while missing() and asyncio.get_running_loop().time() < end and not running.done(): await asyncio.sleep(0.05)
     if running.done(): running.result()
     gone = missing()

@@ -13,7 +13,7 @@ import sys
 
 import aiohttp
 
-from people import PATIENCE, Disturbance, Person
+from people import TIMEOUT, Disturbance, Person
 
 BLOB = secrets.token_bytes(70_000)
 THUMB = "\N{THUMBS UP SIGN}"
@@ -168,17 +168,17 @@ SCENARIOS = [
 async def run(library, url, disturbance):
     failed = 0
     async with aiohttp.ClientSession(cookie_jar=aiohttp.DummyCookieJar()) as http:
-        world = await asyncio.wait_for(World().build(http, url, library), 4 * PATIENCE)
+        world = await asyncio.wait_for(World().build(http, url, library), 4 * TIMEOUT)
         for scenario in SCENARIOS:
             try:
-                await disturbance.during(asyncio.wait_for(scenario(world), 4 * PATIENCE))
+                await disturbance.during(asyncio.wait_for(scenario(world), 4 * TIMEOUT))
                 print("PASS", f"{library}:", scenario.__doc__.strip(), flush=True)
             except Exception as error:  # each failure becomes a line, the rest goes on
                 failed += 1
                 print("FAIL", f"{library}:", scenario.__doc__.strip(), "--", type(error).__name__, error, flush=True)
                 if scenario is login:
                     break
-        await asyncio.wait_for(world.bot.close(), PATIENCE)
+        await asyncio.wait_for(world.bot.close(), TIMEOUT)
     return failed
 
 

@@ -20,18 +20,18 @@ import time
 import urllib.error
 import urllib.request
 
-PATIENCE = 60.0
+TIMEOUT = 60.0
 """Seconds after which something that should have happened counts as not happening."""
 
 
 def until(what, found):
     """Waits until `found()` is true, and returns what it gave."""
-    end = time.monotonic() + PATIENCE
+    end = time.monotonic() + TIMEOUT
     while time.monotonic() < end:
         value = found()
         if value: return value
         time.sleep(0.05)
-    raise AssertionError(f"not within {PATIENCE:g} s: {what}")
+    raise AssertionError(f"not within {TIMEOUT:g} s: {what}")
 
 
 def free_port():
@@ -78,7 +78,7 @@ class Site:
             f"{self.card['url']}/api/v10{path}", json.dumps(body).encode(),
             {"Content-Type": "application/json", "Authorization": token}, method=method)
         try:
-            with urllib.request.urlopen(request, timeout=PATIENCE) as answer:
+            with urllib.request.urlopen(request, timeout=TIMEOUT) as answer:
                 return answer.status, json.load(answer)
         except urllib.error.HTTPError as refusal:
             return refusal.code, json.load(refusal)
@@ -89,7 +89,7 @@ class Site:
     def get(self, path):
         """Status, type and body of a GET on the admin port."""
         try:
-            with urllib.request.urlopen(f"http://{self.card['admin']}{path}", timeout=PATIENCE) as answer:
+            with urllib.request.urlopen(f"http://{self.card['admin']}{path}", timeout=TIMEOUT) as answer:
                 return answer.status, answer.headers["Content-Type"], answer.read().decode()
         except urllib.error.HTTPError as refusal:
             return refusal.code, refusal.headers["Content-Type"], refusal.read().decode()
@@ -97,7 +97,7 @@ class Site:
     def run(self, *arguments, **environment):
         """A command to its end: status, standard output, standard error."""
         done = subprocess.run(
-            [self.flux, *arguments], capture_output=True, text=True, timeout=PATIENCE,
+            [self.flux, *arguments], capture_output=True, text=True, timeout=TIMEOUT,
             env={**os.environ, **environment})
         return done.returncode, done.stdout, done.stderr
 
@@ -106,7 +106,7 @@ class Site:
             if process and process.poll() is None:
                 process.send_signal(signal.SIGCONT)
                 process.terminate()
-                process.wait(PATIENCE)
+                process.wait(TIMEOUT)
 
 
 # The parts of a sample of Prometheus's text format.
@@ -252,7 +252,7 @@ def drain(site):
     """SIGTERM ends the node with status 0, also with a SIGINT right behind it; it can be started again and is ready."""
     site.node.send_signal(signal.SIGTERM)
     site.node.send_signal(signal.SIGINT)
-    assert site.node.wait(PATIENCE) == 0
+    assert site.node.wait(TIMEOUT) == 0
     assert not os.path.exists(site.path("node", "node.json"))
     site.start_node()
 
@@ -272,7 +272,7 @@ def message_length(site):
 def one_continue(site):
     """A proxy that asks with `Expect: 100-continue` is told once to go on."""
     host, port = site.card["listen"].split(":")
-    with socket.create_connection((host, int(port)), PATIENCE) as line, line.makefile("rb") as answers:
+    with socket.create_connection((host, int(port)), TIMEOUT) as line, line.makefile("rb") as answers:
         line.sendall(b"POST /api/v10/auth/login HTTP/1.1\r\nHost: flux\r\nConnection: close\r\n"
                      b"Expect: 100-continue\r\nContent-Length: 2\r\n\r\n")
         first = answers.readline()

@@ -4,7 +4,7 @@ import os
 import secrets
 import signal
 
-PATIENCE = 15.0
+TIMEOUT = 15.0
 """Seconds after which something that should have happened counts as not happening."""
 
 
@@ -95,4 +95,4 @@ class Disturbance:
         try:
             return await work
         finally:
-            await asyncio.wait_for(self._ready(other_than=await strike), 2 * PATIENCE)
+            await asyncio.wait_for(self._ready(other_than=await strike), 2 * TIMEOUT)

@@ -18,7 +18,7 @@ from urllib.parse import urlsplit
 
 import aiohttp
 
-from people import PATIENCE, Refused
+from people import TIMEOUT, Refused
 
 
 def picture(width=2, height=1, notes=b""):
@@ -68,7 +68,7 @@ class Browser:
         """IDENTIFY without a token: the cookie of the upgrade says who it is."""
         gateway = "ws" + self.url[4:] + "/?v=10&encoding=json"
         self.socket = await self.http.ws_connect(gateway, origin=self.origin)
-        hello = await self.socket.receive_json(timeout=PATIENCE)
+        hello = await self.socket.receive_json(timeout=TIMEOUT)
         assert hello["op"] == 10, hello
         await self.socket.send_json({"op": 2, "d": {"token": None, "properties": {"os": "test"}}})
         self.reading = asyncio.ensure_future(self._read())
@@ -87,7 +87,7 @@ class Browser:
             return next((e for e in self.events if kind in (e.get("t"), e["op"]) and fits(e["d"])), None)
         try:
             async with self.news:
-                await asyncio.wait_for(self.news.wait_for(found), PATIENCE)
+                await asyncio.wait_for(self.news.wait_for(found), TIMEOUT)
         except asyncio.TimeoutError:
             raise AssertionError(f"no fitting {kind}; heard: {[e.get('t') for e in self.events]}") from None
         return found()["d"]
@@ -271,9 +271,9 @@ class Scenarios:
         await ada.hear("GUILD_MEMBER_ADD", lambda d: d["user"]["id"] == application["id"])
         token = (await ada.call("POST", f"/applications/{application['id']}/bot", {}))["token"]
         async with aiohttp.ClientSession() as http, http.ws_connect(self.url + "/?v=10&encoding=json") as socket:
-            await socket.receive_json(timeout=PATIENCE)
+            await socket.receive_json(timeout=TIMEOUT)
             await socket.send_json({"op": 2, "d": {"token": token, "intents": 0, "properties": {}}})
-            ready = await socket.receive_json(timeout=PATIENCE)
+            ready = await socket.receive_json(timeout=TIMEOUT)
         assert ready["d"]["private_channels"] == [], "JDA reads the list without asking whether it is there"
 
     async def names(self):

@@ -14,7 +14,7 @@ from .nodes import ORIGIN
 
 PASSWORD = "correct horse"
 # Milliseconds. A crowded machine takes its time; what is broken takes for ever.
-PATIENCE = 60_000
+TIMEOUT = 60_000
 FLAGS = ["--no-sandbox", "--disable-dev-shm-usage", "--allow-loopback-in-peer-connection"]
 # A microphone that beeps, and a camera and a screen that move. Each is granted without a question.
 DEVICES = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream"]
@@ -54,7 +54,7 @@ class Person:
             self.context = self._own.launch_persistent_context(self._profile.name, **CHROMIUM, **self._options)
         else:
             self.context = self._chromium.new_context(**self._options)
-        self.context.set_default_timeout(PATIENCE)
+        self.context.set_default_timeout(TIMEOUT)
         self.context.on("page", self._watch)
         if self.context.pages:
             self.page = self.context.pages[0]
@@ -98,7 +98,7 @@ class Person:
 
     def until(self, read: Callable[[], object], wanted: object) -> None:
         """Reads until the wanted value comes. For the server and the database: Playwright's own waiting takes any promise for true."""
-        deadline = time.monotonic() + PATIENCE / 1000
+        deadline = time.monotonic() + TIMEOUT / 1000
         while (found := read()) != wanted:
             assert time.monotonic() < deadline, f"{self.name} waits for {wanted}, and sees {found}"
             self.page.wait_for_timeout(100)

@@ -11,7 +11,7 @@ from collections import defaultdict
 from datetime import datetime, timedelta, timezone
 
 from access_table import DM, GROUP, GUILD, HISTORY, LOSSES, PRIVATE_THREAD, STAFF, STAGE, TEXT, THREAD, VIEW, VOICE
-from client import PATIENCE, Client, Gateway, until
+from client import TIMEOUT, Client, Gateway, until
 from machine import sql
 from test_groups import befriend
 from websockets.exceptions import ConnectionClosed
@@ -30,7 +30,7 @@ class Listener:
 
     def __init__(self, client, resumes=None):
         self.socket = connect(client.url.replace("http", "ws", 1) + "/?v=10&encoding=json", proxy=None, max_size=None,
-                              open_timeout=PATIENCE, close_timeout=1).__enter__()
+                              open_timeout=TIMEOUT, close_timeout=1).__enter__()
         self.frames, self.lines, self.is_closed = [], [], False
         threading.Thread(target=self.read, daemon=True).start()
         token = client.token.removeprefix("Bot ")

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 from aiortc import AudioStreamTrack, RTCBundlePolicy, RTCConfiguration, RTCPeerConnection, RTCSessionDescription, VideoStreamTrack
-from client import PATIENCE, Client
+from client import TIMEOUT, Client
 from test_voice_states import Talker, VoiceSocket
 
 
@@ -52,7 +52,7 @@ def talk(scene, *callers):
     async def run():
         made = [Caller(*arguments) for arguments in callers]
         try:
-            await asyncio.wait_for(scene(*made), 2 * PATIENCE)
+            await asyncio.wait_for(scene(*made), 2 * TIMEOUT)
         finally:
             for one in made:
                 await one.peer.close()

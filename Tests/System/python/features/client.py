@@ -7,13 +7,13 @@ from functools import partialmethod
 import httpx
 from websockets.sync.client import connect
 
-PATIENCE = 30
+TIMEOUT = 30
 TRANSPORT = httpx.HTTPTransport()
 
 
 def until(condition):
     """Waits until `condition()` gives something true, and returns that."""
-    end = time.monotonic() + PATIENCE
+    end = time.monotonic() + TIMEOUT
     while not (result := condition()):
         assert time.monotonic() < end, "the condition did not come true"
         time.sleep(0.05)
@@ -28,7 +28,7 @@ class Client:
         """The whole answer, whatever its status. The options are those of httpx."""
         headers = {**({"Authorization": self.token} if self.token else {}), **(headers or {})}
         # A client of its own each time, so that no cookie is kept.
-        http = httpx.Client(transport=TRANSPORT, timeout=PATIENCE)
+        http = httpx.Client(transport=TRANSPORT, timeout=TIMEOUT)
         return http.request(method, f"{self.url}/api/v10{path}", json=body, headers=headers, **options)
 
     def call(self, method, path, body=None, **options):
@@ -84,7 +84,7 @@ class Gateway:
 
     def __init__(self, client, resume=None, **identify):
         self.socket = connect(client.url.replace("http", "ws", 1) + "/?v=10&encoding=json", proxy=None, max_size=None,
-                              max_queue=None, open_timeout=PATIENCE, close_timeout=1).__enter__()
+                              max_queue=None, open_timeout=TIMEOUT, close_timeout=1).__enter__()
         self.opened.append(self)
         self.passed, self.beaten = [], time.monotonic()
         if resume:
@@ -110,6 +110,6 @@ class Gateway:
             if time.monotonic() - self.beaten > 10:
                 self.beaten = time.monotonic()
                 self.send(1, None)
-            payload = json.loads(self.socket.recv(PATIENCE))
+            payload = json.loads(self.socket.recv(TIMEOUT))
             if payload["op"] == 0:
                 self.passed.append(payload)

@@ -4,7 +4,7 @@ import copy
 import json
 from dataclasses import dataclass
 
-from client import PATIENCE, Client
+from client import TIMEOUT, Client
 from costly_routes import BODIES, GATEWAY, VOICE, Valid
 from test_voice_states import Talker, VoiceSocket
 from websockets.exceptions import ConnectionClosed
@@ -234,7 +234,7 @@ class Opcode:
         world = self.world
         if self.op in (2, 6) and not self.is_voice:
             url = node.url.replace("http", "ws", 1) + "/?v=10&encoding=json"
-            return closing.enter_context(connect(url, proxy=None, max_size=None, max_queue=None, open_timeout=PATIENCE))
+            return closing.enter_context(connect(url, proxy=None, max_size=None, max_queue=None, open_timeout=TIMEOUT))
         person = Client(node.url, world.owner.token)
         person.id = world.owner.id
         talker = Talker(person, world.guild)
@@ -254,7 +254,7 @@ class Opcode:
                     socket.send(frame, text=True)
                     if not answers:
                         socket.send(encoded(heartbeat), text=True)
-                    while (payload := json.loads(socket.recv(PATIENCE)))["op"] not in (answers or (6, 11)):
+                    while (payload := json.loads(socket.recv(TIMEOUT)))["op"] not in (answers or (6, 11)):
                         pass
                     return payload
                 except ConnectionClosed as closed:

@@ -7,7 +7,7 @@ import select
 import subprocess
 from pathlib import Path
 
-from client import PATIENCE, until
+from client import TIMEOUT, until
 
 ROOT = Path(__file__).parents[4]
 
@@ -80,7 +80,7 @@ def running(library, script, bot, *arguments, cwd=None):
         [ROOT / f".build/venv-{library}/bin/python", "-u", ROOT / script, bot.url, *arguments], cwd=cwd, text=True,
         env={**os.environ, "FLUX_BOT_TOKEN": bot.token.removeprefix("Bot ")}, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
     try:
-        assert select.select([process.stdout], [], [], 4 * PATIENCE)[0] and process.stdout.readline(), "the bot did not start"
+        assert select.select([process.stdout], [], [], 4 * TIMEOUT)[0] and process.stdout.readline(), "the bot did not start"
         yield
     finally:
         process.kill()

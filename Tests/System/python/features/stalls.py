@@ -11,7 +11,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).parents[4] / "scripts"))
 
 import largest
-from client import PATIENCE, Client
+from client import TIMEOUT, Client
 from costly import OPCODES, Opcode, Route
 from costly_routes import BODIES, World
 from nodes import Cluster
@@ -45,7 +45,7 @@ class Probe(threading.Thread):
         self.socket = connect(self.node.url.replace("http", "ws", 1) + "/?v=10&encoding=json", proxy=None).__enter__()
 
     def ping(self):
-        assert self.socket.ping().wait(PATIENCE), "the node does not answer"
+        assert self.socket.ping().wait(TIMEOUT), "the node does not answer"
 
     def run(self):
         ran = self.ran(self.loop)

@@ -11,7 +11,7 @@ import pyotp
 import pytest
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
-from client import PATIENCE, Client, until
+from client import TIMEOUT, Client, until
 from nodes import free_port
 from provider import Provider
 from websockets.exceptions import ConnectionClosed
@@ -138,7 +138,7 @@ class Inbox(queue.Queue):
         return "250 OK"
 
     def token(self, recipient, page):
-        letter = self.get(timeout=PATIENCE)
+        letter = self.get(timeout=TIMEOUT)
         link = urlsplit(letter.get_content().split()[-1])
         assert (letter["To"], link.path) == (recipient, f"/login/{page}") and letter["Date"].datetime
         return link.fragment
@@ -157,7 +157,7 @@ def mail(tmp_path, monkeypatch, request):
         (tmp_path / "password").write_text("mail secret")
         protection = {"starttls": {"tls_context": context, "require_starttls": True},
                       "tls": {"ssl_context": context, "auth_require_tls": False, "auth_exclude_mechanism": ["PLAIN"]}}[security]
-        server = Controller(Inbox(), "127.0.0.1", free_port(), ready_timeout=PATIENCE, **protection,
+        server = Controller(Inbox(), "127.0.0.1", free_port(), ready_timeout=TIMEOUT, **protection,
                             authenticator=lambda *call: AuthResult(success=tuple(call[-1]) == (b"flux", b"mail secret")))
         server.start()
         request.addfinalizer(server.stop)

@@ -13,7 +13,7 @@ from urllib.parse import quote
 
 import largest
 import pytest
-from client import PATIENCE, Client
+from client import TIMEOUT, Client
 from conftest import OPTIONS
 from costly import KEYS, MARKS, OPCODES, TEXTS, Opcode, Route, character, encoded
 from costly_routes import BODIES, GATEWAY, GATEWAY_DOWN, MESSAGES, VOICE, VOICE_DOWN, WITHOUT_BODY, World, fresh
@@ -184,7 +184,7 @@ def test_queries_and_paths(node, shared_world, document):
 
 def test_raw_headers(node):
     for target, more in [("/api/v10/gateway", ""), ("/gateway", "Upgrade: websocket\r\nConnection: Upgrade\r\n")]:
-        with socket.create_connection(("127.0.0.1", node.client), PATIENCE) as line:
+        with socket.create_connection(("127.0.0.1", node.client), TIMEOUT) as line:
             line.sendall(f"GET {target} HTTP/1.1\r\nHost: a\r\n{more}Cookie: {character(7_000)}\r\n\r\n".encode())
             answer = line.makefile().read()
         assert answer.startswith("HTTP/1.1 400") and f"Cookie: A character with its combining marks must have {MARKS}" in answer

@@ -11,7 +11,7 @@ import h2.connection
 import h2.events
 import httpx
 import pytest
-from client import PATIENCE
+from client import TIMEOUT
 from nodes import Cluster
 from websockets.protocol import Protocol, Side
 
@@ -30,7 +30,7 @@ def trust(node):
 @pytest.fixture(scope="module")
 def api(node):
     """A signed-in client; `api.messages` is the path of a channel's messages."""
-    with httpx.Client(http2=True, verify=trust(node), base_url=node.url + "/api/v10", timeout=PATIENCE, trust_env=False) as http:
+    with httpx.Client(http2=True, verify=trust(node), base_url=node.url + "/api/v10", timeout=TIMEOUT, trust_env=False) as http:
         session = http.post("/auth/register", json={"username": "ada", "password": "a long password", "return_token": True})
         assert session.http_version == "HTTP/2"
         http.headers["authorization"] = session.json()["token"]
@@ -45,7 +45,7 @@ class Line:
     def __init__(self, node):
         context = trust(node)
         context.set_alpn_protocols(["h2"])
-        self.socket = context.wrap_socket(socket.create_connection(("127.0.0.1", node.client), PATIENCE), server_hostname="127.0.0.1")
+        self.socket = context.wrap_socket(socket.create_connection(("127.0.0.1", node.client), TIMEOUT), server_hostname="127.0.0.1")
         self.h2, self.events, self.frames = h2.connection.H2Connection(), [], []
         self.h2.initiate_connection()
         self.h2.increment_flow_control_window(1 << 28)
@@ -95,7 +95,7 @@ class Line:
 def test_curl_sends_and_fetches_a_file_larger_than_every_window(node, api, tmp_path):
     def curl(*arguments):
         command = ["curl", "-sS", "--noproxy", "*", "--cacert", node.cluster.certificate, "-w", "%{stderr}%{http_version}", *arguments]
-        done = subprocess.run(command, capture_output=True, timeout=PATIENCE, check=True)
+        done = subprocess.run(command, capture_output=True, timeout=TIMEOUT, check=True)
         return done.stderr.decode(), done.stdout
 
     content = os.urandom(3 << 20)

@@ -11,7 +11,7 @@ from types import SimpleNamespace
 
 import httpx
 import pytest
-from client import PATIENCE, Client
+from client import TIMEOUT, Client
 from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 from invoker import Invoker, fields, options
@@ -300,7 +300,7 @@ def test_an_endpoint_gets_signed_interactions(app, cluster):
         assert set_endpoint(app, endpoint.url).json()["interactions_endpoint_url"] == endpoint.url
 
         endpoint.reply = (202, None)
-        nonce, event = app.user.run("ping"), endpoint.heard.get(timeout=PATIENCE)
+        nonce, event = app.user.run("ping"), endpoint.heard.get(timeout=TIMEOUT)
         app.anyone.post(f"/interactions/{event['id']}/{event['token']}/callback", {"type": 4, "data": {"content": "Later"}})
         assert app.user.answer(nonce)["content"] == "Later"
         endpoint.reply = (200, {"type": 4, "data": {"content": "At once"}})

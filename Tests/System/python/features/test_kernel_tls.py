@@ -8,7 +8,7 @@ import time
 from pathlib import Path
 
 import pytest
-from client import PATIENCE
+from client import TIMEOUT
 from nodes import Cluster
 from test_http2 import (  # noqa: F401
     api,
@@ -32,7 +32,7 @@ def node():
 
 def connect(node):
     """A connection that has had two answers. The first may have left together with the ticket, which OpenSSL encrypts."""
-    plain = socket.create_connection(("127.0.0.1", node.client), PATIENCE)
+    plain = socket.create_connection(("127.0.0.1", node.client), TIMEOUT)
     context = trust(node)
     context.options &= ~ssl.OP_IGNORE_UNEXPECTED_EOF
     line = context.wrap_socket(plain, server_hostname="127.0.0.1", suppress_ragged_eofs=False)

@@ -15,7 +15,7 @@ from cryptography.hazmat.primitives.asymmetric.utils import encode_dss_signature
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
-from client import PATIENCE, Client, until
+from client import TIMEOUT, Client, until
 from operating import metric
 
 PATH = "/users/@me/push"
@@ -49,7 +49,7 @@ class Device(HTTPServer):
         self.subscription = {"endpoint": f"{self.origin}/topic?up=1", "keys": {"p256dh": encode(point), "auth": encode(self.secret)}}
 
     def receive(self):
-        self.headers, self.body = self.arrived.get(timeout=PATIENCE)
+        self.headers, self.body = self.arrived.get(timeout=TIMEOUT)
         assert len(self.body) <= 4096
         return json.loads(http_ece.decrypt(self.body, private_key=self.key, auth_secret=self.secret, version="aes128gcm"))
 

@@ -135,11 +135,11 @@ def test_a_websocket_and_25_mib_pass_the_proxy(machine, request, name):
         channel, content = new_channel(person), os.urandom(25 << 20)
         gateway = person.connect()
         event = gateway.expect("MESSAGE_CREATE", id=upload(person, channel, content)["id"])
-        http = httpx.Client(transport=client.TRANSPORT, timeout=client.PATIENCE)
+        http = httpx.Client(transport=client.TRANSPORT, timeout=client.TIMEOUT)
         assert http.get(event["attachments"][0]["url"]).content == content
         assert http.get(f"{person.url}/proxyz", headers={"X-Forwarded-For": "192.0.2.1"}).json()["client"] == "127.0.0.1"
         with connect(f"wss://localhost:{port}/voice?v=8", proxy=None) as voice:
-            assert json.loads(voice.recv(client.PATIENCE))["op"] == 8
+            assert json.loads(voice.recv(client.TIMEOUT))["op"] == 8
 
 
 @pytest.mark.long

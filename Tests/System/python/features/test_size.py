@@ -2,7 +2,7 @@
 import json
 
 import zstandard
-from client import PATIENCE, Client
+from client import TIMEOUT, Client
 from websockets.sync.client import connect
 
 
@@ -45,7 +45,7 @@ def test_zstd_stream_has_one_payload_in_each_frame(club):
     stream = zstandard.ZstdDecompressor().decompressobj()
     with connect(club.member.url.replace("http", "ws") + "/?v=10&compress=zstd-stream", proxy=None) as socket:
         def expect(name):
-            while (payload := json.loads(stream.decompress(socket.recv(PATIENCE))))["t"] != name:
+            while (payload := json.loads(stream.decompress(socket.recv(TIMEOUT))))["t"] != name:
                 pass
             return payload["d"]
 

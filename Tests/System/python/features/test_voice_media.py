@@ -8,7 +8,7 @@ import subprocess
 import pytest
 from aioice import stun
 from caller import talk
-from client import PATIENCE, until
+from client import TIMEOUT, until
 from nodes import free_port
 from test_voice_states import Talker, VoiceSocket, room
 
@@ -51,14 +51,14 @@ def test_strangers_get_no_answer(club):
         return b"\0\1\0\x46" + ssrc.to_bytes(4) + bytes(66)
 
     with socket.socket(type=socket.SOCK_DGRAM) as udp:
-        udp.settimeout(PATIENCE)
+        udp.settimeout(TIMEOUT)
         for packet in (b"", plain, bytes(check), b"\x16\xfe\xfd" + bytes(200), b"\x80" + bytes(4000), discovery(ready["ssrc"] ^ 1)):
             udp.sendto(packet, address)
         # Answers keep their order, so the first one shows that nothing before it was answered.
         udp.sendto(discovery(ready["ssrc"]), address)
         assert udp.recv(2048)[:8] == b"\0\2\0\x46" + ready["ssrc"].to_bytes(4)
     for frame in (len(bytes(check)).to_bytes(2) + bytes(check), b"GET / HTTP/1.1\r\n"):
-        with socket.create_connection(address, PATIENCE) as tcp:
+        with socket.create_connection(address, TIMEOUT) as tcp:
             tcp.sendall(frame)
             assert tcp.recv(2048) == b""
 

@@ -4,7 +4,7 @@ import signal
 import time
 
 import pytest
-from client import PATIENCE, Client, Gateway, until
+from client import TIMEOUT, Client, Gateway, until
 from test_groups import befriend, begin
 from test_search import sql
 from websockets.exceptions import ConnectionClosed
@@ -42,7 +42,7 @@ class Talker(Gateway):
 class VoiceSocket:
     def __init__(self, invitation, node=None, op=0, **more):
         endpoint = f"127.0.0.1:{node.client}/voice" if node else invitation["endpoint"]
-        self.socket = connect(f"ws://{endpoint}/?v=8", proxy=None, open_timeout=PATIENCE, close_timeout=1, max_queue=None).__enter__()
+        self.socket = connect(f"ws://{endpoint}/?v=8", proxy=None, open_timeout=TIMEOUT, close_timeout=1, max_queue=None).__enter__()
         Gateway.opened.append(self)
         self.expect(8)
         if invitation:
@@ -51,7 +51,7 @@ class VoiceSocket:
     send = Gateway.send
 
     def expect(self, op):
-        while (payload := json.loads(self.socket.recv(PATIENCE)))["op"] != op:
+        while (payload := json.loads(self.socket.recv(TIMEOUT)))["op"] != op:
             pass
         return payload
 
@@ -243,7 +243,7 @@ def test_the_voice_gateway(club, cluster):
 
 @pytest.mark.long
 def test_a_ring_times_out_and_a_silent_client_leaves(club, monkeypatch):
-    monkeypatch.setattr("client.PATIENCE", 2 * PATIENCE)
+    monkeypatch.setattr("client.TIMEOUT", 2 * TIMEOUT)
     direct = club.owner.post("/users/@me/channels", {"recipient_id": club.member.id})["id"]
     caller, called = Talker(club.owner), Talker(club.member, club.guild)
     called.join(room(club))

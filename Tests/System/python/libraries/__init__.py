@@ -2,7 +2,7 @@
 import asyncio
 import dataclasses
 
-from people import PATIENCE
+from people import TIMEOUT
 
 
 @dataclasses.dataclass
@@ -37,7 +37,7 @@ class Ears:
                     if heard == kind and fits(value): return value
                 await self.news.wait()
         try:
-            return await asyncio.wait_for(search(), PATIENCE)
+            return await asyncio.wait_for(search(), TIMEOUT)
         except asyncio.TimeoutError:
             kinds = sorted({kind for kind, _ in self.heard})
-            raise AssertionError(f"no fitting '{kind}' in {PATIENCE:g} s; heard: {', '.join(kinds)}") from None
+            raise AssertionError(f"no fitting '{kind}' in {TIMEOUT:g} s; heard: {', '.join(kinds)}") from None
