@@ -1,4 +1,5 @@
 import FluxCore
+import FluxFuzzing
 import Foundation
 import NIOCore
 import NIOPosix
@@ -8,7 +9,7 @@ import Testing
 @Suite struct FileLifeTests {
     private static let text = "what was uploaded"
 
-    @Test func aFileGoesWithItsMessageAlsoWhenTheNodeDies() async throws {
+    @Test(.long) func aFileGoesWithItsMessageAlsoWhenTheNodeDies() async throws {
         try await withNode { node in
             let population = try await Population.make(on: node, people: 1)
             let (person, channel) = (population.people[0], try #require(population.channels.first))

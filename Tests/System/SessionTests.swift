@@ -1,4 +1,5 @@
 import FluxCore
+import FluxFuzzing
 import NIOConcurrencyHelpers
 import Synchronization
 import Testing
@@ -140,7 +141,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Kind.allCases) func aClientThatDoesNotReadIsClosedAndResumes(kind: Kind) async throws {
+    @Test(.long, arguments: Kind.allCases) func aClientThatDoesNotReadIsClosedAndResumes(kind: Kind) async throws {
         let limits = ["--set", "limits.slow_consumer=256KiB", "--set", "limits.replay_bytes=2MiB"]
         try await withNode(NodeProcess.Options(arguments: limits)) { node in
             let population = try await Population.make(on: node, people: 4)
@@ -169,7 +170,7 @@ import Testing
         }
     }
 
-    @Test func aClientWithoutAHeartIsClosedAndResumes() async throws {
+    @Test(.long) func aClientWithoutAHeartIsClosedAndResumes() async throws {
         try await withNode { node in
             let population = try await Population.make(on: node, people: 3)
             let channel = try #require(population.channels.first)

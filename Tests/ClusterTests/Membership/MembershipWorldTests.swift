@@ -5,7 +5,7 @@ import FluxSimulation
 import Testing
 
 /// The guarantees of failure detection, on virtual time, for many seeds.
-@Suite struct MembershipWorldTests {
+@Suite(.tags(.compute)) struct MembershipWorldTests {
     /// Seeds of each promise.
     private static let seeds = FuzzBudget.seeds(60, full: 1_000)
 

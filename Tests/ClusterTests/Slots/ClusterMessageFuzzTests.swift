@@ -5,7 +5,7 @@ import Testing
 @testable import FluxCluster
 
 /// Messages about members and slots survive the wire, and input from a hostile or newer peer does no harm.
-@Suite struct ClusterMessageFuzzTests {
+@Suite(.tags(.compute)) struct ClusterMessageFuzzTests {
     private func node(_ random: inout SplitMix64) -> NodeID {
         NodeID(rawValue: .random(in: 0..<1024, using: &random))!
     }

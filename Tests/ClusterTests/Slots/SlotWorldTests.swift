@@ -5,7 +5,7 @@ import FluxSimulation
 import Testing
 
 /// The guarantees of slot ownership, on virtual time, for many seeds.
-@Suite struct SlotWorldTests {
+@Suite(.tags(.compute)) struct SlotWorldTests {
     private static let seeds = FuzzBudget.seeds(3, full: 200)
 
     /// How often conditions about all slots are looked at.

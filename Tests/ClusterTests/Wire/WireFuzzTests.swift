@@ -4,7 +4,7 @@ import Testing
 
 @testable import FluxCluster
 
-@Suite struct WireFuzzTests {
+@Suite(.tags(.compute)) struct WireFuzzTests {
     /// Exercises every kind of field.
     private struct Everything: WireCodable, Equatable {
         var numbers: [UInt64]

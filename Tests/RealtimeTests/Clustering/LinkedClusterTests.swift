@@ -1,4 +1,5 @@
 import FluxCore
+import FluxFuzzing
 import FluxStore
 import FluxTestSupport
 import Testing
@@ -8,8 +9,8 @@ import Testing
 @testable import FluxRealtime
 
 /// Engines that make a cluster by themselves, over real links and a real Postgres.
-@Suite(.serialized, .timeLimit(.minutes(3))) struct LinkedClusterTests {
-    @Test func oneNodeOwnsEverythingWhenItHasStarted() async throws {
+@Suite(.tags(.nodes), .serialized, .timeLimit(.minutes(3))) struct LinkedClusterTests {
+    @Test(.long) func oneNodeOwnsEverythingWhenItHasStarted() async throws {
         try await LinkedCluster.run(nodes: 1) { cluster in
             let status = await cluster.nodes[0].cluster.status()
             #expect(status.members.map(\.slots) == [Slot.count])
@@ -62,7 +63,7 @@ import Testing
 
     /// An unplanned death costs the senders of other nodes time, and nothing else: no refusal, nothing lost, nothing twice; over
     /// REST without nonces as over op 100.
-    @Test func sendersOnOtherNodesDoNotNoticeThatTheOwnerDies() async throws {
+    @Test(.long) func sendersOnOtherNodesDoNotNoticeThatTheOwnerDies() async throws {
         try await LinkedCluster.run { cluster in
             let (victim, edges) = (cluster.nodes[0], Array(cluster.nodes[1...]))
             // Each its own channel, all of them the victim's.
@@ -140,7 +141,7 @@ import Testing
     }
 
     /// A rolling upgrade, half way (I10): what a newer build adds to what it says disturbs nobody.
-    @Test func aNodeOfTheNextVersionTakesPartAndHandsItsSlotsOver() async throws {
+    @Test(.long) func aNodeOfTheNextVersionTakesPartAndHandsItsSlotsOver() async throws {
         try await LinkedCluster.run(dialects: [.own, .next, .own]) { cluster in
             let (old, new, edge) = (cluster.nodes[0], cluster.nodes[1], cluster.nodes[2])
             for node in cluster.nodes {
@@ -179,7 +180,7 @@ import Testing
         }
     }
 
-    @Test func theClientsOfADrainedNodeAreTakenUpByTheOthers() async throws {
+    @Test(.long) func theClientsOfADrainedNodeAreTakenUpByTheOthers() async throws {
         try await LinkedCluster.run { cluster in
             let (leaver, others) = (cluster.nodes[0], Array(cluster.nodes[1...]))
             let guild = try await cluster.guild(on: leaver)
@@ -241,7 +242,7 @@ import Testing
     }
 
     /// Its client is not there while the node ends, and finds its session on whichever node it comes to then.
-    @Test func aSessionOutlivesItsNodeWithoutItsClient() async throws {
+    @Test(.long) func aSessionOutlivesItsNodeWithoutItsClient() async throws {
         try await LinkedCluster.run { cluster in
             let (leaver, others) = (cluster.nodes[0], Array(cluster.nodes[1...]))
             let guild = try await cluster.guild(on: others[0])
@@ -266,7 +267,7 @@ import Testing
         }
     }
 
-    @Test func aNodeThatJoinsUnderLoadGetsItsShareWithoutAFailedCall() async throws {
+    @Test(.long) func aNodeThatJoinsUnderLoadGetsItsShareWithoutAFailedCall() async throws {
         try await LinkedCluster.run(nodes: 2) { cluster in
             let guilds = [try await cluster.guild(on: cluster.nodes[0]), try await cluster.guild(on: cluster.nodes[1])]
             let sender = guilds[0].owner
@@ -302,7 +303,7 @@ import Testing
         }
     }
 
-    @Test func whoIsOnlineIsKnownToTheNextOwner() async throws {
+    @Test(.long) func whoIsOnlineIsKnownToTheNextOwner() async throws {
         try await LinkedCluster.run { cluster in
             let (leaver, others) = (cluster.nodes[0], Array(cluster.nodes[1...]))
             let guild = try await cluster.guild(on: leaver)
@@ -319,7 +320,7 @@ import Testing
         }
     }
 
-    @Test func aNodeAloneThatIsDrainedKeepsItsSlotsAndServesAgainAfterLeaving() async throws {
+    @Test(.long) func aNodeAloneThatIsDrainedKeepsItsSlotsAndServesAgainAfterLeaving() async throws {
         let url = try await TestPostgres.shared.database().url
         let authority = try TestAuthority()
         for _ in 0..<2 {
@@ -332,7 +333,7 @@ import Testing
         }
     }
 
-    @Test func aRemovedNodeEndsAndItsSlotsAreTaken() async throws {
+    @Test(.long) func aRemovedNodeEndsAndItsSlotsAreTaken() async throws {
         try await LinkedCluster.run { cluster in
             let (removed, others) = (cluster.nodes[2], Array(cluster.nodes[..<2]))
             #expect(try await LeaseStore(removed.node.database).setState(.removed, ofNode: removed.id.rawValue))

@@ -1,5 +1,6 @@
 import FluxCluster
 import FluxCore
+import FluxFuzzing
 import Testing
 
 @testable import FluxCommands
@@ -44,7 +45,7 @@ import Testing
         }
     }
 
-    @Test func withoutTheLenderANodeLendsItselfAShare() async throws {
+    @Test(.long) func withoutTheLenderANodeLendsItselfAShare() async throws {
         try await TestCluster.run(nodes: 3) { cluster in
             let user = try cluster.nodes[0].realtime.mintID()
             let owner = try cluster.owner(of: Slot(of: user))

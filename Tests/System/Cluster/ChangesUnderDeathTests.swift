@@ -1,4 +1,5 @@
 import FluxCore
+import FluxFuzzing
 import NIOConcurrencyHelpers
 import NIOHTTP1
 import Testing
@@ -7,7 +8,7 @@ extension HeavyTests {
     /// Roles, channels, invites, pins, friendships and bans are made and ended without a pause while the owners of their guilds and
     /// people are killed, restarted, paused, drained and cut off: every request is answered as if nothing had been, and nothing is
     /// there twice or by halves (I4, I11).
-    @Suite(.serialized, .timeLimit(.minutes(10))) struct ChangesUnderDeathTests {
+    @Suite(.long, .serialized, .timeLimit(.minutes(10))) struct ChangesUnderDeathTests {
         /// Changes one guild over and over, one request after the other, through a node that lives.
         private struct Worker: Sendable {
             let client: HTTPClient

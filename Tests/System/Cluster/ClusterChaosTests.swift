@@ -28,7 +28,7 @@ extension HeavyTests {
             }
         }
 
-        @Test func aDeadNodeIsRemovedAndANewOneJoins() async throws {
+        @Test(.long) func aDeadNodeIsRemovedAndANewOneJoins() async throws {
             try await ClusterProcess.with(3) { cluster in
                 let run = try await ChaosRun("replace", on: cluster)
                 // Also the one that made the cluster.
@@ -43,7 +43,7 @@ extension HeavyTests {
             }
         }
 
-        @Test func twoOfFiveAreKilled() async throws {
+        @Test(.long) func twoOfFiveAreKilled() async throws {
             try await ClusterProcess.with(5) { cluster in
                 let run = try await ChaosRun("kill two of five", on: cluster)
                 try await run.strike("kill 3 and 4") {
@@ -56,7 +56,7 @@ extension HeavyTests {
         }
 
         /// Two of five can outvote nobody: they get the slots as the heartbeats of the others run out.
-        @Test func threeOfFiveAreKilled() async throws {
+        @Test(.long) func threeOfFiveAreKilled() async throws {
             try await ClusterProcess.with(5) { cluster in
                 let run = try await ChaosRun("kill three of five", on: cluster)
                 try await run.strike("kill 2, 3 and 4") {
@@ -67,7 +67,7 @@ extension HeavyTests {
             }
         }
 
-        @Test func aNodeIsPaused() async throws {
+        @Test(.long) func aNodeIsPaused() async throws {
             try await ClusterProcess.with(3) { cluster in
                 let run = try await ChaosRun("pause", on: cluster)
                 try await run.strike("pause 1 s") {
@@ -87,7 +87,7 @@ extension HeavyTests {
             }
         }
 
-        @Test func aNodeIsDrainedAndTakesPartAgain() async throws {
+        @Test(.long) func aNodeIsDrainedAndTakesPartAgain() async throws {
             try await ClusterProcess.with(3) { cluster in
                 let run = try await ChaosRun("drain", on: cluster, ["--expect-no-failure"])
                 for number in [1, 0] {
@@ -102,7 +102,7 @@ extension HeavyTests {
             }
         }
 
-        @Test func oneOfThreeIsCutOffFromTheOthers() async throws {
+        @Test(.long) func oneOfThreeIsCutOffFromTheOthers() async throws {
             try await ClusterProcess.with(3) { cluster in
                 let guest = try await Population.make(on: cluster[0], people: 1, prefix: "guest").people[0]
                 let client = cluster[2].gateway(guest)
@@ -136,7 +136,7 @@ extension HeavyTests {
         }
 
         /// The larger side cannot store the decisions that it reaches by vote.
-        @Test func onlyTheSmallerSideReachesPostgres() async throws {
+        @Test(.long) func onlyTheSmallerSideReachesPostgres() async throws {
             try await ClusterProcess.with(3) { cluster in
                 let run = try await ChaosRun("small side", on: cluster)
                 try await run.strike("cut 2 | 0 1, Postgres with 2") {
@@ -153,7 +153,7 @@ extension HeavyTests {
             }
         }
 
-        @Test func linksFailInPart() async throws {
+        @Test(.long) func linksFailInPart() async throws {
             try await ClusterProcess.with(3) { cluster in
                 let run = try await ChaosRun("partial", on: cluster)
                 try await run.strike("cut 0 - 1") {
@@ -185,7 +185,7 @@ extension HeavyTests {
         }
 
         /// Whoever connects while guilds have no owner is shown them when they have.
-        @Test func sessionsOpenWhileANodeIsCutOff() async throws {
+        @Test(.long) func sessionsOpenWhileANodeIsCutOff() async throws {
             try await ClusterProcess.with(3) { cluster in
                 let run = try await ChaosRun("opening", on: cluster, through: [0, 1]) { cluster.isolate(2) }
                 try await run.strike("mend") {
@@ -196,7 +196,7 @@ extension HeavyTests {
             }
         }
 
-        @Test func postgresIsAway() async throws {
+        @Test(.long) func postgresIsAway() async throws {
             try await ClusterProcess.with(3) { cluster in
                 let run = try await ChaosRun("postgres", on: cluster)
                 // A lane may wait two seconds before it connects again, and the load must outlast that.
@@ -210,7 +210,7 @@ extension HeavyTests {
             }
         }
 
-        @Test func allAreRestartedOneByOne() async throws {
+        @Test(.long) func allAreRestartedOneByOne() async throws {
             try await ClusterProcess.with(3) { cluster in
                 let mayFail = !(ChaosRun.Promise.sessionsMove && ChaosRun.Promise.writesAreRepeated)
                 let run = try await ChaosRun("rolling", on: cluster, mayFail ? [] : ["--expect-no-failure"])
@@ -230,7 +230,7 @@ extension HeavyTests {
         }
 
         /// `FLUX_SECONDS` of faults drawn from a seed, on five nodes; at most two of them are away at a time.
-        @Test func randomFaults() async throws {
+        @Test(.long) func randomFaults() async throws {
             let seed = Rounds.seed()
             print("randomFaults: FLUX_SEED=\(seed)")
             var generator = SeededGenerator(seed: seed)

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxFuzzing
 import Foundation
 import Testing
 
@@ -16,7 +17,7 @@ import Testing
         return nodes?.first { $0["name"]?.stringValue == cluster[number].name }?["slots"]?.intValue
     }
 
-    @Test func aNodeWhoseSlotsNobodyTakesIsNotDrained() async throws {
+    @Test(.long) func aNodeWhoseSlotsNobodyTakesIsNotDrained() async throws {
         try await ClusterProcess.with(2) { cluster in
             cluster.isolate(1)
             // Said twice it is as untrue as said once.
@@ -63,7 +64,7 @@ import Testing
     }
 
     /// The kernel takes connections in the name of a process that was stopped.
-    @Test func aNodeThatSaysNothingKeepsNoCommandForEver() async throws {
+    @Test(.long) func aNodeThatSaysNothingKeepsNoCommandForEver() async throws {
         try await withNode { node in
             node.pause()
             async let listed = Self.command(["ls"], on: node)

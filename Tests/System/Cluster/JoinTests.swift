@@ -1,4 +1,5 @@
 import FluxCore
+import FluxFuzzing
 import Foundation
 import Testing
 
@@ -157,7 +158,7 @@ import Testing
         }
     }
 
-    @Test func whereNoClusterOrAnotherOneAnswersNothingIsJoined() async throws {
+    @Test(.long) func whereNoClusterOrAnotherOneAnswersNothingIsJoined() async throws {
         try await withCluster { postgres, first in
             let token = try await token(on: first)
             let nobody = try await refusedJoin(at: "127.0.0.1:\(try FreePort.take())", token: token)

@@ -1,3 +1,4 @@
+import FluxFuzzing
 import Foundation
 import Testing
 
@@ -7,7 +8,7 @@ import Testing
     private static let next = ["FLUX_WIRE": "next"]
     private static let nextButOne = ["FLUX_WIRE": "next-but-one"]
 
-    @Test func aClusterIsUpgradedNodeByNodeUnderLoad() async throws {
+    @Test(.long) func aClusterIsUpgradedNodeByNodeUnderLoad() async throws {
         try await ClusterProcess.with(2) { cluster in
             // A new node of the next version is let in by one of the present.
             try await cluster.add(environment: Self.next)

@@ -1,10 +1,11 @@
+import FluxFuzzing
 import Foundation
 import NIOCore
 import Testing
 
 extension HeavyTests {
     /// The connection of a lane that stands still, or breaks, when the fence of a batch is in and its COMMIT is not.
-    @Suite(.serialized) struct StallTests {
+    @Suite(.long, .serialized) struct StallTests {
         private static let stall = TimeAmount.seconds(3)
 
         /// With a node that lives on: it learns what became of the batch, and everything is committed once.

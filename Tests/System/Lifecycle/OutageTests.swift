@@ -1,4 +1,5 @@
 import FluxCore
+import FluxFuzzing
 import Testing
 
 /// Postgres goes away and comes back: people go on talking, nothing is acknowledged that is not durable, and
@@ -33,7 +34,7 @@ import Testing
         }
     }
 
-    @Test func whatWaitsTooLongIsTakenBack() async throws {
+    @Test(.long) func whatWaitsTooLongIsTakenBack() async throws {
         try await withNodeAndPostgres { node, postgres in
             let talk = try await Talk(on: node)
             try await talk.say("before")

@@ -1,9 +1,10 @@
+import FluxFuzzing
 import Foundation
 import Testing
 
 extension HeavyTests {
     /// `flux-bench chaos` on a node that is killed, paused and started again while it goes on.
-    @Suite(.serialized, .timeLimit(.minutes(10))) struct ChaosLoadTests {
+    @Suite(.long, .serialized, .timeLimit(.minutes(10))) struct ChaosLoadTests {
         private static let load = [
             "--rate", "150", "--duration", "120", "--drain", "60", "--marks", "--heartbeat", "3",
         ]

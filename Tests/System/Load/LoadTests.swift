@@ -1,4 +1,5 @@
 import FluxCore
+import FluxFuzzing
 import Foundation
 import Testing
 
@@ -48,7 +49,7 @@ import Testing
     }
 
     /// One generator sends, another one only listens: the moment a message was due travels in it.
-    @Test func aGeneratorThatListensToAnother() async throws {
+    @Test(.long) func aGeneratorThatListensToAnother() async throws {
         try await withNode { node in
             let people = try await node.provision(users: 12, guilds: 1, members: 12, prefix: "two")
             let listener = try BenchRun(
