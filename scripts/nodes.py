@@ -1,11 +1,11 @@
-"""Clusters of release builds on this machine, for scripts that measure or try them. Everything is started on free ports of the loopback
+"""Real nodes on this machine, for the Python tests and for scripts that measure. Everything is started on free ports of the loopback
 in a directory of its own, and ends with `Cluster.stop`."""
 import json, os, random, shutil, signal, socket, subprocess, sys, tempfile, time
 import urllib.request
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import TextIO, TypeVar
+from typing import TypeVar
 
 ROOT = Path(__file__).resolve().parent.parent
 # Below the ports of outgoing connections, which could take that of a node before it listens.
@@ -58,7 +58,7 @@ class Node:
 
     def __init__(self, cluster: "Cluster", number: int) -> None:
         self.cluster, self.name = cluster, f"node{number}"
-        self.data = cluster.home / self.name
+        self.data, self.log = cluster.data or cluster.home / self.name, cluster.home / f"{self.name}.log"
         self.client, self.link, self.admin = free_port(), free_port(), free_port()
         self.process: subprocess.Popen[bytes]
         self.program = cluster.program
@@ -71,28 +71,35 @@ class Node:
     def admin_url(self) -> str:
         return f"http://127.0.0.1:{self.admin}"
 
+    @property
+    def options(self) -> list[str]:
+        """Its configuration without name and ports, which commands such as `flux import` need too."""
+        options = ["--data-dir", str(self.data)]
+        if not self.cluster.standalone:
+            options += ["--set", f"storage.directory={self.cluster.home}/files"]
+            if self.cluster.nodes[:1] in ([], [self]):
+                options += ["--database-url", self.cluster.database]
+        return options + self.cluster.options
+
     def start(self) -> None:
         self.launch()
-        wait_for(f"{self.name} to be ready", self.is_ready)
+        self.wait_until_ready()
+
+    def wait_until_ready(self) -> None:
+        wait_for(f"{self.name} to be ready", self.is_ready, 120)
 
     def launch(self) -> None:
-        options = ["--data-dir", self.data, "--name", self.name, "--listen", f"127.0.0.1:{self.client}",
-                   "--cluster-listen", f"127.0.0.1:{self.link}", "--admin-listen", self.admin_url[7:],
-                   "--set", f"storage.directory={self.cluster.home}/files", *self.cluster.options]
+        options = ["--name", self.name, "--listen", f"127.0.0.1:{self.client}",
+                   "--cluster-listen", f"127.0.0.1:{self.link}", "--admin-listen", self.admin_url[7:], *self.options]
         first = self.cluster.nodes[0] if self.cluster.nodes else self
         if first is self or (self.data / "identity.json").exists():
             command = ["node", "run", *options]
-            if first is self:
-                command += ["--database-url", self.cluster.database]
         else:
             token = subprocess.run([first.program, "node", "token", "create", "--admin", first.admin_url],
                                    check=True, capture_output=True, text=True).stdout.split()[-1]
             command = ["node", "join", f"127.0.0.1:{first.link}", "--token", token, *options]
-        self.process = subprocess.Popen([self.program, *map(str, command)], stdout=self.log, stderr=self.log)
-
-    @property
-    def log(self) -> TextIO:
-        return open(self.cluster.home / f"{self.name}.log", "a")
+        with self.log.open("a") as log:
+            self.process = subprocess.Popen([self.program, *command], stdout=log, stderr=log)
 
     def get(self, path: str) -> str | None:
         try:
@@ -103,7 +110,7 @@ class Node:
 
     def is_ready(self) -> bool:
         if self.process.poll() is not None:
-            raise SystemExit(f"{self.name} ended with {self.process.returncode}:\n" + Path(self.log.name).read_text()[-2000:])
+            raise SystemExit(f"{self.name} ended with {self.process.returncode}:\n" + self.log.read_text()[-2000:])
         return self.get("/readyz") is not None
 
     def end(self, how: int) -> int:
@@ -112,13 +119,16 @@ class Node:
 
 
 class Cluster:
+    """Nodes on one Postgres. A `standalone` node runs its private Postgres instead, and may start from an existing `data` directory."""
+
     # Where the logs of the nodes are kept; nowhere if None.
     logs: str | None = None
     # The directory for the data; the system's temporary one if None.
     place: str | None = None
 
-    def __init__(self, count: int, options: Sequence[str] = ("--rate-limits", "off"), tls: bool = False, program: str | None = None) -> None:
-        self.program = program or binary("flux")
+    def __init__(self, count: int, options: Sequence[str] = ("--rate-limits", "off"), tls: bool = False, program: str | None = None,
+                 standalone: bool = False, data: Path | None = None) -> None:
+        self.program, self.standalone, self.data = program or binary("flux"), standalone, data
         self.home = Path(tempfile.mkdtemp(prefix="flux-measure-", dir=self.place))
         self.home.chmod(0o755)
         self.nodes: list[Node] = []
@@ -127,16 +137,17 @@ class Cluster:
         self.options = list(options)
         if tls:
             self.options += ["--set", f"tls.cert={self.certificate}", "--set", f"tls.key={self.home}/key.pem"]
-        self.postgres = subprocess.Popen(
-            [self.program, "postgres", "run", "--data-dir", str(self.home / "postgres"), "--port", str(free_port())],
-            stdout=subprocess.PIPE, stderr=open(self.home / "postgres.log", "a"), text=True)
-        assert self.postgres.stdout
-        self.database: str = self.postgres.stdout.readline().strip()
+        if not standalone:
+            self.postgres = subprocess.Popen(
+                [self.program, "postgres", "run", "--data-dir", str(self.home / "postgres"), "--port", str(free_port())],
+                stdout=subprocess.PIPE, stderr=open(self.home / "postgres.log", "a"), text=True)
+            assert self.postgres.stdout
+            self.database: str = self.postgres.stdout.readline().strip()
         try:
             for number in range(1, count + 1):
                 self.nodes.append(Node(self, number))
                 self.nodes[-1].start()
-            if self.nodes:
+            if self.nodes and not standalone:
                 self.wait_until_whole()
         except BaseException:
             self.stop()
@@ -177,18 +188,29 @@ class Cluster:
         new.replace(path)
         return str(path)
 
-    def kill_postgres(self) -> None:
-        """Kills the server; `flux postgres run` starts it again."""
-        lines = (self.home / "postgres/postgres/data/postmaster.pid").read_text().split()
-        os.kill(int(lines[0]), signal.SIGKILL)
+    def postmaster(self) -> int | None:
+        """The process id of the Postgres server, while it accepts connections."""
+        folder = self.nodes[0].data if self.standalone else self.home / "postgres"
+        with suppress(OSError, IndexError):
+            lines = (folder / "postgres/data/postmaster.pid").read_text().split("\n")
+            if lines[7].strip() == "ready":
+                return int(lines[0])
+        return None
+
+    def kill_postgres(self, how: int = signal.SIGKILL) -> int:
+        """Ends the server and returns its process id. `flux` starts it again."""
+        process = wait_for("Postgres", self.postmaster)
+        os.kill(process, how)
+        return process
 
     def stop(self) -> None:
         for node in self.nodes:
             if hasattr(node, "process") and node.process.poll() is None:
-                node.process.kill()
-                node.process.wait()
-        self.postgres.terminate()
-        self.postgres.wait(30)
+                # A standalone node has its Postgres to end. The others would only hand over what nobody wants any more.
+                node.end(signal.SIGTERM if self.standalone else signal.SIGKILL)
+        if not self.standalone:
+            self.postgres.terminate()
+            self.postgres.wait(30)
         if self.logs:
             os.makedirs(self.logs, exist_ok=True)
             for log in self.home.glob("*.log"):

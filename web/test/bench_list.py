@@ -23,7 +23,7 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 from playwright.sync_api import Browser, Page, sync_playwright
-from support.nodes import Server
+from support.nodes import serve
 from support.people import CHROMIUM, Person
 from support.talk import NO_LIMITS, Talk
 
@@ -120,12 +120,12 @@ def report(way: str, slower: int, scrolled: bool, found: dict) -> None:
 
 
 def measure_client(browser: Browser, wish: argparse.Namespace) -> None:
-    server = Server(wish.flux, wish.nodes, NO_LIMITS)
+    server = serve(wish.flux, wish.nodes, NO_LIMITS)
     try:
         talk = Talk(server.nodes[0])
         talk.fill(wish.rows)
         for slower, scrolled in CASES:
-            person = Person("reader", server.nodes[-1].port, browser)
+            person = Person("reader", server.nodes[-1].client, browser)
             talk.admit(person)
             page = person.go(talk.address)
             page.wait_for_function("() => document.querySelector('[data-message]') && navigator.serviceWorker.controller")

@@ -14,7 +14,7 @@ from pathlib import Path
 from statistics import median
 
 from playwright.sync_api import sync_playwright
-from support.nodes import Server
+from support.nodes import serve
 from support.people import CHROMIUM, Person
 from support.talk import NO_LIMITS, Talk
 
@@ -59,14 +59,14 @@ def main() -> None:
     wishes.add_argument("--runs", type=int, default=5)
     wish = wishes.parse_args()
     cases: dict[str, list[dict]] = {"first visit": [], "second visit": [], "offline": []}
-    server = Server(wish.flux, wish.nodes, NO_LIMITS)
+    server = serve(wish.flux, wish.nodes, NO_LIMITS)
     try:
         talk = Talk(server.nodes[0])
         talk.fill(200)
         with sync_playwright() as playwright:
             browser = playwright.chromium.launch(**CHROMIUM)
             for _ in range(wish.runs):
-                person = Person("reader", server.nodes[-1].port, browser)
+                person = Person("reader", server.nodes[-1].client, browser)
                 talk.admit(person)
                 for name, runs in cases.items():
                     person.set_offline(name == "offline")

@@ -3,7 +3,7 @@
 import itertools
 import os
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
 import pytest
@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, BrowserType, expect, sync_playwright
 
 sys.path.insert(0, str(Path(__file__).parent))
 
-from support.nodes import Node, Server  # noqa: E402
+from support.nodes import Cluster, Node, serve  # noqa: E402
 from support.people import CHROMIUM, TIMEOUT, Person  # noqa: E402
 
 expect.set_options(timeout=TIMEOUT)
@@ -19,25 +19,29 @@ number = itertools.count(1)
 BARE = Path(__file__).parents[1] / ".cache/bare.js"
 
 
-def start(count: int, options: list[str] | None = None) -> Iterator[Server]:
-    server = Server(Path(os.environ["FLUX"]).resolve(), count, options)
+def pytest_configure(config: pytest.Config) -> None:
+    config.addinivalue_line("markers", "gate: runs in the gate, which has at least one test for each main screen")
+
+
+def start(count: int, options: Sequence[str] = ()) -> Iterator[Cluster]:
+    server = serve(os.environ["FLUX"], count, options)
     yield server
     server.stop()
 
 
 @pytest.fixture(scope="session")
-def server() -> Iterator[Server]:
+def server() -> Iterator[Cluster]:
     """One node, or as many as FLUX_TEST_NODES says, for tests that kill none. They write more in a minute than people do."""
     yield from start(int(os.environ.get("FLUX_TEST_NODES", "1")), ["--set", "rate_limits.enabled=off"])
 
 
 @pytest.fixture(scope="session")
-def three_nodes() -> Iterator[Server]:
+def three_nodes() -> Iterator[Cluster]:
     yield from start(3)
 
 
 @pytest.fixture
-def cluster(three_nodes: Server) -> Server:
+def cluster(three_nodes: Cluster) -> Cluster:
     """Three running nodes, whichever of them an earlier test has killed."""
     for node in three_nodes.nodes:
         if node.process.poll() is not None:
@@ -73,7 +77,7 @@ def people(chromium: Browser, chromium_type: BrowserType, request: pytest.Fixtur
     def come(name: str, node: Node, *, bare: bool = False, keeps: bool = False, browser: Browser = chromium, **options) -> Person:
         unique = f"{name}.{os.getpid()}.{next(number)}"
         own = chromium_type if keeps else None
-        person = Person(unique, node.port, browser, bare=BARE if bare else None, keeps=own, **options)
+        person = Person(unique, node.client, browser, bare=BARE if bare else None, keeps=own, **options)
         here.append(person)
         return person
 
@@ -96,4 +100,4 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo):
         item.failed = True
         for name in ("server", "cluster"):
             if name in item.funcargs:
-                report.sections.append((f"log of {name}", item.funcargs[name].logs()))
+                report.sections += [(f"log of {node.name}", node.log.read_text()[-3000:]) for node in item.funcargs[name].nodes]

@@ -10,7 +10,7 @@ from http.client import HTTPConnection
 from pathlib import Path
 
 from playwright.sync_api import expect
-from support.nodes import PROJECT, Node
+from support.nodes import ROOT, Node
 from support.talk import ask
 from test_commands import CARD, COMMANDS
 from test_daily import PICTURE, press
@@ -39,22 +39,22 @@ def community_screens(nia, greta, node: Node) -> Screens:
         bot = call("POST", "/applications", {"name": "Ranger"})["id"]
         call("POST", f"/oauth2/authorize?client_id={bot}&scope=bot", {"guild_id": guild})
         call("PUT", f"/applications/{bot}/commands", COMMANDS)
-        with closing(HTTPConnection("127.0.0.1", node.port)) as line:
+        with closing(HTTPConnection("127.0.0.1", node.client)) as line:
             token = call("POST", f"/applications/{bot}/bot", {})["token"]
             ask(line, f"Bot {token}", f"{path}/messages", {"flags": 1 << 15, "components": CARD})
         call("POST", f"{path}/messages/{first}/reports", {"category": "spam", "queue": "guild"})
         call("POST", f"/users/{greta.id}/reports", {"category": "spam", "queue": "server"})
-        subprocess.run([node.flux, "admin", "user", "promote", "nia", "--admin", f"127.0.0.1:{node.admin}"], check=True)
+        subprocess.run([node.program, "admin", "user", "promote", "nia", "--admin", f"127.0.0.1:{node.admin}"], check=True)
         page.reload()
 
     @cache
     def imported() -> str:
-        export = runpy.run_path(str(PROJECT / "scripts/discord_export.py"))
+        export = runpy.run_path(str(ROOT / "scripts/discord_export.py"))
         old = export["snowflake"]()
         with tempfile.TemporaryDirectory() as folder:
             messages = [export["message"](0, export["author"]("robert"), "The footbridge is closed")]
             export["write"](Path(folder) / "talk.json", old, export["channel"]("talk"), messages)
-            subprocess.run([node.flux, "import", "discord", folder, "--owner", "nia", "--data-dir", node.home], check=True)
+            subprocess.run([node.program, "import", "discord", folder, "--owner", "nia", *node.options], check=True)
         return f"/channels/{old}"
 
     def at(place: str, *buttons: str) -> Callable[[], None]:

@@ -20,7 +20,7 @@ from playwright.sync_api import Browser, Page, sync_playwright
 sys.path.insert(0, str(Path(__file__).parent))
 
 from feature_screens import community_screens, voice_screens  # noqa: E402
-from support.nodes import PROJECT, Node  # noqa: E402
+from support.nodes import ROOT, Node, serve  # noqa: E402
 from support.people import CHROMIUM, PASSWORD, PLAIN, SCREENSHOTS, Person  # noqa: E402
 from voices import equip  # noqa: E402
 
@@ -193,8 +193,8 @@ def make_sheet(browser: Browser, name: str, pictures: list[tuple[int, Path]]) ->
 
 
 def run(browser: Browser, node: Node, wanted: list[str], widths: list[int], readme: bool) -> None:
-    people = [Person(name, node.port, browser, color_scheme="light") for name in ("nia", "guest", "newcomer", "crowd", "maren")]
-    people.append(Person("greta", node.port, browser, color_scheme="light", locale="de-DE"))
+    people = [Person(name, node.client, browser, color_scheme="light") for name in ("nia", "guest", "newcomer", "crowd", "maren")]
+    people.append(Person("greta", node.client, browser, color_scheme="light", locale="de-DE"))
     try:
         nia, guest, newcomer, crowd, maren, greta = (Visit(person) for person in people)
         crowd.page.goto(PLAIN)
@@ -209,7 +209,7 @@ def run(browser: Browser, node: Node, wanted: list[str], widths: list[int], read
             nia.talk("saturday tour")
             for theme in THEMES:
                 path = picture(nia.page, "readme", 1280, theme)
-                (PROJECT / f"docs/client-{theme}.webp").write_bytes(packed(browser, path))
+                (ROOT / f"docs/client-{theme}.webp").write_bytes(packed(browser, path))
             return
         greta.log_in("greta")
         newcomer.page.goto(PLAIN)
@@ -254,14 +254,13 @@ def main() -> None:
         home = asked.data_dir or Path(folder) / "node"
         if not home.exists():
             subprocess.run([asked.flux, "demo", "--data-dir", home, "--password", PASSWORD], check=True, stdout=subprocess.DEVNULL)
-        node = Node(asked.flux, home, ["node", "run"], ["--rate-limits", "off"])
+        server = serve(asked.flux, 1, ["--rate-limits", "off"], data=home)
         try:
-            node.start()
             with sync_playwright() as playwright:
                 browser = playwright.chromium.launch(**CHROMIUM)
-                run(browser, node, asked.screens, asked.widths, asked.readme)
+                run(browser, server.nodes[0], asked.screens, asked.widths, asked.readme)
         finally:
-            node.stop()
+            server.stop()
 
 
 if __name__ == "__main__":

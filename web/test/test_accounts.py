@@ -10,29 +10,28 @@ import runpy
 import subprocess
 import time
 from contextlib import ExitStack
-from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
 from playwright.sync_api import expect
-from support.nodes import ORIGIN, PROJECT, Server, free_port
+from support.nodes import ORIGIN, ROOT, free_port, serve
 from support.people import PASSWORD
 
-Provider = runpy.run_path(str(PROJECT / "Tests/System/python/features/provider.py"))["Provider"]
+Provider = runpy.run_path(str(ROOT / "Tests/System/python/features/provider.py"))["Provider"]
 
 
 @pytest.fixture(scope="module")
 def house(tmp_path_factory):
     home, port = tmp_path_factory.mktemp("accounts"), free_port()
-    subprocess.run(["bash", "-c", ". scripts/lib.sh; need_python features Tests/System/python/requirements/features.txt"], cwd=PROJECT, check=True)
+    subprocess.run(["bash", "-c", ". scripts/lib.sh; need_python features Tests/System/python/requirements/features.txt"], cwd=ROOT, check=True)
     with ExitStack() as stack:
         inbox = mailbox.Maildir(home / "mail")
         smtp = ["-m", "aiosmtpd", "-n", "-l", f"127.0.0.1:{port}", "-c", "aiosmtpd.handlers.Mailbox", home / "mail"]
-        stack.callback(subprocess.Popen([PROJECT / ".build/venv-features/bin/python", *smtp]).kill)
+        stack.callback(subprocess.Popen([ROOT / ".build/venv-features/bin/python", *smtp]).kill)
         provider = Provider(home, free_port(), ORIGIN)
         stack.callback(provider.stop)
         keys = ["host=127.0.0.1", f"port={port}", "security=plain", "from=flux@example.org"]
-        server = Server(Path(os.environ["FLUX"]), 1, provider.options + [part for key in keys for part in ("--set", f"mail.{key}")])
+        server = serve(os.environ["FLUX"], 1, provider.options + [part for key in keys for part in ("--set", f"mail.{key}")])
         stack.callback(server.stop)
         yield SimpleNamespace(node=server.nodes[0], provider=provider, inbox=inbox)
 

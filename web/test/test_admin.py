@@ -32,7 +32,7 @@ def club(server, people):
     ada, ben = people("ada", node), people("ben", server.nodes[-1])
     ada.register()
     ben.register()
-    subprocess.run([node.flux, "admin", "user", "promote", ada.name, "--admin", f"127.0.0.1:{node.admin}"], check=True)
+    subprocess.run([node.program, "admin", "user", "promote", ada.name, "--admin", f"127.0.0.1:{node.admin}"], check=True)
     guild = ada.call("POST", "/guilds", {"name": "Club"})["id"]
     channel = ada.call("GET", f"/guilds/{guild}/channels")[0]["id"]
     ben.call("POST", "/invites/" + ada.call("POST", f"/channels/{channel}/invites", {})["code"], {})

@@ -1,7 +1,9 @@
 """Two people at two nodes, from their first minute on, by what they see and press."""
 
 import re
+import signal
 
+import pytest
 from playwright.sync_api import Locator, expect
 from support import evening
 from support.hands import Mouse
@@ -19,6 +21,7 @@ def messages(person: Person) -> Locator:
     return person.page.locator("[role=log] article:not(.system) p")
 
 
+@pytest.mark.gate
 def test_from_the_first_minute_on(cluster, people):
     ada = people("ada", cluster.nodes[0])
     lin = people("lin", cluster.nodes[1])
@@ -34,8 +37,8 @@ def test_from_the_first_minute_on(cluster, people):
             written.append(f"{turn} by {person.name}")
             say(person, written[-1])
         if turn == 3:
-            cluster.nodes[1].kill()
-            lin.line.lead_to(cluster.nodes[2].port)
+            cluster.nodes[1].end(signal.SIGKILL)
+            lin.line.lead_to(cluster.nodes[2].client)
     # An outbox is empty when the server has committed all that was in it.
     for person in (ada, lin):
         expect(messages(person)).to_have_count(len(written))
@@ -51,6 +54,7 @@ def test_from_the_first_minute_on(cluster, people):
     evening.hide_a_channel(ada, lin, mouse)
 
 
+@pytest.mark.gate
 def test_what_is_written_offline_goes_out_once_and_in_order(server, people):
     ada = people("ada", server.nodes[0], keeps=True)
     lin = people("lin", server.nodes[-1])

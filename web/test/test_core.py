@@ -1,5 +1,8 @@
 """The machinery without its views, against real nodes: what comes, what goes, and what is lost on the way."""
 
+import signal
+
+import pytest
 from playwright.sync_api import TimeoutError
 from support.people import Person
 
@@ -35,6 +38,7 @@ def befriend(ada: Person, lin: Person) -> str:
     return ada.call("POST", "/users/@me/channels", {"recipient_id": peer})["id"]
 
 
+@pytest.mark.gate
 def test_a_conversation_survives_its_nodes(cluster, people):
     ada = people("ada", cluster.nodes[0], bare=True)
     lin = people("lin", cluster.nodes[1], bare=True)
@@ -57,8 +61,8 @@ def test_a_conversation_survives_its_nodes(cluster, people):
     for text in ("two", "three"):
         ada.page.evaluate(write, text)
         lin.page.evaluate(write, f"{text} too")
-    cluster.nodes[0].kill()
-    ada.line.lead_to(cluster.nodes[2].port)
+    cluster.nodes[0].end(signal.SIGKILL)
+    ada.line.lead_to(cluster.nodes[2].client)
     for text in ("four", "five"):
         ada.page.evaluate(write, text)
         lin.page.evaluate(write, f"{text} too")
@@ -72,6 +76,7 @@ def test_a_conversation_survives_its_nodes(cluster, people):
         person.until(lambda: person.page.evaluate(contents(channel)), told)
 
 
+@pytest.mark.gate
 def test_a_line_that_breaks_and_stands_loses_nothing(server, people):
     ada = people("ada", server.nodes[0], bare=True)
     lin = people("lin", server.nodes[-1], bare=True)
@@ -111,6 +116,7 @@ def test_a_line_that_breaks_and_stands_loses_nothing(server, people):
     assert len(committed(channel, ada)) == 3
 
 
+@pytest.mark.gate
 def test_files_reactions_and_edits(server, people):
     ada = people("ada", server.nodes[0], bare=True)
     ada.register()
@@ -143,6 +149,7 @@ def test_files_reactions_and_edits(server, people):
     assert ada.page.evaluate(f"client.outbox.pending('{channel}')[0].error.status") == 413
 
 
+@pytest.mark.gate
 def test_two_tabs_are_one_person(server, people):
     ada = people("ada", server.nodes[0], bare=True)
     ada.register()

@@ -66,6 +66,7 @@ def is_loaded(picture: Locator) -> None:
     expect(picture).not_to_have_js_property("naturalWidth", 0)
 
 
+@pytest.mark.gate
 def test_a_thread_from_its_start_to_its_end(two):
     ada, ben = two
     place = club(ada, ben)
@@ -273,7 +274,7 @@ def test_a_large_guild_loads_its_members_on_demand(two, server):
     ada, ben = two
     place = club(ben, ada)
     code = ben.call("POST", f"/channels/{place['channel']}/invites", {})["code"]
-    with closing(HTTPConnection("127.0.0.1", server.nodes[0].port)) as line:
+    with closing(HTTPConnection("127.0.0.1", server.nodes[0].client)) as line:
         for number in range(50):
             account = {"username": f"{number}.{ada.name}", "password": PASSWORD, "return_token": True}
             ask(line, ask(line, None, "/auth/register", account)["token"], f"/invites/{code}", {})

@@ -64,6 +64,7 @@ def hold(page: Page, target: Locator) -> None:
     finger.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
 
 
+@pytest.mark.gate
 def test_typing_and_pasting_reach_the_field_from_anywhere(scene):
     ada, _, _ = scene(permissions=["clipboard-read", "clipboard-write"])
     page = ada.page

@@ -1,20 +1,14 @@
 """The client over TLS, where Chromium speaks HTTP/2 and puts its WebSocket on the same connection."""
 
 import os
-import sys
-from pathlib import Path
 
 from playwright.sync_api import expect
+from support.nodes import ROOT, Cluster
 from support.people import CHROMIUM, PASSWORD
-
-sys.path.append(str(Path(__file__).parents[2] / "scripts"))
-
-from nodes import Cluster  # noqa: E402
 
 
 def test_the_page_and_the_gateway_share_one_connection(chromium_type, request):
-    dist = Path(__file__).parents[1] / "dist"
-    cluster = Cluster(1, ["--set", f"web.directory={dist}"], tls=True, program=os.environ["FLUX"])
+    cluster = Cluster(1, ["--set", f"web.directory={ROOT}/web/dist"], tls=True, program=os.environ["FLUX"])
     request.addfinalizer(cluster.stop)
     browser = chromium_type.launch(**{**CHROMIUM, "args": [*CHROMIUM["args"], "--ignore-certificate-errors", "--no-proxy-server"]})
     request.addfinalizer(browser.close)

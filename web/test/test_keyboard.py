@@ -81,6 +81,7 @@ def test_daily_life(two, server, people):
     expect(page.get_by_role("heading", name=ben.name, level=1)).to_be_visible()
 
 
+@pytest.mark.gate
 def test_settings_of_a_community_and_an_account(two):
     page = two[0].page
     press(page, "Community menu")
@@ -117,10 +118,11 @@ def test_settings_of_a_community_and_an_account(two):
     shows(page, "These devices are logged in")
 
 
+@pytest.mark.gate
 def test_reports_and_administration(two, server):
     ada, ben = two
     page, node = ada.page, server.nodes[0]
-    subprocess.run([node.flux, "admin", "user", "promote", ada.name, "--admin", f"127.0.0.1:{node.admin}"], check=True)
+    subprocess.run([node.program, "admin", "user", "promote", ada.name, "--admin", f"127.0.0.1:{node.admin}"], check=True)
     page.reload()
     page.get_by_role("button", name="Search messages").wait_for()
     keys.press_on(message(page, "a rope"), "More")

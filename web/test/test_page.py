@@ -2,10 +2,11 @@
 
 import os
 import shutil
+import signal
 from pathlib import Path
 
 from playwright.sync_api import expect
-from support.nodes import Server
+from support.nodes import serve
 from support.people import PASSWORD
 
 DIST = Path(__file__).parents[1] / "dist"
@@ -18,7 +19,7 @@ def test_a_newer_version_is_offered_and_the_open_page_works_on(people, tmp_path)
     client = tmp_path / "client"
     shutil.copytree(DIST, client)
     tmp_path.chmod(0o755)
-    server = Server(Path(os.environ["FLUX"]), 1, ["--set", f"web.directory={client}"])
+    server = serve(os.environ["FLUX"], 1, ["--set", f"web.directory={client}"])
     try:
         ada = people("ada", server.nodes[0])
         ada.register()
@@ -40,7 +41,7 @@ def test_a_newer_version_is_offered_and_the_open_page_works_on(people, tmp_path)
             script.rename(script.with_name(f"next-{script.name}"))
         for packed in [*client.rglob("*.gz"), *client.rglob("*.br")]:
             packed.unlink()
-        server.nodes[0].stop()
+        server.nodes[0].end(signal.SIGTERM)
         server.nodes[0].start()
         for person in (ada, lin):
             expect(person.page.get_by_text("An update is available.")).to_be_visible()

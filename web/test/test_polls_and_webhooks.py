@@ -71,7 +71,7 @@ def test_a_poll(club):
 
 def post(server, address, body):
     """Posts as an outside service does, and returns the status."""
-    with closing(HTTPConnection("127.0.0.1", server.nodes[0].port)) as line:
+    with closing(HTTPConnection("127.0.0.1", server.nodes[0].client)) as line:
         line.request("POST", urlsplit(address).path, json.dumps(body))
         return line.getresponse().status
 

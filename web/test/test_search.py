@@ -4,6 +4,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import expect
 
 sys.path.append(str(Path(__file__).parents[2] / "scripts"))
@@ -18,6 +19,7 @@ def look(person, name):
         person.picture(f"{name}-{theme}")
 
 
+@pytest.mark.gate
 def test_searching_and_claiming(server, people, tmp_path):
     node = server.nodes[0]
     ada, bob = people("ada", node), people("bob", server.nodes[-1])
@@ -27,7 +29,7 @@ def test_searching_and_claiming(server, people, tmp_path):
     write(tmp_path / "talk.json", guild, talk, [
         message(0, robert, "The **footbridge** is closed"),
         *(message(day * 86_400, greta, f"Day {day}: the {'path' if day % 4 else 'footbridge'} is open") for day in range(1, 121))])
-    subprocess.run([node.flux, "import", "discord", tmp_path, "--owner", ada.name, "--data-dir", node.home, *node.options], check=True)
+    subprocess.run([node.program, "import", "discord", tmp_path, "--owner", ada.name, *node.options], check=True)
     ada.call("DELETE", f"/channels/{talk['id']}/permissions/{guild}")
     bob.call("POST", "/invites/" + ada.call("POST", f"/channels/{talk['id']}/invites", {})["code"], {})
 

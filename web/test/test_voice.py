@@ -33,6 +33,7 @@ def open_devices(person):
     return person.page.evaluate("captures.filter((one) => one.readyState === 'live').length")
 
 
+@pytest.mark.gate
 def test_two_people_hear_and_see_each_other(two):
     ada, ben = two
     gather(ada, ben)
@@ -72,7 +73,7 @@ def test_they_go_on_without_the_node_of_their_media(cluster, people, ending):
     # Ada will lose her main gateway too. Ben keeps his.
     for one, node in ((ada, home), (ben, others[0])):
         one.line.cut()
-        one.line.lead_to(node.port)
+        one.line.lead_to(node.client)
         one.line.mend()
         one.page.reload()
         join(one, camera=True)
@@ -80,7 +81,7 @@ def test_they_go_on_without_the_node_of_their_media(cluster, people, ending):
     for one in two:
         hears(one)
         sees(one)
-    ada.line.lead_to(others[1].port)
+    ada.line.lead_to(others[1].client)
     home.process.send_signal(ending)
     for one in two:
         one.until(lambda: len(one.page.evaluate("gaps")), 2)

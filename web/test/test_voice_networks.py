@@ -5,12 +5,11 @@ import shutil
 import subprocess
 import time
 from contextlib import ExitStack
-from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
 from support.media_line import MediaLine
-from support.nodes import Server, free_port
+from support.nodes import free_port, serve
 from voices import gather, grows, hears, join, sees, stats, total
 
 # The fake microphone is silent between its beeps, where a loss would not show. This sound never pauses.
@@ -37,7 +36,7 @@ def call(ending, people):
 
     def start(keys, tcp_to=None, **choices):
         options = [word for key, value in keys.items() for word in ("--set", f"voice.{key}={value}")]
-        server = Server(Path(os.environ["FLUX"]).resolve(), 1, options)
+        server = serve(os.environ["FLUX"], 1, options)
         ending.callback(server.stop)
         ada, ben = (people(name, server.nodes[0]) for name in ("ada", "ben"))
         for one in (ada, ben):

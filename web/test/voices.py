@@ -6,7 +6,7 @@ import urllib.request
 
 from playwright.sync_api import Locator, expect
 from support.hands import Mouse
-from support.nodes import Node, Server
+from support.nodes import Cluster, Node
 from support.people import Person
 
 # Collects the page's connections as `peers` and its opened devices as `captures`. Encoding is dear, so a shared screen is kept small.
@@ -126,7 +126,7 @@ def stands_still(person: Person, kind: str = "audio", field: str = "totalAudioEn
     person.until(rests, True)
 
 
-def media_nodes(server: Server) -> list[Node]:
+def media_nodes(server: Cluster) -> list[Node]:
     """The running nodes that have a room."""
 
     def has_room(node: Node) -> bool:

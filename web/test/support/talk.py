@@ -22,7 +22,7 @@ class Talk:
     """A community of three writers and a reader, with one channel."""
 
     def __init__(self, node: Node):
-        self._port = node.port
+        self._port = node.client
         self._written: list[int] = []
         accounts = ({"username": name, "password": PASSWORD, "return_token": True} for name in ("jonas", "maren", "aylin", "reader"))
         *self._writers, reader = (self._call(None, "/auth/register", account)["token"] for account in accounts)

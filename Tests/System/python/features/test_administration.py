@@ -74,7 +74,7 @@ def test_an_account_from_start_to_end(node, cluster):
         os.write(keyboard, answer)
         assert attempt(node, "user", "delete", name, stdin=terminal).returncode == status
     assert "Unknown User" in attempt(node, "user", "show", made["id"]).stderr
-    assert made["password"] not in (cluster.home / f"{node.name}.log").read_text()
+    assert made["password"] not in node.log.read_text()
 
 
 def test_guilds_and_bots(node, club):
@@ -317,7 +317,7 @@ def test_registration_bans_and_log_level_hold_on_every_node(own_cluster):
     until(lambda: status_from("192.0.2.1") == 200)
 
     def logs_a_notice():
-        log = cluster.home / f"{second.name}.log"
+        log = second.log
         before = log.read_text().count("administered")
         admin(second, "user", "unlock", "ada")
         return log.read_text().count("administered") > before
