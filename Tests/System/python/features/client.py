@@ -74,31 +74,48 @@ class Client:
         return Gateway(self, **identify)
 
 
+class WaitingClient(Client):
+    """Waits and repeats when it meets a rate limit."""
+
+    def request(self, *arguments, **options):
+        while (answer := super().request(*arguments, **options)).status_code == 429:
+            time.sleep(answer.json()["retry_after"])
+        return answer
+
+
 class Gateway:
     """A session. `ready` is its READY; `passed` holds the dispatches that `expect` has read and not returned.
 
-    With `resume`, an earlier Gateway, it takes up that session from its READY on.
+    With `resume`, an earlier Gateway, it takes up that session from its READY on. `headers` go with the upgrade.
     """
 
     opened = []
 
-    def __init__(self, client, resume=None, **identify):
+    def __init__(self, client, resume=None, headers=None, **identify):
         self.socket = connect(client.url.replace("http", "ws", 1) + "/?v=10&encoding=json", proxy=None, max_size=None,
-                              max_queue=None, open_timeout=TIMEOUT, close_timeout=1).__enter__()
+                              max_queue=None, additional_headers=headers, open_timeout=TIMEOUT, close_timeout=1).__enter__()
         self.opened.append(self)
         self.passed, self.beaten = [], time.monotonic()
+        assert self.receive()["op"] == 10
         if resume:
             self.ready = resume.ready
             self.send(6, {"token": client.token, "session_id": self.ready["session_id"], "seq": 1})
             self.expect("RESUMED")
             return
-        if client.token.startswith("Bot "):
+        if client.token and client.token.startswith("Bot "):
             identify.setdefault("intents", 0x0331FFFF)
-        self.send(2, {"token": client.token.removeprefix("Bot "), "properties": {}, **identify})
+        self.send(2, {"token": client.token and client.token.removeprefix("Bot "), "properties": {}, **identify})
         self.ready = self.expect("READY")
 
     def send(self, op, data):
         self.socket.send(json.dumps({"op": op, "d": data}))
+
+    def receive(self):
+        """The next payload."""
+        if time.monotonic() - self.beaten > 10:
+            self.beaten = time.monotonic()
+            self.send(1, None)
+        return json.loads(self.socket.recv(TIMEOUT))
 
     def expect(self, name, **fields):
         """The data of the first dispatch of this name that has these fields."""
@@ -107,9 +124,5 @@ class Gateway:
                 if event["t"] == name and all(event["d"].get(key) == value for key, value in fields.items()):
                     self.passed.remove(event)
                     return event["d"]
-            if time.monotonic() - self.beaten > 10:
-                self.beaten = time.monotonic()
-                self.send(1, None)
-            payload = json.loads(self.socket.recv(TIMEOUT))
-            if payload["op"] == 0:
+            if (payload := self.receive())["op"] == 0:
                 self.passed.append(payload)

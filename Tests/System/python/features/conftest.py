@@ -1,4 +1,6 @@
-"""Fixtures: `cluster` is shared by all tests, `own_cluster` starts another, `person` registers somebody, `club` is a guild of two."""
+"""Fixtures: `cluster` is shared by all tests, `own_cluster` starts another, `person` registers somebody, `club` is a guild of two.
+`standalone` is one node with the default settings.
+"""
 import itertools
 import os
 import sys
@@ -10,15 +12,23 @@ import pytest
 sys.path.insert(0, str(Path(__file__).parents[4] / "scripts"))
 
 from client import Client, Gateway
-from nodes import Cluster
+from nodes import ROOT, Cluster
 
 # Memory, because a disk is slow to delete a database.
 Cluster.place = "/dev/shm" if os.path.isdir("/dev/shm") else None
 OPTIONS = ["--rate-limits", "off", "--set", "outgoing.allowed_networks=127.0.0.1"]
 
 
+def pytest_addoption(parser):
+    parser.addoption("--library", default="discord", choices=["discord", "disnake", "nextcord", "hikari"],
+                     help="the bot library of test_everyday_bot.py")
+
+
 def pytest_configure(config):
     config.addinivalue_line("markers", "long: left out of the gate")
+    config.addinivalue_line("markers", "standalone: needs no `cluster`, so the gate runs it in a second process")
+    # One library for each process, because their packages conflict.
+    sys.path += map(str, ROOT.glob(f".build/venv-{config.getoption('library')}/lib/*/site-packages"))
 
 
 @pytest.fixture(scope="session")
@@ -27,6 +37,16 @@ def cluster():
     started = Cluster(int(os.environ.get("FLUX_TEST_NODES", "3")), OPTIONS, program=os.environ["FLUX"])
     yield started
     started.stop()
+
+
+@pytest.fixture(scope="session")
+def standalone():
+    """It has rate limits and a private Postgres."""
+    started = Cluster(1, [], program=os.environ["FLUX"], standalone=True)
+    yield started
+    log = started.nodes[0].log.read_text()
+    started.stop()
+    assert started.nodes[0].process.returncode == 0, log[-3000:]
 
 
 @pytest.fixture

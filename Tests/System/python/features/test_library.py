@@ -1,28 +1,68 @@
-"""The library products, used from outside the checkout by a git address and a tag. The last commit is what is built."""
+"""The library products, used by the programs of examples/swift, which are a package of their own."""
+import json
 import os
+import shlex
 import shutil
 import signal
 import subprocess
+from pathlib import Path
 
 import pytest
 from client import Client, until
 from machine import run
 from nodes import ROOT
 
-pytestmark = pytest.mark.long
+EXAMPLES = ROOT / "examples/swift"
+pytestmark = pytest.mark.standalone
 
 
-@pytest.fixture(scope="module")
-def examples(tmp_path_factory):
-    """The directory of the built examples. FLUX_EXAMPLES names a place where the build is kept between runs."""
-    home = os.environ.get("FLUX_EXAMPLES") or tmp_path_factory.mktemp("outside")
-    if not os.path.exists(f"{home}/flux.git"):
-        run("git", "clone", "--bare", "--no-tags", ROOT, f"{home}/flux.git")
-        run("git", "-C", f"{home}/flux.git", "tag", "0.1.0")
-    package = shutil.copytree(ROOT / "examples/swift", f"{home}/examples", dirs_exist_ok=True)
+def build_by_tag(home):
+    """As another project does it, by a git address and a tag. It builds the last commit and its dependencies, which takes minutes."""
+    if not (home / "flux.git").exists():
+        run("git", "clone", "--bare", "--no-tags", ROOT, home / "flux.git")
+        run("git", "-C", home / "flux.git", "tag", "0.1.0")
+    package = shutil.copytree(EXAMPLES, home / "examples", dirs_exist_ok=True)
     run("swift", "build", "-debug-info-format", "none", "--disable-index-store", cwd=package,
         env={**os.environ, "FLUX_REPOSITORY": f"file://{home}/flux.git"})
-    return f"{package}/.build/debug"
+    return package / ".build/debug"
+
+
+def build_from_objects(home):
+    """Compiles only the examples. Each gets the modules and objects of the products that it names, from the build of the tests.
+
+    SwiftPM cannot share a build between two packages. The compiler is given no package name, so only public names are visible.
+    """
+    build = Path(os.environ["FLUX"]).parent
+    if not (build / "fluxPackageTests.xctest").exists():
+        pytest.skip("needs the flux of `swift build --build-tests`")
+    plan = json.loads((build / "description.json").read_text())
+    objects = shlex.split((build / "fluxPackageTests.product/Objects.LinkFileList").read_text())
+    flux, examples = (json.loads(run("swift", "package", "dump-package", "--scratch-path", home / "scratch", cwd=path).stdout)
+                      for path in (ROOT, EXAMPLES))
+    products = {product["name"]: product["targets"] for product in flux["products"]}
+    for program in examples["targets"]:
+        named = [one["product"][:2] for one in program["dependencies"]]
+        targets = {target for name, package in named for target in (products[name] if package == "flux" else [name])}
+        targets.update(*(plan["targetDependencyMap"][target] for target in targets))
+        modules = home / f"{program['name']}.modules"
+        modules.mkdir(exist_ok=True)
+        options = set()
+        for command in plan["swiftCommands"].values():
+            if command["moduleName"] in targets:
+                shutil.copy(command["moduleOutputPath"], modules)
+                words = command["otherArguments"]
+                options |= {("-Xcc", word) for word in words if word.startswith("-fmodule-map-file")}
+                options |= {(word,) for word in words if word.startswith("-sanitize")}
+        run("swiftc", *(EXAMPLES / "Sources" / program["name"]).glob("*.swift"), "-o", home / program["name"], "-swift-version", 6, "-wmo",
+            "-I", modules, "-module-cache-path", build / "ModuleCache", *(word for option in sorted(options) for word in option),
+            *(path for path in objects if any(f"/{target}.build/" in path for target in targets)))
+    return home
+
+
+@pytest.fixture(scope="module", params=[build_from_objects, pytest.param(build_by_tag, marks=pytest.mark.long)])
+def examples(request, tmp_path_factory):
+    """The directory of the built examples. FLUX_EXAMPLES names a place where the build is kept between runs."""
+    return request.param(Path(os.environ.get("FLUX_EXAMPLES") or tmp_path_factory.mktemp("outside")))
 
 
 def test_a_counter_is_shared_and_moves_when_its_node_fails(examples):

@@ -1,114 +1,20 @@
-"""What an operator does and sees, with real processes: one scenario after the other, each told as PASS or FAIL.
-
-    python operator_scenarios.py --flux .build/debug/flux
-
-Starts a Postgres (`flux postgres run`) and a node on it, on free ports, below a directory that goes away. Needs the
-standard library alone. Exit status 0 when every scenario passed, else 1.
-"""
-import argparse
+"""What an operator does and sees: metrics, readiness, mistakes on the command line, signals and logs."""
 import http.server
 import json
 import os
 import re
 import signal
 import socket
-import subprocess
-import sys
-import tempfile
 import threading
-import time
-import urllib.error
-import urllib.request
 
-TIMEOUT = 60.0
-"""Seconds after which something that should have happened counts as not happening."""
+import httpx
+import pytest
+from client import TIMEOUT, Client, until
+from machine import new_channel, run
+from nodes import Cluster, Node
 
-
-def until(what, found):
-    """Waits until `found()` is true, and returns what it gave."""
-    end = time.monotonic() + TIMEOUT
-    while time.monotonic() < end:
-        value = found()
-        if value: return value
-        time.sleep(0.05)
-    raise AssertionError(f"not within {TIMEOUT:g} s: {what}")
-
-
-def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
-
-
-class Site:
-    """A Postgres and a node on it."""
-
-    def __init__(self, flux, directory):
-        self.flux, self.directory = flux, directory
-        self.postgres = self.node = None
-        self.log = os.path.join(directory, "log")
-
-    def start(self, *settings, ready=True):
-        with open(os.path.join(self.directory, "postgres.log"), "w") as log:
-            self.postgres = subprocess.Popen(
-                [self.flux, "postgres", "run", "--data-dir", self.path("postgres"), "--port", str(free_port())],
-                stdout=subprocess.PIPE, stderr=log, text=True)
-        self.database = self.postgres.stdout.readline().strip()
-        assert self.database.startswith("postgres://"), f"no URL on standard output: {self.database!r}"
-        self.password = re.search(r":([^:@/]+)@", self.database).group(1)
-        self.start_node(*settings, ready=ready)
-
-    def start_node(self, *settings, ready=True):
-        with open(self.log, "a") as log:
-            self.node = subprocess.Popen(
-                [self.flux, "node", "run", "--listen", "127.0.0.1:0", "--cluster-listen", "127.0.0.1:0",
-                 "--admin-listen", "127.0.0.1:0", "--data-dir", self.path("node"), "--database-url", self.database,
-                 "--set", "logging.level=trace", "--set", "logging.format=json", "--set", "limits.message_length=2500",
-                 *(word for setting in settings for word in ("--set", setting))],
-                stderr=log)
-        card = self.path("node", "node.json")
-        until("node.json", lambda: os.path.exists(card) or self.node.poll() is not None)
-        with open(card) as file:
-            self.card = json.load(file)
-        if ready: until("ready", lambda: self.get("/readyz")[0] == 200)
-
-    def call(self, method, path, body, token=""):
-        """Status and JSON of an answer of the API."""
-        request = urllib.request.Request(
-            f"{self.card['url']}/api/v10{path}", json.dumps(body).encode(),
-            {"Content-Type": "application/json", "Authorization": token}, method=method)
-        try:
-            with urllib.request.urlopen(request, timeout=TIMEOUT) as answer:
-                return answer.status, json.load(answer)
-        except urllib.error.HTTPError as refusal:
-            return refusal.code, json.load(refusal)
-
-    def path(self, *parts):
-        return os.path.join(self.directory, *parts)
-
-    def get(self, path):
-        """Status, type and body of a GET on the admin port."""
-        try:
-            with urllib.request.urlopen(f"http://{self.card['admin']}{path}", timeout=TIMEOUT) as answer:
-                return answer.status, answer.headers["Content-Type"], answer.read().decode()
-        except urllib.error.HTTPError as refusal:
-            return refusal.code, refusal.headers["Content-Type"], refusal.read().decode()
-
-    def run(self, *arguments, **environment):
-        """A command to its end: status, standard output, standard error."""
-        done = subprocess.run(
-            [self.flux, *arguments], capture_output=True, text=True, timeout=TIMEOUT,
-            env={**os.environ, **environment})
-        return done.returncode, done.stdout, done.stderr
-
-    def stop(self):
-        for process in (self.node, self.postgres):
-            if process and process.poll() is None:
-                process.send_signal(signal.SIGCONT)
-                process.terminate()
-                process.wait(TIMEOUT)
-
-
+pytestmark = pytest.mark.standalone
+SETTINGS = ["--set", "logging.level=trace", "--set", "logging.format=json", "--set", "limits.message_length=2500"]
 # The parts of a sample of Prometheus's text format.
 SAMPLE = re.compile(r'^([a-zA-Z_:][a-zA-Z0-9_:]*)(?:\{((?:[a-zA-Z_][a-zA-Z0-9_]*="(?:[^"\\\n]|\\[\\n"])*",?)*)\})? (\S+)$')
 WANTED = [
@@ -119,28 +25,47 @@ WANTED = [
 ]
 
 
-def metrics(site):
-    """/metrics is well-formed: each family once, with HELP and TYPE, base units, and everything that is promised."""
-    # A registration, a guild and a message, so that the histograms have something in them.
-    api = f"{site.card['url']}/api/v10"
+@pytest.fixture(scope="module")
+def site():
+    """One node on `flux postgres run`."""
+    started = Cluster(1, SETTINGS, program=os.environ["FLUX"])
+    yield started
+    started.stop()
 
-    def post(path, body, token=None):
-        headers = {"Content-Type": "application/json"} | ({"Authorization": token} if token else {})
-        with urllib.request.urlopen(urllib.request.Request(api + path, json.dumps(body).encode(), headers)) as answer:
-            return json.load(answer)
-    token = post("/auth/register", {"username": "metric", "password": "long enough", "return_token": True})["token"]
-    guild = post("/guilds", {"name": "Metrics"}, token)
-    with urllib.request.urlopen(urllib.request.Request(
-            f"{api}/guilds/{guild['id']}/channels", headers={"Authorization": token})) as answer:
-        channel = next(c["id"] for c in json.load(answer) if c["type"] == 0)
-    post(f"/channels/{channel}/messages", {"content": "count me"}, token)
 
-    def samples():
-        status, kind, text = site.get("/metrics")
-        assert (status, kind) == (200, "text/plain; version=0.0.4; charset=utf-8"), (status, kind)
-        return text
-    text = until("a commit that was counted", lambda: samples() if re.search(
-        r"^flux_live_to_final_seconds_count.* [1-9]", samples(), re.M) else None)
+@pytest.fixture
+def node(site):
+    return site.nodes[0]
+
+
+@pytest.fixture
+def closed():
+    """An address that refuses connections."""
+    with socket.socket() as holder:
+        holder.bind(("127.0.0.1", 0))
+        yield f"127.0.0.1:{holder.getsockname()[1]}"
+
+
+def get(node, path):
+    return httpx.get(node.admin_url + path, timeout=TIMEOUT, trust_env=False)
+
+
+def reasons(node):
+    return [reason["code"] for reason in get(node, "/readyz").json()["reasons"]]
+
+
+def password_of(site):
+    return re.fullmatch(r"postgres://.*:([^:@/]+)@.*", site.database)[1]
+
+
+def test_metrics_are_well_formed_and_complete(node):
+    # A message, so that the histograms have something in them.
+    person = Client(node.url).register()
+    person.send(new_channel(person), "count me")
+    until(lambda: re.search(r"^flux_live_to_final_seconds_count.* [1-9]", node.get("/metrics"), re.M))
+    answer = get(node, "/metrics")
+    assert (answer.status_code, answer.headers["Content-Type"]) == (200, "text/plain; version=0.0.4; charset=utf-8")
+    text = answer.text
     assert text.endswith("\n")
     kinds, helped, family, seen = {}, set(), None, set()
     for line in text.splitlines():
@@ -173,66 +98,62 @@ def metrics(site):
     assert not set(WANTED) - names, f"missing: {set(WANTED) - names}"
 
 
-def logs(site):
-    """Every log line is a JSON object, and no secret is in any."""
-    with open(site.log) as file:
-        lines = file.read().splitlines()
-    assert lines
-    for line in lines:
-        event = json.loads(line)
-        assert {"time", "level", "logger", "message"} <= event.keys(), line
-        assert "EventLoop" not in event["message"] and "no longer not" not in event["message"], line
-    for place in (site.log, site.path("postgres.log")):
-        with open(place) as file:
-            assert site.password not in file.read(), f"the password of the database is in {place}"
+def test_without_postgres_the_node_lives_and_says_why_it_is_not_ready(site, node):
+    # Or it would start its server again at once.
+    site.postgres.send_signal(signal.SIGSTOP)
+    try:
+        site.kill_postgres(signal.SIGINT)
+        until(lambda: get(node, "/readyz").status_code == 503)
+        assert reasons(node) == ["postgres"]
+        assert get(node, "/livez").status_code == 200
+        assert re.search(r"^flux_ready 0$", node.get("/metrics"), re.M)
+    finally:
+        site.postgres.send_signal(signal.SIGCONT)
+    node.wait_until_ready()
 
 
-def readiness(site):
-    """While Postgres is away the node lives, is not ready and says why; then it is ready again."""
-    site.postgres.send_signal(signal.SIGSTOP)  # or it would start its server again at once
-    with open(site.path("postgres", "postgres", "data", "postmaster.pid")) as file:
-        os.kill(int(file.readline()), signal.SIGINT)
-    until("not ready", lambda: site.get("/readyz")[0] == 503)
-    reasons = json.loads(site.get("/readyz")[2])["reasons"]
-    assert [reason["code"] for reason in reasons] == ["postgres"], reasons
-    assert site.get("/livez")[0] == 200
-    assert re.search(r"^flux_ready 0$", site.get("/metrics")[2], re.M)
-    site.postgres.send_signal(signal.SIGCONT)
-    until("ready again", lambda: site.get("/readyz")[0] == 200)
-
-
-def provisioning(site):
-    """`flux admin provision` makes people who can use their tokens; a repeat finds them again."""
+def test_provisioned_people_can_use_their_tokens_and_a_repeat_finds_them(node):
     found = []
-    for scheme in ("http://", ""):
-        status, text, error = site.run(
-            "admin", "provision", "--admin", scheme + site.card["admin"], "--users", "30", "--guilds", "3",
-            "--members", "10", "--channels", "2", "--prefix", "many")
-        assert status == 0, error
-        people = [json.loads(line) for line in text.splitlines()]
+    for admin in (node.admin_url, node.admin_url.removeprefix("http://")):
+        done = run(node.program, "admin", "provision", "--admin", admin, "--users", 30, "--guilds", 3, "--members", 10, "--channels", 2,
+                   "--prefix", "many")
+        people = [json.loads(line) for line in done.stdout.splitlines()]
         assert [person["username"] for person in people] == [f"many{n}" for n in range(30)]
         assert all(len(p["guild_ids"]) == 1 and len(p["channel_ids"]) == 2 for p in people)
         found.append([(p["user_id"], p["guild_ids"], p["channel_ids"]) for p in people])
     assert found[0] == found[1], "the repeat made others"
-    with urllib.request.urlopen(urllib.request.Request(
-            f"{site.card['url']}/api/v10/users/@me/guilds", headers={"Authorization": people[7]["access_token"]})) as answer:
-        assert [guild["id"] for guild in json.load(answer)] == people[7]["guild_ids"]
+    assert [guild["id"] for guild in Client(node.url, people[7]["access_token"]).get("/users/@me/guilds")] == people[7]["guild_ids"]
 
 
-def refusals(site):
-    """Each mistake ends with its own status and one clear line."""
-    taken = site.card["listen"]
-    private = site.path("private")
+def test_the_configured_length_bounds_new_and_edited_messages(node):
+    person = Client(node.url).register()
+    path = f"/channels/{new_channel(person)}/messages"
+    message = person.post(path, {"content": "short"})
+    for method, target in (("POST", path), ("PATCH", f"{path}/{message['id']}")):
+        assert [person.request(method, target, {"content": "é" * length}).status_code for length in (2500, 2501)] == [200, 400], method
+
+
+def test_a_proxy_that_expects_100_continue_is_told_once(node):
+    with socket.create_connection(("127.0.0.1", node.client), TIMEOUT) as line, line.makefile("rb") as answers:
+        line.sendall(b"POST /api/v10/auth/login HTTP/1.1\r\nHost: flux\r\nConnection: close\r\n"
+                     b"Expect: 100-continue\r\nContent-Length: 2\r\n\r\n")
+        first = answers.readline()
+        line.sendall(b"{}")
+        assert re.findall(rb"^HTTP/1.1 (\d+)", first + answers.read(), re.M) == [b"100", b"400"]
+
+
+def test_each_mistake_has_its_own_status_and_one_clear_line(site, node, closed):
+    taken, private = f"127.0.0.1:{node.client}", site.home / "private"
     cases = [
         (64, ["node", "run", "--nonsense"], "nonsense"),
-        (64, ["admin", "provision", "--users", "0"], "--users"),
-        (17, ["admin", "provision", "--admin", "http://127.0.0.1:1"], "no node answers"),
-        (69, ["node", "run", "--data-dir", site.path("node")], "another node is running in it"),
+        (64, ["admin", "provision", "--admin", node.admin_url, "--users", "0"], "--users"),
+        (17, ["admin", "provision", "--admin", f"http://{closed}"], "no node answers"),
+        (69, ["node", "run", "--data-dir", node.data], "another node is running in it"),
         (69, ["node", "run", "--data-dir", private, "--admin-listen", taken], "admin_listen"),
         (69, ["node", "run", "--data-dir", private, "--admin-listen", "127.0.0.1:0", "--listen", "127.0.0.1:0",
-              "--database-url", "postgres://flux:hush@127.0.0.1:1/flux"], "Postgres cannot be reached"),
+              "--database-url", f"postgres://flux:hush@{closed}/flux"], "Postgres cannot be reached"),
         (78, ["node", "run", "--data-dir", private, "--admin-listen", "127.0.0.1:0", "--listen", "127.0.0.1:0",
-              "--database-url", site.database.replace(site.password, "hush")], "password authentication failed"),
+              "--database-url", site.database.replace(password_of(site), "hush")], "password authentication failed"),
         (73, ["node", "run", "--data-dir", "/proc/none"], "data_dir"),
         (78, ["node", "run", "--rate-limits", "maybe"], "on or off"),
         (78, ["node", "run", "--set", "nonsense=1"], "unknown key nonsense"),
@@ -240,45 +161,10 @@ def refusals(site):
         (78, ["config", "check", "--set", "tls.cert=/none", "--set", "tls.key=/none"], "/none"),
     ]
     for status, arguments, words in cases:
-        got, _, error = site.run(*arguments)
-        assert got == status, f"flux {' '.join(arguments)}: {got} and not {status}: {error}"
-        last = error.strip().splitlines()[-1] if status != 64 else error
-        assert words in last, f"flux {' '.join(arguments)}: {error}"
+        error = run("timeout", 2 * TIMEOUT, node.program, *arguments, status=status).stderr
+        assert words in (error if status == 64 else error.strip().splitlines()[-1]), arguments
         assert "hush" not in error, "a password is shown"
-    assert not os.path.exists(os.path.join(private, "postgres")), "something was made before the mistake was found"
-
-
-def drain(site):
-    """SIGTERM ends the node with status 0, also with a SIGINT right behind it; it can be started again and is ready."""
-    site.node.send_signal(signal.SIGTERM)
-    site.node.send_signal(signal.SIGINT)
-    assert site.node.wait(TIMEOUT) == 0
-    assert not os.path.exists(site.path("node", "node.json"))
-    site.start_node()
-
-
-def message_length(site):
-    """`limits.message_length` bounds new and edited messages."""
-    _, session = site.call("POST", "/auth/register", {"username": "wordy", "password": "long enough", "return_token": True})
-    token = session["token"]
-    _, guild = site.call("POST", "/guilds", {"name": "Essays"}, token)
-    path = f"/channels/{guild['system_channel_id']}/messages"
-    _, message = site.call("POST", path, {"content": "short"}, token)
-    for method, target in (("POST", path), ("PATCH", f"{path}/{message['id']}")):
-        statuses = [site.call(method, target, {"content": "é" * length}, token)[0] for length in (2500, 2501)]
-        assert statuses == [200, 400], (method, statuses)
-
-
-def one_continue(site):
-    """A proxy that asks with `Expect: 100-continue` is told once to go on."""
-    host, port = site.card["listen"].split(":")
-    with socket.create_connection((host, int(port)), TIMEOUT) as line, line.makefile("rb") as answers:
-        line.sendall(b"POST /api/v10/auth/login HTTP/1.1\r\nHost: flux\r\nConnection: close\r\n"
-                     b"Expect: 100-continue\r\nContent-Length: 2\r\n\r\n")
-        first = answers.readline()
-        line.sendall(b"{}")
-        statuses = re.findall(rb"^HTTP/1.1 (\d+)", first + answers.read(), re.M)
-    assert statuses == [b"100", b"400"], statuses
+    assert not (private / "postgres").exists(), "something was made before the mistake was found"
 
 
 class StoreWithoutBuckets(http.server.BaseHTTPRequestHandler):
@@ -295,49 +181,35 @@ class StoreWithoutBuckets(http.server.BaseHTTPRequestHandler):
     def log_message(self, *_): pass
 
 
-def missing_bucket(site):
-    """A store that refuses shows at the start: the node is not ready, and its log says why."""
-    other = Site(site.flux, site.path("other"))
-    os.mkdir(other.directory)
-    with http.server.HTTPServer(("127.0.0.1", 0), StoreWithoutBuckets) as store:
-        threading.Thread(target=store.serve_forever, daemon=True).start()
-        try:
-            other.start("storage.kind=s3", f"storage.s3.endpoint=http://127.0.0.1:{store.server_port}", "storage.s3.bucket=gone",
-                        "storage.s3.access_key=id", "storage.s3.secret_key=hush", ready=False)
-            until("the reason", lambda: [r["code"] for r in json.loads(other.get("/readyz")[2])["reasons"]] == ["storage"])
-        finally:
-            other.stop()
-            store.shutdown()
-    with open(other.log) as file:
-        log = file.read()
+def test_a_store_that_refuses_keeps_the_node_from_being_ready(own_cluster, request):
+    store = http.server.HTTPServer(("127.0.0.1", 0), StoreWithoutBuckets)
+    threading.Thread(target=store.serve_forever, daemon=True).start()
+    request.addfinalizer(store.shutdown)
+    keys = ["kind=s3", f"s3.endpoint=http://127.0.0.1:{store.server_port}", "s3.bucket=gone", "s3.access_key=id", "s3.secret_key=hush"]
+    cluster = own_cluster(0, *SETTINGS, *(word for key in keys for word in ("--set", f"storage.{key}")))
+    cluster.nodes.append(node := Node(cluster, 1))
+    node.launch()
+    until(lambda: node.get("/livez"))
+    until(lambda: reasons(node) == ["storage"])
+    node.end(signal.SIGTERM)
+    log = node.log.read_text()
     assert "NoSuchBucket" in log and "hush" not in log
 
 
-SCENARIOS = [metrics, readiness, provisioning, message_length, one_continue, refusals, missing_bucket, drain, logs]
+def test_sigterm_ends_the_node_well_even_with_a_sigint_behind_it(node):
+    node.process.terminate()
+    assert node.end(signal.SIGINT) == 0
+    assert not (node.data / "node.json").exists()
+    node.start()
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    parser.add_argument("--flux", required=True, help="the binary")
-    arguments = parser.parse_args()
-    failed = 0
-    with tempfile.TemporaryDirectory() as directory:
-        # Postgres runs as another user when this is root, and has to get through.
-        os.chmod(directory, 0o755)
-        site = Site(os.path.abspath(arguments.flux), directory)
-        try:
-            site.start()
-            for scenario in SCENARIOS:
-                try:
-                    scenario(site)
-                    print("PASS", "operator:", scenario.__doc__.strip(), flush=True)
-                except Exception as error:  # each failure becomes a line, the rest goes on
-                    failed += 1
-                    print("FAIL", "operator:", scenario.__doc__.strip(), "--", type(error).__name__, error, flush=True)
-        finally:
-            site.stop()
-    sys.exit(1 if failed else 0)
-
-
-if __name__ == "__main__":
-    main()
+def test_log_lines_are_json_without_secrets(site, node):
+    """It comes last, to read what the other tests have caused."""
+    lines = node.log.read_text().splitlines()
+    assert lines
+    for line in lines:
+        event = json.loads(line)
+        assert {"time", "level", "logger", "message"} <= event.keys(), line
+        assert "EventLoop" not in event["message"] and "no longer not" not in event["message"], line
+    for log in (node.log, site.home / "postgres.log"):
+        assert password_of(site) not in log.read_text(), log

@@ -1,13 +1,59 @@
 """The same bot in each library: what it can do is the same, and what it hears is told in the same words."""
 import asyncio
 import dataclasses
+import inspect
+import itertools
+import random
+import signal
+import threading
+import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from functools import partial
 
-from people import TIMEOUT
+from client import TIMEOUT, until
+
+# Bots have a thread of their own, so that they go on listening while a test waits for the node.
+LOOP = asyncio.new_event_loop()
+threading.Thread(target=LOOP.run_forever, daemon=True).start()
+ENDINGS = itertools.cycle([signal.SIGKILL, signal.SIGINT])
+
+
+def call(function, *arguments, **options):
+    """Calls a function or coroutine function in the bots' thread, and returns its result."""
+    async def run():
+        result = function(*arguments, **options)
+        return await result if inspect.isawaitable(result) else result
+    return asyncio.run_coroutine_threadsafe(run(), LOOP).result(4 * TIMEOUT)
+
+
+class Blocking:
+    """Makes an object in the bots' thread, and passes its methods through `call`."""
+
+    def __init__(self, make, *arguments):
+        self.target = call(make, *arguments)
+
+    def __getattr__(self, name):
+        member = getattr(self.target, name)
+        return partial(call, member) if callable(member) else member
+
+
+@contextmanager
+def postgres_restart(cluster):
+    """Ends Postgres at a random moment near the start, killed and shut down in turn. It is back at the end."""
+    def strike():
+        time.sleep(random.uniform(0, 0.3))
+        return cluster.kill_postgres(next(ENDINGS))
+
+    with ThreadPoolExecutor(1) as pool:
+        ended = pool.submit(strike)
+        yield
+    until(lambda: cluster.postmaster() not in (None, ended.result()))
 
 
 @dataclasses.dataclass
 class Said:
-    """A message, as far as the scenarios look at it."""
+    """A message, as far as the tests look at it."""
     id: int
     channel: int
     author: int
@@ -17,8 +63,8 @@ class Said:
     sizes: list
 
 
-class Ears:
-    """Keeps everything that was heard, so that a scenario can wait for what may have come already."""
+class EventLog:
+    """Keeps everything that was heard, so that a test can wait for what may have come already."""
 
     def __init__(self):
         self.heard = []

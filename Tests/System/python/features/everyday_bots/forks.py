@@ -6,10 +6,10 @@ import traceback
 
 import yarl
 
-from libraries import Ears, Said
+from everyday_bots import EventLog, Said
 
 
-class Bot(Ears):
+class Bot(EventLog):
     def __init__(self, library, url, token):
         super().__init__()
         self.lib = importlib.import_module(library)
@@ -114,26 +114,26 @@ def said(message):
         [attachment.size for attachment in message.attachments])
 
 
-def _make_client(lib, ears):
+def _make_client(lib, log):
     class Client(lib.Client):
-        async def on_ready(self): ears.note("ready")
-        async def on_resumed(self): ears.note("resumed")
-        async def on_message(self, message): ears.note("message", said(message))
-        async def on_raw_message_edit(self, change): ears.note("edited", (change.message_id, change.data["content"]))
-        async def on_raw_message_delete(self, change): ears.note("deleted", change.message_id)
-        async def on_raw_reaction_add(self, c): ears.note("reacted", (c.message_id, str(c.emoji), c.user_id))
-        async def on_raw_reaction_remove(self, c): ears.note("unreacted", (c.message_id, str(c.emoji), c.user_id))
-        async def on_guild_channel_create(self, channel): ears.note("channel", channel.id)
-        async def on_member_join(self, member): ears.note("joined", member.id)
-        async def on_member_remove(self, member): ears.note("left", member.id)
-        async def on_guild_available(self, guild): ears.note("guild", guild.id)
+        async def on_ready(self): log.note("ready")
+        async def on_resumed(self): log.note("resumed")
+        async def on_message(self, message): log.note("message", said(message))
+        async def on_raw_message_edit(self, change): log.note("edited", (change.message_id, change.data["content"]))
+        async def on_raw_message_delete(self, change): log.note("deleted", change.message_id)
+        async def on_raw_reaction_add(self, c): log.note("reacted", (c.message_id, str(c.emoji), c.user_id))
+        async def on_raw_reaction_remove(self, c): log.note("unreacted", (c.message_id, str(c.emoji), c.user_id))
+        async def on_guild_channel_create(self, channel): log.note("channel", channel.id)
+        async def on_member_join(self, member): log.note("joined", member.id)
+        async def on_member_remove(self, member): log.note("left", member.id)
+        async def on_guild_available(self, guild): log.note("guild", guild.id)
 
         async def on_error(self, event, *a, **k):
-            ears.note("broken", f"{event}: {traceback.format_exc()}")
+            log.note("broken", f"{event}: {traceback.format_exc()}")
 
         def dispatch(self, event, *a, **k):
             if event == "ready":
-                for guild in self.guilds: ears.note("guild", guild.id)
+                for guild in self.guilds: log.note("guild", guild.id)
             super().dispatch(event, *a, **k)
 
     return Client(intents=lib.Intents.all())

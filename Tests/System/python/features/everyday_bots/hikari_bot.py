@@ -3,10 +3,10 @@ import importlib
 
 import hikari
 
-from libraries import Ears, Said
+from everyday_bots import EventLog, Said
 
 
-class Bot(Ears):
+class Bot(EventLog):
     def __init__(self, library, url, token):
         super().__init__()
         # As docs/api/bots.md says; the CDN's address is a constant of the module, copied to where it is used.
@@ -41,7 +41,7 @@ class Bot(Ears):
         }
         for kind, tell in listen.items():
             self.bot.subscribe(kind, self._listener(tell))
-        await self.bot.start()
+        await self.bot.start(check_for_updates=False)
 
     def _listener(self, tell):
         async def heard(event): self.note(*tell(event))
@@ -107,7 +107,7 @@ class Bot(Ears):
     async def is_refused(self):
         stranger = self._make()
         try:
-            await stranger.start()
+            await stranger.start(check_for_updates=False)
         except hikari.UnauthorizedError:
             return True
         finally:
