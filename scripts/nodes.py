@@ -25,7 +25,7 @@ def free_port() -> int:
         with socket.socket() as probe, suppress(OSError):
             probe.bind(("127.0.0.1", port))
             return port
-    raise SystemExit("no port is free")
+    raise RuntimeError("no port is free")
 
 
 def wait_for(what: str, condition: Callable[[], Value | None], seconds: float = 60) -> Value:
@@ -34,7 +34,7 @@ def wait_for(what: str, condition: Callable[[], Value | None], seconds: float = 
         if result := condition():
             return result
         time.sleep(0.05)
-    raise SystemExit(f"waited {seconds} s for {what}")
+    raise RuntimeError(f"waited {seconds} s for {what}")
 
 
 def processor_seconds(processes: Sequence[int]) -> float:
@@ -110,7 +110,7 @@ class Node:
 
     def is_ready(self) -> bool:
         if self.process.poll() is not None:
-            raise SystemExit(f"{self.name} ended with {self.process.returncode}:\n" + self.log.read_text()[-2000:])
+            raise RuntimeError(f"{self.name} ended with {self.process.returncode}:\n" + self.log.read_text()[-2000:])
         return self.get("/readyz") is not None
 
     def end(self, how: int) -> int:
@@ -119,7 +119,10 @@ class Node:
 
 
 class Cluster:
-    """Nodes on one Postgres. A `standalone` node runs its private Postgres instead, and may start from an existing `data` directory."""
+    """Nodes on one Postgres, ready and, if `balanced`, each with its share of the slots.
+
+    A `standalone` node runs its private Postgres instead, and may start from an existing `data` directory.
+    """
 
     # Where the logs of the nodes are kept; nowhere if None.
     logs: str | None = None
@@ -127,7 +130,7 @@ class Cluster:
     place: str | None = None
 
     def __init__(self, count: int, options: Sequence[str] = ("--rate-limits", "off"), tls: bool = False, program: str | None = None,
-                 standalone: bool = False, data: Path | None = None) -> None:
+                 standalone: bool = False, data: Path | None = None, balanced: bool = True) -> None:
         self.program, self.standalone, self.data = program or binary("flux"), standalone, data
         self.home = Path(tempfile.mkdtemp(prefix="flux-measure-", dir=self.place))
         self.home.chmod(0o755)
@@ -147,7 +150,7 @@ class Cluster:
             for number in range(1, count + 1):
                 self.nodes.append(Node(self, number))
                 self.nodes[-1].start()
-            if self.nodes and not standalone:
+            if self.nodes and balanced:
                 self.wait_until_whole()
         except BaseException:
             self.stop()

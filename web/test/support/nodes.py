@@ -16,4 +16,4 @@ ORIGIN = "http://flux.localhost"
 def serve(flux: Path | str, count: int, options: Sequence[str] = (), data: Path | None = None) -> Cluster:
     """Starts nodes that serve the built client."""
     web = ["--set", f"public_url={ORIGIN}", "--set", f"web.directory={ROOT}/web/dist"]
-    return Cluster(count, [*web, *options], program=str(flux), standalone=count == 1, data=data)
+    return Cluster(count, [*web, *options], program=str(flux), standalone=count == 1, data=data, balanced=False)

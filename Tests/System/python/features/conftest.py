@@ -42,7 +42,7 @@ def cluster():
 @pytest.fixture(scope="session")
 def standalone():
     """It has rate limits and a private Postgres."""
-    started = Cluster(1, [], program=os.environ["FLUX"], standalone=True)
+    started = Cluster(1, [], program=os.environ["FLUX"], standalone=True, balanced=False)
     yield started
     log = started.nodes[0].log.read_text()
     started.stop()
