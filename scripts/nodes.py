@@ -89,8 +89,11 @@ class Node:
         wait_for(f"{self.name} to be ready", self.is_ready, 120)
 
     def launch(self) -> None:
-        options = ["--name", self.name, "--listen", f"127.0.0.1:{self.client}",
+        options = ["--listen", f"127.0.0.1:{self.client}",
                    "--cluster-listen", f"127.0.0.1:{self.link}", "--admin-listen", self.admin_url[7:], *self.options]
+        # An existing node keeps its name.
+        if not self.cluster.data:
+            options += ["--name", self.name]
         first = self.cluster.nodes[0] if self.cluster.nodes else self
         if first is self or (self.data / "identity.json").exists():
             command = ["node", "run", *options]
