@@ -103,7 +103,8 @@ let package = Package(
         // Virtual time, a network and nodes that fail on purpose, around the state machines that run in production. For
         // tests and for `flux-bench sim`; nothing of the node uses it.
         .target(
-            name: "FluxSimulation", dependencies: ["FluxCore", "FluxCluster", "FluxStore", "FluxRealtime", deque],
+            name: "FluxSimulation",
+            dependencies: ["FluxCore", "FluxCluster", "FluxCommands", "FluxStore", "FluxRealtime", deque],
             path: "Sources/Engine/Simulation", swiftSettings: strict),
         .target(
             name: "FluxCommands", dependencies: ["FluxCore", "FluxCluster", concurrencyHelpers],

@@ -266,12 +266,6 @@ final class LoopSessions {
         transport.close(code)
     }
 
-    /// Another node has the session and follows its streams: here it is over, which nobody need be told.
-    func letDepart(_ session: Session, to node: NodeID, ticket: UInt64) {
-        drop(session)
-        services.sessions.departed(session.key, to: node, ticket: ticket, at: services.clock.milliseconds)
-    }
-
     /// How long a node that was offered a session, or is taking it, is waited for before another one is offered it, in milliseconds:
     /// longer than any step of a move (`LoopDepartures.waiting`, `SessionClaim.settling`).
     private static let offerTime: UInt64 = 4_000

@@ -234,13 +234,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         subscriptions.values.compactMap { $0.key.kind == .guild && $0.visibility != nil ? $0.key.id : nil }
     }
 
-    /// A session's place in one stream.
-    struct Place {
-        let key: StreamKey
-        /// Up to where the client has been told; nil while the guild's snapshot is awaited.
-        let position: StreamPosition?
-        let visibility: ChannelVisibility?
-    }
+    typealias Place = SessionState.Place
 
     /// Where the session stands in each stream.
     var places: [Place] {
@@ -252,18 +246,11 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     }
 
     /// Returns the state that another node needs to continue from here. It omits the dispatches; that node gets those after `sequence`.
-    /// - Parameter reached: up to where streams have been seen at least, whatever their last event was.
-    func state(after sequence: UInt64, reached: [StreamKey: StreamPosition]) -> SessionState {
+    func state(after sequence: UInt64) -> SessionState {
         SessionState(
             moves: home?.moves ?? 0, lastSequence: ring.lastSequence, dispatchCount: ring.lastSequence - sequence,
             countsAsOffline: countsAsOffline, unavailableGuilds: Array(unavailableGuilds),
-            presence: presence,
-            places: places.map { place in
-                SessionState.Place(
-                    key: place.key, position: place.position.map { max($0, reached[place.key] ?? .none) },
-                    visibility: place.visibility)
-            },
-            acknowledgements: acknowledgements,
+            presence: presence, places: places, acknowledgements: acknowledgements,
             unroutedSends: unroutedSends.flatMap { channel, sends in
                 sends.map { SessionState.UnroutedSend(channelID: channel, ticket: $0.ticket, body: $0.body) }
             },

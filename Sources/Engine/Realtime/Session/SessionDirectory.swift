@@ -3,7 +3,7 @@ import NIOConcurrencyHelpers
 
 /// Which loop of the node each session lives on, or is on its way to, and where those went that have left for another node.
 /// Asked only when a session begins, ends, moves or is resumed.
-final class SessionDirectory: Sendable {
+package final class SessionDirectory: Sendable {
     private struct State {
         var loops: [SessionKey: Int] = [:]
         var departed = DepartedSessions()
@@ -11,14 +11,16 @@ final class SessionDirectory: Sendable {
 
     private let state = NIOLockedValueBox(State())
 
-    func set(_ key: SessionKey, loop: Int) {
+    package init() {}
+
+    package func set(_ key: SessionKey, loop: Int) {
         state.withLockedValue { state in
             state.loops[key] = loop
             state.departed.isBack(key)
         }
     }
 
-    func remove(_ key: SessionKey) { state.withLockedValue { $0.loops[key] = nil } }
+    package func remove(_ key: SessionKey) { state.withLockedValue { $0.loops[key] = nil } }
 
     /// As above, if it is on this loop.
     func remove(_ key: SessionKey, from loop: Int) {

@@ -51,9 +51,9 @@ final class ChatNode {
 
     // Serving.
     var sessions: [SessionKey: ChatSession] = [:]
-    var arrivals: [UInt64: Arriving] = [:]
-    var claims: [UInt64: Claimed] = [:]
-    var departed = DepartedSessions()
+    let directory = SessionDirectory()
+    private(set) lazy var arrivals = LoopArrivals(host: self)
+    private(set) lazy var departures = LoopDepartures(host: self)
     var lastTicket: UInt64 = 0
 
     // Calling.
@@ -130,7 +130,7 @@ final class ChatNode {
     /// Lets go of all that refers back to it.
     func dismantle() {
         end()
-        for session in sessions.values + arrivals.values.compactMap(\.session) { session.end(tellingClient: false) }
+        for session in sessions.values + arrivals.buffering { session.end() }
         relays.close()
         for owner in former + owners.values {
             owner.forget()
@@ -140,7 +140,7 @@ final class ChatNode {
         for owner in people.users.values { owner.forget() }
         confirmations = PendingConfirmations<StreamHead>()
         (owners, activations, people, held, calls) = ([:], [:], OwnedPeople(), SlotArray(), [:])
-        (arrivals, claims, former) = ([:], [:], [])
+        (arrivals, former) = (LoopArrivals(host: self), [])
         (sends, links) = ([:], NodeMap())
         stalledSends = StalledCalls(maximumCount: 0, maximumBytes: 0)
     }
@@ -154,7 +154,7 @@ final class ChatNode {
         }
         checkBounds()
         relays.sweep(at: now, mayDeliver: mayDeliver)
-        sweepArrivals()
+        arrivals.sweep(at: now)
         for session in sessions.values.sorted(by: { $0.number < $1.number }) { session.sweep() }
         for (peer, heads) in relays.takeHeads().sorted(by: { $0.key < $1.key }) {
             let sorted = heads.sorted { $0.key.id < $1.key.id }
@@ -234,7 +234,7 @@ final class ChatNode {
         relays.mistrust(peer)
         failCalls(to: peer)
         loseSends(to: peer)
-        loseArrivals(from: peer)
+        arrivals.linkLost(to: peer)
     }
 
     // MARK: Slots

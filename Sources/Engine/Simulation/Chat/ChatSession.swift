@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 import FluxRealtime
 
@@ -25,8 +26,9 @@ final class ChatSession: StreamSubscriber {
     var departure: SessionDeparture?
     /// The session came from another node, which has not let go of it yet: nothing of it may reach the client.
     var claim: SessionClaim?
+    var offeredAt: UInt64?
     /// Since when it waits for its client, in milliseconds of the node's clock.
-    private var detachedSince: UInt64 = 0
+    var detachedSince: UInt64 = 0
 
     enum Phase { case opening, ready, ended }
 
@@ -40,7 +42,7 @@ final class ChatSession: StreamSubscriber {
         userID = client.userID
         self.node = node
         ring = Self.ring(of: node)
-        node.sessions[key] = self
+        register()
     }
 
     /// The place of a session that is on its way from another node.
@@ -55,6 +57,11 @@ final class ChatSession: StreamSubscriber {
 
     private static func ring(of node: ChatNode) -> ReplayRing {
         ReplayRing(maximumCount: node.world.configuration.replayEvents, maximumCost: 1 << 20)
+    }
+
+    private func register() {
+        node.sessions[key] = self
+        node.directory.set(key, loop: 0)
     }
 
     var world: ChatWorld { node.world }
@@ -120,12 +127,12 @@ final class ChatSession: StreamSubscriber {
         }
     }
 
-    /// Begins to gather the events of a stream; false if the session has it already.
+    /// Begins to gather the events of a stream; nil if the session has it already.
     @discardableResult
-    func subscribe(to key: StreamKey) -> Bool {
-        guard subscriptions[key] == nil else { return false }
+    func subscribe(to key: StreamKey) -> Subscription? {
+        guard phase != .ended, subscriptions[key] == nil else { return nil }
         subscriptions[key] = node.subscribe(self, to: key)
-        return true
+        return subscriptions[key]
     }
 
     private func stopWatching(_ snapshots: [GuildID: GuildSnapshot]) {
@@ -204,11 +211,6 @@ final class ChatSession: StreamSubscriber {
     /// One of its connections is gone.
     func detach(_ connection: Int) { if connection == self.connection { detach() } }
 
-    /// Whether all that comes after `sequence` is held, and the session is this user's.
-    func reaches(back sequence: UInt64, of userID: UserID) -> Bool {
-        self.userID == userID && ring.dispatches(after: sequence) != nil
-    }
-
     /// How many dispatches it keeps.
     var ringCount: Int { ring.count }
 
@@ -239,12 +241,14 @@ final class ChatSession: StreamSubscriber {
     func end(tellingClient: Bool) {
         guard phase != .ended else { return }
         phase = .ended
-        if node.sessions[key] === self { node.sessions[key] = nil }
+        if node.sessions[key] === self {
+            node.sessions[key] = nil
+            node.directory.remove(key)
+        }
         lateNews = []
         for guild in world.guilds where subscriptions[guild.key]?.visibility != nil { stopWatching(guild.key) }
         for key in subscriptions.keys.sorted(by: { $0.id < $1.id }) { unsubscribe(from: key) }
-        if let claim { node.ended(claim) }
-        claim = nil
+        node.arrivals.ended(self)
         if tellingClient { deliver { $0.invalidated() } }
         client = nil
     }
@@ -252,60 +256,44 @@ final class ChatSession: StreamSubscriber {
 
 // MARK: Moving between nodes
 
-extension ChatSession {
-    /// Where the session stands in each stream.
-    var places: [FrozenSession.Place] {
-        subscriptions.keys.sorted { $0.id < $1.id }.compactMap { key in
-            guard let subscription = subscriptions[key], let position = node.registry.position(of: subscription) else {
-                return nil
-            }
-            return FrozenSession.Place(key: key, position: position, visibility: subscription.visibility)
+extension ChatSession: MovableSession {
+    var isReady: Bool { phase == .ready }
+
+    var summary: SessionDescription {
+        SessionDescription(
+            identity: GatewayIdentity(userID: userID, isBot: false, loginID: nil),
+            request: IdentifyRequest(intents: [], largeThreshold: 50, shard: nil, presence: nil),
+            streams: places.filter { $0.position != nil }.map(\.key))
+    }
+
+    private var places: [SessionState.Place] {
+        subscriptions.values.sorted { $0.key.id < $1.key.id }.map {
+            SessionState.Place(key: $0.key, position: node.registry.position(of: $0), visibility: $0.visibility)
         }
     }
 
-    /// Returns the state that another node needs to continue from here; nil if the ring does not reach back so far.
-    /// - Parameter reached: up to where streams have been seen at least, whatever their last event was.
-    func state(after sequence: UInt64, reached: [StreamKey: StreamPosition]) -> FrozenSession? {
-        guard let missed = ring.dispatches(after: sequence) else { return nil }
-        return FrozenSession(
-            places: places.map { place in
-                FrozenSession.Place(
-                    key: place.key, position: max(place.position, reached[place.key] ?? .none),
-                    visibility: place.visibility)
-            },
-            joining: world.guilds.filter { guild in
-                subscriptions[guild.key].map { node.registry.position(of: $0) == nil } ?? false
-            }, lastSequence: ring.lastSequence, missed: missed.map(\.event))
+    func replay(after sequence: UInt64) -> [(sequence: UInt64, event: StreamEvent)]? {
+        ring.dispatches(after: sequence)
     }
 
-    /// Goes on from what another node knows of the session, unseen, until that has let go of it.
-    func restore(_ state: FrozenSession, claim: SessionClaim) {
-        ring = ReplayRing(
-            state.missed, upTo: state.lastSequence, maximumCount: ring.maximumCount, maximumCost: ring.maximumCost)
-        self.claim = claim
-        node.sessions[key] = self
+    func state(after sequence: UInt64) -> SessionState {
+        SessionState(lastSequence: ring.lastSequence, dispatchCount: ring.lastSequence - sequence, places: places)
+    }
+
+    /// Takes over the dispatches that another node held, and waits for the client.
+    func restore(_ dispatches: [StreamEvent], upTo sequence: UInt64) {
+        ring = ReplayRing(dispatches, upTo: sequence, maximumCount: ring.maximumCount, maximumCost: ring.maximumCost)
+        register()
         detachedSince = node.now
-        let followed = Set(state.places.map(\.key))
-        for key in subscriptions.keys.sorted(by: { $0.id < $1.id }) where !followed.contains(key) {
-            unsubscribe(from: key)
-            stopWatching(key)
-        }
-        for place in state.places {
-            guard let subscription = subscriptions[place.key] else { continue }
-            liveSince[place.key] = world.now
-            node.registry.becomeLive(subscription, at: place.position, visibility: place.visibility)
-        }
         isOnItsWay = false
-        for guild in state.joining { join(guild) }
-        hearLateNews()
     }
 
-    /// Its former holder has let go.
-    func isSettled() {
-        claim = nil
-        detachedSince = node.now
-        compareGuilds()
+    func continueStream(_ subscription: Subscription, after position: StreamPosition, visibility: ChannelVisibility?) {
+        liveSince[subscription.key] = world.now
+        node.registry.becomeLive(subscription, at: position, visibility: visibility)
     }
+
+    func end() { end(tellingClient: false) }
 }
 
 /// The state that a client receives when its session opens.

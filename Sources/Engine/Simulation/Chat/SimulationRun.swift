@@ -54,7 +54,7 @@ extension ChatWorld {
             && nodes.all.allSatisfy {
                 $0.isRunning && !$0.isPaused && $0.lane.rowCount == 0 && $0.held.isEmpty && $0.calls.isEmpty
                     && $0.sends.isEmpty
-                    && $0.people.isAtRest && $0.arrivals.isEmpty && $0.claims.isEmpty
+                    && $0.people.isAtRest && $0.arrivals.count == 0
             } && messages.people.outbox.isEmpty
     }
 

@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 
 /// The answer to a send from a session that has moved.
-struct ForwardedResponse: WireCodable, Equatable {
+package struct ForwardedResponse: WireCodable, Equatable {
     /// The send's place among those of its channel.
     var send: UInt64
     var channelID: ChannelID
@@ -15,13 +15,13 @@ struct ForwardedResponse: WireCodable, Equatable {
         self.body = body
     }
 
-    func encode(to writer: inout WireWriter) {
+    package func encode(to writer: inout WireWriter) {
         writer.unsigned(send)
         writer.value(channelID)
         writer.byteArray(body)
     }
 
-    init(from reader: inout WireReader) throws(WireError) {
+    package init(from reader: inout WireReader) throws(WireError) {
         self.init(send: try reader.unsigned(), channelID: try reader.value(), body: try reader.byteArray())
     }
 }

@@ -10,20 +10,17 @@ extension RealtimeLoop {
     ///
     /// One task waits for each stream that is behind: at most `LoopArrivals.maximum` sessions come to a loop at a time, and as long as
     /// they leave another.
-    func whenHandedOver(
-        _ heads: [StreamHead], before end: UInt64,
-        _ completion: @escaping @Sendable (_ loop: RealtimeLoop, _ isReached: Bool) -> Void
-    ) {
-        guard !heads.isEmpty else { return completion(self, true) }
-        let (services, home) = (services, index)
+    func whenHandedOver(_ heads: [StreamHead], before end: UInt64, _ completion: @escaping (Bool) -> Void) {
+        guard !heads.isEmpty else { return completion(true) }
+        let (services, home, completion) = (services, index, LoopConfined(completion))
         let left = LoopConfined((count: heads.count, isReached: true))
         for head in heads {
             services.run(onLoopOf: head.key) { source in
                 source.whenHandedOver(head, before: end, after: Self.backoffs.first) { isReached in
-                    services.run(on: home) { loop in
+                    services.run(on: home) { _ in
                         left.value.count -= 1
                         left.value.isReached = left.value.isReached && isReached
-                        if left.value.count == 0 { completion(loop, left.value.isReached) }
+                        if left.value.count == 0 { completion.value(left.value.isReached) }
                     }
                 }
             }

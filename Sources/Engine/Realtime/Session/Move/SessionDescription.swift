@@ -3,19 +3,19 @@ import FluxCommands
 import FluxCore
 
 /// A session's identity and subscriptions: enough to prepare a place for it.
-struct SessionDescription: WireCodable {
-    var identity: GatewayIdentity
+package struct SessionDescription: WireCodable {
+    package var identity: GatewayIdentity
     var request: IdentifyRequest
     /// Those in which it has a place; a guild whose snapshot it waits for is not among them.
     var streams: [StreamKey]
 
-    init(identity: GatewayIdentity, request: IdentifyRequest, streams: [StreamKey]) {
+    package init(identity: GatewayIdentity, request: IdentifyRequest, streams: [StreamKey]) {
         self.identity = identity
         self.request = request
         self.streams = streams
     }
 
-    func encode(to writer: inout WireWriter) {
+    package func encode(to writer: inout WireWriter) {
         writer.record { fields in
             fields.value(identity.userID)
             fields.bool(identity.isBot)
@@ -33,7 +33,7 @@ struct SessionDescription: WireCodable {
         }
     }
 
-    init(from reader: inout WireReader) throws(WireError) {
+    package init(from reader: inout WireReader) throws(WireError) {
         self = try reader.record { fields throws(WireError) in
             let identity = GatewayIdentity(
                 userID: try fields.value(), isBot: try fields.bool(), loginID: try fields.optional())

@@ -8,7 +8,7 @@ import FluxCore
 /// holder keeps the session until `settle`, and the taker sends its client nothing before `settled`. A holder that ends says `offer`
 /// of sessions whose clients are away, and the taker asks for them likewise. Before it leaves it says `confirm`: with `heard` it knows
 /// that no `settled` of it is lost with the link.
-enum SessionMoveMessage: WireCodable {
+package enum SessionMoveMessage: WireCodable {
     /// A client with the last dispatch `sequence` wants its session.
     case ask(ticket: UInt64, key: SessionKey, userID: UserID, sequence: UInt64)
     case refused(ticket: UInt64, SessionMoveRefusal)
@@ -33,7 +33,7 @@ enum SessionMoveMessage: WireCodable {
     /// All that was said before `confirm` is read.
     case heard(ticket: UInt64)
 
-    func encode(to writer: inout WireWriter) {
+    package func encode(to writer: inout WireWriter) {
         writer.record { fields in
             switch self {
             case .ask(let ticket, let key, let userID, let sequence):
@@ -99,7 +99,7 @@ enum SessionMoveMessage: WireCodable {
         }
     }
 
-    init(from reader: inout WireReader) throws(WireError) {
+    package init(from reader: inout WireReader) throws(WireError) {
         self = try reader.record { fields throws(WireError) in
             let number = try fields.byte()
             let ticket = try fields.unsigned(UInt64.self)

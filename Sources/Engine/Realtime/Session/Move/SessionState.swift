@@ -2,29 +2,29 @@ import FluxCluster
 import FluxCore
 
 /// A session as of the moment at which it is frozen. The dispatches of its replay ring follow.
-struct SessionState: WireCodable {
+package struct SessionState: WireCodable {
     /// Its place in one stream.
-    struct Place: WireCodable {
-        var key: StreamKey
+    package struct Place: WireCodable {
+        package var key: StreamKey
         /// Everything up to here has been seen; nil while a guild's snapshot is awaited: the taker asks for it anew.
-        var position: StreamPosition?
+        package var position: StreamPosition?
         /// The channels that the member may view there; nil for a user's stream.
-        var visibility: ChannelVisibility?
+        package var visibility: ChannelVisibility?
 
-        init(key: StreamKey, position: StreamPosition?, visibility: ChannelVisibility?) {
+        package init(key: StreamKey, position: StreamPosition?, visibility: ChannelVisibility?) {
             self.key = key
             self.position = position
             self.visibility = visibility
         }
 
-        func encode(to writer: inout WireWriter) {
+        package func encode(to writer: inout WireWriter) {
             writer.value(key)
             writer.optional(position)
             writer.bool(visibility != nil)
             if let visibility { writer.visibility(visibility) }
         }
 
-        init(from reader: inout WireReader) throws(WireError) {
+        package init(from reader: inout WireReader) throws(WireError) {
             let key = try reader.value(StreamKey.self)
             let position = try reader.optional(StreamPosition.self)
             let visibility = try reader.bool() ? try reader.visibility() : nil
@@ -58,7 +58,7 @@ struct SessionState: WireCodable {
     /// How often the session has moved before.
     var moves: UInt64
     /// The last sequence number that was given out.
-    var lastSequence: UInt64
+    package var lastSequence: UInt64
     /// How many dispatches follow; the last one is `lastSequence`.
     var dispatchCount: UInt64
     /// Whether its User actor was told that it waits for its client.
@@ -67,7 +67,7 @@ struct SessionState: WireCodable {
     var unavailableGuilds: [GuildID]
     /// The presence that the client shows for its user.
     var presence: SessionPresence
-    var places: [Place]
+    package var places: [Place]
     /// Answers to sends that are in flight, or that wait for those before them.
     var acknowledgements: PendingAcknowledgements
     var unroutedSends: [UnroutedSend]
@@ -94,7 +94,15 @@ struct SessionState: WireCodable {
         self.memberRequests = memberRequests
     }
 
-    func encode(to writer: inout WireWriter) {
+    /// A session that has nothing but streams and dispatches.
+    package init(lastSequence: UInt64, dispatchCount: UInt64, places: [Place]) {
+        self.init(
+            moves: 0, lastSequence: lastSequence, dispatchCount: dispatchCount, countsAsOffline: false,
+            unavailableGuilds: [], presence: SessionPresence(), places: places,
+            acknowledgements: PendingAcknowledgements(), unroutedSends: [], memberRequests: [])
+    }
+
+    package func encode(to writer: inout WireWriter) {
         writer.record { fields in
             fields.unsigned(moves)
             fields.unsigned(lastSequence)
@@ -110,7 +118,7 @@ struct SessionState: WireCodable {
         }
     }
 
-    init(from reader: inout WireReader) throws(WireError) {
+    package init(from reader: inout WireReader) throws(WireError) {
         self = try reader.record { fields throws(WireError) in
             SessionState(
                 moves: try fields.unsigned(), lastSequence: try fields.unsigned(),

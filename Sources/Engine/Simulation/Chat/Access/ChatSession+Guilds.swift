@@ -13,7 +13,7 @@ extension ChatSession {
         guard phase != .ended else { return }
         guard phase == .ready, !isOnItsWay else { return lateNews.append { $0.join(guild) } }
         doubtedLosses.remove(guild.id)
-        if subscribe(to: guild.key), let subscription = subscriptions[guild.key] { openGuild(guild, subscription) }
+        if let subscription = subscribe(to: guild.key) { openGuild(guild, subscription) }
     }
 
     /// The session's user is no member any more. The guild's own stream says so first, as long as its owner lives.
@@ -33,8 +33,7 @@ extension ChatSession {
 
     /// Asks a guild whether it is gone for the session, which was told so.
     func askAgain(_ guild: ChatGuild) {
-        guard phase == .ready, doubtedLosses.contains(guild.id), subscribe(to: guild.key),
-            let subscription = subscriptions[guild.key]
+        guard phase == .ready, doubtedLosses.contains(guild.id), let subscription = subscribe(to: guild.key)
         else { return }
         openGuild(guild, subscription)
     }
@@ -90,8 +89,7 @@ extension ChatSession {
 
     /// Lets a guild's events follow what the client was told of it.
     func follow(_ subscription: Subscription, from snapshot: GuildSnapshot) {
-        liveSince[subscription.key] = world.now
-        node.registry.becomeLive(subscription, at: snapshot.position, visibility: snapshot.visibility)
+        continueStream(subscription, after: snapshot.position, visibility: snapshot.visibility)
     }
 
     /// Asks again for a guild that could not be had, or did not know its member.
@@ -111,29 +109,8 @@ extension ChatSession {
         }
     }
 
-    /// The guild counts the session, which comes from another node. - Parameter completion: whether it knows of it.
-    func watch(_ key: StreamKey, _ completion: @escaping (Bool) -> Void) {
-        tell(key, { [userID, id = node.id] in $0.watch(userID, on: id) }, completion)
-    }
-
     /// The guild counts the session no longer.
-    func stopWatching(_ key: StreamKey) {
-        guard node.isRunning else { return }
-        tell(key, { [userID, id = node.id] in $0.unwatch(userID, on: id) }, { _ in })
-    }
-
-    private func tell(_ key: StreamKey, _ body: @escaping (GuildOwner) -> Void, _ completion: @escaping (Bool) -> Void)
-    {
-        guard let guild = world.guilds.first(where: { $0.key == key }) else { return completion(true) }
-        node.call(guild.slot, deadline: .seconds(5)) { (owner: ChatNode, respond: @escaping (Bool?) -> Void) in
-            owner.owner(of: guild) { owner in
-                if let owner { body(owner) }
-                respond(owner == nil ? nil : true)
-            }
-        } _: {
-            completion($0 ?? false)
-        }
-    }
+    func stopWatching(_ key: StreamKey) { node.stopWatching(key, as: userID) }
 
     /// Builds the part of a GUILD_CREATE that the simulation reads.
     private static func body(of guild: ChatGuild, _ visibility: ChannelVisibility) -> [UInt8] {

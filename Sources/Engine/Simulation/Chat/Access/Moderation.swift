@@ -126,8 +126,7 @@ final class Moderation {
         let earliest = toldAt[place].map { max($0 - world.now, .zero) } ?? .zero
         var latest = earliest
         for node in world.nodes.all where node.isRunning {
-            let coming = node.arrivals.sorted { $0.key < $1.key }.compactMap(\.value.session)
-            for session in node.sessions.values.sorted(by: { $0.number < $1.number }) + coming
+            for session in node.sessions.values.sorted(by: { $0.number < $1.number }) + node.arrivals.buffering
             where session.userID == request.userID {
                 let wait = max(earliest, world.milliseconds(0.2...20))
                 latest = max(latest, wait)
