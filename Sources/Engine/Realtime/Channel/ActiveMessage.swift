@@ -19,14 +19,14 @@ package final class ActiveMessage: @unchecked Sendable {
     package init() {}
 
     /// The newest state will not be durable: this is what stands.
-    package func restore(_ message: Message?) {
+    func restore(_ message: Message?) {
         self.message = message
         isDeleted = message == nil
         reactions = nil
     }
 
     /// Whether the reaction is there is not as was shown last, but as this says.
-    package func restore(_ change: ReactionChange) {
+    func restore(_ change: ReactionChange) {
         if change.isAdded {
             reactions?.add(change.emoji.key, by: change.userID)
         } else {

@@ -44,7 +44,7 @@ extension ChannelActor {
             loop.voice.desk(of: direct, epoch: epoch).restore(voiceRows.compactMap(VoiceState.init(stored:)))
         }
         if !state.owedCorrections.isEmpty {
-            Task { await channel.whenLocal { (channel: isolated ChannelActor) in channel.payCorrections() } }
+            Task { await channel.whenLocal { (channel: isolated ChannelActor) in channel.writer.payCorrections() } }
         }
         return channel
     }

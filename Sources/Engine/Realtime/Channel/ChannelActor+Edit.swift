@@ -14,11 +14,11 @@ extension ChannelActor {
         _ id: MessageID, _ operation: (isolated ChannelActor, ActiveMessage, Message) async throws -> Value
     ) async throws -> Value {
         let entry = active[id] ?? ActiveMessage()
-        active[id] = entry
+        writer.active[id] = entry
         entry.users += 1
         defer {
             entry.users -= 1
-            if entry.users == 0 { active[id] = nil }
+            if entry.users == 0 { writer.active[id] = nil }
         }
         if entry.message == nil { try await load(id, into: entry) }
         guard let message = entry.message else { throw APIError.unknownMessage }

@@ -28,7 +28,7 @@ extension ChannelActor {
                 channelID: channel.channelID, messageID: id, userID: userID, emoji: shown, isAdded: true)
             try await channel.record(
                 .messageReactionAdd, about: id, by: right,
-                makeBody: { channel.reactionBody(change, sequence: $0) },
+                makeBody: { channel.writer.reactionBody(change, sequence: $0) },
                 makeChange: { .reaction(change, $0) },
                 reactions: { [change] },
                 shown: { _ in entry.reactions?.add(shown.key, by: userID) })
@@ -67,7 +67,7 @@ extension ChannelActor {
             try await channel.record(
                 .messageReactionRemove, about: id,
                 by: WriteRight(caller: command.caller, needed: isOwn ? [] : .manageMessages),
-                makeBody: { channel.reactionBody(change, sequence: $0) },
+                makeBody: { channel.writer.reactionBody(change, sequence: $0) },
                 makeChange: { .reaction(change, $0) },
                 reactions: { [change] },
                 shown: { _ in entry.reactions?.remove(emoji.key, by: userID) })

@@ -20,7 +20,8 @@ struct PendingSend: Sendable {
     var hasBeenCounted = false
     /// The webhook or interaction that sends; nil for a member.
     var admitted: AdmittedSender?
-    let answer: ChannelActor.SendAnswer
+    /// Gets the message when it is durable; or an `APIError`, or `SlotLoss` where the new owner has to be asked.
+    let answer: @Sendable (Result<Message, any Error>) -> Void
 }
 
 extension ChannelActor {
@@ -86,15 +87,15 @@ extension ChannelActor {
         let now = services.clock.wallMilliseconds
         let key = send.idempotencyKey.map { NonceTable.Key(authorID: caller.userID, idempotencyKey: $0) }
         // The same request again, whose answer was lost: whatever has changed since, it has been carried out.
-        if let key, let earlier = state.nonces.message(of: key, at: now) { return answerRepeat(earlier, send) }
+        if let key, writer.answerRepeat(of: key, at: now, send.answer) { return }
         let permissions = try send.admitted.map { self.permissions(of: $0.sender, caller) } ?? permissions(of: caller)
         try requireMessages()
         guard permissions.contains(.sendMessages) else { throw APIError.missingPermissions }
         if send.admitted == nil || isDirect { try conversation.checkMaySend(caller.userID) }
         let draft = try MessageDraft(json: send.body, contentLimit: services.settings.rules().messageLength)
         let nonce = draft.nonceText.map { NonceTable.Key(authorID: caller.userID, nonce: $0) }
-        if let nonce, send.enforcesNonce || draft.enforceNonce, let earlier = state.nonces.message(of: nonce, at: now) {
-            return answerRepeat(earlier, send)
+        if let nonce, send.enforcesNonce || draft.enforceNonce, writer.answerRepeat(of: nonce, at: now, send.answer) {
+            return
         }
         if nonce != nil || key != nil, let wait = state.timeUntilRoomForNonce(at: now) {
             throw APIError.rateLimited(retryAfter: Double(wait) / 1000)
@@ -207,31 +208,23 @@ extension ChannelActor {
         message.components = stored(components, among: files)
     }
 
-    /// Gives a new message its number, hands it to the lane and shows it to everyone. The broadcast does not wait for the commit.
+    /// Commits a new message and shows it to everyone.
     func show(
-        _ unnumbered: Message, by author: ChatPerson, mentions: [User], referenced: Message.Referenced,
-        nonce: NonceTable.Key?, key: NonceTable.Key? = nil, answers: [SendAnswer]
+        _ message: Message, by author: ChatPerson, mentions: [User], referenced: Message.Referenced,
+        nonce: NonceTable.Key?, key: NonceTable.Key? = nil, answers: [ChannelWriter<ChannelActorHost>.Answer]
     ) throws(CommitRefusal) {
-        var message = unnumbered
-        let sequence = state.takeSequence()
-        message.seq = sequence
-        let shown = message
-        let row = MessageRow(shown, idempotencyKey: key?.idempotencyKey)
-        try commit(.createMessage(row), sequence: sequence) { channel, result in
-            channel.finishCreate(shown, nonce: nonce, key: key, result)
+        try writer.create(message, nonce: nonce, key: key, answers: answers) { shown in
+            if shown.mentionEveryone || !shown.mentions.isEmpty || !shown.mentionRoles.isEmpty {
+                conversation.mentionsSomebody(shown.id, in: channelID)
+            }
+            services.measurements.messageAccepted()
+            var json = JSONWriter(capacity: 896 + shown.content.utf8.count)
+            shown.write(
+                to: &json, author: author.user, mentions: mentions, referenced: referenced,
+                guildEvent: state.guildID.map { Message.GuildContext(guildID: $0, member: author.member) },
+                mediaBase: services.settings.mediaBase)
+            return json.bytes
         }
-        unsettledCreates[shown.id] = answers
-        state.created(shown, nonce: nonce, key: key)
-        if shown.mentionEveryone || !shown.mentions.isEmpty || !shown.mentionRoles.isEmpty {
-            conversation.mentionsSomebody(shown.id, in: channelID)
-        }
-        services.measurements.messageAccepted()
-        var writer = JSONWriter(capacity: 896 + shown.content.utf8.count)
-        shown.write(
-            to: &writer, author: author.user, mentions: mentions, referenced: referenced,
-            guildEvent: state.guildID.map { Message.GuildContext(guildID: $0, member: author.member) },
-            mediaBase: services.settings.mediaBase)
-        announce(.messageCreate, writer.bytes, LogMark(sequence: sequence, messageID: shown.id))
     }
 
     /// One use of a limit, for the edge.
@@ -249,57 +242,6 @@ extension ChannelActor {
     }
 
     private var slowmodeSeconds: Int { conversation.channel(channelID)?.slowmodeSeconds ?? 0 }
-
-    /// A repeat of a nonce: the first message answers, as soon as it is final.
-    private func answerRepeat(_ earlier: MessageID, _ send: PendingSend) {
-        if unsettledCreates[earlier] != nil {
-            unsettledCreates[earlier]?.append(send.answer)
-        } else if let message = state.tail[earlier] {
-            send.answer(.success(message))
-        } else {
-            Task { await self.findRepeated(earlier, send) }
-        }
-    }
-
-    private func findRepeated(_ id: MessageID, _ send: PendingSend) async {
-        // A message that was deleted since still answers for its nonce, without its content.
-        let stored = try? await services.messages.stored(id, in: channelID, guildID: state.guildID)
-        send.answer(stored.map { .success($0.message) } ?? .failure(APIError.serviceUnavailable))
-    }
-
-    /// A new message's fate is known.
-    private func finishCreate(
-        _ message: Message, nonce: NonceTable.Key?, key: NonceTable.Key?, _ result: LaneOutcome.Result
-    ) {
-        let answers = unsettledCreates.removeValue(forKey: message.id) ?? []
-        switch result {
-        case .committed:
-            if state.createSettled(message, nonce: nonce, key: key, isDurable: true),
-                let correction = state.owedCorrections.last
-            {
-                retract(correction)
-            }
-            services.measurements.becameFinal(message.id, at: services.clock.wallMilliseconds)
-            if message.belongs(to: message.authorID), conversation.participant(message.authorID)?.user.isBot == false {
-                loop.sentMarks.note(SentMark(channelID: channelID, messageID: message.id), by: message.authorID)
-            }
-            services.pushQueue.note(message)
-            for answer in answers { answer(.success(message)) }
-        case .refused, .withdrawn:
-            if state.createSettled(message, nonce: nonce, key: key, isDurable: false),
-                let correction = state.owedCorrections.last
-            {
-                retract(correction)
-            }
-            // It was never sent, so its author need not wait for the next one.
-            if !answers.isEmpty { slowmode.forget(message.authorID) }
-            let error: APIError = if case .refused = result { .refusedByDatabase } else { .notCommitted }
-            for answer in answers { answer(.failure(error)) }
-        case .lost:
-            // The batch may have been committed by the time that the lease was taken: the new owner knows.
-            for answer in answers { answer(.failure(SlotLoss.inFlight)) }
-        }
-    }
 
     // MARK: References
 

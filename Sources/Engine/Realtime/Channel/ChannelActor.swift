@@ -1,4 +1,3 @@
-import DequeModule
 import Distributed
 import FluxCluster
 import FluxCommands
@@ -7,7 +6,8 @@ import FluxStore
 
 /// Owns one channel or DM: gives its messages their order, shows them at once, and answers when they are durable.
 ///
-/// Runs on the loop of its slot, with its guild. The work is spread over extensions: sending, editing, reactions, reading.
+/// Runs on the loop of its slot, with its guild. The work is spread over extensions: sending, editing, reactions, reading. They check
+/// a command, and `ChannelWriter` carries it out.
 distributed actor ChannelActor: KeyedActor {
     typealias ActorSystem = ClusterActorSystem
 
@@ -18,20 +18,9 @@ distributed actor ChannelActor: KeyedActor {
     let loop: RealtimeLoop
     let body: ChannelEventBody
     let slot: Slot
-    var state: ChannelState
-    /// Messages that operations work on.
-    var active: [MessageID: ActiveMessage] = [:]
+    let writer: ChannelWriter<ChannelActorHost>
     /// Sends that wait for what an earlier one of the same author refers to, so that an author's order is kept.
     var waitingSends: [UserID: [PendingSend]] = [:]
-    /// Who waits for the fate of a message that a repeat of its nonce asked for again.
-    var unsettledCreates: [MessageID: [SendAnswer]] = [:]
-    /// Whether the oldest correction waits: for what it shows to be read, or for room in the lane.
-    var correctionsWait = false
-    /// Who waits until no correction is owed any more.
-    private var correctionWaiters: [CheckedContinuation<Void, Never>] = []
-    /// Whether the slot was lost, which the lane is the first to hear, or the actor let go. What the actor remembers of its last
-    /// changes may then never have been stored: it takes no more commands, nor answers repeats, from that (I3).
-    private(set) var isOver = false { didSet { if isOver { correctionsArePaid() } } }
     /// A message is pinned or unpinned when the one before it is stored so, or is not.
     let pinTurns = AsyncLock()
     let pollTurns = AsyncLock()
@@ -39,9 +28,6 @@ distributed actor ChannelActor: KeyedActor {
     var slowmode: SlowmodeClock
     /// How many times a DM began to read whether its people block one another.
     private var blockingReads: UInt64 = 0
-
-    /// Told the message when it is durable; or an `APIError`, or `SlotLoss` where the new owner has to be asked.
-    typealias SendAnswer = @Sendable (Result<Message, any Error>) -> Void
 
     init(
         channelID: ChannelID, slot: Slot, conversation: any Conversation, state: ChannelState, slowmode: SlowmodeClock,
@@ -51,15 +37,26 @@ distributed actor ChannelActor: KeyedActor {
         self.channelID = channelID
         self.slot = slot
         self.conversation = conversation
-        self.state = state
         self.slowmode = slowmode
         self.loop = loop
-        body = ChannelEventBody(channelID: channelID, guildID: state.guildID, epoch: state.epoch)
+        let body = ChannelEventBody(channelID: channelID, guildID: state.guildID, epoch: state.epoch)
+        let host = ChannelActorHost(body: body, slot: slot, conversation: conversation, loop: loop)
+        self.body = body
+        writer = ChannelWriter(state, host: host)
         if let guildID = state.guildID { loop.channelActivated(in: guildID) }
         if let direct = conversation as? DirectConversation { loop.directs[channelID] = direct }
         let settings = loop.services.settings
         limits = ChannelRateLimits(settings.rules().channelLimits)
+        host.actor = self
     }
+
+    // Yielded in place: a copy would make the next change copy the tables.
+    var state: ChannelState {
+        _read { yield writer.state }
+        _modify { yield &writer.state }
+    }
+    var active: [MessageID: ActiveMessage] { writer.active }
+    var isOver: Bool { writer.isOver }
 
     var canPassivate: Bool {
         !state.hasUnsettled && active.isEmpty && waitingSends.isEmpty && state.owedCorrections.isEmpty
@@ -67,13 +64,10 @@ distributed actor ChannelActor: KeyedActor {
     }
 
     func deactivated(_ reason: DeactivationReason) {
-        isOver = true
         if let guildID = state.guildID { loop.channelDeactivated(in: guildID) }
         if let direct = loop.directs[channelID], direct === conversation { loop.directs[channelID] = nil }
         if let direct = conversation as? DirectConversation { loop.voice.closeDesk(of: direct) }
-        for resume in state.abandonWaiters() { resume() }
-        for answers in unsettledCreates.values.joined() { answers(.failure(SlotLoss.inFlight)) }
-        unsettledCreates = [:]
+        writer.deactivate()
     }
 
     var services: RealtimeServices { loop.services }
@@ -169,47 +163,11 @@ distributed actor ChannelActor: KeyedActor {
 
     // MARK: Committing
 
-    /// Why the lane does not take a change.
-    enum CommitRefusal: Error {
-        /// It is at a bound; there will be room.
-        case laneIsFull
-        /// It takes nothing more.
-        case laneIsClosed
-    }
-
-    /// Hands a change with its number to the lane. `finished` is called when its fate is known, after `state` was told.
-    /// - Throws: if the lane does not take it; the number is free again then and nobody saw anything.
-    func commit(
-        _ change: Change, sequence: SequenceNumber,
-        finished: @escaping @Sendable (isolated ChannelActor, LaneOutcome.Result) -> Void
-    ) throws(CommitRefusal) {
-        do throws(StoreError) {
-            try loop.commit(change, slot: slot, epoch: state.epoch) { [weak self] result in
-                guard let self else { return }
-                self.assumeIsolated { channel in
-                    if result == .lost { channel.isOver = true }
-                    let ready = channel.state.settled(sequence)
-                    finished(channel, result)
-                    for resume in ready { resume() }
-                }
-            }
-        } catch {
-            state.returnSequence(sequence)
-            if case .overloaded = error { throw .laneIsFull }
-            throw .laneIsClosed
-        }
-    }
-
     /// Decides, shows and commits one logged change, and returns when it is durable.
     /// - Parameters:
     ///   - right: what the caller has to be allowed to now, however long ago the operation began (I7); nil for what the
     ///     channel does by itself.
-    ///   - makeBody: the event's `d`, given its seq.
-    ///   - makeChange: what is stored, given its log entry.
-    ///   - messages: the messages that are changed, each as it was and as it becomes (nil: deleted); if the change comes to
-    ///     nothing, everybody is shown what stands of them.
-    ///   - reactions: the reactions that are given or taken back, asked for when the change is decided; the same holds for them.
-    ///   - shown: brings what operations work on up to date, once the lane has taken the change.
+    ///   - reactions: asked for when the change is decided. `ChannelWriter.record` describes these and the other parameters.
     func record(
         _ kind: EventKind, about messageID: MessageID?, by right: WriteRight?, makeBody: (SequenceNumber) -> [UInt8],
         makeChange: (LogEntry) -> Change, messages: [MessageTransition] = [],
@@ -224,81 +182,31 @@ distributed actor ChannelActor: KeyedActor {
             try check(right)
             try checkThread(allows: kind, by: right.caller)
         }
-        let reactions = reactions()
-        let sequence = state.takeSequence()
-        let payload = makeBody(sequence)
-        var entry = LogEntry(
-            channelID: channelID, seq: sequence, epoch: state.epoch, kind: kind, messageID: messageID, payload: payload)
-        entry.audit = right?.audit
         let fate = LoopConfined<CheckedContinuation<LaneOutcome.Result, Never>?>(nil)
         let early = LoopConfined<LaneOutcome.Result?>(nil)
         do throws(CommitRefusal) {
-            try commit(makeChange(entry), sequence: sequence) { channel, result in
-                channel.settle(messages, reactions, by: sequence, result)
-                if let continuation = fate.value {
-                    continuation.resume(returning: result)
-                } else {
-                    early.value = result
-                }
-            }
+            try writer.record(
+                kind, about: messageID, makeBody: makeBody,
+                makeChange: { entry in
+                    var entry = entry
+                    entry.audit = right?.audit
+                    return makeChange(entry)
+                }, messages: messages, reactions: reactions(), shown: { shown(self) },
+                finished: { result in
+                    if let continuation = fate.value {
+                        continuation.resume(returning: result)
+                    } else {
+                        early.value = result
+                    }
+                })
         } catch {
             throw APIError.notCommitted
         }
-        for transition in messages {
-            // It may have waited for room, and another change have come before it.
-            let former = active[transition.former.id]?.message ?? transition.former
-            if let message = transition.message {
-                state.edited(message, from: former, by: sequence)
-            } else {
-                state.deleted([former], by: sequence)
-            }
-        }
-        for change in reactions { state.reacted(change, by: sequence) }
-        shown(self)
-        announce(kind, payload, LogMark(sequence: sequence, messageID: messageID))
         let result = await withCheckedContinuation { continuation in
             if let result = early.value { continuation.resume(returning: result) } else { fate.value = continuation }
         }
         try result.get()
         announce(right?.audit)
-    }
-
-    /// A message before and after a change.
-    struct MessageTransition {
-        let former: Message
-        /// Nil: it is deleted.
-        let message: Message?
-    }
-
-    /// The fate of a change of messages or reactions is known. One that will never be durable is taken back.
-    private func settle(
-        _ messages: [MessageTransition], _ reactions: [ReactionChange], by sequence: SequenceNumber,
-        _ result: LaneOutcome.Result
-    ) {
-        // The next owner decides the outcome of a lost change.
-        guard result != .lost else { return }
-        for transition in messages {
-            let id = transition.former.id
-            guard
-                state.changeSettled(id, by: sequence, as: transition.message, isDurable: result == .committed),
-                let correction = state.owedCorrections.last
-            else { continue }
-            retract(correction)
-        }
-        for change in reactions {
-            guard state.reactionSettled(change, by: sequence, isDurable: result == .committed),
-                let correction = state.owedCorrections.last
-            else { continue }
-            retract(correction)
-        }
-    }
-
-    /// Shows an entry of the log to everyone who listens.
-    func announce(_ kind: EventKind, _ payload: [UInt8], _ entry: LogMark) {
-        services.measurements.bodyEncoded()
-        conversation.advanced(
-            channelID, lastMessageID: state.lastMessageID, lastSequence: entry.sequence, epoch: state.epoch)
-        conversation.publish(kind, body: payload, in: channelID, entry)
     }
 
     /// Confirms a request that changes nothing, by checking the fence after the last change. An owner must not confirm it if it has
@@ -307,19 +215,11 @@ distributed actor ChannelActor: KeyedActor {
         try await loop.commit(.statements([]), slot: slot, epoch: state.epoch).get()
     }
 
-    /// Nothing is owed, or never will be paid here.
-    func correctionsArePaid() {
-        let waiters = correctionWaiters
-        correctionWaiters = []
-        for waiter in waiters { waiter.resume() }
-    }
-
     /// Returns when everything that is live now is final, so that what is read next stays true (I5).
     func settle() async {
         // Whoever reads what stands hears behind that no more of what was shown in vain: some count what they are told.
-        payCorrections()
-        if !state.owedCorrections.isEmpty, !isOver {
-            await withCheckedContinuation { correctionWaiters.append($0) }
+        if writer.owesCorrections {
+            await withCheckedContinuation { continuation in writer.whenCorrected { continuation.resume() } }
         }
         guard state.hasUnsettled else { return }
         await withCheckedContinuation { continuation in

@@ -62,21 +62,21 @@ package struct ChannelState {
     }
 
     /// Takes the number of the next change. Its fate must be told to `settled`.
-    package mutating func takeSequence() -> SequenceNumber {
+    mutating func takeSequence() -> SequenceNumber {
         lastSequence += 1
         settlement.began(lastSequence)
         return lastSequence
     }
 
     /// Gives back the number that was taken last: the change could not be handed to its lane and nobody saw it.
-    package mutating func returnSequence(_ sequence: SequenceNumber) {
+    mutating func returnSequence(_ sequence: SequenceNumber) {
         precondition(sequence == lastSequence, "only the last number can be given back")
         settlement.abandonLast(sequence)
         lastSequence -= 1
     }
 
     /// A new message was decided and shown.
-    package mutating func created(_ message: Message, nonce: NonceTable.Key?, key: NonceTable.Key? = nil) {
+    mutating func created(_ message: Message, nonce: NonceTable.Key?, key: NonceTable.Key? = nil) {
         precondition(lastMessageID.map { $0 < message.id } ?? true, "ids of a channel grow with its seqs")
         lastMessageID = message.id
         tail.append(message)
@@ -86,13 +86,13 @@ package struct ChannelState {
     }
 
     /// A message was changed by the change of this number, and shown so.
-    package mutating func edited(_ message: Message, from former: Message, by sequence: SequenceNumber) {
+    mutating func edited(_ message: Message, from former: Message, by sequence: SequenceNumber) {
         tail.replace(message)
         decided(former, sequence)
     }
 
     /// Messages were deleted by the change of this number, and are shown no more.
-    package mutating func deleted(_ messages: [Message], by sequence: SequenceNumber) {
+    mutating func deleted(_ messages: [Message], by sequence: SequenceNumber) {
         for message in messages {
             tail.remove(message.id)
             decided(message, sequence)
@@ -106,7 +106,7 @@ package struct ChannelState {
     }
 
     /// A reaction was given or taken back by the change of this number, and shown so.
-    package mutating func reacted(_ change: ReactionChange, by sequence: SequenceNumber) {
+    mutating func reacted(_ change: ReactionChange, by sequence: SequenceNumber) {
         if change.isAdded { tail.markReacted(change.messageID) }
         pendingReactions.decided(change, sequence, from: !change.isAdded)
         let key = ReactionFold.Key(change)
@@ -114,7 +114,7 @@ package struct ChannelState {
     }
 
     /// The fate of a reaction, or of its being taken back, is known. - Returns: whether something else has to be shown now.
-    package mutating func reactionSettled(
+    mutating func reactionSettled(
         _ change: ReactionChange, by sequence: SequenceNumber, isDurable: Bool
     ) -> Bool {
         guard let standing = pendingReactions.settled(change, sequence, isDurable: isDurable) else { return false }
@@ -126,7 +126,7 @@ package struct ChannelState {
     package mutating func timeUntilRoomForNonce(at now: Int64) -> Int64? { nonces.timeUntilRoom(at: now) }
 
     /// The fate of a new message is known. - Returns: whether it has to be taken back now.
-    package mutating func createSettled(
+    mutating func createSettled(
         _ message: Message, nonce: NonceTable.Key?, key: NonceTable.Key? = nil, isDurable: Bool
     ) -> Bool {
         if !isDurable {
@@ -139,7 +139,7 @@ package struct ChannelState {
 
     /// The fate of another change of a message is known. - Parameter state: what it makes of the message; nil if it deletes it.
     /// - Returns: whether something else has to be shown now.
-    package mutating func changeSettled(
+    mutating func changeSettled(
         _ id: MessageID, by sequence: SequenceNumber, as state: Message?, isDurable: Bool
     ) -> Bool {
         owe(pending.settled(id, sequence, as: state, isDurable: isDurable, makesMessage: false))
@@ -151,7 +151,7 @@ package struct ChannelState {
     }
 
     /// The fate of a correction is known. What did not become durable either is shown again, unless something newer was since.
-    package mutating func correctionSettled(
+    mutating func correctionSettled(
         _ correction: PendingChanges.Correction, by sequence: SequenceNumber, isDurable: Bool
     ) {
         if case .reaction(let change) = correction {
@@ -176,17 +176,17 @@ package struct ChannelState {
     }
 
     /// The oldest correction that was owed is in the lane, under this number. Its fate must be told to `correctionSettled`.
-    package mutating func paid(by sequence: SequenceNumber) {
+    mutating func paid(by sequence: SequenceNumber) {
         guard case .reaction(let change) = owedCorrections.removeFirst() else { return }
         pendingReactions.decided(change, sequence, from: change.isAdded)
     }
 
     /// A change's fate is known. - Returns: what waited for it.
-    package mutating func settled(_ sequence: SequenceNumber) -> [() -> Void] { settlement.settled(sequence) }
+    mutating func settled(_ sequence: SequenceNumber) -> [() -> Void] { settlement.settled(sequence) }
 
     package mutating func whenSettled(_ resume: @escaping () -> Void) { settlement.whenSettled(resume) }
 
-    package mutating func abandonWaiters() -> [() -> Void] { settlement.abandon() }
+    mutating func abandonWaiters() -> [() -> Void] { settlement.abandon() }
 }
 
 extension ChannelState {

@@ -17,6 +17,6 @@ extension LaneOutcome.Result {
 
 extension APIError {
     /// The database refused what was sent, such as a text with a NUL inside.
-    static let refusedByDatabase = APIError.form(
+    package static let refusedByDatabase = APIError.form(
         [], code: "BASE_TYPE_INVALID", message: "The content cannot be stored.")
 }

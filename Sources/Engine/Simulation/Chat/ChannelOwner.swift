@@ -3,7 +3,7 @@ import FluxCore
 import FluxRealtime
 import FluxStore
 
-/// A channel at its owner: what `ChannelActor` does around `ChannelState`.
+/// A channel at its owner: stands in for `ChannelActor`'s checks and reads, around production's `ChannelWriter`.
 final class ChannelOwner {
     /// The outcome of a write.
     enum Answer {
@@ -15,6 +15,14 @@ final class ChannelOwner {
         case notCommitted
         /// The slot was lost in the middle: the next owner knows.
         case slotLost
+
+        init(_ result: Result<Message, any Error>) {
+            switch result {
+            case .success(let message): self = .done(message.id, message.seq)
+            case .failure(is SlotLoss): self = .slotLost
+            case .failure(let error): self = error as? APIError == .refusedByDatabase ? .refused : .notCommitted
+            }
+        }
 
         /// Whether the write has failed, so that later ones go on without it.
         var isFailure: Bool {
@@ -29,12 +37,8 @@ final class ChannelOwner {
 
     let id: ChannelID
     let home: any ChannelHome
-    @exclusivity(unchecked) var state: ChannelState
-    /// Messages that reactions are being made to.
-    @exclusivity(unchecked) var active: [MessageID: ActiveMessage] = [:]
-    /// Who waits for the fate of a message.
-    private var unsettledCreates: [MessageID: [Respond]] = [:]
-    private(set) var isActive = true
+    let writer: ChannelWriter<SimulatedChannelHost>
+    private var isActive = true
 
     init(_ id: ChannelID, home: any ChannelHome, _ stored: MessageDatabase.Activation) {
         self.id = id
@@ -44,7 +48,7 @@ final class ChannelOwner {
         if bug != .nonceForgotten {
             for nonce in stored.nonces { nonces.record(nonce.key, messageID: nonce.message) }
         }
-        state = ChannelState(
+        var state = ChannelState(
             id: id, guildID: home.guildID, epoch: home.epoch,
             lastSequence: bug == .sequenceRestarts ? 0 : stored.lastSequence, lastMessageID: stored.lastMessageID,
             tail: MessageTail(
@@ -52,195 +56,98 @@ final class ChannelOwner {
             nonces: nonces, lastPinAt: nil)
         state.oweInherited(
             bug == .reactionVoidsForgotten ? stored.corrections.filter(\.isOfMessage) : stored.corrections)
-        payCorrections()
+        writer = ChannelWriter(state, host: SimulatedChannelHost(id: id, home: home))
+        writer.payCorrections()
     }
 
     var node: ChatNode { home.node }
     var world: ChatWorld { home.node.world }
+    var state: ChannelState { _read { yield writer.state } }
+    /// The seq that the next change gets.
+    var nextSequence: SequenceNumber { state.lastSequence + 1 }
     var hasUnsettled: Bool { state.hasUnsettled || !state.owedCorrections.isEmpty }
 
     func deactivate() {
         isActive = false
-        for resume in state.abandonWaiters() { resume() }
-        for id in unsettledCreates.keys.sorted() {
-            for respond in unsettledCreates[id] ?? [] { respond(.slotLost) }
-        }
-        unsettledCreates = [:]
+        writer.deactivate()
     }
 
     // MARK: Writes
 
     /// Decides on a send with a nonce.
     func send(_ nonce: NonceTable.Key, _ respond: @escaping Respond) {
+        guard !writer.isOver else { return respond(.slotLost) }
         guard home.permits(.sendMessages, to: nonce.authorID, in: self.id) else { return respond(.refused) }
         let now = world.wallClock(of: node.id)
-        if let earlier = state.nonces.message(of: nonce, at: now) { return answerRepeat(earlier, respond) }
-        guard state.timeUntilRoomForNonce(at: now) == nil,
+        let answer = { respond(Answer($0)) }
+        if writer.answerRepeat(of: nonce, at: now, answer) { return }
+        guard writer.state.timeUntilRoomForNonce(at: now) == nil,
             let id = node.minter.mint(atMilliseconds: now, above: state.lastMessageID)
         else { return respond(.notCommitted) }
-        let sequence = state.takeSequence()
-        let number = world.ledger.add(
-            Ledger.Decision(
-                kind: .create, channel: self.id, sequence: sequence, epoch: state.epoch, message: id), at: world.now)
+        let number = writer.host.note(.create, id, nextSequence)
         noteWrite(number, by: nonce.authorID)
         let message = Message(
             id: id, channelID: self.id, guildID: state.guildID, authorID: nonce.authorID, content: String(number),
-            nonce: .string(nonce.nonce), seq: sequence, epoch: state.epoch)
-        let isTaken = commit(.createMessage(MessageRow(message)), sequence) { [self] result in
-            finishCreate(message, nonce, result)
-        }
-        guard isTaken else { return respond(.notCommitted) }
-        unsettledCreates[id] = [respond]
-        state.created(message, nonce: nonce)
-        announce(.messageCreate, Ledger.body(number), sequence, id)
-        if world.bug == .acknowledgedBeforeCommit {
-            unsettledCreates[id] = []
-            respond(.done(id, sequence))
+            nonce: .string(nonce.nonce), seq: 0, epoch: state.epoch)
+        let isEarly = world.bug == .acknowledgedBeforeCommit
+        do {
+            try writer.create(message, nonce: nonce, key: nil, answers: isEarly ? [] : [answer]) { _ in
+                Ledger.body(number)
+            }
+            if isEarly { respond(.done(id, state.lastSequence)) }
+        } catch {
+            respond(.notCommitted)
         }
     }
 
     /// Changes or deletes a message, which is the user's own.
     func change(_ message: MessageID, _ kind: Ledger.Decision.Kind, by userID: UserID, _ respond: @escaping Respond) {
-        guard home.permits([], to: userID, in: id) else { return respond(.refused) }
-        guard let stored = state.tail[message] else { return respond(.refused) }
-        let sequence = state.takeSequence()
-        let number = world.ledger.add(
-            Ledger.Decision(kind: kind, channel: id, sequence: sequence, epoch: state.epoch, message: message),
-            at: world.now)
+        guard !writer.isOver else { return respond(.slotLost) }
+        guard home.permits([], to: userID, in: id), let stored = state.tail[message] else { return respond(.refused) }
+        let number = writer.host.note(kind, message, nextSequence)
         noteWrite(number, by: userID)
-        let eventKind: EventKind = kind == .update ? .messageUpdate : .messageDelete
-        let entry = LogEntry(
-            channelID: id, seq: sequence, epoch: state.epoch, kind: eventKind, messageID: message,
-            payload: Ledger.body(number))
-        let change: Change =
-            kind == .update ? .updateMessage(MessageRow(stored), entry) : .deleteMessages([message], id, entry)
-        var changed: Message? = stored
-        if kind == .update { changed?.content = String(number) } else { changed = nil }
-        let isTaken = commit(change, sequence) { [self, changed] result in
-            if result != .lost,
-                state.changeSettled(message, by: sequence, as: changed, isDurable: result == .committed)
-            {
-                retract()
-            }
-            respond(result == .committed ? .done(message, sequence) : .notCommitted)
-        }
-        guard isTaken else { return respond(.notCommitted) }
-        if let changed {
-            state.edited(changed, from: stored, by: sequence)
-        } else {
-            state.deleted([stored], by: sequence)
-            active[message]?.markDeleted()
-        }
-        announce(eventKind, Ledger.body(number), sequence, message)
-    }
-
-    private func answerRepeat(_ earlier: MessageID, _ respond: @escaping Respond) {
-        if unsettledCreates[earlier] != nil {
-            unsettledCreates[earlier]?.append(respond)
-        } else if let message = state.tail[earlier] {
-            respond(.done(earlier, message.seq))
-        } else {
-            world.read(for: node) { [id] in
-                $0.log(of: id).rows[earlier]?.message.seq
-            } _: { sequence in
-                respond((sequence ?? nil).map { .done(earlier, $0) } ?? .notCommitted)
-            }
-        }
-    }
-
-    private func finishCreate(_ message: Message, _ nonce: NonceTable.Key, _ result: LaneOutcome.Result) {
-        let responds = unsettledCreates.removeValue(forKey: message.id) ?? []
-        switch result {
-        case .committed:
-            if state.createSettled(message, nonce: nonce, isDurable: true) { retract() }
-            for respond in responds { respond(.done(message.id, message.seq)) }
-        case .refused, .withdrawn:
-            if state.createSettled(message, nonce: nonce, isDurable: false) { retract() }
-            let answer: Answer = if case .refused = result { .refused } else { .notCommitted }
-            for respond in responds { respond(answer) }
-        case .lost:
-            for respond in responds { respond(.slotLost) }
-        }
-    }
-
-    /// Something is owed since just now.
-    func retract() {
-        switch state.owedCorrections.last {
-        case .deletion(let id)?: active[id]?.restore(nil)
-        case .state(let message)?: active[message.id]?.restore(message)
-        case .reaction(let change)?: active[change.messageID]?.restore(change)
-        case nil: break
-        }
-        payCorrections()
-    }
-
-    private func payCorrections() {
-        while isActive, let correction = state.owedCorrections.first {
-            let message = correction.messageID
-            let sequence = state.takeSequence()
-            let (kind, number): (EventKind, Int) =
-                switch correction {
-                case .deletion:
-                    (
-                        .messageDelete,
-                        world.ledger.add(
-                            Ledger.Decision(
-                                kind: .retract, channel: id, sequence: sequence, epoch: state.epoch, message: message),
-                            at: world.now)
-                    )
-                case .state(let standing): (.messageUpdate, Int(standing.content) ?? 0)
-                case .reaction(let change): tell(change, sequence)
+        var changed = kind == .update ? stored : nil
+        changed?.content = String(number)
+        record(
+            kind == .update ? .messageUpdate : .messageDelete, about: message, number,
+            makeChange: {
+                kind == .update ? .updateMessage(MessageRow(stored), $0) : .deleteMessages([message], id, $0)
+            },
+            messages: [MessageTransition(former: stored, message: changed)],
+            shown: {
+                if let changed {
+                    writer.active[message]?.message = changed
+                } else {
+                    writer.active[message]?.markDeleted()
                 }
-            let entry = LogEntry(
-                channelID: id, seq: sequence, epoch: state.epoch, kind: kind, messageID: message,
-                payload: Ledger.body(number))
-            let isTaken = commit(.logOnly(entry, about: correction.subject), sequence) { [self] result in
-                state.correctionSettled(correction, by: sequence, isDurable: result != .withdrawn)
-                payCorrections()
-            }
-            guard isTaken else {
-                return world.after(.milliseconds(500), on: node) { [self] in payCorrections() }
-            }
-            state.paid(by: sequence)
-            announce(kind, Ledger.body(number), sequence, message)
-        }
+            }, respond)
     }
 
-    /// Returns the event that restates whether a reaction exists.
-    private func tell(_ change: ReactionChange, _ sequence: SequenceNumber) -> (EventKind, Int) {
-        let number = world.ledger.add(
-            Ledger.Decision(
-                kind: change.isAdded ? .react : .unreact, channel: id, sequence: sequence, epoch: state.epoch,
-                message: change.messageID), at: world.now)
-        world.ledger.reactions[number] = ReactionFold.Key(change)
-        return (change.isAdded ? .messageReactionAdd : .messageReactionRemove, number)
-    }
-
-    /// Hands a change with its number to the lane; false if it takes nothing.
-    func commit(
-        _ change: Change, _ sequence: SequenceNumber, _ finished: @escaping (LaneOutcome.Result) -> Void
-    ) -> Bool {
+    /// Carries out the decision with this number. The answer is lost if the channel is deactivated first.
+    func record(
+        _ kind: EventKind, about message: MessageID, _ number: Int, makeChange: (LogEntry) -> Change,
+        messages: [MessageTransition] = [], reactions: [ReactionChange] = [], shown: () -> Void,
+        _ respond: @escaping Respond
+    ) {
+        let sequence = nextSequence
         do {
-            try node.commit(change, slot: home.slot, epoch: state.epoch) { [self] result in
-                guard isActive else { return }
-                let ready = state.settled(sequence)
-                finished(result)
-                for resume in ready { resume() }
-            }
-            return true
+            try writer.record(
+                kind, about: message, makeBody: { _ in Ledger.body(number) }, makeChange: makeChange,
+                messages: messages,
+                reactions: reactions, shown: shown,
+                finished: { [self] result in
+                    if isActive { respond(result == .committed ? .done(message, sequence) : .notCommitted) }
+                })
         } catch {
-            state.returnSequence(sequence)
-            return false
+            respond(.notCommitted)
         }
-    }
-
-    func announce(_ kind: EventKind, _ body: [UInt8], _ sequence: SequenceNumber, _ message: MessageID) {
-        home.publish(
-            kind, body: body, ChannelHead(channelID: id, sequence: sequence, epoch: state.epoch), message,
-            lastMessageID: state.lastMessageID)
     }
 
     // MARK: Reads
+
+    private func whenSettled(_ resume: @escaping () -> Void) {
+        writer.whenCorrected { [unowned writer] in writer.state.whenSettled(resume) }
+    }
 
     /// Returns the events after an entry that a client holds; read when all that is live is final.
     func events(
@@ -258,7 +165,7 @@ final class ChannelOwner {
     func events(
         after sequence: SequenceNumber, epoch: Epoch?, limit: Int, _ respond: @escaping (ChannelEventPage?) -> Void
     ) {
-        state.whenSettled { [unowned self] in
+        whenSettled { [unowned self] in
             world.read(for: node) { [id] in
                 $0.events(of: id, after: sequence, epoch: epoch, limit: limit)
             } _: {
@@ -273,7 +180,7 @@ final class ChannelOwner {
         for userID: UserID, _ question: @escaping (MessageDatabase) -> Value, _ respond: @escaping (Value?) -> Void
     ) {
         guard home.permits(.readMessageHistory, to: userID, in: id) else { return respond(nil) }
-        state.whenSettled { [unowned self] in
+        whenSettled { [unowned self] in
             world.read(for: node) { [self] in
                 let lease = world.bug == .readWithoutLease ? nil : world.cluster.database.lease(of: home.slot)
                 return (value: question($0), epoch: max($0.log(of: id).head.epoch, lease?.epoch ?? 0))

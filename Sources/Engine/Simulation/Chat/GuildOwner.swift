@@ -60,7 +60,7 @@ final class GuildOwner: ChannelHome {
     }
 
     func publish(
-        _ kind: EventKind, body: [UInt8], _ head: ChannelHead, _ message: MessageID, lastMessageID: MessageID?
+        _ kind: EventKind, body: [UInt8], _ head: ChannelHead, _ message: MessageID?, lastMessageID: MessageID?
     ) {
         state.advance(head.channelID, lastMessageID: lastMessageID, lastSequence: head.sequence, epoch: head.epoch)
         let event = publisher.next(

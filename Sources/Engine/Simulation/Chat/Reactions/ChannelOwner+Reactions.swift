@@ -11,17 +11,17 @@ extension ChannelOwner {
         guard home.permits(Self.needed(for: change), to: change.userID, in: id),
             let message = state.tail[change.messageID]
         else { return respond(.refused) }
-        let entry = active[change.messageID] ?? ActiveMessage()
-        active[change.messageID] = entry
+        let entry = writer.active[change.messageID] ?? ActiveMessage()
+        writer.active[change.messageID] = entry
         entry.users += 1
         if entry.message == nil { entry.message = message }
         let finish: Respond = { [self] answer in
             entry.users -= 1
-            if entry.users == 0 { active[change.messageID] = nil }
+            if entry.users == 0 { writer.active[change.messageID] = nil }
             respond(answer)
         }
         withReactions(of: change.messageID, in: entry) { [self] reactions in
-            guard let reactions, isActive else { return finish(.notCommitted) }
+            guard let reactions, !writer.isOver else { return finish(.notCommitted) }
             decide(change, entry, reactions, finish)
         }
     }
@@ -55,30 +55,17 @@ extension ChannelOwner {
         guard reactions.has(emoji, by: change.userID) != change.isAdded, !entry.isDeleted,
             home.permits(Self.needed(for: change), to: change.userID, in: id)
         else { return respond(.refused) }
-        let sequence = state.takeSequence()
-        let number = world.ledger.add(
-            Ledger.Decision(
-                kind: change.isAdded ? .react : .unreact, channel: id, sequence: sequence, epoch: state.epoch,
-                message: change.messageID), at: world.now)
-        world.ledger.reactions[number] = ReactionFold.Key(change)
+        let number = writer.host.note(change, nextSequence)
         noteWrite(number, by: change.userID)
-        let kind: EventKind = change.isAdded ? .messageReactionAdd : .messageReactionRemove
-        let logged = LogEntry(
-            channelID: id, seq: sequence, epoch: state.epoch, kind: kind, messageID: change.messageID,
-            payload: Ledger.body(number))
-        let isTaken = commit(.reaction(change, logged), sequence) { [self] result in
-            if result != .lost, state.reactionSettled(change, by: sequence, isDurable: result == .committed) {
-                retract()
-            }
-            respond(result == .committed ? .done(change.messageID, sequence) : .notCommitted)
-        }
-        guard isTaken else { return respond(.notCommitted) }
-        if change.isAdded {
-            entry.reactions?.add(emoji, by: change.userID)
-        } else {
-            entry.reactions?.remove(emoji, by: change.userID)
-        }
-        state.reacted(change, by: sequence)
-        announce(kind, Ledger.body(number), sequence, change.messageID)
+        record(
+            change.isAdded ? .messageReactionAdd : .messageReactionRemove, about: change.messageID, number,
+            makeChange: { .reaction(change, $0) }, reactions: [change],
+            shown: {
+                if change.isAdded {
+                    entry.reactions?.add(emoji, by: change.userID)
+                } else {
+                    entry.reactions?.remove(emoji, by: change.userID)
+                }
+            }, respond)
     }
 }
