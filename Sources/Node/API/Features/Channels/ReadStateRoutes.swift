@@ -10,8 +10,7 @@ struct ReadStateRoutes {
             .post, "/channels/{channel}/messages/{message}/ack", "Mark a channel as read", access: .person,
             limit: .acknowledge, body: ["manual?": .bool, "mention_count?": .range(0, 1_000_000)],
             response: ["token": .null]
-        ) {
-            request in
+        ) { request in
             try await services.perform(
                 .acknowledge(request.id("channel"), request.id("message")), request, body: request.json())
         }
