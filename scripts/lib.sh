@@ -24,6 +24,9 @@ need_swift() {
     esac
 }
 
+# `swift build`, with the allocator that the node uses: the compiler spends a seventh of its time in the C library's.
+swift_build() { LD_PRELOAD=libjemalloc.so.2 swift build "$@"; }
+
 has_package() { [ "$(dpkg-query -W -f='${db:Status-Status}' "$1" 2>/dev/null)" = installed ]; }
 
 has_postgres() {
