@@ -23,8 +23,12 @@ final class LoopTurn: @unchecked Sendable {
     private static let readingBound = 1_024
     /// A loop that was without a turn for this long is taken to have read its sockets.
     private static let rest = TimeAmount.milliseconds(1)
-    /// Long enough for NIO to find no task ready.
-    private static let pause = TimeAmount.microseconds(20)
+    /// Long enough for NIO to find no task ready, which takes it far longer without optimisation and under a sanitizer.
+    #if DEBUG
+        private static let pause = TimeAmount.microseconds(400)
+    #else
+        private static let pause = TimeAmount.microseconds(20)
+    #endif
 
     private let eventLoop: any EventLoop
     private let index: Int
