@@ -27,6 +27,13 @@ need_swift() {
 # `swift build`, with the allocator that the node uses: the compiler spends a seventh of its time in the C library's.
 swift_build() { LD_PRELOAD=libjemalloc.so.2 swift build "$@"; }
 
+# quick_build OPTION...: a release build in .build/run, in which scripts/swiftc chooses each module's optimisation.
+quick_build() {
+    mkdir -p .build/run
+    REAL_SWIFTC=$(command -v swiftc) MODULE_LOG=$root/.build/run/modules.log SWIFT_EXEC=$root/scripts/swiftc \
+        swift_build -c release --scratch-path .build/run -debug-info-format none --quiet "$@"
+}
+
 has_package() { [ "$(dpkg-query -W -f='${db:Status-Status}' "$1" 2>/dev/null)" = installed ]; }
 
 has_postgres() {
