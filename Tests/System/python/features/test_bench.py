@@ -7,6 +7,7 @@ import pytest
 
 
 @pytest.mark.long
+@pytest.mark.standalone
 def test_every_load_runs_clean_and_draws_its_page(own_cluster, tmp_path):
     cluster = own_cluster(1)
     node, people = cluster.nodes[0], cluster.provision(10, 1, 10)
