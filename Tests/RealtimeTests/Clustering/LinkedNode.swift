@@ -145,9 +145,11 @@ final class LinkedCluster: Sendable {
     /// Waits until these nodes own all slots, each its share, and each knows where all slots are.
     func untilSharedOut(among nodes: [LinkedNode], sourceLocation: SourceLocation = #_sourceLocation) async throws {
         let rendezvous = Rendezvous(nodes.map { .init(node: $0.id) })
+        // Hashed once: under a sanitizer, each poll would take the processor from the hand-overs that it waits for.
+        let owners = Slot.all.map { (slot: $0, node: rendezvous.owner(of: $0)) }
         try await eventually("the slots are shared out", sourceLocation: sourceLocation) {
-            nodes.allSatisfy { node in
-                Slot.all.allSatisfy { node.node.system.assignment(of: $0).node == rendezvous.owner(of: $0) }
+            owners.allSatisfy { owner in
+                nodes.allSatisfy { $0.node.system.assignment(of: owner.slot).node == owner.node }
             }
         }
     }
