@@ -24,7 +24,9 @@ public final class ClientConnection: Sendable {
         host: String, port: Int, tls: TLSContext?, group: any EventLoopGroup, policy: DestinationPolicy? = nil,
         timeout: TimeAmount = .seconds(10)
     ) async throws -> ClientConnection {
-        try await ClientBootstrap(group: group)
+        let loop = group.next()
+        return try await ClientBootstrap(group: loop)
+            .resolver(policy == nil ? nil : HostResolver(host: host, port: port, on: loop))
             .connectTimeout(timeout)
             .channelOption(.autoRead, value: false)
             .channelOption(.tcpOption(.tcp_nodelay), value: 1)

@@ -6,7 +6,7 @@ import NIOPosix
 
 /// The HTTP client for calls to other servers. Each request has a connection of its own.
 ///
-/// It follows no redirect and repeats nothing. Callers limit how many requests they run at once.
+/// Only `download` follows redirects, and nothing is repeated. Callers limit how many requests they run at once.
 public struct OutgoingHTTP: Sendable {
     private let group: any EventLoopGroup
     private let policy: DestinationPolicy
@@ -29,6 +29,13 @@ public struct OutgoingHTTP: Sendable {
 
     /// Sends the request and reads the whole response. Cancelling the task closes the connection.
     public func send(_ request: OutgoingRequest) async throws(OutgoingError) -> OutgoingResponse {
+        try await send(request) { _ in .whole(atMost: request.sizeLimit) }
+    }
+
+    /// - Parameter bodyLimit: gets the response's head.
+    func send(
+        _ request: OutgoingRequest, bodyLimit: (OutgoingResponse) -> BodyLimit
+    ) async throws(OutgoingError) -> OutgoingResponse {
         let limit = TimeAmount(request.timeLimit)
         let deadline = NIODeadline.now() + limit
         do {
@@ -48,7 +55,7 @@ public struct OutgoingHTTP: Sendable {
                 }
                 // A quick server has answered and closed by now, and the end of the request has no bytes.
                 try? await connection.send(.end(nil))
-                return try await Self.response(from: connection, limit: request.sizeLimit)
+                return try await Self.response(from: connection, limit: bodyLimit)
             } onCancel: {
                 connection.close()
             }
@@ -65,18 +72,29 @@ public struct OutgoingHTTP: Sendable {
         }
     }
 
-    private static func response(from connection: ClientConnection, limit: Int) async throws -> OutgoingResponse {
+    private static func response(
+        from connection: ClientConnection, limit choose: (OutgoingResponse) -> BodyLimit
+    ) async throws -> OutgoingResponse {
         var response = OutgoingResponse(status: 0, headers: [:], body: [])
+        var limit = BodyLimit.whole(atMost: 0)
         while true {
             switch try await connection.next(isPatient: true) {
             case .head(let head):
                 response.status = Int(head.status.code)
                 response.headers = head.headers
+                limit = choose(response)
             case .body(let bytes):
-                guard response.body.count + bytes.readableBytes <= limit else { throw OutgoingError.tooLarge(limit) }
                 response.body += bytes.readableBytesView
             case .end:
                 return response
+            }
+            switch limit {
+            case .whole(let most) where response.body.count > most:
+                throw OutgoingError.tooLarge(most)
+            case .prefix(let count) where response.body.count >= count:
+                response.body.removeLast(response.body.count - count)
+                return response
+            default: break
             }
         }
     }

@@ -48,4 +48,26 @@ public struct WebAddress: Sendable, Equatable {
 
     /// The scheme, host and port, such as `https://example.org`.
     public var origin: String { (isSecure ? "https://" : "http://") + hostField }
+
+    /// The whole URL, in ASCII and without a fragment.
+    public var url: String { origin + target }
+
+    /// The address that a redirect or a link on this page means (RFC 3986, 5.2). Nil if that is no `http` or `https` URL.
+    func resolving(_ reference: String) -> WebAddress? {
+        guard reference.utf8.count <= 8_192 else { return nil }
+        let text = reference.withoutSpaceAround.cuttingCharacters().replacing(" ", with: "%20").prefix { $0 != "#" }
+        if text.prefix(while: { $0 != "/" && $0 != "?" }).contains(":") { return WebAddress(String(text)) }
+        if text.hasPrefix("//") { return WebAddress((isSecure ? "https:" : "http:") + text) }
+        if text.isEmpty { return self }
+        let (base, path) = (target.prefix { $0 != "?" }, text.prefix { $0 != "?" })
+        if path.isEmpty { return WebAddress(origin + base + text) }
+        let folders = path.hasPrefix("/") ? [] : base.split(separator: "/", omittingEmptySubsequences: false).dropLast()
+        let segments = (folders + path.split(separator: "/", omittingEmptySubsequences: false)).dropFirst()
+        var kept: [Substring] = []
+        for segment in segments where segment != "." {
+            if segment == ".." { _ = kept.popLast() } else { kept.append(segment) }
+        }
+        if segments.last == "." || segments.last == ".." { kept.append("") }
+        return WebAddress(origin + "/" + kept.joined(separator: "/") + text[path.endIndex...])
+    }
 }

@@ -22,7 +22,6 @@ actor WebhookAvatars {
     private static let lifetime = Duration.seconds(600)
     private static let timeLimit = Duration.seconds(3)
     private static let sizeLimit = 2 << 20
-    private static let redirects = 2
 
     private let outgoing: OutgoingHTTP
     private let images: ImageStore
@@ -82,19 +81,9 @@ actor WebhookAvatars {
         cache.insert((hash, .now + Self.lifetime), for: key)
     }
 
-    /// Each redirect is a request of its own, so each passes the guard against private addresses.
-    private func download(_ first: String) async throws -> [UInt8]? {
-        let deadline = ContinuousClock.now + Self.timeLimit
-        var next = first
-        for _ in 0...Self.redirects {
-            guard let address = WebAddress(next), deadline > .now else { return nil }
-            let response = try await outgoing.send(
-                OutgoingRequest(.GET, address, chosenBy: .user, timeLimit: deadline - .now, sizeLimit: Self.sizeLimit))
-            guard (300..<400).contains(response.status), let location = response.headers.first(name: "Location") else {
-                return response.status == 200 ? response.body : nil
-            }
-            next = location.hasPrefix("/") ? address.origin + location : location
-        }
-        return nil
+    private func download(_ url: String) async throws -> [UInt8]? {
+        guard let address = WebAddress(url) else { return nil }
+        return try await outgoing.download(address, timeLimit: Self.timeLimit) { _ in .whole(atMost: Self.sizeLimit) }
+            .body
     }
 }

@@ -1,0 +1,65 @@
+import Foundation
+import NIOConcurrencyHelpers
+import NIOCore
+import NIOPosix
+
+/// Looks up the host of one connection, on a thread of its own.
+///
+/// NIO's resolver has one serial queue per event loop. There a user's name whose DNS server never answers would hold up all others,
+/// also those of the operator's services.
+final class HostResolver: Resolver, Sendable {
+    /// A lookup cannot be cancelled, so it may outlive its request. Beyond this many, a name counts as unknown.
+    private static let limit = 256
+    private static let running = NIOLockedValueBox(0)
+
+    private let addresses: EventLoopFuture<[SocketAddress]>
+
+    /// Begins the lookup.
+    init(host: String, port: Int, on loop: any EventLoop) {
+        if let literal = try? SocketAddress(ipAddress: host, port: port) {
+            addresses = loop.makeSucceededFuture([literal])
+            return
+        }
+        let hasRoom = Self.running.withLockedValue { running in
+            guard running < Self.limit else { return false }
+            running += 1
+            return true
+        }
+        guard hasRoom else {
+            addresses = loop.makeSucceededFuture([])
+            return
+        }
+        addresses = DispatchQueue(label: "flux.resolver").asyncWithFuture(eventLoop: loop) {
+            defer { Self.running.withLockedValue { $0 -= 1 } }
+            return Self.lookUp(host, port: port)
+        }
+    }
+
+    func initiateAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> {
+        addresses.map { $0.filter { $0.protocol == .inet } }
+    }
+
+    func initiateAAAAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> {
+        addresses.map { $0.filter { $0.protocol == .inet6 } }
+    }
+
+    func cancelQueries() {}
+
+    /// Blocks. Empty for an unknown name.
+    private static func lookUp(_ host: String, port: Int) -> [SocketAddress] {
+        var hints = addrinfo()
+        hints.ai_socktype = Int32(SOCK_STREAM.rawValue)
+        var list: UnsafeMutablePointer<addrinfo>?
+        guard getaddrinfo(host, String(port), &hints, &list) == 0, let list else { return [] }
+        // Safe: the entries are copied before the list is freed, and each address is read as the type that its family names.
+        defer { freeaddrinfo(list) }
+        return sequence(first: list, next: \.pointee.ai_next).compactMap { entry in
+            guard let address = UnsafeRawPointer(entry.pointee.ai_addr) else { return nil }
+            switch entry.pointee.ai_family {
+            case AF_INET: return SocketAddress(address.load(as: sockaddr_in.self), host: host)
+            case AF_INET6: return SocketAddress(address.load(as: sockaddr_in6.self), host: host)
+            default: return nil
+            }
+        }
+    }
+}
