@@ -3,10 +3,12 @@ import { firstPaint } from "../core/page/first-paint";
 import { Computed } from "../core/reactive";
 import { client } from "../core/start";
 import { lazy } from "../ui/boundary";
+import { loadMoreIcons } from "../ui/icon";
 
 /** Lets the features fill their slots, once somebody is logged in and the first screen is drawn. */
 export async function mountFeatures(): Promise<void> {
   await firstPaint;
+  loadMoreIcons();
   // A failed load is retried when the connection changes.
   const connection = new Computed(() => client.phase.get() === "in" && client.connection.get().state);
   const load = () => connection.get() && import("mounts").catch(console.warn);

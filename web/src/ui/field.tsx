@@ -1,72 +1,8 @@
-import type { InputHTMLAttributes, ReactNode, Ref, SelectHTMLAttributes, TextareaHTMLAttributes } from "react";
-import { useId, useState } from "react";
-import { uiStrings } from "strings/ui";
-import { IconButton } from "./button";
-import { useStrings } from "./strings";
+import { type ReactNode, type SelectHTMLAttributes, type TextareaHTMLAttributes, useId } from "react";
+import { Labelled, type LabelProps } from "./input";
 
-interface LabelProps {
-  label: string;
-  /** A hint that helps to fill in the field. */
-  hint?: ReactNode;
-  /** The error message, which also says how to fix the value. It takes the place of the hint. */
-  error?: string | undefined;
-}
-
-interface LabelledProps extends LabelProps {
-  children: (control: {
-    id: string;
-    "aria-describedby": string | undefined;
-    "aria-invalid": true | undefined;
-  }) => ReactNode;
-}
-
-function Labelled({ label, hint, error, children }: LabelledProps) {
-  const id = useId();
-  const note = error ?? hint;
-  return (
-    <div className={error ? "field bad" : "field"}>
-      <label htmlFor={id}>{label}</label>
-      {children({ id, "aria-describedby": note ? `${id}note` : undefined, "aria-invalid": error ? true : undefined })}
-      {note && (
-        <small id={`${id}note`} role={error ? "alert" : undefined}>
-          {note}
-        </small>
-      )}
-    </div>
-  );
-}
-
-type FieldProps = LabelProps &
-  Omit<InputHTMLAttributes<HTMLInputElement>, "onChange"> & {
-    onChange?: (value: string) => void;
-    ref?: Ref<HTMLInputElement>;
-  };
-
-/** A line of text with its label. A password can be looked at. */
-export function Field({ label, hint, error, onChange, type, ...input }: FieldProps) {
-  const [open, setOpen] = useState(false);
-  const t = useStrings(uiStrings);
-  const change = (value: string) => onChange?.(value);
-  return (
-    <Labelled label={label} hint={hint} error={error}>
-      {(control) =>
-        type === "password" ? (
-          <span className="beside">
-            <input
-              {...input}
-              {...control}
-              type={open ? "text" : "password"}
-              onChange={(event) => change(event.target.value)}
-            />
-            <IconButton icon="eye" label={open ? t.hide : t.show} aria-pressed={open} onClick={() => setOpen(!open)} />
-          </span>
-        ) : (
-          <input {...input} {...control} type={type} onChange={(event) => change(event.target.value)} />
-        )
-      }
-    </Labelled>
-  );
-}
+// In a file of its own, so that the log-in loads no other control.
+export { Field } from "./input";
 
 type TextProps = LabelProps &
   Omit<TextareaHTMLAttributes<HTMLTextAreaElement>, "onChange"> & { onChange?: (value: string) => void };

@@ -1,76 +1,70 @@
-/** The strokes of each icon on a field of 20 by 20. */
+import { Cell } from "../core/reactive";
+import type { strokes as moreStrokes } from "./more-icons";
+import { useValue } from "./value";
+
+/** The strokes of the first screen's icons, on a field of 20 by 20. */
 const strokes = {
   add: "M10 4.5v11M4.5 10h11",
   answer: "M8 5 3.5 9.5 8 14M4 9.5h7.5c3 0 5 1.8 5 5",
   back: "M12 5 7 10l5 5",
   bell: "M5.5 13.5V9a4.5 4.5 0 0 1 9 0v4.5l1.5 1.5H4zM8.5 17.5h3",
-  bellOff: "M5.5 13.5V9c0-.9.3-1.8.7-2.5M8 5a4.5 4.5 0 0 1 6.5 4v3M14 15H4l1.5-1.5M8.5 17.5h3M3.5 3.5l13 13",
-  bot: "M6 7h8a2 2 0 0 1 2 2v4.5a2 2 0 0 1-2 2H6a2 2 0 0 1-2-2V9a2 2 0 0 1 2-2zM10 7V4M7.7 10.5v1M12.3 10.5v1",
   category:
     "M3 6.5a1.5 1.5 0 0 1 1.5-1.5H8l2 2h5.5A1.5 1.5 0 0 1 17 8.5v5a1.5 1.5 0 0 1-1.5 1.5h-11A1.5 1.5 0 0 1 3 13.5z",
-  check: "m4.5 10.5 3.5 3.5 7.5-8",
-  clock: "M3 10a7 7 0 1 0 14 0 7 7 0 1 0-14 0zM10 6v4l2.7 1.8",
   close: "m5.5 5.5 9 9M14.5 5.5l-9 9",
-  code: "m7 6-4 4 4 4M13 6l4 4-4 4",
   copy: "M8.5 7H15a1.5 1.5 0 0 1 1.5 1.5V15a1.5 1.5 0 0 1-1.5 1.5H8.5A1.5 1.5 0 0 1 7 15V8.5A1.5 1.5 0 0 1 8.5 7zM4.5 13A1 1 0 0 1 3.5 12V5A1.5 1.5 0 0 1 5 3.5h7a1 1 0 0 1 1 1",
-  crown: "m3.5 6 3.3 3L10 4.5 13.2 9l3.3-3-1.3 9H4.8z",
-  delete: "M4 6h12M8 6V4h4v2M6 6l.7 10h6.6L14 6",
   direct: "M3.5 5.5a2 2 0 0 1 2-2h9a2 2 0 0 1 2 2v6a2 2 0 0 1-2 2H9l-4 3v-3a2 2 0 0 1-1.5-2z",
   down: "m6 8 4 4 4-4",
   download: "M10 3.5v9M6 9l4 4 4-4M4 16.5h12",
-  drag: "M7.1 5.5a.4.4 0 1 0 .8 0 .4.4 0 1 0-.8 0zM7.1 10a.4.4 0 1 0 .8 0 .4.4 0 1 0-.8 0zM7.1 14.5a.4.4 0 1 0 .8 0 .4.4 0 1 0-.8 0zM12.1 5.5a.4.4 0 1 0 .8 0 .4.4 0 1 0-.8 0zM12.1 10a.4.4 0 1 0 .8 0 .4.4 0 1 0-.8 0zM12.1 14.5a.4.4 0 1 0 .8 0 .4.4 0 1 0-.8 0z",
   edit: "m4 16 .8-3.5L13 4.3l2.7 2.7-8.2 8.2z",
   emoji: "M3 10a7 7 0 1 0 14 0 7 7 0 1 0-14 0zM7.3 12c1.5 1.7 3.9 1.7 5.4 0M7.7 8v.01M12.3 8v.01",
   eye: "M2.5 10c1.8-3.3 4.3-5 7.5-5s5.7 1.7 7.5 5c-1.8 3.3-4.3 5-7.5 5s-5.7-1.7-7.5-5zM7.8 10a2.2 2.2 0 1 0 4.4 0 2.2 2.2 0 1 0-4.4 0z",
   file: "M5.5 2.5h6l4 4v11h-10zM11.5 2.5v4h4",
-  flag: "M5 17V4h10l-2 3.5 2 3.5H5",
-  forward: "m8 5 5 5-5 5",
   image:
     "M4.5 4h11A1.5 1.5 0 0 1 17 5.5v9a1.5 1.5 0 0 1-1.5 1.5h-11A1.5 1.5 0 0 1 3 14.5v-9A1.5 1.5 0 0 1 4.5 4zM3 13.5l4-4 3 3 2.5-2.5 4.5 4M12.8 7.5v.01",
   info: "M3 10a7 7 0 1 0 14 0 7 7 0 1 0-14 0zM10 9.5v4M10 6.7v.01",
   jump: "M11 3 5 11h4.5L9 17l6-8h-4.5z",
-  leave: "M8.5 4h-3A1.5 1.5 0 0 0 4 5.5v9A1.5 1.5 0 0 0 5.5 16h3M12.5 6.5 16 10l-3.5 3.5M16 10H8",
-  link: "M8.5 11.5 11.5 8.5M7 9 5 11a2.8 2.8 0 0 0 4 4l2-2M13 11l2-2a2.8 2.8 0 0 0-4-4L9 7",
   lock: "M6.5 9h7a2 2 0 0 1 2 2v3.5a2 2 0 0 1-2 2h-7a2 2 0 0 1-2-2V11a2 2 0 0 1 2-2zM7 9V6.5a3 3 0 0 1 6 0V9",
   members:
     "M5 7a3 3 0 1 0 6 0 3 3 0 1 0-6 0zM2.5 16c.6-3 2.8-4.5 5.5-4.5s4.9 1.5 5.5 4.5M13 4.3a3 3 0 0 1 0 5.4M15 11.8c1.5.7 2.4 2 2.8 4.2",
-  mention: "M7 10a3 3 0 1 0 6 0 3 3 0 1 0-6 0zM13 7v4.2c0 1.2.8 1.9 1.8 1.9 1.3 0 2.2-1.2 2.2-3.1a7 7 0 1 0-2.8 5.6",
-  more: "M4.6 10a.4.4 0 1 0 .8 0 .4.4 0 1 0-.8 0zM9.6 10a.4.4 0 1 0 .8 0 .4.4 0 1 0-.8 0zM14.6 10a.4.4 0 1 0 .8 0 .4.4 0 1 0-.8 0z",
   news: "M3.5 8.5v3H6l8 4v-11l-8 4zM6 11.5l1 4.5h2l-.8-3.7M16.5 8.5v3",
-  passOn: "M12 5l4.5 4.5L12 14M16 9.5H8.5c-3 0-5 1.8-5 5",
-  pause: "M7 5v10M13 5v10",
-  person: "M7 7a3 3 0 1 0 6 0 3 3 0 1 0-6 0zM4 16.5c.6-3.2 3-5 6-5s5.4 1.8 6 5",
   personAdd: "M5 7a3 3 0 1 0 6 0 3 3 0 1 0-6 0zM2.5 16c.6-3 2.8-4.5 5.5-4.5s4.9 1.5 5.5 4.5M15.5 6.5v5M13 9h5",
   pin: "m8 3.5 8.5 8.5M10 5.5 6.5 9l4.5 4.5 3.5-3.5M8.7 11.3 4 16",
-  play: "M7 4.5v11l8.5-5.5z",
-  poll: "M5 16v-5M10 16V4M15 16V8",
   retry: "M15.5 8A6 6 0 1 0 16 11.5M16 4v4h-4",
-  screen: "M4.5 4h11a2 2 0 0 1 2 2v6a2 2 0 0 1-2 2h-11a2 2 0 0 1-2-2V6a2 2 0 0 1 2-2zM7 17h6M10 12V7.5M8 9.5l2-2 2 2",
-  search: "M3.8 9a5.2 5.2 0 1 0 10.4 0 5.2 5.2 0 1 0-10.4 0zM13 13l4 4",
   send: "M10 15.5v-11M5.5 9 10 4.5 14.5 9",
   settings:
     "M7.5 10a2.5 2.5 0 1 0 5 0 2.5 2.5 0 1 0-5 0zM10 3v2M10 15v2M3 10h2M15 10h2M5 5l1.5 1.5M13.5 13.5 15 15M15 5l-1.5 1.5M6.5 13.5 5 15",
-  shield: "M10 3l6 2v4.5c0 3.5-2.3 6-6 7.5-3.7-1.5-6-4-6-7.5V5z",
   sound: "M4 8v4h3l4 3.5v-11L7 8zM14 7.5a3.5 3.5 0 0 1 0 5M16.3 5a7 7 0 0 1 0 10",
   stage: "M8 8a2 2 0 1 0 4 0 2 2 0 1 0-4 0zM7 17a3 3 0 0 1 6 0M5 13a6.5 6.5 0 1 1 10 0",
-  star: "m10 3.5 2 4.2 4.5.6-3.3 3.2.8 4.5-4-2.2L6 16l.8-4.5L3.5 8.3 8 7.7z",
   text: "M7.5 3.5 6 16.5M14 3.5l-1.5 13M3.5 7.5h14M2.5 12.5h14",
   thread: "M4 4.5h12M5.5 8v4.5a2 2 0 0 0 2 2H16M10 9.5h6",
   up: "m6 12 4-4 4 4",
-  warning: "M10 3.5 17.5 16h-15zM10 8.5v3.5M10 14v.01",
 } as const;
 
 /** A shared icon's name, or the strokes of a feature's own icon, which the first page then need not load. */
-export type IconName = keyof typeof strokes | `M${string}`;
+export type IconName = keyof typeof strokes | keyof typeof moreStrokes | `M${string}`;
 
 /** These icons are mirrored in right-to-left layouts. */
 const mirroredInRtl: ReadonlySet<IconName> = new Set(["answer", "back", "forward", "leave", "passOn"]);
 
 /** A line drawing beside or in place of words. It says nothing to a screen reader: the control has a name of its own. */
 export function Icon({ name }: { name: IconName }) {
+  const path = name[0] === "M" ? name : strokes[name as keyof typeof strokes];
   return (
     <svg className={mirroredInRtl.has(name) ? "icon turns" : "icon"} viewBox="0 0 20 20" aria-hidden="true">
-      <path d={strokes[name as keyof typeof strokes] ?? name} />
+      {path ? <path d={path} /> : <LazyPath name={name} />}
     </svg>
   );
+}
+
+const more = new Cell<Readonly<Record<string, string>> | undefined>(undefined);
+
+/** Loads the remaining icons. After a failure, the next icon that needs them asks again. */
+export function loadMoreIcons(): void {
+  import("./more-icons").then((loaded) => more.set(loaded.strokes), console.warn);
+}
+
+function LazyPath({ name }: { name: IconName }) {
+  const path = useValue(() => more.get()?.[name], [name]);
+  if (!path) loadMoreIcons();
+  return <path d={path} />;
 }

@@ -64,3 +64,11 @@ export function mentionablesIn(channel: Id): Computed<Mentionables> {
 function firstOf<V>(entries: readonly (readonly [name: string, value: V])[]): Map<string, V> {
   return new Map([...entries].reverse().map(([name, value]) => [name.toLowerCase(), value]));
 }
+
+/** How an emoji of the picker stands in a message. */
+export function emojiMarkup(emoji: string): string {
+  const [, name, id] = /^(.+):(\d+)$/.exec(emoji) ?? [];
+  if (!id) return emoji;
+  const all = [...client.store.guilds.values()].flatMap(({ emojis }) => emojis);
+  return `<${all.find((one) => one.id === id)?.animated ? "a" : ""}:${name}:${id}>`;
+}

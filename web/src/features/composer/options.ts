@@ -7,7 +7,7 @@ import { customEmoji, toOption } from "../emoji/choices";
 import { tone } from "../emoji/frequent";
 import { emojiIndex } from "../emoji/load";
 import { type AutocompleteQuery, bestMatches, type Candidate } from "./autocomplete";
-import type { Mentionables } from "./mentionables";
+import { emojiMarkup, type Mentionables } from "./mentionables";
 
 /** An option in the list above the field. `sent` is how it will be sent. */
 export interface Option extends Candidate {
@@ -95,12 +95,4 @@ function emoji(query: string, channel: Id): readonly Option[] {
       detail: name,
     })),
   ].slice(0, most);
-}
-
-/** How an emoji of the picker stands in a message. */
-export function emojiMarkup(emoji: string): string {
-  const [, name, id] = /^(.+):(\d+)$/.exec(emoji) ?? [];
-  if (!id) return emoji;
-  const all = [...client.store.guilds.values()].flatMap(({ emojis }) => emojis);
-  return `<${all.find((one) => one.id === id)?.animated ? "a" : ""}:${name}:${id}>`;
 }

@@ -1,30 +1,15 @@
-import {
-  type KeyboardEvent,
-  type ReactNode,
-  type Ref,
-  useEffect,
-  useId,
-  useImperativeHandle,
-  useMemo,
-  useRef,
-  useState,
-} from "react";
-import { composerStrings } from "strings/composer";
-import { searchMembers } from "../../core/member-search";
+import { type KeyboardEvent, type Ref, useEffect, useId, useImperativeHandle, useRef, useState } from "react";
 import type { Id } from "../../core/model/types";
+import { firstPaint } from "../../core/page/first-paint";
 import type { Computed } from "../../core/reactive";
-import { client } from "../../core/start";
-import { Avatar } from "../../ui/avatar";
+import { Boundary, lazy } from "../../ui/boundary";
 import { isTouch } from "../../ui/media";
-import { useStrings } from "../../ui/strings";
-import { useValue } from "../../ui/value";
-import { EmojiGlyph } from "../emoji/glyph";
 import { hasEmojiName, loadEmojiIndex } from "../emoji/load";
-import { queryAtCaret, selectedCandidate } from "./autocomplete";
 import { enterSends, formatMarkerFor, toggleFormat } from "./keys";
 import type { Mentionables } from "./mentionables";
-import { type Option, optionsFor } from "./options";
-import { fromWire } from "./wire";
+import type { SuggestionsHandle } from "./suggestions";
+
+const Suggestions = lazy(() => firstPaint.then(() => import("./suggestions")).then((view) => view.Suggestions));
 
 export interface TextBoxHandle {
   /** Puts the caret behind the last letter when the field had no focus yet. */
@@ -61,27 +46,12 @@ export function TextBox({
 }: TextBoxProps) {
   const area = useRef<HTMLTextAreaElement>(null);
   const [caret, setCaret] = useState(0);
-  /** Escape has closed the list for what begins there. */
-  const [closedAt, setClosedAt] = useState<number>();
-  const [markedKey, setMarked] = useState<string>();
+  const suggestions = useRef<SuggestionsHandle>(null);
+  /** The element id of the marked suggestion. */
+  const [marked, setMarked] = useState<string>();
   const id = useId();
-  const t = useStrings(composerStrings);
 
-  const typed = useMemo(() => queryAtCaret(value, caret), [value, caret]);
-  const isOpen = typed !== undefined && typed.from !== closedAt;
-  const sign = isOpen ? typed.trigger : undefined;
-  const query = isOpen ? typed.query : "";
-  const options = useValue<readonly Option[]>(
-    () => (sign ? optionsFor({ trigger: sign, query, from: 0 }, mentionables.get(), channel) : []),
-    [sign, query, mentionables, channel],
-  );
-  const current = options.find(({ key }) => key === markedKey) ?? options[0];
-  const memberQuery = sign === "@" ? query : "";
-  useEffect(
-    () => searchMembers(client.store.channels.peek(channel)?.guild_id, memberQuery, 150),
-    [channel, memberQuery],
-  );
-  const needsEmojiIndex = sign === ":" || hasEmojiName(value);
+  const needsEmojiIndex = hasEmojiName(value);
   useEffect(() => {
     if (needsEmojiIndex) loadEmojiIndex().catch(() => {});
   }, [needsEmojiIndex]);
@@ -99,40 +69,10 @@ export function TextBox({
     },
   }));
 
-  const choose = (option: Option, from: number) => {
-    const text = fromWire(option.sent, mentionables.get().names);
-    area.current?.setSelectionRange(from, area.current.selectionStart);
-    type(area.current, `${text} `);
-    setMarked(undefined);
-  };
-
   const key = (event: KeyboardEvent<HTMLTextAreaElement>) => {
     if (event.defaultPrevented) return;
     const { selectionStart, selectionEnd, value: text } = event.currentTarget;
-    if (isOpen && !event.ctrlKey && !event.altKey && !event.metaKey && !event.shiftKey) {
-      const step = event.key === "ArrowDown" ? 1 : event.key === "ArrowUp" ? -1 : 0;
-      if (step && options.length > 0) {
-        const now = current ? options.indexOf(current) : -1;
-        setMarked(options[(now + step + options.length) % options.length]?.key);
-        return event.preventDefault();
-      }
-      if (event.key === "Escape") {
-        setClosedAt(typed.from);
-        return event.preventDefault();
-      }
-    }
-    if ((event.key === "Enter" || event.key === "Tab") && !event.shiftKey && !event.ctrlKey && !event.metaKey) {
-      // The field's current text counts; the list on the screen may be older.
-      const now = queryAtCaret(text, selectionStart);
-      if (now && now.from !== closedAt) {
-        const choices = optionsFor(now, mentionables.get(), channel);
-        const option = selectedCandidate({ query: now.query, choices }, { query, marked: current?.key });
-        if (option) {
-          choose(option, now.from);
-          return event.preventDefault();
-        }
-      }
-    }
+    if (suggestions.current?.takesKey(event)) return event.preventDefault();
     onKey?.(event);
     if (event.defaultPrevented) return;
     const mark = formatMarkerFor(event.nativeEvent);
@@ -157,46 +97,34 @@ export function TextBox({
         aria-label={label}
         placeholder={placeholder}
         aria-autocomplete="list"
-        aria-controls={isOpen && options.length > 0 ? `${id}list` : undefined}
-        aria-activedescendant={isOpen && current ? `${id}${current.key}` : undefined}
+        aria-controls={marked && id}
+        aria-activedescendant={marked}
         enterKeyHint="enter"
         value={value}
         onChange={(event) => {
           setCaret(event.target.selectionStart);
-          setClosedAt(undefined);
           onChange(event.target.value);
         }}
         onSelect={(event) => setCaret(event.currentTarget.selectionStart)}
         onKeyDown={key}
       />
-      {isOpen && options.length > 0 && (
-        <div className="suggestions" role="listbox" id={`${id}list`} aria-label={t.suggestions}>
-          {options.map((option) => (
-            // biome-ignore lint/a11y/useKeyWithClickEvents: the keys of the field choose
-            // biome-ignore lint/a11y/useFocusableInteractive: the focus stays in the field
-            <div
-              key={option.key}
-              id={`${id}${option.key}`}
-              role="option"
-              aria-selected={option === current}
-              // The field keeps the focus, and with it the keyboard of a phone.
-              onPointerDown={(event) => event.preventDefault()}
-              onClick={() => choose(option, typed.from)}
-            >
-              <OptionIcon option={option} />
-              <b dir="auto">{option.title}</b>
-              {option.detail && <small dir="auto">{option.detail}</small>}
-            </div>
-          ))}
-        </div>
-      )}
+      <Boundary onError={() => {}}>
+        <Suggestions
+          ref={suggestions}
+          id={id}
+          channel={channel}
+          mentionables={mentionables}
+          text={value}
+          caret={caret}
+          onMark={setMarked}
+          onChoose={(text, from) => {
+            area.current?.setSelectionRange(from, area.current.selectionStart);
+            type(area.current, text);
+          }}
+        />
+      </Boundary>
     </div>
   );
-}
-
-function OptionIcon({ option }: { option: Option }): ReactNode {
-  if (option.user) return <Avatar user={option.user} size="little" />;
-  return option.emoji ? <EmojiGlyph emoji={option.emoji} /> : null;
 }
 
 /** Puts a text in the place of the selection, so that the browser can undo it. */

@@ -9,6 +9,7 @@ import { type Id, type Message, MessageType, type Receipt } from "../../core/mod
 import { showOverlay } from "../../core/overlays";
 import { firstPaint, markFirstPaint } from "../../core/page/first-paint";
 import { client } from "../../core/start";
+import { Boundary, lazy } from "../../ui/boundary";
 import { Button } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { VirtualList } from "../../ui/list/list";
@@ -16,11 +17,9 @@ import { useStrings } from "../../ui/strings";
 import { useThrottledValue } from "../../ui/throttled-value";
 import { useValue } from "../../ui/value";
 import { Composer, setReply } from "../composer/composer";
-import { SlowModeIndicator } from "../composer/slow-mode";
 import type { TextBoxHandle } from "../composer/text-box";
 import { EmojiPopover } from "../emoji/popover";
 import { Slot } from "../slots/slots";
-import { Announcer } from "./announcer";
 import { blockedUsers } from "./author";
 import { ChannelContext, type ChannelContextValue } from "./channel-context";
 import { ChannelSession } from "./channel-session";
@@ -28,10 +27,15 @@ import { DateDivider } from "./day";
 import { MessageView } from "./message";
 import { cancelToDraft, PendingView } from "./pending";
 import { isText, useMessagePermissions } from "./permissions";
-import { ReadReceipts, receiptsAt } from "./read-receipts";
 import { firstAfter } from "./read-tracker";
+import { receiptsAt } from "./receipts";
 import { grouping, type Row } from "./rows";
-import { Typing } from "./typing";
+
+const loadRest = () => firstPaint.then(() => import("./lazy"));
+const Announcer = lazy(() => loadRest().then((module) => module.Announcer));
+const ReadReceipts = lazy(() => loadRest().then((module) => module.ReadReceipts));
+const SlowModeIndicator = lazy(() => loadRest().then((module) => module.SlowModeIndicator));
+const Typing = lazy(() => loadRest().then((module) => module.Typing));
 
 interface ChannelViewProps {
   channel: Id;
@@ -104,8 +108,6 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
     if (!opened) return;
     // A task that a frame plans runs after that frame is painted.
     requestAnimationFrame(() => setTimeout(markFirstPaint));
-    // The code for message actions loads once messages show: when it is needed, the network may be gone.
-    firstPaint.then(() => import("./lazy")).catch(() => {});
   }, [opened]);
   useEffect(
     () =>
@@ -215,7 +217,9 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
             </ChannelIntro>
           )}
           {"message" in row && receipts.has(row.message.id) && (
-            <ReadReceipts receipts={receipts.get(row.message.id) ?? noReceipts} />
+            <Boundary onError={() => {}}>
+              <ReadReceipts receipts={receipts.get(row.message.id) ?? noReceipts} />
+            </Boundary>
           )}
         </>
       );
@@ -263,10 +267,12 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
         onEditLast={editLast}
       />
       <div className="below">
-        <Typing channel={channel} guild={guild} />
-        <SlowModeIndicator channel={channel} />
+        <Boundary onError={() => {}}>
+          <Typing channel={channel} guild={guild} />
+          <SlowModeIndicator channel={channel} />
+          <Announcer messages={messages} guild={guild} me={me} />
+        </Boundary>
       </div>
-      <Announcer messages={messages} guild={guild} me={me} />
       {reacting && (
         <EmojiPopover
           at={reacting.at}

@@ -1,5 +1,9 @@
 /** Code that a channel can be read without: loaded in one piece once its messages show. */
+export { SlowModeIndicator } from "../composer/slow-mode";
 export { UploadProgress } from "../files/outgoing";
 export { ActionError } from "./action-error";
 export { Actions, confirmDelete } from "./actions";
+export { Announcer } from "./announcer";
 export { Reactors } from "./reactors";
+export { ReadReceipts } from "./read-receipts";
+export { Typing } from "./typing";
