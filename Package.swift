@@ -70,6 +70,10 @@ let package = Package(
         .systemLibrary(
             name: "CJemalloc", path: "Sources/CJemalloc", pkgConfig: "jemalloc", providers: [.apt(["libjemalloc-dev"])]),
 
+        // libxml2 parses the pages of link previews. CHTML holds its callbacks and its time limit.
+        .systemLibrary(name: "CXML", path: "Sources/CXML", pkgConfig: "libxml-2.0", providers: [.apt(["libxml2-dev"])]),
+        .target(name: "CHTML", dependencies: ["CXML"], path: "Sources/CHTML"),
+
         // The crash reporter. It is C because it runs in a signal handler, where Swift's runtime may not.
         .target(name: "CCrash", path: "Sources/CCrash"),
 
@@ -134,7 +138,7 @@ let package = Package(
         .target(
             name: "FluxAPI",
             dependencies: [
-                "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxCommands", hummingbird, nioCore,
+                "CHTML", "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxCommands", hummingbird, nioCore,
                 concurrencyHelpers, logging, metrics,
                 .product(name: "HummingbirdCore", package: "hummingbird"),
                 .product(name: "HTTPTypes", package: "swift-http-types"),

@@ -216,9 +216,16 @@ mail:
 
 # Requests that the node makes to other servers.
 outgoing:
-  # Private networks that addresses given by users (bot endpoints, push services) may lead to. Allowed: a list,
-  # each an IP address or a range such as 10.0.0.0/8.
+  # Private networks that addresses given by users (links, bot endpoints, push services) may lead to. Allowed: a
+  # list, each an IP address or a range such as 10.0.0.0/8.
   allowed_networks: []
+
+# Link previews.
+previews:
+  # Whether this node fetches the links in messages. The sites see its address. Allowed: on or off.
+  enabled: on
+  # The User-Agent of those requests. Allowed: 1 to 256 printable ASCII characters.
+  user_agent: "Mozilla/5.0 (compatible; Fluxbot/1.0)"
 
 # What is written to standard error.
 logging:

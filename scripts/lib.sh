@@ -8,7 +8,7 @@ say() { printf '%s\n' "$*" >&2; }
 die() { say "$*"; exit 1; }
 
 # The Debian packages that each step needs.
-build_packages=(libpq-dev libssl-dev libargon2-dev libnghttp2-dev libsrtp2-dev libjemalloc-dev zlib1g-dev libzstd-dev libturbojpeg0-dev libpng-dev libwebp-dev pkg-config git ca-certificates)
+build_packages=(libpq-dev libssl-dev libargon2-dev libnghttp2-dev libsrtp2-dev libjemalloc-dev zlib1g-dev libzstd-dev libturbojpeg0-dev libpng-dev libwebp-dev libxml2-dev pkg-config git ca-certificates)
 test_packages=(python3 python3-venv libopus0)
 # The packages needed by the first steps that scripts/run prints.
 example_packages=(curl python3-venv)
@@ -48,8 +48,8 @@ as_root() {
 need_packages() {
     local missing=() name
     if ! command -v apt-get >/dev/null 2>&1; then
-        { has_postgres && pkg-config --exists libpq 'openssl >= 3' libargon2 libnghttp2 libsrtp2 jemalloc libzstd zlib libturbojpeg libpng libwebp; } 2>/dev/null ||
-            die "Install by hand, this is no Debian or Ubuntu: PostgreSQL, pkg-config, and the headers of libpq, OpenSSL 3, libargon2, libnghttp2, libsrtp2, jemalloc, libzstd, zlib, libturbojpeg, libpng and libwebp."
+        { has_postgres && pkg-config --exists libpq 'openssl >= 3' libargon2 libnghttp2 libsrtp2 jemalloc libzstd zlib libturbojpeg libpng libwebp libxml-2.0; } 2>/dev/null ||
+            die "Install by hand, this is no Debian or Ubuntu: PostgreSQL, pkg-config, and the headers of libpq, OpenSSL 3, libargon2, libnghttp2, libsrtp2, jemalloc, libzstd, zlib, libturbojpeg, libpng, libwebp and libxml2."
         return 0
     fi
     for name in "$@"; do has_package "$name" || missing+=("$name"); done

@@ -11,6 +11,8 @@ ROOT = Path(__file__).resolve().parent.parent
 # Below the ports of outgoing connections, which could take that of a node before it listens.
 PORTS = iter(random.sample(range(10_000, 20_000), 5000))
 Value = TypeVar("Value")
+# So that a link in a test's message calls no outside host. An option overrides it, and an earlier version ignores it.
+NO_PREVIEWS = {"FLUX_PREVIEWS_ENABLED": "off"}
 
 
 def binary(name: str) -> str:
@@ -102,7 +104,7 @@ class Node:
                                    check=True, capture_output=True, text=True).stdout.split()[-1]
             command = ["node", "join", f"127.0.0.1:{first.link}", "--token", token, *options]
         with self.log.open("a") as log:
-            self.process = subprocess.Popen([self.program, *command], stdout=log, stderr=log)
+            self.process = subprocess.Popen([self.program, *command], stdout=log, stderr=log, env=os.environ | NO_PREVIEWS)
 
     def get(self, path: str) -> str | None:
         try:

@@ -38,6 +38,8 @@ public final class Realtime: SessionService, Sendable {
 
     /// The DMs and mentions that this node has committed.
     public var pushQueue: PushQueue { services.pushQueue }
+    /// The messages whose links wait for previews; nil where those are off.
+    public var previewQueue: PreviewQueue? { services.settings.previews }
 
     /// - Parameter makeLanes: makes the node's lanes, which hand what becomes of mutations to the handler they are given.
     public init(

@@ -14,6 +14,8 @@ public struct RealtimeSettings: Sendable {
     public var lenderTimeout: Int64 = 500
     /// The node's media engine; nil where voice is off.
     public var media: (any MediaHost)?
+    /// Takes the messages whose links get previews; nil where previews are off.
+    public var previews: PreviewQueue?
 
     public init(mediaBase: String, gatewayURL: String, rules: @escaping @Sendable () -> ChatRules = { ChatRules() }) {
         self.mediaBase = mediaBase

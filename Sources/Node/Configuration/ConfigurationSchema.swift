@@ -33,6 +33,7 @@ public enum ConfigurationSchema {
             keys: authentication + provider),
         Section(name: "mail", summary: "Mail that verifies addresses and resets passwords.", keys: mail),
         Section(name: "outgoing", summary: "Requests that the node makes to other servers.", keys: outgoing),
+        Section(name: "previews", summary: "Link previews.", keys: previews),
         Section(name: "logging", summary: "What is written to standard error.", keys: logging),
     ]
 
@@ -211,7 +212,15 @@ public enum ConfigurationSchema {
     private static let outgoing: [ConfigurationKey] = [
         ConfigurationKey(
             "outgoing.allowed_networks", list: .addressRange, \.outgoingAllowedNetworks,
-            "Private networks that addresses given by users (bot endpoints, push services) may lead to.")
+            "Private networks that addresses given by users (links, bot endpoints, push services) may lead to.")
+    ]
+
+    private static let previews: [ConfigurationKey] = [
+        ConfigurationKey(
+            "previews.enabled", .flag, \.previews.isEnabled,
+            "Whether this node fetches the links in messages. The sites see its address."),
+        ConfigurationKey(
+            "previews.user_agent", .headerValue, \.previews.userAgent, "The User-Agent of those requests."),
     ]
 
     private static let logging: [ConfigurationKey] = [

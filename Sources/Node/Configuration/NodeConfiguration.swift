@@ -47,6 +47,8 @@ public struct NodeConfiguration: Sendable, Equatable {
     public var signIn = SignInSettings()
     /// The media port.
     public var voice = VoiceSettings()
+    /// Link previews.
+    public var previews = Previews()
     /// Log output.
     public var logging = LogSettings()
 
@@ -65,6 +67,16 @@ extension NodeConfiguration {
         public var connections = 4
         /// Write-behind lanes, each with a connection of its own.
         public var lanes = 2
+
+        /// The defaults.
+        public init() {}
+    }
+
+    /// Whether and as whom the node fetches the links in messages.
+    public struct Previews: Sendable, Equatable {
+        public var isEnabled = true
+        /// Many sites send their Open Graph tags only to a client that calls itself a bot.
+        public var userAgent = "Mozilla/5.0 (compatible; Fluxbot/1.0)"
 
         /// The defaults.
         public init() {}

@@ -272,6 +272,7 @@ import Testing
             .setRinging(true), .changeGroup(.edit), .changeGroup(.add(UserID(3))), .changeGroup(.remove(UserID(3))),
             .voters(MessageID(5), answer: 2, after: UserID(3), limit: 25), .expunge(MessageID(5), file: file.id),
             .expungeMany([MessageID(5), MessageID(6)]),
+            .showPreviews(MessageID(5), editedAt: nil, links: ["https://a.example/"]),
         ] {
             add(ChannelCommand(caller: caller, operation: operation, body: ["content": "c"]))
         }

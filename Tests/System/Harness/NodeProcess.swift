@@ -77,8 +77,9 @@ final class NodeProcess: Sendable {
         // It keeps the name of its first start.
         if !isMember { arguments += ["--name", "node-\(port)"] }
         if let url = options.databaseURL { arguments += ["--database-url", url] }
-        return try ChildProcess(
-            arguments + options.arguments, named: "node", in: directory, environment: options.environment)
+        // So that a link in a test's message calls no outside host.
+        let environment = ["FLUX_PREVIEWS_ENABLED": "off"].merging(options.environment) { $1 }
+        return try ChildProcess(arguments + options.arguments, named: "node", in: directory, environment: environment)
     }
 
     // MARK: What it is

@@ -130,6 +130,12 @@ extension ChannelOperation: WireCodable {
             writer.require(WireVersion(rawValue: 4))
             writer.byte(22)
             writer.list(ids)
+        case .showPreviews(let id, let editedAt, let links):
+            writer.require(WireVersion(rawValue: 6))
+            writer.byte(30)
+            writer.value(id)
+            writer.optional(editedAt)
+            writer.list(links)
         }
     }
 
@@ -164,6 +170,7 @@ extension ChannelOperation: WireCodable {
         case 20: self = .closePoll(try reader.value())
         case 21: self = .expunge(try reader.value(), file: try reader.optional())
         case 22: self = .expungeMany(try reader.list())
+        case 30: self = .showPreviews(try reader.value(), editedAt: try reader.optional(), links: try reader.list())
         case 40: self = .changeGroup(try reader.value())
         case 70: self = .setRinging(try reader.bool())
         case let other: throw .unknownCase(UInt64(other))

@@ -1,5 +1,5 @@
 /// Makes embeds from another service's content. That service does not know our limits, so long texts are cut and bad links dropped.
-struct EmbedFitter {
+package struct EmbedFitter {
     /// The characters that the message's embeds may still show.
     private var room = MessageLimits.embedCharacters
 
@@ -14,7 +14,7 @@ struct EmbedFitter {
         text(name, 256).map { JSON(members: ["name": $0, "url": Self.link(link), "icon_url": Self.link(icon)]) }
     }
 
-    static func cut(_ text: String?, _ limit: Int) -> String? {
+    package static func cut(_ text: String?, _ limit: Int) -> String? {
         guard let text, limit > 0 else { return nil }
         let kept = Array(text.withoutSpaceAround.unicodeScalars.lazy.filter { $0 != "\0" }.prefix(limit + 1))
         guard !kept.isEmpty else { return nil }

@@ -86,8 +86,9 @@ extension ChannelActor {
         if edit.poll != nil, let poll = Poll(changed.poll), !schedule(poll, of: changed.id) {
             throw APIError.notCommitted
         }
-        if changesContent { try home?.screen(changed, isNew: false) }
+        if changesContent { try home?.screen(changed.withoutPreviews, isNew: false) }
         try await store(changed, in: entry, by: right)
+        services.settings.previews?.note(changed, in: conversation)
         return changed
     }
 
@@ -104,6 +105,7 @@ extension ChannelActor {
         if let components = edit.components { try show(components, in: &changed, among: files) }
         if let poll = edit.poll { changed.poll = poll.json(sentAt: .now()) }
         if let flags = edit.flags { changed.flags = flags }
+        changed.removeOutdatedPreviews()
         changed.attachments = try Self.attachments(of: changed, after: edit, new: new)
         guard !changed.isEmpty else { throw losesEmbeds ? .missingPermissions : .emptyMessage }
         try changed.checkComponentsAreAlone()
@@ -154,13 +156,15 @@ extension ChannelActor {
     }
 
     /// Shows and commits a message's new state as a MESSAGE_UPDATE: the whole message (protocol 7.9).
-    func store(_ changed: Message, in entry: ActiveMessage, by right: WriteRight?) async throws {
+    func store(
+        _ changed: Message, in entry: ActiveMessage, by right: WriteRight?, provided condition: () throws -> Void = {}
+    ) async throws {
         let author = try await author(of: changed)
         let referenced = await referencedBody(of: changed)
         let renewed = await renewingUsers(of: changed)
         guard !entry.isDeleted, let former = entry.message else { throw APIError.unknownMessage }
         try await record(
-            .messageUpdate, about: changed.id, by: right,
+            .messageUpdate, about: changed.id, by: right, provided: condition,
             makeBody: { self.updateBody(of: renewed, by: author, referenced: referenced, sequence: $0) },
             makeChange: { .updateMessage(MessageRow(changed), $0) },
             messages: [MessageTransition(former: former, message: changed)],

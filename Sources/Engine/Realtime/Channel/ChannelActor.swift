@@ -110,6 +110,8 @@ distributed actor ChannelActor: KeyedActor {
         case .closePoll(let id): try await closePoll(id, command)
         case .expunge(let id, let file): try await expunge(id, file: file)
         case .expungeMany(let ids): try await expunge(ids)
+        case .showPreviews(let id, let editedAt, let links):
+            try await showPreviews(command.body, of: links, in: id, editedAt: editedAt)
         }
     }
 
@@ -167,9 +169,11 @@ distributed actor ChannelActor: KeyedActor {
     /// - Parameters:
     ///   - right: what the caller has to be allowed to now, however long ago the operation began (I7); nil for what the
     ///     channel does by itself.
+    ///   - condition: runs when nothing more is waited for, and may refuse the change.
     ///   - reactions: asked for when the change is decided. `ChannelWriter.record` describes these and the other parameters.
     func record(
-        _ kind: EventKind, about messageID: MessageID?, by right: WriteRight?, makeBody: (SequenceNumber) -> [UInt8],
+        _ kind: EventKind, about messageID: MessageID?, by right: WriteRight?,
+        provided condition: () throws -> Void = {}, makeBody: (SequenceNumber) -> [UInt8],
         makeChange: (LogEntry) -> Change, messages: [MessageTransition] = [],
         reactions: () -> [ReactionChange] = { [] },
         shown: (isolated ChannelActor) -> Void
@@ -178,6 +182,7 @@ distributed actor ChannelActor: KeyedActor {
             guard await loop.roomForCommit(slot) else { throw APIError.notCommitted }
         }
         guard !isOver else { throw SlotLoss.notBegun }
+        try condition()
         if let right {
             try check(right)
             try checkThread(allows: kind, by: right.caller)

@@ -46,6 +46,7 @@ final class ChannelActorHost: ChannelHost {
             loop.sentMarks.note(SentMark(channelID: message.channelID, messageID: message.id), by: message.authorID)
         }
         services.pushQueue.note(message)
+        services.settings.previews?.note(message, in: conversation)
     }
 
     func failed(_ message: Message) {

@@ -67,8 +67,8 @@ enum SearchTerms {
                 && ["http://", "https://"].contains { message.content.lowercased().contains($0) }
         case .embed: !embeds.isEmpty
         case .file: !message.attachments.isEmpty
-        case .image: hasFile("image/") || embeds.contains { $0["image"] != nil }
-        case .video: hasFile("video/")
+        case .image: hasFile("image/") || embeds.contains { $0["image"] != nil || $0["type"] == "image" }
+        case .video: hasFile("video/") || embeds.contains { $0["type"] == "video" }
         case .sound: hasFile("audio/")
         case .poll: message.poll != nil
         case .snapshot: message.snapshots.arrayValue?.isEmpty == false

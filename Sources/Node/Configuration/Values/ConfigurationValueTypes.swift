@@ -112,6 +112,12 @@ extension ConfigurationValueType<String> {
         allowed: "an IP address or a range such as 10.0.0.0/8",
         scalar: { TrustedProxies([$0]) == nil ? nil : $0 }, text: { $0 })
 
+    /// The value of an HTTP header field.
+    static let headerValue = Self(
+        allowed: "1 to 256 printable ASCII characters",
+        scalar: { (1...256).contains($0.utf8.count) && $0.utf8.allSatisfy { $0 >= 0x20 && $0 < 0x7F } ? $0 : nil },
+        text: { $0 })
+
     /// A node's name: a DNS label in lower case.
     package static let nodeName = Self(
         allowed: "1 to 63 of a-z, 0-9 and -, beginning with a letter or digit",

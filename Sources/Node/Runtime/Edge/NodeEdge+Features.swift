@@ -15,7 +15,12 @@ extension NodeEdge {
         let (database, node, origin) = (store.database, store.identity.node.rawValue, engine.address.origin)
         let outgoing = OutgoingHTTP(
             group: group, allowedNetworks: AddressRanges(configuration.outgoingAllowedNetworks) ?? .none)
-        return [
+        let previews = engine.realtime.previewQueue.map { queue in
+            PreviewFeature(
+                services: services, queue: queue, outgoing: outgoing, userAgent: configuration.previews.userAgent,
+                publicOrigin: origin, logger: logger)
+        }
+        let features: [any Feature] = [
             ServerFeature(services: services),
             UserFeature(services: services),
             GuildFeature(services: services),
@@ -46,5 +51,6 @@ extension NodeEdge {
             HealthFeature(readiness: readiness, cluster: store.identity.cluster),
             administration,
         ]
+        return features + (previews.map { [$0] } ?? [])
     }
 }

@@ -88,6 +88,7 @@ package struct NodeEdge: Sendable {
         answers.isBanned = adminState.isBanned
         var webClient = try WebClientLocation(configuration.web).read(publicOrigin: address.origin, logger: logger)
         webClient.archive = WebArchive(WebFiles(store.database))
+        webClient.invites = InviteTags(services: services, publicOrigin: address.origin)
         answers.webClient = webClient
         responder = routes.makeResponder(configuration: answers)
         jobs = features.flatMap(\.jobs) + [webClient.job]

@@ -41,6 +41,9 @@ public enum MetricCatalog {
         MetricDefinition("flux_live_to_final_seconds", .histogram, "Time from a message's broadcast to its commit."),
         MetricDefinition("flux_postgres_connections_lost_total", .counter, "Connections to Postgres that broke."),
         MetricDefinition("flux_pushes_total", .counter, "Tries to push a notification, by outcome."),
+        MetricDefinition("flux_preview_messages_total", .counter, "Messages that asked for link previews, by outcome."),
+        MetricDefinition("flux_preview_links_total", .counter, "Links that were looked up for a preview, by outcome."),
+        MetricDefinition("flux_preview_queue_messages", .gauge, "Messages that wait for their links to be fetched."),
         MetricDefinition("flux_file_room_bytes", .gauge, "Disk space that uploads may still take, beside the reserve."),
         MetricDefinition("flux_job_failures_total", .counter, "Failed runs of a background job, by name."),
         MetricDefinition(

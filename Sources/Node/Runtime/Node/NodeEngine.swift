@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxConfiguration
 import FluxCore
 import FluxMedia
@@ -47,6 +48,7 @@ struct NodeEngine: Sendable {
             mediaBase: address.origin, gatewayURL: address.gatewayURL,
             rules: { [shared = store.settings] in shared.current(\.chat) })
         settings.media = media
+        if configuration.previews.isEnabled { settings.previews = PreviewQueue() }
         let realtime = try Realtime(
             on: Realtime.Foundations(
                 system: system, mesh: mesh, database: store.database, identifiers: identifiers, logger: logger),

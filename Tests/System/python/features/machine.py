@@ -8,7 +8,7 @@ import tempfile
 from pathlib import Path
 
 from client import Client, until
-from nodes import Cluster, free_port
+from nodes import NO_PREVIEWS, Cluster, free_port
 
 
 def run(*command, status=0, **options):
@@ -76,7 +76,7 @@ class Machine:
         return run(self.program, *words, "--config", self.config, *self.ports, **options)
 
     def start(self):
-        process = subprocess.Popen([self.program, "node", "run", "--config", self.config, *self.ports])
+        process = subprocess.Popen([self.program, "node", "run", "--config", self.config, *self.ports], env=os.environ | NO_PREVIEWS)
         until(lambda: (self.data / "node.json").exists() or process.poll() is not None)
         assert process.poll() is None
         return self

@@ -18,7 +18,7 @@ import pytest
 import yarl
 from client import TIMEOUT, Client, Gateway, WaitingClient
 from everyday_bots import LOOP, EventLog, call, postgres_restart
-from nodes import ROOT, Cluster
+from nodes import NO_PREVIEWS, ROOT, Cluster
 
 pytestmark = pytest.mark.standalone
 # What each session gets at its own time, and what may be dropped.
@@ -108,7 +108,7 @@ def scripted_cluster():
     home = Path(tempfile.mkdtemp(prefix="flux-cluster-", dir=Cluster.place))
     home.chmod(0o755)
     command = [ROOT / "scripts/cluster", "3", "--flux", os.environ["FLUX"], "--free-ports", "--data", home]
-    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as script:
+    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env=os.environ | NO_PREVIEWS) as script:
         try:
             assert any("Ctrl-C stops all" in line for line in script.stdout), "the cluster did not start"
             yield [json.loads((home / name / "node.json").read_text())["url"] for name in ("node1", "node3")]

@@ -30,4 +30,9 @@ extension GuildHome {
         }
         if let refusal = verdict.refusal { throw refusal }
     }
+
+    /// Whether the message would be refused. No action follows, because its previews are not its author's words.
+    func blocks(_ message: Message) -> Bool {
+        state?.screensMessages == true && state?.screen(message, isNew: false, at: .now()).refusal != nil
+    }
 }

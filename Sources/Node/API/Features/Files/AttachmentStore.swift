@@ -11,7 +11,7 @@ import NIOCore
 /// be guessable, and the attachment's id is what makes it so: unlike other snowflakes it holds 62 random bits instead of
 /// a time (below 2^63 like all, and never a small number, because small ones mean `files[n]` in requests).
 public struct AttachmentStore: Sendable {
-    private let storage: any ObjectStorage
+    let storage: any ObjectStorage
     private let pictures = PictureReader()
     private let files: StoredFiles?
     private let mint: @Sendable () -> AttachmentID

@@ -20,6 +20,8 @@ public struct WebClient: Sendable {
     let files: [String: WebFile]
     /// Where hashed files of other versions are found; nil: nowhere.
     public var archive: WebArchive?
+    /// Describes invites in their pages; nil: they get the plain page.
+    public var invites: InviteTags?
     private let protection: HTTPFields
 
     /// Makes the client that a node serves; without files it says that there is none.
@@ -46,7 +48,8 @@ public struct WebClient: Sendable {
             return missing
         }
         guard let page = files[Self.page] else { return Self.absent }
-        return answer(to: request, with: page)
+        guard let tags = await invites?.html(for: path) else { return answer(to: request, with: page) }
+        return answer(to: request, with: page.adding(toHead: tags))
     }
 
     private func answer(to request: HTTPRequest, with file: WebFile) -> APIResponse {

@@ -48,6 +48,13 @@ struct WebFile: Sendable {
         }
     }
 
+    /// The page with more elements at the end of its `head`, and without packed forms.
+    func adding(toHead html: String) -> WebFile {
+        let page = forms.last.map { String(buffer: $0.bytes) } ?? ""
+        let bytes = ByteBuffer(string: page.replacing("</head>", with: html + "</head>", maxReplacements: 1))
+        return WebFile(WebClient.page, in: [WebClient.page: bytes]) ?? self
+    }
+
     /// Bytes of all forms.
     var size: Int { forms.reduce(0) { $0 + $1.bytes.readableBytes } }
 

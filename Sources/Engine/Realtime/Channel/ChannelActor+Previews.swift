@@ -1,0 +1,47 @@
+import Distributed
+import FluxCluster
+import FluxCommands
+import FluxCore
+
+/// Link previews. The channel asks for them after a commit, and the edge fetches them (docs/api/previews.md).
+extension ChannelActor {
+    /// Adds the previews to the version of the message that they were made for. This is no edit.
+    func showPreviews(_ previews: JSON, of links: [String], in id: MessageID, editedAt: Timestamp?) async throws
+        -> CommandReply
+    {
+        try await withMessage(id) { channel, entry, _ in
+            // A pin may come between the decision and its commit. Then the decision is made again.
+            for _ in 1...3 {
+                guard let message = entry.message, message.editedAt == editedAt, message.previewedLinks == links
+                else { return }
+                var changed = message
+                changed.embeds = channel.stored(previews, among: [])
+                guard changed != message, channel.home?.blocks(changed) != true else { return }
+                let right = WriteRight(
+                    caller: Caller(userID: message.authorID, isBot: false),
+                    needed: changed.permissionsToBorrow(since: message).union(.embedLinks), reachesOthers: true)
+                do {
+                    return try await channel.store(changed, in: entry, by: message.webhookID == nil ? right : nil) {
+                        guard entry.message == message else { throw Overtaken() }
+                    }
+                } catch is Overtaken {}
+            }
+        }
+        return .nothing
+    }
+
+    private struct Overtaken: Error {}
+}
+
+extension PreviewQueue {
+    /// Notes a message after its commit. One without a link takes no lock.
+    func note(_ message: Message, in conversation: any Conversation) {
+        guard let request = PreviewRequest(message) else { return }
+        // The token of a webhook or an interaction grants the right to embed.
+        if message.webhookID == nil {
+            let permissions = try? conversation.permissions(of: message.authorID, in: message.channelID)
+            guard permissions?.contains(.embedLinks) == true else { return }
+        }
+        add(request)
+    }
+}
