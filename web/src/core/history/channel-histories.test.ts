@@ -141,6 +141,19 @@ test("one's own message stands once, whether its answer or its event comes first
   assert.deepEqual(shown(), ["a", "mine", "mine"]);
 });
 
+test("a late response to an edit leaves the preview that followed it", async () => {
+  const { channel, histories, ready, deliver } = setup();
+  await ready();
+  await histories.open(channel.id);
+  const event = channel.write("mine", { edited_timestamp: "1", embeds: [{ type: "link" }] });
+  deliver(event);
+  const embedsAfter = (edited_timestamp: string) => {
+    histories.applyConfirmed("MESSAGE_UPDATE", { ...event.d, edited_timestamp, embeds: [] });
+    return histories.get(channel.id)?.messages.at(-1)?.embeds.length;
+  };
+  assert.deepEqual([embedsAfter("1"), embedsAfter("2")], [1, 0]);
+});
+
 test("a reader in the middle keeps what they read, however much is written", async () => {
   const { channel, histories, ready, deliver, shown } = setup();
   for (let index = 1; index <= 60; index += 1) channel.write(String(index));

@@ -183,7 +183,10 @@ export class ChannelHistories implements Histories {
     const block = history?.block;
     if (!event || !block) return;
     // A message that is there came with more than its author's browser knows of it.
-    if (t === "MESSAGE_CREATE" && block.messages.some(({ id }) => id === messageIdOf(event))) return;
+    const shown = block.messages.findLast(({ id }) => id === messageIdOf(event));
+    if (shown && t === "MESSAGE_CREATE") return;
+    // The edit's event has come, and its link previews may have followed.
+    if (t === "MESSAGE_UPDATE" && shown?.edited_timestamp === (d as Message).edited_timestamp) return;
     history.setBlock(applyEvent(block, event, this.#me, history.following));
   }
 

@@ -154,11 +154,18 @@ export interface Embed {
   color?: number;
   timestamp?: string;
   footer?: { text: string; icon_url?: string };
-  image?: { url: string; width?: number; height?: number };
-  thumbnail?: { url: string; width?: number; height?: number };
+  image?: { url: string; proxy_url?: string; width?: number; height?: number };
+  thumbnail?: { url: string; proxy_url?: string; width?: number; height?: number };
+  video?: { url: string; proxy_url?: string; width?: number; height?: number };
+  provider?: { name: string; url?: string };
   author?: { name: string; url?: string; icon_url?: string };
   fields?: { name: string; value: string; inline?: boolean }[];
 }
+
+/** Whether the server made an embed of a link. */
+export const isPreview = ({ type = "" }: Embed): boolean => /^(link|article|image|video|gifv)$/.test(type);
+
+export const suppressEmbedsFlag = 4;
 
 /** The flag of a message that notifies nobody. */
 export const silentFlag = 4096;
@@ -200,7 +207,7 @@ export interface Message {
   message_reference?: { type?: number; channel_id: Id; message_id?: Id; guild_id?: Id };
   referenced_message?: Message | null;
   /** The content of a forwarded message. */
-  message_snapshots?: { message: Pick<Message, "content" | "attachments" | "embeds" | "timestamp"> }[];
+  message_snapshots?: { message: Pick<Message, "content" | "attachments" | "embeds" | "timestamp" | "flags"> }[];
   /** The command that a bot answers. */
   interaction?: { name: string; user: User };
   seq?: number;

@@ -1,6 +1,6 @@
 import { messageStrings } from "strings/message";
 import { formatDateTime } from "../../core/i18n/times";
-import type { Embed } from "../../core/model/types";
+import { type Embed, isPreview } from "../../core/model/types";
 import { client } from "../../core/start";
 import { useStrings } from "../../ui/strings";
 import { hexColor } from "../../ui/tint";
@@ -9,10 +9,10 @@ import { pathOf } from "../files/path";
 import { Markdown } from "../markdown/markdown";
 import { useChannelContext } from "./channel-context";
 
-/** The cards that bots add to their messages. */
+/** The cards that bots add to their messages. `features/previews` draws those of links. */
 export function Embeds({ embeds }: { embeds: readonly Embed[] }) {
   // biome-ignore lint/suspicious/noArrayIndexKey: the cards of a message have no names and never change places
-  return embeds.map((embed, index) => <EmbedCard key={index} embed={embed} />);
+  return embeds.map((embed, index) => !isPreview(embed) && <EmbedCard key={index} embed={embed} />);
 }
 
 function EmbedCard({ embed }: { embed: Embed }) {

@@ -3,7 +3,7 @@ import { messageStrings } from "strings/message";
 import { isEphemeral } from "../../core/history/ephemeral";
 import { getStrings } from "../../core/i18n/strings";
 import { formatFullDate, formatTime } from "../../core/i18n/times";
-import { type Id, isByWebhook, type Message, MessageType } from "../../core/model/types";
+import { type Id, isByWebhook, type Message, MessageType, suppressEmbedsFlag } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Avatar } from "../../ui/avatar";
 import { Boundary, lazy } from "../../ui/boundary";
@@ -148,7 +148,7 @@ function UserMessage({ message, id, isContinued, isEdited, editText }: MessageVi
           )}
           {message.message_snapshots && <Forwarded message={message} />}
           {message.attachments.length > 0 && <Attachments files={message.attachments} />}
-          {message.embeds.length > 0 && <Embeds embeds={message.embeds} />}
+          {!(message.flags & suppressEmbedsFlag) && <Embeds embeds={message.embeds} />}
         </div>
         <Slot name="message" props={{ message, guild: context.guild }} />
         {isEphemeral(message) && (

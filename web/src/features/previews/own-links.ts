@@ -1,0 +1,30 @@
+import type { Id } from "../../core/model/types";
+import { parseRoute } from "../../core/routes";
+import { parseBlocks } from "../markdown/blocks";
+import type { Block, Inline } from "../markdown/tokens";
+
+/** A link to an invite or a message of this server. */
+export type OwnLink = { code: string } | { channel: Id; message: Id };
+
+const maxLinks = 5;
+
+/** The links of a text that get a card, each once. Like other previews, one in code, in a spoiler or in angle brackets gets none. */
+export function ownLinks(text: string, origins: readonly (string | undefined)[]): OwnLink[] {
+  const found = new Map<string, OwnLink>();
+  for (const url of parseBlocks(text).flatMap(linksOf)) {
+    const { origin, pathname } = new URL(url);
+    if (!origins.includes(origin) || text.includes(`<${url}>`)) continue;
+    const route = parseRoute(pathname);
+    if (route.at === "invite" && /^\w{1,32}$/.test(route.code)) found.set(route.code, { code: route.code });
+    if (route.at === "channel" && route.channel && route.message) {
+      found.set(route.message, { channel: route.channel, message: route.message });
+    }
+  }
+  return [...found.values()].slice(0, maxLinks);
+}
+
+function linksOf(token: Block | Inline): string[] {
+  if (token.type === "link") return [token.url];
+  if (token.type === "list") return token.items.flat().flatMap(linksOf);
+  return "inside" in token && token.type !== "spoiler" ? token.inside.flatMap(linksOf) : [];
+}

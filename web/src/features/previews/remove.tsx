@@ -1,0 +1,32 @@
+import { previewStrings } from "strings/preview";
+import { getStrings } from "../../core/i18n/strings";
+import { type Message, suppressEmbedsFlag } from "../../core/model/types";
+import { client } from "../../core/start";
+import { ConfirmDialog } from "../../ui/dialog";
+import { openDialog } from "../../ui/dialog-host";
+import { tryOrToast } from "../../ui/toast";
+
+/** Removes a message's embeds for everyone. `isSure` skips the question, as Shift does for a deletion. */
+export function confirmRemoval(message: Message, isSure: boolean): void {
+  const t = getStrings(previewStrings);
+  const remove = () => {
+    tryOrToast(t.notRemoved, async () => {
+      const flags = message.flags | suppressEmbedsFlag;
+      client.histories.patch(message, { flags });
+      try {
+        await client.api.patch(`/channels/${message.channel_id}/messages/${message.id}`, { flags });
+      } catch (error) {
+        client.histories.patch(message, { flags: message.flags });
+        throw error;
+      }
+    });
+  };
+  if (isSure) remove();
+  else {
+    openDialog((close) => (
+      <ConfirmDialog title={t.removeTitle} confirmLabel={t.remove} danger onConfirm={remove} onClose={close}>
+        <p>{t.removeHint}</p>
+      </ConfirmDialog>
+    ));
+  }
+}
