@@ -1,10 +1,5 @@
+import Glibc
 import NIOCore
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
 
 /// Sits right at the socket, below TLS, and does to it what a client does that does not mean to end its connection well. Add it as the
 /// first handler. To be used on its event loop.

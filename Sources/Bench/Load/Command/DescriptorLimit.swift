@@ -25,9 +25,5 @@ enum DescriptorLimit {
         }
     }
 
-    #if canImport(Glibc)
-        private static let limitKind = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
-    #else
-        private static let limitKind = RLIMIT_NOFILE
-    #endif
+    private static let limitKind = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
 }

@@ -1,10 +1,5 @@
+import Glibc
 import NIOCore
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
 
 /// A bound UDP socket that sends at once or not at all.
 ///
@@ -14,11 +9,7 @@ final class DatagramSocket: Sendable {
     private let descriptor: CInt
 
     init(boundTo address: SocketAddress) throws {
-        #if canImport(Glibc)
-            descriptor = socket(address.protocol.rawValue, CInt(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
-        #else
-            descriptor = socket(address.protocol.rawValue, SOCK_DGRAM, 0)
-        #endif
+        descriptor = socket(address.protocol.rawValue, CInt(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
         // NIO passes an address with its own length, and the system copies it.
         guard descriptor >= 0, address.withSockAddr({ bind(descriptor, $0, socklen_t($1)) }) == 0 else {
             throw IOError(errnoCode: errno, reason: "bind")

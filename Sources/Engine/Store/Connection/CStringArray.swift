@@ -1,8 +1,4 @@
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
+import Glibc
 
 /// Lends Swift strings to C as an array of zero-terminated strings that ends with a null pointer.
 enum CStringArray {

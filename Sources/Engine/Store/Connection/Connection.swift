@@ -1,11 +1,6 @@
 import CPostgres
 import FluxCore
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
+import Glibc
 
 /// One libpq connection, for the thread that made it.
 ///

@@ -1,12 +1,7 @@
 import CPostgres
 import Foundation
+import Glibc
 import Logging
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
 
 /// Looks at a database before anything is made in it, and says in a sentence why it cannot be used.
 public struct DatabaseInspection: Sendable {

@@ -1,8 +1,4 @@
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
+import Glibc
 
 /// Lets one thread that waits on a socket be woken by others: a pipe whose reading end is watched together with the
 /// socket. Wake-ups that come before the wait are not lost; several become one.

@@ -1,10 +1,5 @@
 import CPostgres
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
+import Glibc
 
 /// Processes of a private server that have lost their parent.
 ///
@@ -19,23 +14,19 @@ enum Orphans {
     /// From now on descendants that lose their parent become children of this process. Without the means (not Linux)
     /// nothing changes, and process 1 has them as before.
     static func adopt() {
-        #if os(Linux)
-            _ = flux_adopt_orphans()
-        #endif
+        _ = flux_adopt_orphans()
     }
 
     /// Waits for every child that is a Postgres process and has ended. Others are left to who started them: the programs
     /// that this module runs itself have other names.
     static func reap() {
-        #if os(Linux)
-            for _ in 0..<bound {
-                var found = siginfo_t()
-                // Looks without waiting for it.
-                guard waitid(P_ALL, 0, &found, WEXITED | WNOHANG | WNOWAIT) == 0 else { return }
-                let process = found._sifields._sigchld.si_pid
-                guard process > 0, isPostgres(process), waitpid(process, nil, WNOHANG) == process else { return }
-            }
-        #endif
+        for _ in 0..<bound {
+            var found = siginfo_t()
+            // Looks without waiting for it.
+            guard waitid(P_ALL, 0, &found, WEXITED | WNOHANG | WNOWAIT) == 0 else { return }
+            let process = found._sifields._sigchld.si_pid
+            guard process > 0, isPostgres(process), waitpid(process, nil, WNOHANG) == process else { return }
+        }
     }
 
     private static func isPostgres(_ process: pid_t) -> Bool {

@@ -1,10 +1,5 @@
 import Foundation
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
+import Glibc
 
 /// The data that a running server writes into `postmaster.pid` in its data directory.
 struct PostmasterFile: Sendable, Equatable {

@@ -1,11 +1,6 @@
 import Foundation
+import Glibc
 import Logging
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
 
 /// A Postgres server of the node's own, for development, tests and small installations.
 ///

@@ -1,9 +1,5 @@
-#if canImport(Glibc)
-    import CPostgres
-    import Glibc
-#else
-    import Darwin
-#endif
+import CPostgres
+import Glibc
 
 /// A program that is run to its end, from the calling thread, which waits.
 ///
@@ -66,14 +62,9 @@ package struct ProgramCall: Sendable {
         sigemptyset(&none)
         posix_spawnattr_setsigdefault(&attributes, &all)
         posix_spawnattr_setsigmask(&attributes, &none)
-        let general =
+        let flags =
             (hearsTerminal ? 0 : Int32(POSIX_SPAWN_SETPGROUP)) | Int32(POSIX_SPAWN_SETSIGDEF)
             | Int32(POSIX_SPAWN_SETSIGMASK)
-        #if canImport(Glibc)
-            let flags = general
-        #else
-            let flags = general | Int32(POSIX_SPAWN_CLOEXEC_DEFAULT)
-        #endif
         posix_spawnattr_setflags(&attributes, Int16(truncatingIfNeeded: flags))
 
         var process: pid_t = 0
@@ -99,11 +90,7 @@ enum CommandOutput {
         var collected: [UInt8] = []
         var buffer = [UInt8](repeating: 0, count: 4096)
         while true {
-            #if canImport(Glibc)
-                let count = Glibc.read(descriptor, &buffer, buffer.count)
-            #else
-                let count = Darwin.read(descriptor, &buffer, buffer.count)
-            #endif
+            let count = Glibc.read(descriptor, &buffer, buffer.count)
             if count == -1, errno == EINTR { continue }
             guard count > 0 else { break }
             collected.append(contentsOf: buffer[..<count])

@@ -1,10 +1,5 @@
 import Foundation
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
+import Glibc
 
 /// The process whose number stands in a lock file. After a reboot that can be any process or thread.
 struct ServerProcess {

@@ -1,8 +1,4 @@
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
+import Glibc
 
 /// As whom the private server runs: Postgres refuses to run as root.
 struct ServerUser: Sendable, Equatable {

@@ -1,8 +1,4 @@
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
+import Glibc
 
 /// Reads small text files as people and their programs save them: UTF-8 with a byte order mark or without, and UTF-16, which
 /// Windows calls Unicode.
@@ -27,7 +23,7 @@ package enum TextFile {
         var content: [UInt8] = []
         var piece = [UInt8](repeating: 0, count: 64 << 10)
         while true {
-            let count = posixRead(descriptor, &piece, piece.count)
+            let count = Glibc.read(descriptor, &piece, piece.count)
             if count < 0, errno == EINTR { continue }
             guard count >= 0 else { throw systemFailure() }
             guard count > 0 else { return content }
@@ -72,9 +68,4 @@ package enum TextFile {
         else { throw Failure(reason: "neither UTF-8 nor whole UTF-16 text; save the file as UTF-8") }
         return text
     }
-}
-
-/// `read(2)`, whose name a method of ``TextFile`` hides.
-private func posixRead(_ descriptor: Int32, _ bytes: UnsafeMutableRawPointer, _ count: Int) -> Int {
-    read(descriptor, bytes, count)
 }

@@ -1,11 +1,6 @@
+import Glibc
 import Logging
 import NIOConcurrencyHelpers
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
 
 /// Where finished log lines go: a file descriptor, one `write` a line, lines never mixed.
 package final class LogSink: Sendable {
@@ -32,7 +27,7 @@ package final class LogSink: Sendable {
         gate.withLock {
             var rest = bytes[...]
             while !rest.isEmpty {
-                let written = rest.withUnsafeBytes { posixWrite(descriptor, $0.baseAddress, $0.count) }
+                let written = rest.withUnsafeBytes { Glibc.write(descriptor, $0.baseAddress, $0.count) }
                 if written > 0 {
                     rest = rest.dropFirst(written)
                 } else if errno != EINTR {
@@ -41,9 +36,4 @@ package final class LogSink: Sendable {
             }
         }
     }
-}
-
-/// `write(2)`, whose name a method of ``LogSink`` hides.
-private func posixWrite(_ descriptor: Int32, _ bytes: UnsafeRawPointer?, _ count: Int) -> Int {
-    write(descriptor, bytes, count)
 }

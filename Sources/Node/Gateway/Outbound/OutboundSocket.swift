@@ -1,12 +1,5 @@
+import Glibc
 import NIOCore
-
-#if canImport(Glibc)
-    import Glibc
-#elseif canImport(Musl)
-    import Musl
-#elseif canImport(Darwin)
-    import Darwin
-#endif
 
 /// The way of a connection's bytes to the network: straight into the socket where that keeps order, else the channel.
 ///
@@ -75,12 +68,6 @@ struct OutboundSocket {
     }
 
     private func sendWithoutWaiting(_ descriptor: NIOBSDSocket.Handle, _ bytes: UnsafeRawBufferPointer) -> Int {
-        #if canImport(Darwin)
-            return Darwin.send(descriptor, bytes.baseAddress, bytes.count, MSG_DONTWAIT)
-        #elseif canImport(Musl)
-            return Musl.send(descriptor, bytes.baseAddress, bytes.count, CInt(MSG_DONTWAIT) | CInt(MSG_NOSIGNAL))
-        #else
-            return Glibc.send(descriptor, bytes.baseAddress, bytes.count, CInt(MSG_DONTWAIT) | CInt(MSG_NOSIGNAL))
-        #endif
+        Glibc.send(descriptor, bytes.baseAddress, bytes.count, CInt(MSG_DONTWAIT) | CInt(MSG_NOSIGNAL))
     }
 }

@@ -1,11 +1,6 @@
 import CoreMetrics
+import Glibc
 import NIOConcurrencyHelpers
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
 
 /// A histogram with one set of labels.
 ///

@@ -1,10 +1,5 @@
 import Foundation
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
+import Glibc
 
 /// The operating system's figures for this process, read from `/proc` at each scrape (none without `/proc`).
 struct ProcessMetrics: Sendable {
@@ -23,7 +18,7 @@ struct ProcessMetrics: Sendable {
             text.single(MetricCatalog.threads, Double(threads.count))
         }
         var limit = rlimit()
-        if getrlimit(Self.fileLimit, &limit) == 0 {
+        if getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit) == 0 {
             text.single(MetricCatalog.fileLimit, Double(limit.rlim_cur))
         }
         text.single(MetricCatalog.startTime, startSeconds)
@@ -38,7 +33,7 @@ struct ProcessMetrics: Sendable {
 
     private static func processorSeconds() -> Double {
         var usage = rusage()
-        getrusage(Self.ownUsage, &usage)
+        getrusage(RUSAGE_SELF.rawValue, &usage)
         func seconds(_ time: timeval) -> Double { Double(time.tv_sec) + Double(time.tv_usec) / 1e6 }
         return seconds(usage.ru_utime) + seconds(usage.ru_stime)
     }
@@ -48,11 +43,4 @@ struct ProcessMetrics: Sendable {
         return text?.split(whereSeparator: \.isWhitespace) ?? []
     }
 
-    #if canImport(Glibc)
-        private static let ownUsage = RUSAGE_SELF.rawValue
-        private static let fileLimit = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
-    #else
-        private static let ownUsage = RUSAGE_SELF
-        private static let fileLimit = RLIMIT_NOFILE
-    #endif
 }

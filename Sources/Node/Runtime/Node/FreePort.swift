@@ -1,12 +1,7 @@
 import FluxConfiguration
+import Glibc
 import NIOCore
 import NIOPosix
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
 
 extension Endpoint {
     /// The same endpoint with a port that is free now, where the port is 0: links and the gateway's address carry the

@@ -1,12 +1,7 @@
 import Dispatch
 import FluxConfiguration
+import Glibc
 import NIOConcurrencyHelpers
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
 
 /// The signals of a node: SIGTERM or SIGINT stops it in good order, one that comes a second later or more ends it at once,
 /// SIGHUP reloads its certificates.
@@ -27,9 +22,6 @@ package final class ProcessSignals {
             }
         }
         sources = [(SIGTERM, stopping), (SIGINT, stopping), (SIGHUP, reload)].map { number, action in
-            #if canImport(Darwin)
-                signal(number, SIG_IGN)
-            #endif
             let source = DispatchSource.makeSignalSource(signal: number, queue: queue)
             source.setEventHandler(handler: action)
             source.resume()

@@ -1,10 +1,5 @@
 import Foundation
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
+import Glibc
 
 /// Tells the service manager that started the process how far it is: `sd_notify(3)`, one datagram to the socket that
 /// `NOTIFY_SOCKET` names. Without one, or when nobody reads it, nothing happens: a node does not depend on being watched.
@@ -34,11 +29,7 @@ struct ServiceManager: Sendable {
         // One byte less than there is room for: a path ends with a zero.
         guard name.count < MemoryLayout.size(ofValue: address.sun_path) else { return }
         withUnsafeMutableBytes(of: &address.sun_path) { $0.copyBytes(from: name) }
-        #if canImport(Glibc)
-            let kind = Int32(SOCK_DGRAM.rawValue) | Int32(SOCK_CLOEXEC.rawValue)
-        #else
-            let kind = SOCK_DGRAM
-        #endif
+        let kind = Int32(SOCK_DGRAM.rawValue) | Int32(SOCK_CLOEXEC.rawValue)
         let descriptor = socket(AF_UNIX, kind, 0)
         guard descriptor >= 0 else { return }
         defer { close(descriptor) }
