@@ -1,5 +1,5 @@
+import FluxCore
 import FluxSimulation
-import Foundation
 
 /// The combined result of many seeds.
 struct SweepResult {
@@ -46,22 +46,13 @@ struct SweepResult {
 
     /// The same as JSON, with the seeds that failed.
     var json: String {
-        struct Failure: Encodable {
-            let seed: UInt64
-            let violations: [String]
+        let failed = failures.map { failure -> JSON in
+            ["seed": .number(.unsigned(failure.seed)), "violations": .array(failure.violations.map(JSON.string))]
         }
-        struct Document: Encodable {
-            let seeds: Int
-            let operations: Int
-            let faults: Int
-            let violations: Int
-            let failures: [Failure]
-        }
-        let document = Document(
-            seeds: runs, operations: operations, faults: faults, violations: violations,
-            failures: failures.map { Failure(seed: $0.seed, violations: $0.violations) })
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = [.sortedKeys]
-        return (try? encoder.encode(document)).flatMap { String(data: $0, encoding: .utf8) } ?? "{}"
+        let document: JSON = [
+            "failures": .array(failed), "faults": JSON(faults), "operations": JSON(operations), "seeds": JSON(runs),
+            "violations": JSON(violations),
+        ]
+        return String(decoding: document.encoded(), as: UTF8.self)
     }
 }

@@ -93,22 +93,13 @@ extension LoadSession {
         guard !isAsking, !owed.isEmpty else { return }
         isAsking = true
         let slots = Array(owed.prefix(100))
-        var body = JSONWriter()
-        body.beginObject()
-        body.key("channels")
-        body.beginArray()
-        for slot in slots {
-            let head = views[slot].head
-            body.beginObject()
-            body.field("id", Snowflake(loop.channels.ids[channelNumbers[slot]]))
-            body.field("after_seq", head.seq)
-            body.field("epoch", head.epoch)
-            body.endObject()
+        let channels = slots.map { slot -> JSON in
+            let (id, head) = (Snowflake(loop.channels.ids[channelNumbers[slot]]), views[slot].head)
+            return ["id": JSON(id), "after_seq": JSON(head.seq), "epoch": JSON(head.epoch)]
         }
-        body.endArray()
-        body.endObject()
+        let body: JSON = ["channels": .array(channels)]
         let request = RESTRequest(
-            method: .POST, path: "/api/v10/channels/events", token: person.token, body: body.bytes)
+            method: .POST, path: "/api/v10/channels/events", token: person.token, body: body.encoded())
         let asked = generation
         loop.rest.send(request, to: loop.nextTarget()).assumeIsolated().whenComplete { [weak self] result in
             guard let self, asked == self.generation else { return }

@@ -23,16 +23,11 @@ struct ReadyBody {
         let sectionBytes = opening.sections.reduce(0) { $0 + 32 + $1.json.count }
         var writer = JSONWriter(capacity: 512 + opening.ownUser.count + guildBytes + sectionBytes)
         writer.beginObject()
-        writer.key("v")
-        writer.int(10)
-        writer.key("user")
-        writer.raw(opening.ownUser)
-        writer.key("session_id")
-        writer.string(sessionID)
-        writer.key("resume_gateway_url")
-        writer.string(resumeURL)
-        writer.key("session_type")
-        writer.string("normal")
+        writer.field("v", 10)
+        writer.field("user", raw: opening.ownUser)
+        writer.field("session_id", sessionID)
+        writer.field("resume_gateway_url", resumeURL)
+        writer.field("session_type", "normal")
         writer.key("guilds")
         writer.beginArray()
         for guild in guilds {
@@ -44,10 +39,8 @@ struct ReadyBody {
             writer.emptyListField("private_channels")
             writer.key("application")
             writer.beginObject()
-            writer.key("id")
-            writer.string(userID.description)
-            writer.key("flags")
-            writer.int(Self.applicationFlags)
+            writer.field("id", userID.description)
+            writer.field("flags", Self.applicationFlags)
             writer.endObject()
         }
         if let shard {
@@ -67,10 +60,8 @@ struct ReadyBody {
 
     private static func writeUnavailable(_ id: GuildID, to writer: inout JSONWriter) {
         writer.beginObject()
-        writer.key("id")
-        writer.string(id.description)
-        writer.key("unavailable")
-        writer.bool(true)
+        writer.field("id", id.description)
+        writer.field("unavailable", true)
         writer.endObject()
     }
 

@@ -54,29 +54,14 @@ struct ConfigurationCommand: ParsableCommand {
         }
 
         private static func report(_ problems: [ConfigurationProblem], _ warnings: [String]) -> String {
-            var writer = JSONWriter()
-            writer.beginObject()
-            writer.key("ok")
-            writer.bool(problems.isEmpty)
-            writer.key("problems")
-            writer.beginArray()
-            for problem in problems {
-                writer.beginObject()
-                writer.key("place")
-                writer.string(problem.place.description)
-                writer.key("message")
-                writer.string(problem.message)
-                writer.endObject()
+            let listed = problems.map {
+                ["place": .string($0.place.description), "message": .string($0.message)] as JSON
             }
-            writer.endArray()
-            writer.key("warnings")
-            writer.beginArray()
-            for warning in warnings {
-                writer.string(warning)
-            }
-            writer.endArray()
-            writer.endObject()
-            return String(decoding: writer.bytes, as: UTF8.self)
+            let report: JSON = [
+                "ok": .bool(problems.isEmpty), "problems": .array(listed),
+                "warnings": .array(warnings.map(JSON.string)),
+            ]
+            return String(decoding: report.encoded(), as: UTF8.self)
         }
     }
 

@@ -127,22 +127,16 @@ extension MemberIdentity {
     package func encoded() -> [UInt8] {
         var writer = JSONWriter(capacity: 4096)
         writer.beginObject()
-        writer.key("format")
-        writer.int(Self.format)
-        func write(_ name: StaticString, _ text: String) {
-            writer.key(name)
-            writer.string(text)
-        }
-        write("stage", stage.rawValue)
-        write("cluster", cluster.description)
-        writer.key("node")
-        writer.int(node.rawValue)
-        write("name", name)
-        write("authority_certificate", String(decoding: authority.certificateChainPEM, as: UTF8.self))
-        write("authority_key", String(decoding: authority.privateKeyPEM, as: UTF8.self))
-        write("certificate", String(decoding: certificate.certificateChainPEM, as: UTF8.self))
-        write("key", String(decoding: certificate.privateKeyPEM, as: UTF8.self))
-        if let databaseURL { write("database_url", databaseURL.exposed) }
+        writer.field("format", Self.format)
+        writer.field("stage", stage.rawValue)
+        writer.field("cluster", cluster.description)
+        writer.field("node", node.rawValue)
+        writer.field("name", name)
+        writer.field("authority_certificate", String(decoding: authority.certificateChainPEM, as: UTF8.self))
+        writer.field("authority_key", String(decoding: authority.privateKeyPEM, as: UTF8.self))
+        writer.field("certificate", String(decoding: certificate.certificateChainPEM, as: UTF8.self))
+        writer.field("key", String(decoding: certificate.privateKeyPEM, as: UTF8.self))
+        if let databaseURL { writer.field("database_url", databaseURL.exposed) }
         writer.endObject()
         return writer.bytes
     }

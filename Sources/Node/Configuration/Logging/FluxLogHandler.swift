@@ -60,13 +60,10 @@ package struct FluxLogHandler: LogHandler {
     {
         var writer = JSONWriter()
         writer.beginObject()
-        for (key, value) in [
-            ("time", time), ("level", event.level.rawValue), ("logger", label),
-            ("message", event.message.description.withoutCredentials),
-        ] {
-            writer.key(escaping: key)
-            writer.string(value)
-        }
+        writer.field("time", time)
+        writer.field("level", event.level.rawValue)
+        writer.field("logger", label)
+        writer.field("message", event.message.description.withoutCredentials)
         if !fields.isEmpty {
             writer.key("fields")
             writer.beginObject()

@@ -130,15 +130,9 @@ package struct AdminServer: Sendable {
 
     /// A refusal in words, and by what it means for a command where that is known.
     static func refusal(_ status: HTTPResponse.Status, _ message: String, code: String? = nil) -> Response {
-        var writer = JSONWriter()
-        writer.beginObject()
-        writer.key("error")
-        writer.string(message)
-        if let code {
-            writer.key("code")
-            writer.string(code)
-        }
-        writer.endObject()
-        return json(status, writer.bytes)
+        var body = JSONObject()
+        body["error"] = .string(message)
+        body["code"] = code.map(JSON.string)
+        return json(status, JSON.object(body).encoded())
     }
 }

@@ -62,20 +62,11 @@ public struct ProvisionRequest: Sendable, Equatable {
 
     /// The form that ``init(body:)`` reads.
     package func encoded() -> [UInt8] {
-        var writer = JSONWriter()
-        writer.beginObject()
-        writer.key("users")
-        writer.int(users)
-        writer.key("guilds")
-        writer.int(guilds)
-        writer.key("members")
-        writer.int(members)
-        writer.key("channels")
-        writer.int(channels)
-        writer.key("prefix")
-        writer.string(prefix)
-        writer.endObject()
-        return writer.bytes
+        let body: JSON = [
+            "users": JSON(users), "guilds": JSON(guilds), "members": JSON(members), "channels": JSON(channels),
+            "prefix": .string(prefix),
+        ]
+        return body.encoded()
     }
 
     /// The people of a guild, as positions from 0, its owner first.

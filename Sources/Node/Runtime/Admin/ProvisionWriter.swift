@@ -17,34 +17,15 @@ public final class ProvisionWriter {
     func person(
         id: UserID, username: String, accessToken: String, guildIDs: [GuildID], channelIDs: [ChannelID]
     ) async throws {
-        var line = JSONWriter()
-        line.beginObject()
-        line.key("user_id")
-        line.snowflake(id)
-        line.key("username")
-        line.string(username)
-        line.key("access_token")
-        line.string(accessToken)
-        line.key("guild_ids")
-        line.beginArray()
-        for id in guildIDs { line.snowflake(id) }
-        line.endArray()
-        line.key("channel_ids")
-        line.beginArray()
-        for id in channelIDs { line.snowflake(id) }
-        line.endArray()
-        line.endObject()
-        try await append(line.bytes)
+        try await append([
+            "user_id": JSON(id), "username": .string(username), "access_token": .string(accessToken),
+            "guild_ids": .array(guildIDs.map { JSON($0) }), "channel_ids": .array(channelIDs.map { JSON($0) }),
+        ])
     }
 
     /// The last line of an answer that is not complete.
     func fail(_ message: String) async throws {
-        var line = JSONWriter()
-        line.beginObject()
-        line.key("error")
-        line.string(message)
-        line.endObject()
-        try await append(line.bytes)
+        try await append(["error": .string(message)])
     }
 
     /// Sends the rest.
@@ -53,8 +34,8 @@ public final class ProvisionWriter {
         try await writer.finish(nil)
     }
 
-    private func append(_ line: [UInt8]) async throws {
-        buffer.writeBytes(line)
+    private func append(_ line: JSON) async throws {
+        buffer.writeBytes(line.encoded())
         buffer.writeInteger(UInt8(ascii: "\n"))
         guard buffer.readableBytes >= Self.piece else { return }
         try await writer.write(buffer)

@@ -73,23 +73,8 @@ public final class Readiness: Sendable {
 
     /// `{"ready": …, "reasons": [{"code": …, "message": …}]}`
     public func encoded() -> [UInt8] {
-        let reasons = current
-        var writer = JSONWriter()
-        writer.beginObject()
-        writer.key("ready")
-        writer.bool(reasons.isEmpty)
-        writer.key("reasons")
-        writer.beginArray()
-        for reason in reasons {
-            writer.beginObject()
-            writer.key("code")
-            writer.string(reason.rawValue)
-            writer.key("message")
-            writer.string(reason.text)
-            writer.endObject()
-        }
-        writer.endArray()
-        writer.endObject()
-        return writer.bytes
+        let reasons = current.map { ["code": .string($0.rawValue), "message": .string($0.text)] as JSON }
+        let report: JSON = ["ready": .bool(reasons.isEmpty), "reasons": .array(reasons)]
+        return report.encoded()
     }
 }

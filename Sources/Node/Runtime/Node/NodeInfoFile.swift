@@ -17,27 +17,15 @@ struct NodeInfoFile: Sendable {
     let voice: [Endpoint]
 
     func write(in directory: DataDirectory) throws(CommandFailure) {
-        var writer = JSONWriter()
-        writer.beginObject()
-        writer.key("pid")
-        writer.int(ProcessInfo.processInfo.processIdentifier)
-        writer.key("name")
-        writer.string(name)
-        writer.key("url")
-        writer.string(url)
-        writer.key("listen")
-        writer.string(listen.description)
-        writer.key("admin")
-        writer.string(admin.description)
-        writer.key("voice")
-        writer.beginArray()
-        for address in voice { writer.string(address.description) }
-        writer.endArray()
-        writer.endObject()
+        let info: JSON = [
+            "pid": JSON(Int(ProcessInfo.processInfo.processIdentifier)), "name": .string(name), "url": .string(url),
+            "listen": .string(listen.description), "admin": .string(admin.description),
+            "voice": .array(voice.map { .string($0.description) }),
+        ]
         let path = directory.file(Self.fileName)
         do {
             // Moved into place whole, so that who waits for the file never reads half of it.
-            try Data(writer.bytes).write(to: URL(fileURLWithPath: path), options: .atomic)
+            try Data(info.encoded()).write(to: URL(fileURLWithPath: path), options: .atomic)
         } catch {
             throw CommandFailure(.cannotCreate, "\(path): cannot be written: \(error.localizedDescription)")
         }

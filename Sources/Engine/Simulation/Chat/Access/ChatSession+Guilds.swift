@@ -24,11 +24,8 @@ extension ChatSession {
         guard subscriptions[guild.key] != nil else { return }
         unsubscribe(from: guild.key)
         guard !wasTold else { return }
-        var writer = JSONWriter()
-        writer.beginObject()
-        writer.field("id", guild.id)
-        writer.endObject()
-        receive(StreamEvent(kind: .guildDelete, body: writer.bytes))
+        let body: JSON = ["id": JSON(guild.id)]
+        receive(StreamEvent(kind: .guildDelete, body: body.encoded()))
     }
 
     /// Asks a guild whether it is gone for the session, which was told so.
@@ -114,12 +111,8 @@ extension ChatSession {
 
     /// Builds the part of a GUILD_CREATE that the simulation reads.
     private static func body(of guild: ChatGuild, _ visibility: ChannelVisibility) -> [UInt8] {
-        var writer = JSONWriter()
-        writer.beginObject()
-        writer.field("id", guild.id)
-        writer.field("channels", guild.channels.filter(visibility.contains))
-        writer.endObject()
-        return writer.bytes
+        let channels = guild.channels.filter(visibility.contains).map { JSON($0) }
+        return (["id": JSON(guild.id), "channels": .array(channels)] as JSON).encoded()
     }
 
     /// Says so if the event is of something that was taken from the session's user and not given back (I7).
