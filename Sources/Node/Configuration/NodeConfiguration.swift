@@ -67,9 +67,6 @@ extension NodeConfiguration {
         public var connections = 4
         /// Write-behind lanes, each with a connection of its own.
         public var lanes = 2
-
-        /// The defaults.
-        public init() {}
     }
 
     /// Whether and as whom the node fetches the links in messages.
@@ -169,9 +166,6 @@ extension NodeConfiguration {
         public var sessionResume = Duration.seconds(120)
         /// How long an idle actor stays in memory.
         public var passivation = Duration.seconds(600)
-
-        /// The defaults.
-        public init() {}
     }
 
     /// Accounts.
@@ -188,9 +182,6 @@ extension NodeConfiguration {
 
         /// Who may make an account.
         public var registration = Registration.open
-
-        /// The defaults.
-        public init() {}
     }
 
     /// The settings for the log's content and format.
@@ -228,9 +219,6 @@ extension NodeConfiguration {
         public var presence = Allowance(5, perSeconds: 20)
 
         private var buckets = RateLimitConfiguration.defaultRules.mapValues { Allowance($0) }
-
-        /// The defaults of the protocol.
-        public init() {}
 
         /// The allowance of an API bucket.
         public subscript(bucket: RateLimitBucket) -> Allowance {

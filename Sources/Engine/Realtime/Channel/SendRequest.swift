@@ -3,18 +3,15 @@ import FluxCommands
 import FluxCore
 
 /// Op 100 on its way to the channel. Carries a nonce, so that it may be sent again.
-struct SendRequest: Repeatable, Equatable {
+struct SendRequest: Equatable {
     var caller: Caller
     /// The `d` of op 100; the channel reads it after it has checked the caller's rights.
     var body: JSON
 
     var isRepeatable: Bool { true }
+}
 
-    init(caller: Caller, body: JSON) {
-        self.caller = caller
-        self.body = body
-    }
-
+extension SendRequest: Repeatable {
     func encode(to writer: inout WireWriter) {
         writer.value(caller)
         writer.value(body)
@@ -26,17 +23,13 @@ struct SendRequest: Repeatable, Equatable {
 }
 
 /// A message that is durable.
-struct Sent: WireCodable, Equatable {
+struct Sent: Equatable {
     var id: MessageID
     var sequence: SequenceNumber
     var epoch: Epoch
+}
 
-    init(id: MessageID, sequence: SequenceNumber, epoch: Epoch) {
-        self.id = id
-        self.sequence = sequence
-        self.epoch = epoch
-    }
-
+extension Sent: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.value(id)
         writer.signed(sequence)

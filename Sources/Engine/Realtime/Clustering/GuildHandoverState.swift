@@ -2,16 +2,13 @@ import FluxCluster
 import FluxCore
 
 /// The state that a Guild actor leaves to its successor.
-package struct GuildHandoverState: WireCodable, Equatable {
+package struct GuildHandoverState: Sendable, Equatable {
     var guildID: GuildID
     /// Members who are not offline.
     var presences: [MemberPresence]
+}
 
-    init(guildID: GuildID, presences: [MemberPresence]) {
-        self.guildID = guildID
-        self.presences = presences
-    }
-
+extension GuildHandoverState: WireCodable {
     package func encode(to writer: inout WireWriter) {
         writer.record { fields in
             fields.value(guildID)

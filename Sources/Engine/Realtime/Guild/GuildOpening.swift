@@ -2,23 +2,17 @@ import FluxCluster
 import FluxCore
 
 /// A session of a member asks for the guild: its events are wanted from here on.
-struct GuildOpeningRequest: WireCodable, Equatable {
+struct GuildOpeningRequest: Equatable {
     var userID: UserID
     /// Where the session lives.
     var node: NodeID
     /// Up to how many members the answer lists all of them.
     var largeThreshold: Int
     var wantsPresences: Bool
-    var hasLazyMembers: Bool
+    var hasLazyMembers = false
+}
 
-    init(userID: UserID, node: NodeID, largeThreshold: Int, wantsPresences: Bool, hasLazyMembers: Bool = false) {
-        self.hasLazyMembers = hasLazyMembers
-        self.userID = userID
-        self.node = node
-        self.largeThreshold = largeThreshold
-        self.wantsPresences = wantsPresences
-    }
-
+extension GuildOpeningRequest: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.value(userID)
         writer.value(node)
@@ -36,7 +30,7 @@ struct GuildOpeningRequest: WireCodable, Equatable {
 }
 
 /// The guild as a member sees it, at a point of its stream.
-struct GuildOpening: WireCodable {
+struct GuildOpening {
     var position: StreamPosition
     var visibility: ChannelVisibility
     /// The `d` of GUILD_CREATE, without `unavailable`.
@@ -45,17 +39,9 @@ struct GuildOpening: WireCodable {
     var mentions = GuildMentions()
     /// Whether the online members were left out, as the session wished.
     var hasLazyMembers = false
+}
 
-    init(
-        position: StreamPosition, visibility: ChannelVisibility, body: [UInt8],
-        mentions: GuildMentions = GuildMentions()
-    ) {
-        self.position = position
-        self.visibility = visibility
-        self.body = body
-        self.mentions = mentions
-    }
-
+extension GuildOpening: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.value(position)
         writer.visibility(visibility)
@@ -74,16 +60,13 @@ struct GuildOpening: WireCodable {
 }
 
 /// Where in a guild somebody was notified since a member came: only there it has to be counted how often the member was.
-struct GuildMentions: WireCodable, Equatable {
+struct GuildMentions: Equatable {
     /// Below every id that was given since.
-    var since: MessageID
-    var channels: [ChannelID]
+    var since = MessageID(0)
+    var channels: [ChannelID] = []
+}
 
-    init(since: MessageID = Snowflake(0), channels: [ChannelID] = []) {
-        self.since = since
-        self.channels = channels
-    }
-
+extension GuildMentions: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.record { writer in
             writer.value(since)

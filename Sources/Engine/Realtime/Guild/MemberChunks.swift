@@ -37,20 +37,17 @@ extension MemberChunkRequest: WireCodable {
 }
 
 /// One chunk of the answer to op 8.
-struct MemberChunk: WireCodable, Equatable {
+struct MemberChunk: Equatable {
     /// The `d` of a GUILD_MEMBERS_CHUNK.
     var body: [UInt8]
     /// With the first chunk: the members of those that follow, in order.
-    var rest: [UserID]
-
-    init(body: [UInt8], rest: [UserID] = []) {
-        self.body = body
-        self.rest = rest
-    }
+    var rest: [UserID] = []
 
     /// How many chunks so many members are.
     static func count(of members: Int) -> Int { (members + GuildLimits.chunk - 1) / GuildLimits.chunk }
+}
 
+extension MemberChunk: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.byteArray(body)
         writer.list(rest)

@@ -15,16 +15,9 @@ struct MemberRequest: Sendable, Equatable {
     var nonce: String?
     /// Asks for those who are online, and for the guild's presences and joins from then on (protocol 10.6).
     var wantsOnline = false
+}
 
-    init(guildID: GuildID, query: String, limit: Int, userIDs: [UserID], wantsPresences: Bool, nonce: String?) {
-        self.guildID = guildID
-        self.query = query
-        self.limit = limit
-        self.userIDs = userIDs
-        self.wantsPresences = wantsPresences
-        self.nonce = nonce
-    }
-
+extension MemberRequest {
     init?(json: JSON) {
         guard let fields = json.objectValue else { return nil }
         // Some libraries send the guild as a list of one.

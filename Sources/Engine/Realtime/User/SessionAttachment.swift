@@ -29,7 +29,7 @@ extension SessionAttachment: WireCodable {
 }
 
 /// A User actor's answer to a new session: the parts of READY that are the user's, and where its stream stands.
-struct UserOpening: WireCodable, Equatable {
+struct UserOpening: Equatable {
     struct Section: WireCodable, Equatable {
         var name: String
         /// The section's value.
@@ -58,19 +58,10 @@ struct UserOpening: WireCodable, Equatable {
     /// The other parts of READY, in order.
     var sections: [Section]
     /// The entries of the section `read_state`, in order. Empty from a node of an earlier build, whose section is shown as it is.
-    var readStates: [ReadStateSpan]
+    var readStates: [ReadStateSpan] = []
+}
 
-    init(
-        position: StreamPosition, ownUser: [UInt8], guildIDs: [GuildID], sections: [Section],
-        readStates: [ReadStateSpan] = []
-    ) {
-        self.position = position
-        self.ownUser = ownUser
-        self.guildIDs = guildIDs
-        self.sections = sections
-        self.readStates = readStates
-    }
-
+extension UserOpening: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.value(position)
         writer.byteArray(ownUser)

@@ -2,19 +2,15 @@ import FluxCluster
 import FluxCore
 
 /// The answer to a send from a session that has moved.
-package struct ForwardedResponse: WireCodable, Equatable {
+package struct ForwardedResponse: Sendable, Equatable {
     /// The send's place among those of its channel.
     var send: UInt64
     var channelID: ChannelID
     /// The `d` of op 101.
     var body: [UInt8]
+}
 
-    init(send: UInt64, channelID: ChannelID, body: [UInt8]) {
-        self.send = send
-        self.channelID = channelID
-        self.body = body
-    }
-
+extension ForwardedResponse: WireCodable {
     package func encode(to writer: inout WireWriter) {
         writer.unsigned(send)
         writer.value(channelID)

@@ -37,12 +37,6 @@ package struct SessionDeparture: Equatable, Sendable {
     /// Whether the node has been sent the session: what it is answered from then on is for there.
     package private(set) var isFrozen = false
 
-    private init(ticket: UInt64, node: NodeID, sequence: UInt64) {
-        self.ticket = ticket
-        self.node = node
-        self.sequence = sequence
-    }
-
     /// A client of the session has come to another node, `node`.
     /// - Returns: the session's departure, in place of an earlier one, or why there is none.
     package static func begin(

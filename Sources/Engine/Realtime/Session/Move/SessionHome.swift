@@ -2,16 +2,13 @@ import FluxCluster
 
 /// Where a session lives that has left the node which its id names, and how often it has moved: of two nodes that speak for one
 /// session, the one with more moves is right.
-struct SessionHome: WireCodable, Equatable {
+struct SessionHome: Equatable {
     var node: NodeID
     /// 1 after the first move.
     var moves: UInt64
+}
 
-    init(node: NodeID, moves: UInt64) {
-        self.node = node
-        self.moves = moves
-    }
-
+extension SessionHome: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.value(node)
         writer.unsigned(moves)

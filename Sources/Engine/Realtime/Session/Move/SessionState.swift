@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 
 /// A session as of the moment at which it is frozen. The dispatches of its replay ring follow.
-package struct SessionState: WireCodable {
+package struct SessionState: Sendable {
     /// Its place in one stream.
     package struct Place: WireCodable {
         package var key: StreamKey
@@ -73,27 +73,10 @@ package struct SessionState: WireCodable {
     var unroutedSends: [UnroutedSend]
     /// Requests for members that have no answer yet.
     var memberRequests: [MemberRequest]
-    var lazyMembers: LazyMembers
+    var lazyMembers = LazyMembers()
+}
 
-    init(
-        moves: UInt64, lastSequence: UInt64, dispatchCount: UInt64, countsAsOffline: Bool,
-        unavailableGuilds: [GuildID], presence: SessionPresence, places: [Place],
-        acknowledgements: PendingAcknowledgements, unroutedSends: [UnroutedSend], memberRequests: [MemberRequest],
-        lazyMembers: LazyMembers = LazyMembers()
-    ) {
-        self.lazyMembers = lazyMembers
-        self.moves = moves
-        self.lastSequence = lastSequence
-        self.dispatchCount = dispatchCount
-        self.countsAsOffline = countsAsOffline
-        self.unavailableGuilds = unavailableGuilds
-        self.presence = presence
-        self.places = places
-        self.acknowledgements = acknowledgements
-        self.unroutedSends = unroutedSends
-        self.memberRequests = memberRequests
-    }
-
+extension SessionState: WireCodable {
     /// A session that has nothing but streams and dispatches.
     package init(lastSequence: UInt64, dispatchCount: UInt64, places: [Place]) {
         self.init(

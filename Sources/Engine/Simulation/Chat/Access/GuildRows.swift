@@ -11,14 +11,6 @@ struct GuildRows {
     /// Counts the guild's changes.
     private(set) var version: UInt64 = 0
 
-    init(guild: Guild, everyone: Role, channels: [Channel], members: [Member], invite: Invite) {
-        self.guild = guild
-        self.everyone = everyone
-        self.channels = channels
-        self.members = members
-        self.invite = invite
-    }
-
     /// Returns the data that `GuildLoading` reads.
     /// - Parameters:
     ///   - users: the accounts of all who may be members.
