@@ -69,11 +69,7 @@ extension NodeCommand {
         }
 
         private static func word(_ value: JSON?) -> String {
-            switch value?.boolValue {
-            case true?: "yes"
-            case false?: "no"
-            case nil: "?"
-            }
+            value?.boolValue.map { $0 ? "yes" : "no" } ?? "?"
         }
     }
 

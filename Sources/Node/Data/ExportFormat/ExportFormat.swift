@@ -56,9 +56,6 @@ enum ExportFormat {
 }
 
 extension JSON {
-    /// The elements under a key; none where old exports lack it.
-    func elements(_ key: String) -> [JSON] { self[key]?.arrayValue ?? [] }
-
     func moment(_ key: String) -> Timestamp? { self[key]?.stringValue.flatMap { Timestamp(iso8601: $0) } }
 
     /// The visible text under a key, cut to a number of Unicode scalar values.

@@ -45,7 +45,7 @@ package struct ClusterAdministration: Sendable {
             let row = try await store.addToken(hash: token.secretHash, lifetimeSeconds: Int64(lifetime))
             return [
                 "token": .string(token.text), "id": .string(JoinToken.identifier(ofHash: row.hash)),
-                "expires_at": .string(row.expiresAt.text), "address": .string(advertised.description),
+                "expires_at": .string(row.expiresAt.iso8601), "address": .string(advertised.description),
             ]
         } catch .overloaded {
             throw CommandFailure(
@@ -57,14 +57,14 @@ package struct ClusterAdministration: Sendable {
 
     /// `{tokens: [{id, state, created_at, expires_at, used_by}]}`, the newest first.
     func tokens() async throws -> JSON {
-        let rows = try await asking { () throws(StoreError) in try await store.tokens() }
+        let rows = try await store.tokens()
         return [
             "tokens": .array(
                 rows.map { row in
                     [
                         "id": .string(JoinToken.identifier(ofHash: row.hash)),
                         "state": .string(row.usedBy != nil ? "used" : row.isExpired ? "expired" : "unused"),
-                        "created_at": .string(row.createdAt.text), "expires_at": .string(row.expiresAt.text),
+                        "created_at": .string(row.createdAt.iso8601), "expires_at": .string(row.expiresAt.iso8601),
                         "used_by": row.usedBy.map { .string($0) } ?? .null,
                     ]
                 })
@@ -81,7 +81,7 @@ package struct ClusterAdministration: Sendable {
         } else {
             throw CommandFailure(.usage, "\(name): neither a token nor the id of one (`flux node token ls`)")
         }
-        let wasThere = try await asking { () throws(StoreError) in try await store.revokeToken(hashPrefix: prefix) }
+        let wasThere = try await store.revokeToken(hashPrefix: prefix)
         return ["revoked": .bool(wasThere)]
     }
 
@@ -89,14 +89,14 @@ package struct ClusterAdministration: Sendable {
 
     /// `{cluster, nodes: [{name, id, address, state, alive, slots, …}]}`, by number.
     func nodes() async throws -> JSON {
-        let members = try await asking { () throws(StoreError) in try await store.members() }
+        let members = try await store.members()
         return ["cluster": .string(identity.cluster.description), "nodes": .array(members.map(Self.json))]
     }
 
     /// The node that is asked, and how the cluster looks from it. Its row is `null` where Postgres does not answer: it is then that an
     /// operator asks why the node is not ready.
     package func status() async throws -> JSON {
-        let members = try? await asking { () throws(StoreError) in try await store.members() }
+        let members = try? await store.members()
         let own = members?.first { $0.node.identity.node == identity.node.rawValue }
         let view = await part?.status()
         return [
@@ -148,7 +148,7 @@ package struct ClusterAdministration: Sendable {
     /// Takes part again: `{drained}`, false.
     func undrain() async throws -> JSON {
         let part = try running()
-        try await asking { () throws(StoreError) in try await part.undrain() }
+        try await part.undrain()
         return ["drained": false]
     }
 
@@ -168,7 +168,7 @@ package struct ClusterAdministration: Sendable {
     }
 
     private func isTheLast() async throws -> Bool {
-        let members = try await asking { () throws(StoreError) in try await store.members() }
+        let members = try await store.members()
         return members.allSatisfy { isOwn($0) || $0.node.state == .left }
     }
 
@@ -191,7 +191,7 @@ package struct ClusterAdministration: Sendable {
                 "node \(name) may have files that no other node has: start it and let it leave (`flux node leave`), "
                     + "or give them up with --lose-files")
         }
-        switch try await asking({ () throws(StoreError) in try await store.remove(nodeNamed: name) }) {
+        switch try await store.remove(nodeNamed: name) {
         case .removed(let wasMember):
             try await copies.forgetRemovedNodes()
             return ["removed": .bool(wasMember)]
@@ -207,9 +207,9 @@ package struct ClusterAdministration: Sendable {
             "name": .string(member.node.name), "id": JSON(Int(member.node.identity.node)),
             "address": .string(member.node.address), "state": .string(member.node.state.rawValue),
             "alive": .bool(member.node.isLive && member.node.state != .left), "slots": JSON(member.slotCount),
-            "weight": .number(.double(member.node.weight)), "joined_at": .string(member.joinedAt.text),
-            "started_at": .string(member.startedAt.text),
-            "certified_until": member.certifiedUntil.map { .string($0.text) } ?? .null,
+            "weight": .number(.double(member.node.weight)), "joined_at": .string(member.joinedAt.iso8601),
+            "started_at": .string(member.startedAt.iso8601),
+            "certified_until": member.certifiedUntil.map { .string($0.iso8601) } ?? .null,
         ]
     }
 
@@ -223,24 +223,14 @@ package struct ClusterAdministration: Sendable {
     }
 
     /// - Parameter hint: what is said beside the failure.
-    @discardableResult
     private func asking<Value>(
-        orSay hint: String? = nil, _ question: () async throws(StoreError) -> Value
+        orSay hint: String, _ question: () async throws(StoreError) -> Value
     ) async throws(CommandFailure) -> Value {
         do throws(StoreError) {
             return try await question()
         } catch {
             let failure = CommandFailure(error)
-            throw hint.map { CommandFailure(failure.status, "\(failure.message). \($0)") } ?? failure
+            throw CommandFailure(failure.status, "\(failure.message). \(hint)")
         }
-    }
-}
-
-extension Timestamp {
-    /// ISO 8601, as the API writes it.
-    package var text: String {
-        var bytes: [UInt8] = []
-        appendISO8601(to: &bytes)
-        return String(decoding: bytes, as: UTF8.self)
     }
 }

@@ -45,19 +45,14 @@ package struct ClusterRoutes: Sendable {
             // Read even when it is of no use: an answer to a request that is still coming can be lost with the connection.
             let bytes = try await request.body.collect(upTo: AdminServer.bodyLimit)
             guard AdminServer.isGuarded(request) else { return AdminServer.unguarded }
-            guard let cluster = cluster() else {
-                return Self.refusal(
-                    CommandFailure(.unavailable, "the node has not opened its database yet, or has closed it"))
-            }
-            var body: JSON = [:]
-            if bytes.readableBytes > 0 {
-                guard let parsed = try? JSON.parse(Array(bytes.readableBytesView)) else {
-                    return Self.refusal(CommandFailure(.usage, "the body is no JSON"))
-                }
-                body = parsed
-            }
-            let parameter = context.parameters.get("name") ?? context.parameters.get("id") ?? ""
             do {
+                guard let cluster = cluster() else {
+                    throw CommandFailure(.unavailable, "the node has not opened its database yet, or has closed it")
+                }
+                guard let body = bytes.readableBytes == 0 ? [:] : try? JSON.parse(Array(bytes.readableBytesView)) else {
+                    throw CommandFailure(.usage, "the body is no JSON")
+                }
+                let parameter = context.parameters.get("name") ?? context.parameters.get("id") ?? ""
                 return AdminServer.json(.ok, try await answer(cluster, body, parameter).encoded())
             } catch let failure as CommandFailure {
                 return Self.refusal(failure)

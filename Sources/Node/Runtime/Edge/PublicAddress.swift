@@ -13,7 +13,7 @@ struct PublicAddress: Sendable, Equatable {
         }
         var reachable = listen
         // An address that means "every interface" is one that nobody can connect to.
-        if ["0.0.0.0", "::"].contains(listen.host) { reachable.host = "127.0.0.1" }
+        if listen.isEveryAddress { reachable.host = "127.0.0.1" }
         origin = "\(configuration.tls.certificate == nil ? "http" : "https")://\(reachable)"
     }
 

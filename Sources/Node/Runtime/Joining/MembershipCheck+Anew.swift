@@ -13,7 +13,7 @@ extension MembershipCheck {
     ///
     /// After an interruption the old cluster stands, or the new one: then the same again goes on with it.
     func beginAnew(_ known: MemberIdentity?) async throws(CommandFailure) -> MemberIdentity {
-        try await explained {
+        try await CommandFailure.explaining {
             guard let owner = try await store.cluster() else {
                 if let known, known.stage == .founding { return try await establish(known) }
                 if let known { try keep(known) }

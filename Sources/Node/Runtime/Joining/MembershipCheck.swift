@@ -20,7 +20,7 @@ struct MembershipCheck: Sendable {
 
     /// Establishes the node's identity from now on. `known` is the identity in its data directory; nil for a new node.
     func establish(_ known: MemberIdentity?) async throws(CommandFailure) -> MemberIdentity {
-        try await explained {
+        try await CommandFailure.explaining {
             guard let known else { return try await beginCluster() }
             if let name = configuration.name, name != known.name {
                 throw CommandFailure(
@@ -34,21 +34,6 @@ struct MembershipCheck: Sendable {
                 try await confirm(known)
                 return known
             }
-        }
-    }
-
-    /// Says of every failure what it means for the process.
-    func explained(
-        _ work: () async throws -> MemberIdentity
-    ) async throws(CommandFailure) -> MemberIdentity {
-        do {
-            return try await work()
-        } catch let failure as CommandFailure {
-            throw failure
-        } catch let error as StoreError {
-            throw CommandFailure(error)
-        } catch {
-            throw CommandFailure(.failure, "\(error)")
         }
     }
 

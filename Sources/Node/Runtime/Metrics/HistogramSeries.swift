@@ -15,23 +15,16 @@ final class HistogramSeries: TimerHandler, RecorderHandler {
         var total: UInt64 { counts.reduce(0, +) }
     }
 
-    private final class Shard: Sendable {
-        let state: NIOLockedValueBox<Snapshot>
-
-        init(buckets: Int) {
-            state = NIOLockedValueBox(Snapshot(counts: Array(repeating: 0, count: buckets + 1)))
-        }
-    }
-
     /// Enough for the few threads of a node; a power of two.
     private static let shardCount = 8
 
     let bounds: [Double]
-    private let shards: [Shard]
+    private let shards: [NIOLockedValueBox<Snapshot>]
 
     init(bounds: [Double]) {
         self.bounds = bounds
-        shards = (0..<Self.shardCount).map { _ in Shard(buckets: bounds.count) }
+        let empty = Snapshot(counts: Array(repeating: 0, count: bounds.count + 1))
+        shards = (0..<Self.shardCount).map { _ in NIOLockedValueBox(empty) }
     }
 
     func record(_ value: Int64) {
@@ -41,7 +34,7 @@ final class HistogramSeries: TimerHandler, RecorderHandler {
     func record(_ value: Double) {
         guard value.isFinite else { return }
         let bucket = bounds.firstIndex { value <= $0 } ?? bounds.count
-        shards[Self.shardOfThread].state.withLockedValue { state in
+        shards[Self.shardOfThread].withLockedValue { state in
             state.counts[bucket] += 1
             state.sum += value
         }
@@ -54,7 +47,7 @@ final class HistogramSeries: TimerHandler, RecorderHandler {
 
     func snapshot() -> Snapshot {
         shards.reduce(into: Snapshot(counts: Array(repeating: 0, count: bounds.count + 1))) { sum, shard in
-            let part = shard.state.withLockedValue { $0 }
+            let part = shard.withLockedValue { $0 }
             for index in sum.counts.indices {
                 sum.counts[index] += part.counts[index]
             }

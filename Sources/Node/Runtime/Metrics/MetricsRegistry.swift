@@ -28,23 +28,9 @@ public final class MetricsRegistry: MetricsFactory {
         }
     }
 
-    private enum Series {
-        case counter(CounterSeries)
-        case number(NumberSeries)
-        case histogram(HistogramSeries)
-
-        var handler: AnyObject {
-            switch self {
-            case .counter(let series): series
-            case .number(let series): series
-            case .histogram(let series): series
-            }
-        }
-    }
-
     private struct Family {
         let definition: MetricDefinition
-        var series: [Labels: Series] = [:]
+        var series: [Labels: any AnyObject & Sendable] = [:]
     }
 
     private struct State {
@@ -72,10 +58,11 @@ public final class MetricsRegistry: MetricsFactory {
             for (labels, series) in family.series.sorted(by: { $0.key < $1.key }) {
                 let name = family.definition.name
                 switch series {
-                case .counter(let counter): text.sample(name, labels: labels.pairs, counter.value)
-                case .number(let number): text.sample(name, labels: labels.pairs, number.value)
-                case .histogram(let histogram):
+                case let counter as CounterSeries: text.sample(name, labels: labels.pairs, counter.value)
+                case let number as NumberSeries: text.sample(name, labels: labels.pairs, number.value)
+                case let histogram as HistogramSeries:
                     text.histogram(name, labels: labels.pairs, bounds: histogram.bounds, histogram.snapshot())
+                default: break
                 }
             }
         }
@@ -88,7 +75,7 @@ public final class MetricsRegistry: MetricsFactory {
 
     /// The series of a name and labels, made at first use. A name keeps the kind of its first use; another kind, or
     /// one set of labels too many, gets nil.
-    private func series(
+    private func series<Series: AnyObject & Sendable>(
         _ label: String, _ kind: MetricDefinition.Kind, _ dimensions: [(String, String)],
         make: (MetricDefinition) -> Series
     ) -> Series? {
@@ -97,7 +84,7 @@ public final class MetricsRegistry: MetricsFactory {
         return state.withLockedValue { state in
             var family = state.families[definition.name] ?? Family(definition: definition)
             let isSameKind = family.definition.kind == definition.kind
-            if isSameKind, let known = family.series[labels] { return known }
+            if isSameKind, let known = family.series[labels] { return known as? Series }
             guard isSameKind, family.series.count < Self.seriesLimit else {
                 state.refused += 1
                 return nil
@@ -113,7 +100,7 @@ public final class MetricsRegistry: MetricsFactory {
         state.withLockedValue { state in
             state.families = state.families.mapValues { family in
                 var kept = family
-                kept.series = family.series.filter { $0.value.handler !== handler }
+                kept.series = family.series.filter { $0.value !== handler }
                 return kept
             }
         }
@@ -122,10 +109,7 @@ public final class MetricsRegistry: MetricsFactory {
     // MARK: MetricsFactory
 
     public func makeCounter(label: String, dimensions: [(String, String)]) -> any CounterHandler {
-        guard
-            case .counter(let counter)? = series(label, .counter, dimensions, make: { _ in .counter(CounterSeries()) })
-        else { return NOOPMetricsHandler.instance }
-        return counter
+        series(label, .counter, dimensions) { _ in CounterSeries() } as CounterSeries? ?? NOOPMetricsHandler.instance
     }
 
     public func makeFloatingPointCounter(
@@ -158,14 +142,10 @@ public final class MetricsRegistry: MetricsFactory {
     private func number(
         _ label: String, _ kind: MetricDefinition.Kind, _ dimensions: [(String, String)]
     ) -> NumberSeries? {
-        guard case .number(let number)? = series(label, kind, dimensions, make: { _ in .number(NumberSeries()) })
-        else { return nil }
-        return number
+        series(label, kind, dimensions) { _ in NumberSeries() }
     }
 
     private func histogram(_ label: String, _ dimensions: [(String, String)]) -> HistogramSeries? {
-        let made = series(label, .histogram, dimensions, make: { .histogram(HistogramSeries(bounds: $0.buckets)) })
-        guard case .histogram(let histogram)? = made else { return nil }
-        return histogram
+        series(label, .histogram, dimensions) { HistogramSeries(bounds: $0.buckets) }
     }
 }
