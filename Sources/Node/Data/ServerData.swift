@@ -11,30 +11,15 @@ struct ServerData {
     static func use(_ installation: Installation, _ work: (ServerData) async throws -> Void) async throws {
         try await CommandFailure.explaining {
             let identity = try installation.requireIdentity()
-            if let url = try installation.runningDatabaseURL(identity) {
-                return try await use(installation, at: url, as: identity, work)
-            }
-            try await installation.withPrivatePostgres(in: DataDirectory(installation.dataDirectory)) {
-                try await use(installation, at: $0.url, as: identity, work)
-            }
-        }
-    }
-
-    private static func use(
-        _ installation: Installation, at url: String, as identity: MemberIdentity,
-        _ work: (ServerData) async throws -> Void
-    ) async throws {
-        try await installation.withDatabase(at: url) { database in
-            guard try await DatabaseInfo(database).cluster == identity.cluster.bytes else {
-                throw CommandFailure(.wrongCluster, "the database is not this node's: is database.url right?")
-            }
-            let storage = OfferingStorage(
-                own: try installation.storage(), copies: FileCopies(database, node: identity.node.rawValue))
-            do {
-                try await work(ServerData(database: database, storage: storage))
-            } catch StoreError.refused("42P01", _) {
-                throw CommandFailure(
-                    .versionMismatch, "the database is of an older version; start the node with this one first")
+            try await installation.withDatabase(of: identity) { database, _, _ in
+                let storage = OfferingStorage(
+                    own: try installation.storage(), copies: FileCopies(database, node: identity.node.rawValue))
+                do {
+                    try await work(ServerData(database: database, storage: storage))
+                } catch StoreError.refused("42P01", _) {
+                    throw CommandFailure(
+                        .versionMismatch, "the database is of an older version; start the node with this one first")
+                }
             }
         }
     }

@@ -30,9 +30,7 @@ struct DemoCommand: AsyncParsableCommand {
 
     func run() async throws {
         let loaded = try options.load()
-        let logger = Logger(label: "flux.demo") { label in
-            FluxLogHandler(label: label, settings: loaded.configuration.logging, sink: .standardError)
-        }
+        let logger = loaded.configuration.logging.logger("flux.demo")
         let password = password ?? SecureRandom.text(byteCount: 9)
         try await fill(loaded.configuration, password: password, logger: logger)
         print(
@@ -43,17 +41,12 @@ struct DemoCommand: AsyncParsableCommand {
     }
 
     private func fill(_ configuration: NodeConfiguration, password: String, logger: Logger) async throws {
-        let directory = try DataDirectory(configuration.dataDirectory)
-        defer { withExtendedLifetime(directory) {} }
-        let opened = try await NodeDatabase.open(
-            configuration, file: IdentityFile(in: directory, logger: logger),
-            address: configuration.clusterAdvertise ?? configuration.clusterListen, in: directory, logger: logger)
         do {
-            try await DemoFilling.fill(opened.control, configuration: configuration, in: directory, password: password)
-        } catch {
-            await opened.close(logger: logger)
-            throw (error as? StoreError).map(CommandFailure.init) ?? error
+            try await NodeFounding(configuration: configuration, isAnew: false, logger: logger).run {
+                try await DemoFilling.fill($0, configuration: configuration, in: $1, password: password)
+            }
+        } catch let error as StoreError {
+            throw CommandFailure(error)
         }
-        await opened.close(logger: logger)
     }
 }

@@ -26,16 +26,9 @@ extension PostgresCommand {
             guard FileManager.default.isReadableFile(atPath: path) else {
                 throw CommandFailure(.usage, "\(file): cannot be read")
             }
-            try await PrivateServer.use(options) { (configuration, logger) async throws(StoreError) in
+            try await PrivateServer.use(options) { configuration, logger in
                 let server = try await PrivatePostgres.start(configuration, logger: logger)
-                let result: Result<Void, StoreError>
-                do throws(StoreError) {
-                    result = .success(try await server.restore(path))
-                } catch {
-                    result = .failure(error)
-                }
-                try await server.stop()
-                try result.get()
+                try await withCleanup({ try await server.restore(path) }, cleanup: { try await server.stop() })
             }
             print("the backup is in its place; start the node")
         }
@@ -54,7 +47,7 @@ extension PostgresCommand {
         @OptionGroup var options: ConfigurationOptions
 
         func run() async throws {
-            let outcome = try await PrivateServer.use(options) { (configuration, logger) async throws(StoreError) in
+            let outcome = try await PrivateServer.use(options) { configuration, logger in
                 try await PrivatePostgres.upgrade(configuration, logger: logger)
             }
             switch outcome {
@@ -71,12 +64,10 @@ extension PostgresCommand {
 private enum PrivateServer {
     static func use<Value: Sendable>(
         _ options: ConfigurationOptions,
-        _ work: (PrivatePostgres.Configuration, Logger) async throws(StoreError) -> Value
+        _ work: (PrivatePostgres.Configuration, Logger) async throws -> Value
     ) async throws -> Value {
         let configuration = try options.load().configuration
-        let logger = Logger(label: "flux.postgres") { label in
-            FluxLogHandler(label: label, settings: configuration.logging, sink: .standardError)
-        }
+        let logger = configuration.logging.logger("flux.postgres")
         let directory = try DataDirectory(configuration.dataDirectory)
         defer { withExtendedLifetime(directory) {} }
         let known = try IdentityFile(in: directory, logger: logger).read()
@@ -84,11 +75,8 @@ private enum PrivateServer {
             throw CommandFailure(
                 .usage, "the node uses a Postgres of your own; the manual says under \"Postgres\" what to do there")
         }
-        do throws(StoreError) {
-            return try await work(
-                PrivatePostgres.Configuration(dataDirectory: directory.path, adoptsOrphans: true), logger)
-        } catch {
-            throw CommandFailure(error)
+        return try await CommandFailure.explaining {
+            try await work(PrivatePostgres.Configuration(dataDirectory: directory.path, adoptsOrphans: true), logger)
         }
     }
 }

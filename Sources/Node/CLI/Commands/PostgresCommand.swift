@@ -34,9 +34,7 @@ struct PostgresCommand: ParsableCommand {
         }
 
         func run() async throws {
-            let logger = Logger(label: "flux.postgres") { label in
-                FluxLogHandler(label: label, settings: NodeConfiguration.LogSettings(), sink: .standardError)
-            }
+            let logger = NodeConfiguration.LogSettings().logger("flux.postgres")
             let directory = try DataDirectory(dataDir)
             let stop = StopRequest()
             let signals = ProcessSignals(stop: stop.make, reload: {})
@@ -72,28 +70,15 @@ struct PostgresCommand: ParsableCommand {
                 throw CommandFailure(
                     .usage, "no database.url is set; for the private Postgres there is `flux postgres restore FILE`")
             }
-            let logger = Logger(label: "flux.postgres") { label in
-                FluxLogHandler(label: label, settings: loaded.configuration.logging, sink: .standardError)
-            }
-            do throws(StoreError) {
+            let logger = loaded.configuration.logging.logger("flux.postgres")
+            try await CommandFailure.explaining {
                 let database = try Database(
                     configuration: DatabaseConfiguration(url: url, applicationName: "flux/restored", connections: 1),
                     logger: logger)
-                let result = await Self.raise(database)
-                await database.close()
-                try result.get()
-            } catch {
-                throw CommandFailure(error)
+                try await withCleanup(LeaseStore(database).raiseEveryEpoch, cleanup: database.close)
             }
             print("every epoch was raised; start the nodes")
         }
 
-        private static func raise(_ database: Database) async -> Result<Void, StoreError> {
-            do throws(StoreError) {
-                return .success(try await LeaseStore(database).raiseEveryEpoch())
-            } catch {
-                return .failure(error)
-            }
-        }
     }
 }

@@ -20,7 +20,7 @@ package struct Installation {
     package var logger: Logger {
         var settings = configuration.logging
         settings.level = .warning
-        return Logger(label: "flux") { FluxLogHandler(label: $0, settings: settings, sink: .standardError) }
+        return settings.logger("flux")
     }
 
     /// An absolute path.
@@ -83,10 +83,7 @@ package struct Installation {
     ) async throws -> Value {
         let server = try await PrivatePostgres.start(
             .init(dataDirectory: directory.path, adoptsOrphans: true), logger: logger)
-        let result: Result<Value, any Error>
-        do { result = .success(try await work(server)) } catch { result = .failure(error) }
-        try await server.stop()
-        return try result.get()
+        return try await withCleanup({ try await work(server) }, cleanup: { try await server.stop() })
     }
 
     /// Opens one connection for the time of `work`. The schema stays as it is.
@@ -95,10 +92,24 @@ package struct Installation {
         let database = try Database(
             configuration: DatabaseConfiguration(url: url, applicationName: "flux/command", connections: 1),
             logger: logger)
-        let result: Result<Value, any Error>
-        do { result = .success(try await work(database)) } catch { result = .failure(error) }
-        await database.close()
-        return try result.get()
+        return try await withCleanup({ try await work(database) }, cleanup: { await database.close() })
+    }
+
+    /// Opens the node's own database for the time of `work`, and runs a private Postgres if no node does.
+    package func withDatabase<Value>(
+        of identity: MemberIdentity, _ work: (Database, _ url: String, DatabaseInfo) async throws -> Value
+    ) async throws -> Value {
+        func open(_ url: String) async throws -> Value {
+            try await withDatabase(at: url) { database in
+                let info = try await DatabaseInfo(database)
+                guard info.cluster == identity.cluster.bytes else {
+                    throw CommandFailure(.wrongCluster, "the database is not this node's: is database.url right?")
+                }
+                return try await work(database, url, info)
+            }
+        }
+        if let url = try runningDatabaseURL(identity) { return try await open(url) }
+        return try await withPrivatePostgres(in: DataDirectory(dataDirectory)) { try await open($0.url) }
     }
 
     /// Writes the configuration, with its secrets, for this user and the service's user alone.

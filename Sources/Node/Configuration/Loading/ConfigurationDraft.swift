@@ -73,6 +73,11 @@ struct ConfigurationDraft {
         problems.append(problem)
     }
 
+    /// Adds a problem at the place where a key was set.
+    private mutating func report(_ message: String, at path: String) {
+        report(.init(place: places[path] ?? .preset, message: message))
+    }
+
     /// The checked configuration, its secrets read from their files.
     consuming func finished(warnings: [String]) throws(ConfigurationProblems) -> LoadedConfiguration {
         readSecrets()
@@ -149,31 +154,25 @@ struct ConfigurationDraft {
         let tls = configuration.tls
         if (tls.certificate == nil) != (tls.key == nil) {
             let present = tls.certificate == nil ? "tls.key" : "tls.cert"
-            report(.init(place: places[present] ?? .preset, message: "tls.cert and tls.key: set both or none"))
+            report("tls.cert and tls.key: set both or none", at: present)
         }
         checkDatabase()
         if configuration.clusterAdvertise == nil, configuration.clusterListen.isEveryAddress {
             report(
-                .init(
-                    place: places["cluster_listen"] ?? .preset,
-                    message:
-                        "cluster_listen: other nodes cannot connect to every address; set cluster_advertise to the "
-                        + "one that they reach"))
+                "cluster_listen: other nodes cannot connect to every address; set cluster_advertise to the "
+                    + "one that they reach", at: "cluster_listen")
         }
         if configuration.clusterAdvertise?.isEveryAddress == true {
             report(
-                .init(
-                    place: places["cluster_advertise"] ?? .preset,
-                    message:
-                        "cluster_advertise: other nodes cannot connect to every address; name the one that they reach"
-                ))
+                "cluster_advertise: other nodes cannot connect to every address; name the one that they reach",
+                at: "cluster_advertise")
         }
         if let address = configuration.clusterAdvertise, address.port == 0 {
-            report(.init(place: places["cluster_advertise"] ?? .preset, message: "cluster_advertise: needs a port"))
+            report("cluster_advertise: needs a port", at: "cluster_advertise")
         }
         checkStorage()
         for (key, message) in configuration.signIn.problems + configuration.voice.problems {
-            report(.init(place: places[key] ?? .preset, message: message))
+            report(message, at: key)
         }
     }
 
@@ -205,10 +204,7 @@ struct ConfigurationDraft {
                     }
                 }
             if let named, places["storage.kind"] == nil {
-                report(
-                    .init(
-                        place: places[named] ?? .preset,
-                        message: "\(named) is of no use without storage.kind: s3; add that, or take the store out"))
+                report("\(named) is of no use without storage.kind: s3; add that, or take the store out", at: named)
             }
             return
         }
@@ -217,7 +213,7 @@ struct ConfigurationDraft {
             ("storage.s3.access_key", store.accessKey != nil), ("storage.s3.secret_key", store.secretKey != nil),
         ]
         for (path, isThere) in needed where !isThere {
-            report(.init(place: places["storage.kind"] ?? .preset, message: "storage.kind s3 needs \(path)"))
+            report("storage.kind s3 needs \(path)", at: "storage.kind")
         }
     }
 }

@@ -1,6 +1,13 @@
 import FluxCore
 import Logging
 
+extension NodeConfiguration.LogSettings {
+    /// A logger that writes to standard error.
+    package func logger(_ label: String) -> Logger {
+        Logger(label: label) { FluxLogHandler(label: $0, settings: self, sink: .standardError) }
+    }
+}
+
 /// Writes log events as lines for people or as JSON objects, metadata in the order of its names.
 package struct FluxLogHandler: LogHandler {
     package var metadata: Logger.Metadata = [:]

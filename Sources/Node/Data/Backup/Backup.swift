@@ -31,29 +31,16 @@ package struct Backup {
             throw CommandFailure(.cannotCreate, "\(draft.path): cannot be made: \(String(cString: strerror(errno)))")
         }
         defer { try? FileManager.default.removeItem(atPath: draft.path) }
-        let manifest: BackupManifest
-        if let url = try installation.runningDatabaseURL(identity) {
-            manifest = try await fill(draft, from: url, as: identity)
-        } else {
-            manifest = try await installation.withPrivatePostgres(in: DataDirectory(installation.dataDirectory)) {
-                try await fill(draft, from: $0.url, as: identity)
-            }
-        }
+        let manifest = try await fill(draft, as: identity)
         try SystemProgram.run(["sync", "--file-system", draft.path])
         try FileManager.default.moveItem(atPath: draft.path, toPath: folder.path)
         try SystemProgram.run(["sync", "--file-system", folder.path])
         return manifest
     }
 
-    private func fill(_ folder: BackupFolder, from url: String, as identity: MemberIdentity) async throws
-        -> BackupManifest
-    {
-        try await installation.withDatabase(at: url) { database in
+    private func fill(_ folder: BackupFolder, as identity: MemberIdentity) async throws -> BackupManifest {
+        try await installation.withDatabase(of: identity) { database, url, survey in
             let begunAt = Timestamp.now()
-            let survey = try await DatabaseInfo(database)
-            guard survey.cluster == identity.cluster.bytes else {
-                throw CommandFailure(.wrongCluster, "the database is not this node's: is database.url right?")
-            }
             let store = BackupStore(database, schema: survey.schema)
             try requireFiles(at: await store.placeOfFiles(of: identity.node.rawValue))
             guard try await store.holdFiles() else { throw CommandFailure(.unavailable, "another backup is running") }

@@ -1,4 +1,5 @@
 import FluxConfiguration
+import FluxStore
 import Logging
 
 /// Makes a cluster and its first node, and runs nothing of it.
@@ -15,7 +16,10 @@ package struct NodeFounding: Sendable {
     }
 
     /// Returns the identity of the data directory's node, created now or earlier.
-    package func run() async throws -> MemberIdentity {
+    /// - Parameter fill: runs while the database is open.
+    @discardableResult
+    package func run(fill: (Database, DataDirectory) async throws -> Void = { _, _ in }) async throws -> MemberIdentity
+    {
         let directory = try DataDirectory(configuration.dataDirectory)
         defer { withExtendedLifetime(directory) {} }
         // Port 0 becomes known when the node runs; it says then where it is reached.
@@ -23,7 +27,8 @@ package struct NodeFounding: Sendable {
             configuration, file: IdentityFile(in: directory, logger: logger),
             address: configuration.clusterAdvertise ?? configuration.clusterListen, in: directory,
             isAnew: isAnew, logger: logger)
-        await opened.close(logger: logger)
+        try await withCleanup(
+            { try await fill(opened.control, directory) }, cleanup: { await opened.close(logger: logger) })
         return opened.identity
     }
 }
