@@ -1,7 +1,7 @@
 import ArgumentParser
 
 /// `flux-bench chaos`: a load that goes on while nodes are killed, stopped, cut off and restarted.
-struct ChaosCommand: AsyncParsableCommand {
+struct ChaosCommand: LoadSubcommand {
     static let configuration = CommandConfiguration(
         commandName: "chaos",
         abstract: "A load that goes on through faults, and the audit of what every client was told.",
@@ -65,28 +65,26 @@ struct ChaosCommand: AsyncParsableCommand {
         guard marks || !newTokens else { throw ValidationError("--new-tokens needs --marks") }
     }
 
-    func run() async throws {
-        try await LoadCommand.guarding {
-            let people = try load.roster().people
-            let wanted = min(load.sessions ?? people.count, people.count - hostile)
-            guard wanted > 0 else { throw RunFailure("all \(people.count) people of the file are to behave badly") }
-            let plan = try LoadPlan.everybody(Roster(people: Array(people.prefix(wanted))), sessions: nil)
-            let crowd = Array(people.dropFirst(wanted).prefix(hostile))
-            var settings = try load.settings()
-            settings.repeats = true
-            settings.burst = burst
-            settings.expectsFaults = true
-            settings.expectsFaultsWhereMarked = hostile > 0
-            settings.mixesModes = hostile > 0
-            settings.renewsTokens = newTokens
-            let seconds = load.duration + 3 * load.drain
-            try await LoadCommand.run("chaos", load, plan, settings, seconds: seconds) { run, report in
-                try await ChaosLoad(
-                    run: run, plan: plan, options: load, rate: rate, readsMarks: marks, crowd: crowd, seed: seed
-                ).run(&report)
-            } judge: { report in
-                if expectNoFailure { report.requireNoFailure() }
-            }
+    func runLoad() async throws {
+        let people = try load.roster().people
+        let wanted = min(load.sessions ?? people.count, people.count - hostile)
+        guard wanted > 0 else { throw RunFailure("all \(people.count) people of the file are to behave badly") }
+        let plan = try LoadPlan.everybody(Roster(people: Array(people.prefix(wanted))), sessions: nil)
+        let crowd = Array(people.dropFirst(wanted).prefix(hostile))
+        var settings = try load.settings()
+        settings.repeats = true
+        settings.burst = burst
+        settings.expectsFaults = true
+        settings.expectsFaultsWhereMarked = hostile > 0
+        settings.mixesModes = hostile > 0
+        settings.renewsTokens = newTokens
+        let seconds = load.duration + 3 * load.drain
+        try await LoadCommand.run("chaos", load, plan, settings, seconds: seconds) { run, report in
+            try await ChaosLoad(
+                run: run, plan: plan, options: load, rate: rate, readsMarks: marks, crowd: crowd, seed: seed
+            ).run(&report)
+        } judge: { report in
+            if expectNoFailure { report.requireNoFailure() }
         }
     }
 }

@@ -1,7 +1,7 @@
 import ArgumentParser
 
 /// `flux-bench fanout`: one channel with many sessions.
-struct FanoutCommand: AsyncParsableCommand {
+struct FanoutCommand: LoadSubcommand {
     static let configuration = CommandConfiguration(
         commandName: "fanout", abstract: "One channel, many sessions: how long a message takes to all of them.",
         discussion: """
@@ -30,11 +30,9 @@ struct FanoutCommand: AsyncParsableCommand {
         guard senders >= 0 else { throw ValidationError("--senders: 0 or more") }
     }
 
-    func run() async throws {
-        try await LoadCommand.guarding {
-            let plan = try LoadPlan.fanout(
-                try load.roster(), channel: channel, sessions: load.sessions, senders: senders)
-            try await LoadCommand.run("fanout", load, plan, try load.settings(), steps: rate)
-        }
+    func runLoad() async throws {
+        let plan = try LoadPlan.fanout(
+            try load.roster(), channel: channel, sessions: load.sessions, senders: senders)
+        try await LoadCommand.run("fanout", load, plan, try load.settings(), steps: rate)
     }
 }

@@ -2,7 +2,7 @@ import ArgumentParser
 import FluxCore
 
 /// `flux-bench history`: pages of 50 messages from random places in the history.
-struct HistoryCommand: AsyncParsableCommand {
+struct HistoryCommand: LoadSubcommand {
     static let configuration = CommandConfiguration(
         commandName: "history", abstract: "Pages of 50 messages from random places in the history.",
         discussion: """
@@ -18,19 +18,17 @@ struct HistoryCommand: AsyncParsableCommand {
         guard (1...4_096).contains(width) else { throw ValidationError("--width: 1 to 4096") }
     }
 
-    func run() async throws {
-        try await LoadCommand.guarding {
-            let people = try LoadPlan.everybody(try load.roster(), sessions: load.sessions).people
-            let readers = Dictionary(grouping: people, by: \.channels.first).values.compactMap(\.first)
-            let spans = try await LoadRun.preparing(try load.settings()) { try await Self.spans(of: readers, $0) }
-            guard !spans.isEmpty else {
-                throw RunFailure("no channel has more than 50 messages: run `flux-bench rest` first")
-            }
-            try await RequestLoad(concurrency: width) { loop, number in
-                let (reader, ids) = spans[number % spans.count]
-                return reader.request("messages?limit=50&before=\(UInt64.random(in: ids, using: &loop.random))")
-            }.measure("history", load)
+    func runLoad() async throws {
+        let people = try LoadPlan.everybody(try load.roster(), sessions: load.sessions).people
+        let readers = Dictionary(grouping: people, by: \.channels.first).values.compactMap(\.first)
+        let spans = try await LoadRun.preparing(try load.settings()) { try await Self.spans(of: readers, $0) }
+        guard !spans.isEmpty else {
+            throw RunFailure("no channel has more than 50 messages: run `flux-bench rest` first")
         }
+        try await RequestLoad(concurrency: width) { loop, number in
+            let (reader, ids) = spans[number % spans.count]
+            return reader.request("messages?limit=50&before=\(UInt64.random(in: ids, using: &loop.random))")
+        }.measure("history", load)
     }
 
     /// For each channel, the ids that have a full page before them.

@@ -2,7 +2,7 @@ import ArgumentParser
 import FluxCore
 
 /// `flux-bench rest`: messages created by REST, as fast as the server answers.
-struct RESTCommand: AsyncParsableCommand {
+struct RESTCommand: LoadSubcommand {
     static let configuration = CommandConfiguration(
         commandName: "rest", abstract: "Messages created by REST, as fast as the server answers.",
         discussion: """
@@ -18,12 +18,10 @@ struct RESTCommand: AsyncParsableCommand {
         guard (1...4_096).contains(width) else { throw ValidationError("--width: 1 to 4096") }
     }
 
-    func run() async throws {
-        try await LoadCommand.guarding {
-            let people = try LoadPlan.everybody(try load.roster(), sessions: load.sessions).people
-            let body: JSON = ["content": .string(String(repeating: "x", count: load.size))]
-            try await RequestLoad(concurrency: width) { people[$1 % people.count].request("messages", body) }.measure(
-                "rest", load)
-        }
+    func runLoad() async throws {
+        let people = try LoadPlan.everybody(try load.roster(), sessions: load.sessions).people
+        let body: JSON = ["content": .string(String(repeating: "x", count: load.size))]
+        try await RequestLoad(concurrency: width) { people[$1 % people.count].request("messages", body) }.measure(
+            "rest", load)
     }
 }

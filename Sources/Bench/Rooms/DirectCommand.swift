@@ -2,7 +2,7 @@ import ArgumentParser
 import FluxCore
 
 /// `flux-bench dm`: pairs of people who write direct messages.
-struct DirectCommand: AsyncParsableCommand {
+struct DirectCommand: LoadSubcommand {
     static let configuration = CommandConfiguration(
         commandName: "dm", abstract: "Pairs of people who write direct messages.",
         discussion: """
@@ -14,14 +14,12 @@ struct DirectCommand: AsyncParsableCommand {
     @Option(help: "Messages a second in all DMs together; several, with commas between, are steps.")
     var rate = RateList(rates: [500])
 
-    func run() async throws {
-        try await LoadCommand.guarding {
-            let settings = try load.settings()
-            let people = try await LoadPlan.everybody(try load.roster(), sessions: load.sessions).people
-                .withDirectMessages(keepingChannels: false, settings)
-            try await LoadCommand.run(
-                "dm", load, try LoadPlan.everybody(Roster(people: people), sessions: nil), settings, steps: rate)
-        }
+    func runLoad() async throws {
+        let settings = try load.settings()
+        let people = try await LoadPlan.everybody(try load.roster(), sessions: load.sessions).people
+            .withDirectMessages(keepingChannels: false, settings)
+        try await LoadCommand.run(
+            "dm", load, try LoadPlan.everybody(Roster(people: people), sessions: nil), settings, steps: rate)
     }
 }
 

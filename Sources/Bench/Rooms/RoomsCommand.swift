@@ -1,7 +1,7 @@
 import ArgumentParser
 
 /// `flux-bench rooms`: many channels with few sessions each.
-struct RoomsCommand: AsyncParsableCommand {
+struct RoomsCommand: LoadSubcommand {
     static let configuration = CommandConfiguration(
         commandName: "rooms", abstract: "Many channels with few sessions each, and all send.",
         discussion: """
@@ -30,10 +30,8 @@ struct RoomsCommand: AsyncParsableCommand {
         }
     }
 
-    func run() async throws {
-        try await LoadCommand.guarding {
-            let plan = try LoadPlan.rooms(try load.roster(), rooms: rooms, members: members, sessions: load.sessions)
-            try await LoadCommand.run("rooms", load, plan, try load.settings(), steps: rate)
-        }
+    func runLoad() async throws {
+        let plan = try LoadPlan.rooms(try load.roster(), rooms: rooms, members: members, sessions: load.sessions)
+        try await LoadCommand.run("rooms", load, plan, try load.settings(), steps: rate)
     }
 }

@@ -1,7 +1,7 @@
 import ArgumentParser
 
 /// `flux-bench idle`: sessions that only send heartbeats: their memory and processor time.
-struct IdleCommand: AsyncParsableCommand {
+struct IdleCommand: LoadSubcommand {
     static let configuration = CommandConfiguration(
         commandName: "idle", abstract: "Sessions that only send heartbeats: their memory and processor time.",
         discussion: """
@@ -10,21 +10,19 @@ struct IdleCommand: AsyncParsableCommand {
 
     @OptionGroup var load: LoadOptions
 
-    func run() async throws {
-        try await LoadCommand.guarding {
-            let plan = try LoadPlan.everybody(try load.roster(), sessions: load.sessions)
-            guard let server = try load.servers().first, let before = server.megabytes else {
-                throw RunFailure("idle needs the node's --pid")
-            }
-            try await LoadCommand.run("idle", load, plan, try load.settings(), seconds: load.duration) { _, report in
-                let first = ProcessorSample.take(report.servers)
-                try await Task.sleep(for: .seconds(load.duration))
-                report.note(
-                    "idle_cores",
-                    ProcessorSample.take(report.servers).serverSeconds(since: first).map { $0 / load.duration })
-                report.note(
-                    "kb_per_session", server.megabytes.map { ($0 - before) * 1_024 / Double(plan.people.count) })
-            }
+    func runLoad() async throws {
+        let plan = try LoadPlan.everybody(try load.roster(), sessions: load.sessions)
+        guard let server = try load.servers().first, let before = server.megabytes else {
+            throw RunFailure("idle needs the node's --pid")
+        }
+        try await LoadCommand.run("idle", load, plan, try load.settings(), seconds: load.duration) { _, report in
+            let first = ProcessorSample.take(report.servers)
+            try await Task.sleep(for: .seconds(load.duration))
+            report.note(
+                "idle_cores",
+                ProcessorSample.take(report.servers).serverSeconds(since: first).map { $0 / load.duration })
+            report.note(
+                "kb_per_session", server.megabytes.map { ($0 - before) * 1_024 / Double(plan.people.count) })
         }
     }
 }

@@ -22,8 +22,7 @@ enum HostileHabit: String, CaseIterable, Sendable {
         switch self {
         case .vanishes: 20
         case .halfCloses, .pauses, .leavesRequests: 4
-        case .readsNothing, .floods, .turnsBack: 2
-        case .asksForMembers: 2
+        case .readsNothing, .floods, .turnsBack, .asksForMembers: 2
         }
     }
 

@@ -25,7 +25,7 @@ struct Audit {
             }
         }
         let sends = evidence.flatMap(\.sends)
-        let refused = Dictionary(grouping: sends.filter(\.isRefused), by: \.channel).mapValues(\.count)
+        let refused = Dictionary(grouping: sends.filter { $0.state == .refused }, by: \.channel).mapValues(\.count)
         for record in records.sorted(by: { $0.channel < $1.channel }) {
             audit.checkOrder(
                 of: record, shown: catalogue.events[record.channel], refused: refused[record.channel] ?? 0)
@@ -224,8 +224,4 @@ struct Audit {
         knownRuns[record.channel] = runs
         return runs
     }
-}
-
-extension SendEvidence {
-    fileprivate var isRefused: Bool { state == .refused }
 }

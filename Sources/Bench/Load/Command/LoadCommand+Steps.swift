@@ -1,14 +1,21 @@
 import ArgumentParser
 
-extension LoadCommand {
+/// A command that puts load on running nodes.
+protocol LoadSubcommand: AsyncParsableCommand {
+    func runLoad() async throws
+}
+
+extension LoadSubcommand {
     /// Turns a failure into its status.
-    static func guarding(_ body: () async throws -> Void) async throws {
-        do { try await body() } catch let failure as RunFailure {
+    func run() async throws {
+        do { try await runLoad() } catch let failure as RunFailure {
             Notices.say(failure.description)
             throw ExitCode(BenchStatus.failed)
         }
     }
+}
 
+extension LoadCommand {
     /// One step for each rate.
     static func run(
         _ name: String, _ options: LoadOptions, _ plan: LoadPlan, _ settings: LoadSettings, steps: RateList

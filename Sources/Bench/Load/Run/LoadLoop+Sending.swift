@@ -144,14 +144,13 @@ extension LoadLoop {
             }
             let now = Clock.now
             guard Clock.elapsed(records[index].due, now) < UInt64(LoadSettings.timeoutSeconds * 1e9) else {
-                violations.note(.neverAcknowledged, "\(nonce.text(index)), \(record(index)): \(words())")
+                violations.note(
+                    .neverAcknowledged, "\(nonce.text(index)), tried \(records[index].attempts) times:  \(words())")
                 return settle(index, .unknown)
             }
             retries.append((now + UInt64(max(0.2, retryAfter) * 1e9), index))
         }
     }
-
-    private func record(_ index: Int) -> String { "tried \(records[index].attempts) times" }
 
     private func settle(_ index: Int, _ state: SendRecord.State) {
         records[index].state = state

@@ -153,7 +153,7 @@ struct LoadRun: Sendable {
         let after = try await progress().counters
         var measurement = StepMeasurement()
         for part in try await onEach({ loop, _ in loop.measurement }) { measurement.add(part) }
-        let took = Double(last.at - first.at) / 1e9
+        let took = last.seconds(since: first)
         let machine = first.machine.flatMap { first in
             last.machine.map { (busy: $0.busy - first.busy, idle: $0.idle - first.idle) }
         }
@@ -194,15 +194,10 @@ struct LoadRun: Sendable {
         while true {
             let loop = loops[attempt % loops.count]
             let target = settings.targets[attempt % settings.targets.count]
-            let result: Result<RESTAnswer, any Error>
-            do {
-                result = .success(
-                    try await loop.eventLoop.flatSubmit { loop.value.rest.send(request, to: target) }.get())
-            } catch { result = .failure(error) }
-            if case .success(let answer) = result, answer.status < 500, answer.status != 429 { return answer }
+            let answer = try? await loop.eventLoop.flatSubmit { loop.value.rest.send(request, to: target) }.get()
+            if let answer, answer.status < 500, answer.status != 429 { return answer }
             guard Clock.now < end else {
-                let words = if case .success(let answer) = result { answer.summary } else { "no answer" }
-                throw RunFailure("\(request.method) \(request.path): \(words)")
+                throw RunFailure("\(request.method) \(request.path): \(answer?.summary ?? "no answer")")
             }
             attempt += 1
             try await Task.sleep(for: .milliseconds(200))

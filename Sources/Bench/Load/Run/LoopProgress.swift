@@ -14,13 +14,8 @@ struct LoopProgress: Sendable {
         sessions += other.sessions
         unsettled += other.unsettled
         counters = counters + other.counters
-        if acknowledgedSeqs.isEmpty {
-            acknowledgedSeqs = other.acknowledgedSeqs
-        } else {
-            for index in other.acknowledgedSeqs.indices {
-                acknowledgedSeqs[index] = max(acknowledgedSeqs[index], other.acknowledgedSeqs[index])
-            }
-        }
+        acknowledgedSeqs =
+            acknowledgedSeqs.isEmpty ? other.acknowledgedSeqs : zip(acknowledgedSeqs, other.acknowledgedSeqs).map(max)
     }
 }
 

@@ -163,9 +163,7 @@ final class LoadSession {
 
     private func drop() {
         opened()
-        let old = connection
-        connection = nil
-        old?.close(code: 4_000)
+        connection.take()?.close(code: 4_000)
     }
 
     private func comeBack(after milliseconds: Int) {

@@ -154,11 +154,7 @@ final class ChannelOwner {
         after sequence: SequenceNumber, epoch: Epoch?, limit: Int, for userID: UserID,
         _ respond: @escaping (ChannelEventPage?) -> Void
     ) {
-        read(for: userID) { [id] in
-            $0.events(of: id, after: sequence, epoch: epoch, limit: limit)
-        } _: {
-            respond($0)
-        }
+        read(for: userID, { [id] in $0.events(of: id, after: sequence, epoch: epoch, limit: limit) }, respond)
     }
 
     /// The same, whoever asks.
@@ -166,11 +162,7 @@ final class ChannelOwner {
         after sequence: SequenceNumber, epoch: Epoch?, limit: Int, _ respond: @escaping (ChannelEventPage?) -> Void
     ) {
         whenSettled { [unowned self] in
-            world.read(for: node) { [id] in
-                $0.events(of: id, after: sequence, epoch: epoch, limit: limit)
-            } _: {
-                respond($0)
-            }
+            world.read(for: node, { [id] in $0.events(of: id, after: sequence, epoch: epoch, limit: limit) }, respond)
         }
     }
 

@@ -81,9 +81,8 @@ extension ChatClient {
             open[send.number] = nil
         case .notCommitted, .slotLost:
             guard open[send.number] != nil else { return }
-            let connection = connection
-            world.after(world.milliseconds(200...1_000)) { [self] in
-                if self.connection == connection, open[send.number] != nil { transmit(send) }
+            onThisConnection(after: world.milliseconds(200...1_000)) {
+                if $0.open[send.number] != nil { $0.transmit(send) }
             }
         }
     }

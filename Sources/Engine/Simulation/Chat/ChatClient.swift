@@ -114,9 +114,7 @@ final class ChatClient {
         connection += 1
         let connection = connection
         // A node that does not answer is left.
-        world.after(.seconds(8)) { [self] in
-            if self.connection == connection, !isReady { connectionLost() }
-        }
+        onThisConnection(after: .seconds(8)) { if !$0.isReady { $0.connectionLost() } }
         let ready = world.nodes.all.filter { $0.isRunning && world.cluster.nodes.isReady($0.id) }
         if let key = sessionKey, let node = nodeToResumeOn(ready) {
             let client = ChatNode.ArrivingClient(client: self, connection: connection, sequence: lastSequence)
@@ -143,8 +141,7 @@ final class ChatClient {
     }
 
     private func connectLater() {
-        let connection = connection
-        world.after(world.milliseconds(100...800)) { [self] in if self.connection == connection { connect() } }
+        onThisConnection(after: world.milliseconds(100...800)) { $0.connect() }
     }
 
     /// The connection broke; the session may live.
@@ -165,12 +162,10 @@ final class ChatClient {
 
     /// The node says that it has to come back, here or elsewhere.
     func toldToReconnect(after wait: Duration) {
-        let connection = connection
-        world.after(wait) { [self] in
-            guard self.connection == connection else { return }
-            isSentAway = true
-            disconnect()
-            connectLater()
+        onThisConnection(after: wait) { client in
+            client.isSentAway = true
+            client.disconnect()
+            client.connectLater()
         }
     }
 

@@ -40,9 +40,7 @@ extension ChatSession {
 
     /// READY has left, or the session has come: what came meanwhile follows.
     func hearLateNews() {
-        let news = lateNews
-        lateNews = []
-        for item in news { item(self) }
+        for item in exchange(&lateNews, with: []) { item(self) }
     }
 
     /// A session that has come from another node has heard there what its user has joined and left since it was frozen. In production

@@ -26,11 +26,7 @@ extension GuildOwner {
 
     /// Whether the member has all of these permissions in the channel now.
     func permits(_ needed: Permissions, to userID: UserID, in channel: ChannelID) -> Bool {
-        do throws(APIError) {
-            return try state.checkedPermissions(of: userID, in: channel, at: moment).isSuperset(of: needed)
-        } catch {
-            return false
-        }
+        (try? state.checkedPermissions(of: userID, in: channel, at: moment))?.isSuperset(of: needed) == true
     }
 
     // MARK: Sessions

@@ -18,10 +18,6 @@ struct NewestPage {
 extension ChannelOwner {
     /// The newest messages with their reactions; nil if they cannot be had now.
     func newest(for userID: UserID, _ respond: @escaping (NewestPage?) -> Void) {
-        read(for: userID) {
-            $0.newest(of: self.id)
-        } _: {
-            respond($0)
-        }
+        read(for: userID, { $0.newest(of: self.id) }, respond)
     }
 }
