@@ -5,20 +5,6 @@ import FluxCore
 
 /// The sessions of one event loop: begins, resumes, moves and ends them. Confined to its loop.
 final class LoopSessions {
-    /// Why the engine ends a session.
-    enum Ending {
-        /// The client begins a new session: events for it were lost.
-        case reconnectAnew
-        /// Its login or token is void.
-        case credentialsEnded
-
-        var closeCode: GatewayCloseCode {
-            switch self {
-            case .reconnectAnew: .unknownError
-            case .credentialsEnded: .authenticationFailed
-            }
-        }
-    }
 
     typealias Completion = (Result<any SessionHandle, SessionRefusal>) -> Void
 
@@ -71,7 +57,7 @@ final class LoopSessions {
                 continue
             }
             guard let actor = host(session) else {
-                openingFailed(session, with: .unknownError)
+                end(session, with: .unknownError)
                 openings.finished()
                 continue
             }
@@ -98,13 +84,6 @@ final class LoopSessions {
     func openingFinished(_ key: SessionKey) {
         openings.finished()
         beginOpenings()
-    }
-
-    /// The session's user is gone, or its parts cannot be had now.
-    func openingFailed(_ session: Session, with code: GatewayCloseCode) {
-        let transport = session.releaseTransport()
-        remove(session)
-        transport?.close(code)
     }
 
     // MARK: Resume
@@ -308,11 +287,11 @@ final class LoopSessions {
         letGo(session)
     }
 
-    /// Ends a session from the server's side.
-    func end(_ session: Session, close ending: Ending) {
+    /// Ends a session from the server's side. After `authenticationFailed` its client stays away; otherwise it begins a new one.
+    func end(_ session: Session, with code: GatewayCloseCode) {
         let transport = session.releaseTransport()
         remove(session)
-        transport?.close(ending.closeCode)
+        transport?.close(code)
     }
 
     func tellPeople(_ event: StreamEvent) {

@@ -206,7 +206,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
 
     func subscriptionBroken(_ key: StreamKey) {
         // A gap cannot be mended by the client: it has to begin anew (I6).
-        loop.sessions.end(self, close: .reconnectAnew)
+        loop.sessions.end(self, with: .unknownError)
     }
 
     func perform(_ control: StreamControl) {
@@ -214,10 +214,10 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         case .guildJoined(let guildID): loop.sessions.joinGuild(guildID, in: self)
         case .guildLeft(let guildID): leaveGuild(guildID)
         case .loginEnded(let loginID):
-            if identity.loginID == loginID { loop.sessions.end(self, close: .credentialsEnded) }
-        case .credentialsRevoked: loop.sessions.end(self, close: .credentialsEnded)
+            if identity.loginID == loginID { loop.sessions.end(self, with: .authenticationFailed) }
+        case .credentialsRevoked: loop.sessions.end(self, with: .authenticationFailed)
         // A gap cannot be mended by the client: it has to begin anew (I6).
-        case .broken: loop.sessions.end(self, close: .reconnectAnew)
+        case .broken: loop.sessions.end(self, with: .unknownError)
         case .access, .memberRemoved, .streamEnded: break
         }
     }

@@ -56,8 +56,7 @@ distributed actor SessionActor: KeyedActor {
         guard loop.sessions[key] === session else { return }
         loop.sessions.end(
             session,
-            close: GatewayCloseCode(rawValue: code) == .authenticationFailed
-                ? .credentialsEnded : .reconnectAnew)
+            with: code == GatewayCloseCode.authenticationFailed.rawValue ? .authenticationFailed : .unknownError)
     }
 
     func beginOpening() {
@@ -105,10 +104,10 @@ distributed actor SessionActor: KeyedActor {
             loop.registry.becomeLive(ownEvents, at: opening.position, visibility: nil)
             for guild in guilds { takeIn(guild.answer, of: guild.id, sinceReady: false) }
         } catch let error as APIError where error.code == APIError.unknownUser.code {
-            loop.sessions.openingFailed(session, with: .authenticationFailed)
+            loop.sessions.end(session, with: .authenticationFailed)
         } catch {
             loop.services.logger.warning("a session could not be opened: \(error)")
-            loop.sessions.openingFailed(session, with: .unknownError)
+            loop.sessions.end(session, with: .unknownError)
         }
     }
 

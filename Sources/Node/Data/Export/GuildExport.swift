@@ -66,9 +66,9 @@ final class GuildExport {
             guild[keyPath: picture] = try await media.image(guild[keyPath: picture]).stringValue
         }
         for index in roles.indices { roles[index].icon = try await media.image(roles[index].icon).stringValue }
-        var layout = try JSON.capturing { guild.write(to: &$0, roles: roles) }.objectValue ?? JSONObject()
+        var layout = JSON.written { guild.write(to: &$0, roles: roles) }.objectValue ?? JSONObject()
         layout["version"] = JSON(ExportFormat.layoutVersion)
-        layout["channels"] = .array(try channels.map { channel in try JSON.capturing { channel.write(to: &$0) } })
+        layout["channels"] = .array(channels.map { channel in JSON.written { channel.write(to: &$0) } })
         layout["emojis"] = .array(
             loaded.emojis.map { exported(Emoji(id: $0.id, name: $0.name, animated: $0.animated)) })
         layout["people"] = .array(people)

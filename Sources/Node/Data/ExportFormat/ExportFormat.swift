@@ -69,13 +69,6 @@ extension JSON {
         .object(JSONObject(members.compactMap { key, value in value.map { JSONObject.Member(key: key, value: $0) } }))
     }
 
-    /// The value that `write` writes.
-    static func capturing(_ write: (inout JSONWriter) -> Void) throws -> JSON {
-        var writer = JSONWriter()
-        write(&writer)
-        return try parse(writer.bytes)
-    }
-
     func keeping(_ keys: String...) -> JSONObject {
         JSONObject((objectValue?.members ?? []).filter { keys.contains($0.key) })
     }

@@ -122,8 +122,8 @@ final class MessageImport {
         inner = []
         let (files, links) = try await files(of: json)
         let text = String((json["content"]?.stringValue ?? "").unicodeScalars.prefix(ExportedMessage.contentLimit))
-        let listed = try files.map { file in
-            try JSON.capturing { file.write(to: &$0, base: "", channelID: message.channelID) }
+        let listed = files.map { file in
+            JSON.written { file.write(to: &$0, base: "", channelID: message.channelID) }
         }
         let snapshot: JSON = [
             "type": 0, "content": .string(([text] + links).joined(separator: "\n")),

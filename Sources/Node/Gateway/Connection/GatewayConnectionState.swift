@@ -21,8 +21,6 @@ struct GatewayConnectionState: Sendable {
         var deferredPayloads = 64
         /// Payloads of a connection (protocol 3.6).
         var payloads = RateWindow.Rule(tokens: 120, seconds: 60)
-
-        init() {}
     }
 
     /// The decision on a payload.
@@ -121,7 +119,7 @@ struct GatewayConnectionState: Sendable {
 
     /// When ``isOverdue(at:)`` will be true if nothing comes. Nil when closed.
     var deadline: NIODeadline? {
-        let heartbeatBy = lastHeartbeat + limits.heartbeatInterval * 3 / 2
+        let heartbeatBy = lastHeartbeat + .nanoseconds(limits.heartbeatInterval.nanoseconds * 3 / 2)
         return switch phase {
         case .opened(let identifyBy): min(identifyBy, heartbeatBy)
         case .establishing, .attached: heartbeatBy
@@ -132,11 +130,5 @@ struct GatewayConnectionState: Sendable {
     /// Whether the client has been silent for too long: close with 4009. Its session stays resumable.
     func isOverdue(at now: NIODeadline) -> Bool {
         deadline.map { now >= $0 } ?? false
-    }
-}
-
-extension TimeAmount {
-    fileprivate static func / (amount: TimeAmount, divisor: Int64) -> TimeAmount {
-        .nanoseconds(amount.nanoseconds / divisor)
     }
 }

@@ -32,20 +32,17 @@ struct GatewayMetrics {
         let change = counters.opened - counters.closed
         if change > 0 { connections.increment(by: Double(change)) }
         if change < 0 { connections.decrement(by: Double(-change)) }
-        add(counters.opened, to: opened)
-        add(counters.payloadsReceived, to: payloads)
-        add(counters.deliveries, to: deliveries)
-        add(counters.flushes, to: flushes)
-        add(counters.bytesSent, to: bytes)
-        add(counters.fullSockets, to: fullSockets)
-        add(counters.slowConsumers, to: slowConsumers)
+        opened.increment(by: counters.opened)
+        payloads.increment(by: counters.payloadsReceived)
+        deliveries.increment(by: counters.deliveries)
+        flushes.increment(by: counters.flushes)
+        bytes.increment(by: counters.bytesSent)
+        fullSockets.increment(by: counters.fullSockets)
+        slowConsumers.increment(by: counters.slowConsumers)
         for (code, count) in counters.closes {
             Counter(label: "flux_gateway_closes_total", dimensions: [("code", String(code))]).increment(by: count)
         }
         counters = GatewayCounters()
     }
 
-    private func add(_ amount: Int, to counter: Counter) {
-        if amount > 0 { counter.increment(by: amount) }
-    }
 }

@@ -72,14 +72,12 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
     }
 
     func handlerRemoved(context: ChannelHandlerContext) {
-        timer?.cancel()
-        timer = nil
+        timer.take()?.cancel()
         if !hasRouter { router.succeed(nil) }
     }
 
     func channelInactive(context: ChannelHandlerContext) {
-        timer?.cancel()
-        timer = nil
+        timer.take()?.cancel()
         if state.isReceiving, !isUpgraded { context.fireErrorCaught(ChannelError.inputClosed) }
         state.closed()
         waiting.removeAll()
@@ -402,8 +400,7 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
     private func upgrade(_ context: ChannelHandlerContext, _ head: HTTPRequestHead, key: String) {
         handshake = nil
         isUpgraded = true
-        timer?.cancel()
-        timer = nil
+        timer.take()?.cancel()
         waiting.removeAll()
 
         let upgrade = GatewayUpgrade(head, acceptKey: key, isSecure: isSecure)
