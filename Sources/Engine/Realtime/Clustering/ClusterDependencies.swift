@@ -1,5 +1,4 @@
 import FluxCluster
-import FluxCore
 import FluxStore
 import Logging
 

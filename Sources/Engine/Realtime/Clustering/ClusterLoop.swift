@@ -30,7 +30,7 @@ final class ClusterLoop: Sendable {
     /// Runs the work at that time, or as soon as possible. On the loop.
     func schedule(at time: Duration, _ work: @escaping @Sendable () -> Void) -> Scheduled<Void> {
         assertInLoop()
-        return loop.scheduleTask(in: .nanoseconds(max(0, (time - now).nanoseconds)), work)
+        return loop.scheduleTask(in: TimeAmount(max(.zero, time - now)), work)
     }
 
     /// Runs nothing that is posted later, and returns when what was posted before has run and the thread has ended.
@@ -42,14 +42,5 @@ final class ClusterLoop: Sendable {
         guard wasOpen else { return }
         await withCheckedContinuation { continuation in loop.execute { continuation.resume() } }
         try? await group.shutdownGracefully()
-    }
-}
-
-extension Duration {
-    /// In nanoseconds, as far as that fits.
-    fileprivate var nanoseconds: Int64 {
-        let (seconds, attoseconds) = components
-        guard seconds < 1 << 32 else { return .max }
-        return seconds * 1_000_000_000 + attoseconds / 1_000_000_000
     }
 }

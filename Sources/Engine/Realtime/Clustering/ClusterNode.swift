@@ -89,7 +89,7 @@ public final class ClusterNode: @unchecked Sendable {
             node.slots?.open()
         }
         let beating = Task {
-            await self.heartbeat.run(after: comparison) { await self.report($0) }
+            await self.heartbeat.run(after: comparison) { outcome in await self.onLoop { $0.take(outcome) } }
         }
         life.withLockedValue { $0.heartbeat = beating }
         await wait(atMost: Self.settlingTime) { $0.slots?.isEverySlotOwned == true }
@@ -218,7 +218,7 @@ public final class ClusterNode: @unchecked Sendable {
         slots = SlotDriver(
             identity: identity, view: membership.view, loop: loop,
             desk: LeaseClient(store: store, node: node, logger: logger),
-            hands: SlotOperations(services: foundations.realtime.services, transfers: transfers),
+            services: foundations.realtime.services, transfers: transfers,
             ways: SlotDriver.Ways(
                 send: { [unowned self] message, peer in
                     system.send(event: Frame.slots, to: peer, over: .control) { $0.value(message) }
@@ -290,10 +290,6 @@ public final class ClusterNode: @unchecked Sendable {
     }
 
     // MARK: Postgres's answers
-
-    private func report(_ outcome: ClusterHeartbeat.Outcome) async {
-        await onLoop { $0.take(outcome) }
-    }
 
     private func take(_ outcome: ClusterHeartbeat.Outcome) {
         switch outcome {

@@ -23,19 +23,17 @@ final class MembershipDriver: @unchecked Sendable {
     private let runner: MachineRunner<Membership>
     private let ways: Ways
     private let logger: Logger
-    private var told: MembershipView
+    /// This node's view of the cluster, as `viewChanged` was last told it.
+    private(set) var view: MembershipView
 
     init(identity: NodeIdentity, loop: ClusterLoop, seed: UInt64, ways: Ways, logger: Logger) {
         self.ways = ways
         self.logger = logger
         runner = MachineRunner(Membership(identity: identity, seed: seed, at: loop.now), on: loop)
-        told = runner.machine.view
+        view = runner.machine.view
         runner.perform = { [unowned self] in perform($0) }
         runner.afterEvent = { [unowned self] in tellView() }
     }
-
-    /// This node's view of the cluster.
-    var view: MembershipView { told }
 
     /// Begins to probe.
     func start() { happen { $0.advance(to: $1) } }
@@ -75,9 +73,8 @@ final class MembershipDriver: @unchecked Sendable {
     private func happen(_ event: @escaping MachineRunner<Membership>.Event) { runner.happen(event) }
 
     private func tellView() {
-        let view = runner.machine.view
-        guard view != told else { return }
-        told = view
+        guard runner.machine.view != view else { return }
+        view = runner.machine.view
         ways.viewChanged(view)
     }
 

@@ -23,7 +23,8 @@ final class SlotDriver: @unchecked Sendable {
 
     private let loop: ClusterLoop
     private let desk: LeaseClient
-    private let hands: SlotOperations
+    private let services: RealtimeServices
+    private let transfers: SlotTransfers
     private let ways: Ways
     private let metrics = ClusterMetrics()
     private let logger: Logger
@@ -43,11 +44,12 @@ final class SlotDriver: @unchecked Sendable {
 
     init(
         identity: NodeIdentity, view: MembershipView, loop: ClusterLoop, desk: LeaseClient,
-        hands: SlotOperations, ways: Ways, logger: Logger
+        services: RealtimeServices, transfers: SlotTransfers, ways: Ways, logger: Logger
     ) {
         self.loop = loop
         self.desk = desk
-        self.hands = hands
+        self.services = services
+        self.transfers = transfers
         self.ways = ways
         self.logger = logger
         runner = MachineRunner(SlotKeeper(identity: identity, view: view, at: loop.now), on: loop)
@@ -120,17 +122,19 @@ final class SlotDriver: @unchecked Sendable {
 
         case .takeUp(let slots):
             logger.debug("took up slots", metadata: ["count": "\(slots.count)"])
-            hands.takeUp(slots)
+            // The lanes find the new epochs by themselves.
+            services.system.takeUp(slots)
         case .giveUp(let slots):
             logger.warning("lost slots to other nodes", metadata: ["count": "\(slots.count)"])
             for slot in slots.keys { pauseEnded(slot, .lost) }
-            hands.giveUp(slots)
+            for slot in slots.keys { transfers.cancel(slot) }
+            services.system.giveUp(slots)
         case .copy(let slot, let epoch, _):
             // The successor reads what is stored; the rest is small and goes when it has come to rest.
             happen { $0.copied(slot, epoch, succeeded: true, at: $1) }
         case .sendDifference(let slot, let epoch, let node):
             let pause = pauses[slot]?.number
-            hands.sendMemory(of: slot, epoch, to: node) { [loop] succeeded in
+            transfers.send(slot, epoch, to: node) { [loop] succeeded in
                 loop.post {
                     self.happened(to: slot, in: pause) { $0.copied(slot, epoch, succeeded: succeeded, at: $1) }
                 }
@@ -139,7 +143,7 @@ final class SlotDriver: @unchecked Sendable {
             lastPause += 1
             let pause = lastPause
             pauses[slot] = Pause(number: pause, since: loop.now)
-            hands.pauseAndFlush(slot) { [loop] in
+            pauseAndFlush(slot) { [loop] in
                 loop.post {
                     self.happened(to: slot, in: pause) { $0.flushed(slot, epoch, succeeded: true, at: $1) }
                 }
@@ -147,18 +151,28 @@ final class SlotDriver: @unchecked Sendable {
         case .resume(let slot, _):
             logger.info("a hand-over was called off", metadata: ["slot": "\(slot.rawValue)"])
             pauseEnded(slot, .calledOff)
-            hands.resume(slot)
+            transfers.cancel(slot)
+            services.system.resume(slot)
         case .sendOn(let slot, let node, let epoch):
             pauseEnded(slot, .completed)
-            hands.sendOn(slot, to: node, epoch)
-        case .dropCopy(let slot, _): hands.dropMemory(of: slot)
-        case .learn(let routes): hands.learn(routes)
+            services.system.sendOn(slot, to: node, epoch)
+        case .dropCopy(let slot, _): services.slotMemories.drop(slot)
+        case .learn(let routes): services.system.learn(routes)
 
         case .send(let message, let node): ways.send(message, node)
         case .report(let isReady, let isDraining, let hasDatabase): ways.report(isReady, isDraining, hasDatabase)
         case .unready(let reason, let applies): ways.unready(reason, applies)
         case .endSessions(let reason): ways.endSessions(reason)
         case .drained(let isDone): ways.drained(isDone)
+        }
+    }
+
+    /// Holds the slot's callers, and calls back when no call runs in its actors and everything they have decided has its
+    /// fate. Never, if the pause ends before.
+    private func pauseAndFlush(_ slot: Slot, _ completion: @escaping @Sendable () -> Void) {
+        let (services, home) = (services, services.mesh.index(of: slot))
+        services.system.pause(slot) {
+            services.run(on: home) { loop in loop.whenSettled(slot) { completion() } }
         }
     }
 

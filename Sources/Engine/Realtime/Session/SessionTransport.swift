@@ -1,5 +1,3 @@
-import FluxCore
-
 /// The connection below a session. The gateway implements it; sessions call it.
 ///
 /// Every call happens on the event loop of the connection, which is also the session's loop.

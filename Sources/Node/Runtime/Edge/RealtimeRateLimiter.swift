@@ -2,7 +2,6 @@ import FluxAPI
 import FluxCommands
 import FluxConfiguration
 import FluxCore
-import FluxGateway
 import FluxRealtime
 
 /// Counts what is limited per channel in the channel, where sends over the gateway are counted too, what is limited per person
