@@ -294,7 +294,7 @@ public final class Realtime: SessionService, Sendable {
     /// Takes sessions again.
     func endDraining() {
         services.setDraining(false)
-        endFarewell()
+        cancelDrainIfOver()
     }
 
     /// The node is cut off from others: it tells every client to come back elsewhere, and takes no new session until
@@ -307,11 +307,11 @@ public final class Realtime: SessionService, Sendable {
     /// The node is no longer cut off.
     func takeClientsAgain() {
         services.setApart(false)
-        endFarewell()
+        cancelDrainIfOver()
     }
 
     /// One of the two reasons is over; the other may still hold.
-    private func endFarewell() {
+    private func cancelDrainIfOver() {
         if !services.isDraining { drainTask.cancel() }
     }
 

@@ -125,7 +125,7 @@ struct AdminClient: Sendable {
             let deadline = NIODeadline.now() + TimeAmount(limit)
             let timeout = connection.close(at: deadline)
             defer { timeout.cancel() }
-            guard let part = try? await connection.next(isPatient: true) else {
+            guard let part = try? await connection.next(hasTimeout: false) else {
                 throw .now() < deadline ? Unanswered.closed : .silent
             }
             switch part {

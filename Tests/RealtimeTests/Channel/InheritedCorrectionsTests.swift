@@ -82,7 +82,7 @@ import Testing
         }
 
         /// Returns the corrections that the next owner finds.
-        func owed(standing: [MessageID] = messages) -> [ReactionChange] {
+        func corrections(standing: [MessageID] = messages) -> [ReactionChange] {
             var voids = UnansweredVoids()
             for entry in log {
                 if entry.kind == LoggedEntry.voidKind {
@@ -123,15 +123,15 @@ import Testing
             let before = world.shown
             // Owners that die in the middle of telling, until one gets to its end.
             for _ in 0..<3 {
-                let owed = world.owed()
-                #expect(Set(owed.map(Key.init)).count == owed.count)
-                for change in owed.prefix(Int.random(in: 0...owed.count, using: &world.generator)) {
+                let corrections = world.corrections()
+                #expect(Set(corrections.map(Key.init)).count == corrections.count)
+                for change in corrections.prefix(Int.random(in: 0...corrections.count, using: &world.generator)) {
                     world.tell(change)
                 }
             }
-            for change in world.owed() { world.tell(change) }
+            for change in world.corrections() { world.tell(change) }
             #expect(world.shown == world.stored, "seed \(seed)")
-            #expect(world.owed() == [])
+            #expect(world.corrections() == [])
             if before != world.stored { mended += 1 }
         }
         #expect(mended > 1_000)
@@ -139,8 +139,8 @@ import Testing
 
     @Test func nobodyIsToldOfTheReactionsOfAMessageThatIsGone() {
         var world = World(generator: SeededGenerator(seed: 3))
-        while Set(world.owed().map(\.messageID)).count < 2 { world.change() }
-        #expect(Set(world.owed(standing: [World.messages[0]]).map(\.messageID)) == [World.messages[0]])
-        #expect(world.owed(standing: []) == [])
+        while Set(world.corrections().map(\.messageID)).count < 2 { world.change() }
+        #expect(Set(world.corrections(standing: [World.messages[0]]).map(\.messageID)) == [World.messages[0]])
+        #expect(world.corrections(standing: []) == [])
     }
 }

@@ -184,8 +184,8 @@ import Testing
         #expect(claim.step(at: 2_000, isOver: false) == .wait)
         #expect(claim.step(at: 2_000, isOver: true) == .abandon)
         claim.reached()
-        #expect(claim.step(at: 2_000, isOver: false) == .askAgain(isPatient: true))
-        #expect(claim.step(at: 1_000 + SessionArrival.timeout, isOver: false) == .askAgain(isPatient: false))
+        #expect(claim.step(at: 2_000, isOver: false) == .askAgain(keepsClient: true))
+        #expect(claim.step(at: 1_000 + SessionArrival.timeout, isOver: false) == .askAgain(keepsClient: false))
         #expect(claim.step(at: 2_000, isOver: true) == .abandon)
     }
 

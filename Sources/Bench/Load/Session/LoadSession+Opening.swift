@@ -13,7 +13,7 @@ extension LoadSession {
         generation += 1
         let heads = heads(in: body)
         let isPart = body["guilds"]?.arrayValue?.contains { $0["unavailable"]?.boolValue == true } == true
-        owed = []
+        pendingLogs = []
         absent = []
         isAsking = false
         if isFirst {
@@ -36,7 +36,7 @@ extension LoadSession {
         sendOpen()
     }
 
-    /// Where a channel stands: what there was before its first sight is not asked for; if it has moved since, its log is owed.
+    /// Where a channel stands: what there was before its first sight is not asked for; if it has moved since, its log is pending.
     private func shown(_ slot: Int, at head: Place) {
         if unseen.remove(slot) != nil {
             views[slot] = ChannelView(from: head)
@@ -44,7 +44,7 @@ extension LoadSession {
         }
         guard views[slot].head != head || views[slot].isCatchingUp else { return }
         views[slot].beginCatchUp(at: head)
-        owed.append(slot)
+        pendingLogs.append(slot)
     }
 
     /// GUILD_CREATE: a guild that READY called unavailable is there.
@@ -88,11 +88,11 @@ extension LoadSession {
 
     // MARK: Catching up
 
-    /// Asks for the logs that are owed, up to 100 channels a call, until all have been read (protocol 10.5).
+    /// Asks for the logs that are pending, up to 100 channels a call, until all have been read (protocol 10.5).
     func askForLogs() {
-        guard !isAsking, !owed.isEmpty else { return }
+        guard !isAsking, !pendingLogs.isEmpty else { return }
         isAsking = true
-        let slots = Array(owed.prefix(100))
+        let slots = Array(pendingLogs.prefix(100))
         let channels = slots.map { slot -> JSON in
             let (id, head) = (Snowflake(loop.channels.ids[channelNumbers[slot]]), views[slot].head)
             return ["id": JSON(id), "after_seq": JSON(head.seq), "epoch": JSON(head.epoch)]
@@ -165,7 +165,7 @@ extension LoadSession {
     }
 
     private func finishCatchUp(_ slot: Int) {
-        owed.removeAll { $0 == slot }
+        pendingLogs.removeAll { $0 == slot }
         for (event, finding) in views[slot].endCatchUp() { note(finding, of: event, slot) }
     }
 }

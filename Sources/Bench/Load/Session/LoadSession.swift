@@ -30,7 +30,7 @@ final class LoadSession {
     /// The unanswered sends on this connection, in order.
     var onWire: Deque<Int> = []
     /// Where READY says that channels stand whose log has still to be asked for; by slot.
-    var owed: [Int] = []
+    var pendingLogs: [Int] = []
     var isAsking = false
     /// Slots of guilds that READY called unavailable; their GUILD_CREATE says where they stand.
     var absent: Set<Int> = []
@@ -82,7 +82,7 @@ final class LoadSession {
     var lack: String? {
         if !isLive { return "was not connected: \(machine.state)" }
         if !absent.isEmpty { return "was not shown the guilds of \(absent.count) channels" }
-        return owed.isEmpty ? nil : "had not read the logs of \(owed.count) channels"
+        return pendingLogs.isEmpty ? nil : "had not read the logs of \(pendingLogs.count) channels"
     }
 
     // MARK: Connecting

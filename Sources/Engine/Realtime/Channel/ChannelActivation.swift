@@ -35,16 +35,16 @@ extension ChannelActor {
             }
         }
         var state = try await state(from: stored, noncesSince: oldestNonce, epoch: epoch, services: services)
-        state.oweInherited(try await inheritedCorrections(of: stored.channel, services))
+        state.enqueueInherited(try await inheritedCorrections(of: stored.channel, services))
         let slowmode = try await restoredSlowmode(of: stored.channel, services)
         let channel = ChannelActor(
             channelID: id, slot: address.slot, conversation: conversation, state: state, slowmode: slowmode, loop: loop,
             system: services.system)
         if !voiceRows.isEmpty, let direct = loop.directs[id] {
-            loop.voice.desk(of: direct, epoch: epoch).restore(voiceRows.compactMap(VoiceState.init(stored:)))
+            loop.voice.coordinator(of: direct, epoch: epoch).restore(voiceRows.compactMap(VoiceState.init(stored:)))
         }
-        if !state.owedCorrections.isEmpty {
-            Task { await channel.whenLocal { (channel: isolated ChannelActor) in channel.writer.payCorrections() } }
+        if !state.queuedCorrections.isEmpty {
+            Task { await channel.whenLocal { (channel: isolated ChannelActor) in channel.writer.publishCorrections() } }
         }
         return channel
     }

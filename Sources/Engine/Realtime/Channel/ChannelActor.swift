@@ -59,14 +59,14 @@ distributed actor ChannelActor: KeyedActor {
     var isOver: Bool { writer.isOver }
 
     var canPassivate: Bool {
-        !state.hasUnsettled && active.isEmpty && waitingSends.isEmpty && state.owedCorrections.isEmpty
+        !state.hasUnsettled && active.isEmpty && waitingSends.isEmpty && state.queuedCorrections.isEmpty
             && loop.voice[channelID] == nil
     }
 
     func deactivated(_ reason: DeactivationReason) {
         if let guildID = state.guildID { loop.channelDeactivated(in: guildID) }
         if let direct = loop.directs[channelID], direct === conversation { loop.directs[channelID] = nil }
-        if let direct = conversation as? DirectConversation { loop.voice.closeDesk(of: direct) }
+        if let direct = conversation as? DirectConversation { loop.voice.closeCoordinator(of: direct) }
         writer.deactivate()
     }
 
@@ -223,7 +223,7 @@ distributed actor ChannelActor: KeyedActor {
     /// Returns when everything that is live now is final, so that what is read next stays true (I5).
     func settle() async {
         // Whoever reads what stands hears behind that no more of what was shown in vain: some count what they are told.
-        if writer.owesCorrections {
+        if writer.hasCorrections {
             await withCheckedContinuation { continuation in writer.whenCorrected { continuation.resume() } }
         }
         guard state.hasUnsettled else { return }

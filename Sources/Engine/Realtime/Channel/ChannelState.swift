@@ -20,7 +20,7 @@ package struct ChannelState {
     private var pendingReactions = PendingReactions()
     /// Corrections for changes that will not be durable, oldest first, until a lane takes them. They are bounded by the changes the lane
     /// held plus those an earlier owner left: the subjects of the voids among `Channels.voidHorizon` numbers.
-    package private(set) var owedCorrections: Deque<PendingChanges.Correction> = []
+    package private(set) var queuedCorrections: Deque<PendingChanges.Correction> = []
     package var lastPinAt: Timestamp?
 
     /// - Parameters:
@@ -102,7 +102,7 @@ package struct ChannelState {
     private mutating func decided(_ former: Message, _ sequence: SequenceNumber) {
         pending.decided(former.id, sequence, from: former)
         // The state that was to be shown again is no longer the newest.
-        owedCorrections.removeAll { if case .state(let message) = $0 { message.id == former.id } else { false } }
+        queuedCorrections.removeAll { if case .state(let message) = $0 { message.id == former.id } else { false } }
     }
 
     /// A reaction was given or taken back by the change of this number, and shown so.
@@ -110,7 +110,9 @@ package struct ChannelState {
         if change.isAdded { tail.markReacted(change.messageID) }
         pendingReactions.decided(change, sequence, from: !change.isAdded)
         let key = ReactionFold.Key(change)
-        owedCorrections.removeAll { if case .reaction(let owed) = $0 { ReactionFold.Key(owed) == key } else { false } }
+        queuedCorrections.removeAll {
+            if case .reaction(let queued) = $0 { ReactionFold.Key(queued) == key } else { false }
+        }
     }
 
     /// The fate of a reaction, or of its being taken back, is known. - Returns: whether something else has to be shown now.
@@ -118,7 +120,7 @@ package struct ChannelState {
         _ change: ReactionChange, by sequence: SequenceNumber, isDurable: Bool
     ) -> Bool {
         guard let standing = pendingReactions.settled(change, sequence, isDurable: isDurable) else { return false }
-        owedCorrections.append(.reaction(standing))
+        queuedCorrections.append(.reaction(standing))
         return true
     }
 
@@ -133,7 +135,7 @@ package struct ChannelState {
             if let nonce { nonces.forget(nonce, messageID: message.id) }
             if let key { nonces.forget(key, messageID: message.id) }
         }
-        return owe(
+        return enqueue(
             pending.settled(message.id, message.seq, as: message, isDurable: isDurable, makesMessage: true))
     }
 
@@ -142,12 +144,12 @@ package struct ChannelState {
     mutating func changeSettled(
         _ id: MessageID, by sequence: SequenceNumber, as state: Message?, isDurable: Bool
     ) -> Bool {
-        owe(pending.settled(id, sequence, as: state, isDurable: isDurable, makesMessage: false))
+        enqueue(pending.settled(id, sequence, as: state, isDurable: isDurable, makesMessage: false))
     }
 
     /// An earlier owner showed what never came to be, and could not say so any more.
-    package mutating func oweInherited(_ corrections: [PendingChanges.Correction]) {
-        owedCorrections.append(contentsOf: corrections)
+    package mutating func enqueueInherited(_ corrections: [PendingChanges.Correction]) {
+        queuedCorrections.append(contentsOf: corrections)
     }
 
     /// The fate of a correction is known. What did not become durable either is shown again, unless something newer was since.
@@ -161,23 +163,23 @@ package struct ChannelState {
         let id = correction.messageID
         if isDurable || pending.contains(id) { return }
         if case .state(let message) = correction, tail[id].map({ $0 != message }) ?? false { return }
-        owedCorrections.append(correction)
+        queuedCorrections.append(correction)
     }
 
-    private mutating func owe(_ correction: PendingChanges.Correction?) -> Bool {
+    private mutating func enqueue(_ correction: PendingChanges.Correction?) -> Bool {
         guard let correction else { return false }
         switch correction {
         case .deletion(let id): tail.remove(id)
         case .state(let message): tail.restore(message)
         case .reaction: break
         }
-        owedCorrections.append(correction)
+        queuedCorrections.append(correction)
         return true
     }
 
-    /// The oldest correction that was owed is in the lane, under this number. Its fate must be told to `correctionSettled`.
-    mutating func paid(by sequence: SequenceNumber) {
-        guard case .reaction(let change) = owedCorrections.removeFirst() else { return }
+    /// The oldest correction that was queued is in the lane, under this number. Its fate must be told to `correctionSettled`.
+    mutating func correctionPublished(by sequence: SequenceNumber) {
+        guard case .reaction(let change) = queuedCorrections.removeFirst() else { return }
         pendingReactions.decided(change, sequence, from: change.isAdded)
     }
 

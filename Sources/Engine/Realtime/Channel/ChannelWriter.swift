@@ -21,7 +21,7 @@ package final class ChannelWriter<Host: ChannelHost> {
     private var unsettledCreates: [MessageID: [Answer]] = [:]
     /// Whether the oldest correction waits: for what it shows to be read, or for room in the lane.
     var correctionsWait = false
-    /// Who waits until no correction is owed any more.
+    /// Who waits until no correction is queued any more.
     var correctionWaiters: [() -> Void] = []
 
     package init(_ state: ChannelState, host: Host) {

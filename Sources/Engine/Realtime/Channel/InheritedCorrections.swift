@@ -2,7 +2,7 @@ import FluxCore
 import FluxStore
 
 extension PendingChanges.Correction {
-    /// Returns the corrections that a new owner owes because an earlier one showed failed changes and died before taking them back (I5).
+    /// Returns the corrections that a new owner must publish because an earlier one showed failed changes and died before taking them back (I5).
     /// They give the current state of each void's subject, in the voids' order. Messages come first, since a client that dropped a message
     /// shows none of its reactions.
     /// - Parameters:
@@ -13,11 +13,11 @@ extension PendingChanges.Correction {
         _ voids: UnansweredVoids, messages: [MessageID: Message], standing: Set<ReactionFold.Key>,
         cleared: [MessageID: [ReactionSet]]
     ) -> [PendingChanges.Correction] {
-        var owed = voids.messages.map { id in messages[id].map(Self.state) ?? .deletion(id) }
+        var corrections = voids.messages.map { id in messages[id].map(Self.state) ?? .deletion(id) }
         // Nobody shows the reactions of a message that is gone.
         for (key, animated) in voids.reactions where messages[key.messageID] != nil {
             let change = ReactionChange(key, animated: animated, isAdded: standing.contains(key))
-            if let change { owed.append(.reaction(change)) }
+            if let change { corrections.append(.reaction(change)) }
         }
         // One that several voids speak of is told once.
         var keys = Set(voids.reactions.keys)
@@ -29,11 +29,11 @@ extension PendingChanges.Correction {
                         isAdded: true)
                     let key = ReactionFold.Key(change)
                     guard clear.takes(key), !told.contains(key), keys.insert(key).inserted else { continue }
-                    owed.append(.reaction(change))
+                    corrections.append(.reaction(change))
                 }
             }
         }
-        return owed
+        return corrections
     }
 
     /// The subject of the correction.

@@ -217,7 +217,7 @@ public final class ClusterNode: @unchecked Sendable {
             logger: logger)
         slots = SlotDriver(
             identity: identity, view: membership.view, loop: loop,
-            desk: LeaseClient(store: store, node: node, logger: logger),
+            leases: LeaseClient(store: store, node: node, logger: logger),
             services: foundations.realtime.services, transfers: transfers,
             ways: SlotDriver.Ways(
                 send: { [unowned self] message, peer in

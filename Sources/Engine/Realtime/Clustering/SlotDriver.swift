@@ -22,7 +22,7 @@ final class SlotDriver: @unchecked Sendable {
     }
 
     private let loop: ClusterLoop
-    private let desk: LeaseClient
+    private let leases: LeaseClient
     private let services: RealtimeServices
     private let transfers: SlotTransfers
     private let ways: Ways
@@ -43,11 +43,11 @@ final class SlotDriver: @unchecked Sendable {
     private var onProgress: (() -> Void)?
 
     init(
-        identity: NodeIdentity, view: MembershipView, loop: ClusterLoop, desk: LeaseClient,
+        identity: NodeIdentity, view: MembershipView, loop: ClusterLoop, leases: LeaseClient,
         services: RealtimeServices, transfers: SlotTransfers, ways: Ways, logger: Logger
     ) {
         self.loop = loop
-        self.desk = desk
+        self.leases = leases
         self.services = services
         self.transfers = transfers
         self.ways = ways
@@ -218,11 +218,11 @@ final class SlotDriver: @unchecked Sendable {
 
     private func writeNext() {
         guard let verdict = verdicts.begin() else { return }
-        ask { desk -> Bool in
+        ask { leases -> Bool in
             switch verdict {
-            case .condemn(let subject): return await desk.condemn(subject)
+            case .condemn(let subject): return await leases.condemn(subject)
             case .acquit(let subject):
-                await desk.acquit(subject)
+                await leases.acquit(subject)
                 return true
             }
         } then: { driver, succeeded in
@@ -239,9 +239,9 @@ final class SlotDriver: @unchecked Sendable {
         _ question: @escaping @Sendable (LeaseClient) async -> Answer,
         then: @escaping @Sendable (SlotDriver, Answer) -> Void
     ) {
-        let (desk, loop) = (desk, loop)
+        let (leases, loop) = (leases, loop)
         Task {
-            let answer = await question(desk)
+            let answer = await question(leases)
             loop.post { then(self, answer) }
         }
     }

@@ -39,7 +39,7 @@ distributed actor GuildActor: KeyedActor {
     }
 
     func deactivated(_ reason: DeactivationReason) {
-        loop.voice.closeDesk(of: home)
+        loop.voice.closeCoordinator(of: home)
         loop.endStream(home.publisher.key, home.view, reason)
         if loop.guilds[home.guildID] === home { loop.guilds[home.guildID] = nil }
     }
@@ -85,7 +85,7 @@ distributed actor GuildActor: KeyedActor {
             state?.setPresence(entry.presence)
         }
         let home = GuildHome(guildID: id, epoch: epoch, state: state, version: version, loop: loop)
-        if !voiceRows.isEmpty { home.voiceDesk.restore(voiceRows.compactMap(VoiceState.init(stored:))) }
+        if !voiceRows.isEmpty { home.voiceCoordinator.restore(voiceRows.compactMap(VoiceState.init(stored:))) }
         // Who has deleted their account while an older node had the guild, which let them stay.
         let gone = state?.members.values.map(\.user).filter(\.isDeleted) ?? []
         if !gone.isEmpty {
@@ -155,11 +155,11 @@ distributed actor GuildActor: KeyedActor {
         if plan.changes.contains(where: \.createsStage), services.system.hasOwner(olderThan: .voice) {
             throw APIError.voiceNeedsUpgrade
         }
-        try home.checkVoiceOrders(of: plan)
+        try home.checkVoiceCommands(of: plan)
         guard !plan.changes.isEmpty else {
             if !command.operation.isRead { try await commitNothing() }
             for event in plan.events { home.publish(event) }
-            home.carryOutVoiceOrders(of: plan)
+            home.applyVoiceCommands(of: plan)
             return plan.reply
         }
         try await reserveMemberships(of: plan)
@@ -173,7 +173,7 @@ distributed actor GuildActor: KeyedActor {
             home.statements(for: plan) + outbox + (record.map { [.insertPerformedCommand($0)] } ?? []))
         if let record { performed.record(record.idempotencyKey, at: services.clock.milliseconds) }
         home.apply(plan)
-        home.carryOutVoiceOrders(of: plan)
+        home.applyVoiceCommands(of: plan)
         await settle(plan, notices)
         return plan.reply
     }

@@ -18,7 +18,7 @@ package struct GuildPlan: Sendable, Equatable {
     /// Work for channels, once the changes are in force.
     var errands: [ChannelID: ChannelTask] = [:]
     /// Changes of voice states, once the changes are durable.
-    var voiceOrders: [UserID: VoiceOrder] = [:]
+    var voiceCommands: [UserID: VoiceCommand] = [:]
 
     init(changes: [GuildChange] = [], reply: CommandReply, purge: MessagePurge? = nil) {
         self.changes = changes

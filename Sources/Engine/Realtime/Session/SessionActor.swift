@@ -157,7 +157,7 @@ distributed actor SessionActor: KeyedActor {
             guard loop.now < end else { throw APIError.notCommitted }
             try? await Task.sleep(for: .milliseconds(Self.backoffs.first))
         }
-        return try await Self.patiently {
+        return try await Self.withTimeout {
             try await self.loop.services.user(self.session.userID).open(
                 SessionAttachment(
                     session: self.session.key, isBot: self.session.identity.isBot,
@@ -166,7 +166,7 @@ distributed actor SessionActor: KeyedActor {
     }
 
     /// To open twice is to open once: a session too many is counted at most.
-    private static func patiently<Value: Sendable>(
+    private static func withTimeout<Value: Sendable>(
         isolation: isolated (any Actor)? = #isolation, _ body: () async throws -> Value
     ) async rethrows -> Value {
         let options = CallOptions(deadline: .milliseconds(Int64(timeout)), isIdempotent: true)

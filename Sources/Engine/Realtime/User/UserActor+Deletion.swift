@@ -29,7 +29,7 @@ extension UserActor {
             restricting = try await services.memberships.guildIDs(restricting: userID)
             channels = try await services.directMessages.list(of: userID, closed: true).map(\.channel)
         } catch { throw APIError.notCommitted }
-        let notices = try guildNotices(and: Set(restricting)) + farewells()
+        let notices = try guildNotices(and: Set(restricting)) + relationshipEndings()
         let left = try await commitDeletion(notices, record(of: command, answered: .nothing))
         await vanish(into: left)
         let (services, targets) = (services, notices.compactMap(\.target))
@@ -40,7 +40,7 @@ extension UserActor {
     }
 
     /// Ends whatever there is between the user and others.
-    private func farewells() throws(APIError) -> [OutboxEntry] {
+    private func relationshipEndings() throws(APIError) -> [OutboxEntry] {
         let now = Timestamp.now()
         var entries: [OutboxEntry] = []
         for side in state.standingRelationships {

@@ -3,14 +3,14 @@ import FluxCore
 import FluxStore
 import NIOCore
 
-/// The voice desks and sockets of one event loop. Confined to it. A host has a desk only while it has rows.
+/// The voice coordinators and sockets of one event loop. Confined to it. A host has a coordinator only while it has rows.
 final class LoopVoice {
     private static let ticksBetweenRounds: UInt64 = 5
     /// Slots come by the dozen, and one query serves all that came within this time.
     private static let gathering = TimeAmount.milliseconds(50)
 
     private unowned let loop: RealtimeLoop
-    private var desks: [Snowflake: VoiceCoordinator] = [:]
+    private var coordinators: [Snowflake: VoiceCoordinator] = [:]
     /// The receivers of this loop's sockets, by number.
     var sockets: [UInt64: (MediaSignal) -> Void] = [:]
     /// Slots that were gained, and whose hosts have not been woken.
@@ -20,34 +20,36 @@ final class LoopVoice {
 
     init(loop: RealtimeLoop) { self.loop = loop }
 
-    subscript(hostID: Snowflake) -> VoiceCoordinator? { desks[hostID] }
+    subscript(hostID: Snowflake) -> VoiceCoordinator? { coordinators[hostID] }
 
-    /// The venue's desk, which is made if there is none. A venue that a later one has replaced gets a closed desk.
-    func desk(of venue: any VoiceHostContext, epoch: Epoch) -> VoiceCoordinator {
-        let known = desks[venue.voiceHost.id]
+    /// The venue's coordinator, which is made if there is none. A venue that a later one has replaced gets a closed coordinator.
+    func coordinator(of venue: any VoiceHostContext, epoch: Epoch) -> VoiceCoordinator {
+        let known = coordinators[venue.voiceHost.id]
         if let known, known.venue === venue { return known }
-        let desk = VoiceCoordinator(venue, epoch: epoch, loop: loop)
+        let coordinator = VoiceCoordinator(venue, epoch: epoch, loop: loop)
         if let known, known.epoch > epoch {
-            desk.close()
+            coordinator.close()
         } else {
-            desks.updateValue(desk, forKey: venue.voiceHost.id)?.close()
+            coordinators.updateValue(coordinator, forKey: venue.voiceHost.id)?.close()
         }
-        return desk
+        return coordinator
     }
 
-    func closeDesk(of venue: any VoiceHostContext) {
-        if desks[venue.voiceHost.id]?.venue === venue { desks.removeValue(forKey: venue.voiceHost.id)?.close() }
+    func closeCoordinator(of venue: any VoiceHostContext) {
+        if coordinators[venue.voiceHost.id]?.venue === venue {
+            coordinators.removeValue(forKey: venue.voiceHost.id)?.close()
+        }
     }
 
-    func linkWasLost(to node: NodeID) { for desk in desks.values { desk.linkWasLost(to: node) } }
+    func linkWasLost(to node: NodeID) { for coordinator in coordinators.values { coordinator.linkWasLost(to: node) } }
 
     /// Once a second.
     func tick() {
         ticks += 1
         wakeHosts()
         guard ticks % Self.ticksBetweenRounds == 0 else { return }
-        desks = desks.filter { !$0.value.isEmpty }
-        for desk in desks.values { desk.makeRound() }
+        coordinators = coordinators.filter { !$0.value.isEmpty }
+        for coordinator in coordinators.values { coordinator.makeRound() }
     }
 
     /// Wakes the hosts that have voice states in this node's new slots. Nobody else may call them, while their participants wait.

@@ -16,7 +16,7 @@ enum VoiceCalls {
 
     /// Tells the actor system what each call does.
     static func register(in system: ClusterActorSystem) {
-        system.register(guild) { guild, request, respond in guild.home.voiceDesk.take(request, respond) }
+        system.register(guild) { guild, request, respond in guild.home.voiceCoordinator.take(request, respond) }
         system.register(direct) { channel, request, respond in Task { await channel.take(request, respond) } }
         system.register(wish) { user, wish, respond in
             user.pass(wish)

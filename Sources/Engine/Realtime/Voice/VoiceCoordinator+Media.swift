@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 import NIOCore
 
-/// The desk between the voice gateway's sockets and the media engine.
+/// The coordinator between the voice gateway's sockets and the media engine.
 extension VoiceCoordinator {
     /// Gives a participant a seat, or brings its grant up to date.
     func seat(_ state: VoiceState) {

@@ -90,9 +90,9 @@ final class VoiceCoordinator {
         } catch { return error }
     }
 
-    /// The state that an order leads to.
-    func decide(_ order: VoiceOrder, for userID: UserID) throws(APIError) -> VoiceState {
-        try table.decide(order, for: userID) { channelID throws(APIError) in try rights(of: userID, in: channelID) }
+    /// The state that a command leads to.
+    func decide(_ command: VoiceCommand, for userID: UserID) throws(APIError) -> VoiceState {
+        try table.decide(command, for: userID) { channelID throws(APIError) in try rights(of: userID, in: channelID) }
     }
 
     /// Brings a user's state and media in line with their present rights.
@@ -192,12 +192,12 @@ final class VoiceCoordinator {
         let claim = VoiceClaim(host: venue.voiceHost, session: state.session, wishedAt: state.wishedAt)
         loop.services.system.invoke(VoiceCalls.claim, on: .user(state.userID), claim, replyOn: loop.index) {
             [loop] result in
-            guard let desk = loop.voice[claim.host.id] else { return }
+            guard let coordinator = loop.voice[claim.host.id] else { return }
             switch result {
-            case .success(let standing): desk.heard(standing, of: state)
+            case .success(let standing): coordinator.heard(standing, of: state)
             case .failure(.refused(let failure as APIError)) where failure.status == 404:
-                desk.heard(.unknown, of: state)
-            case .failure(.unknownTarget): desk.heard(.unknown, of: state)
+                coordinator.heard(.unknown, of: state)
+            case .failure(.unknownTarget): coordinator.heard(.unknown, of: state)
             case .failure: break
             }
         }

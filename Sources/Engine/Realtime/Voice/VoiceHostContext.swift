@@ -13,7 +13,7 @@ protocol VoiceHostContext: Conversation {
     /// Sends VOICE_SERVER_UPDATE, behind the states that were shown.
     func invite(_ userID: UserID, body: [UInt8])
 
-    /// Called every few seconds while the desk exists.
+    /// Called every few seconds while the coordinator exists.
     func voiceRoundPassed()
 }
 

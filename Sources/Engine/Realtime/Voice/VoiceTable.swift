@@ -1,7 +1,7 @@
 import FluxCore
 
 /// A change of a voice state that was asked for over REST. The guild has checked the caller's permissions.
-enum VoiceOrder: Sendable, Equatable {
+enum VoiceCommand: Sendable, Equatable {
     case disconnect
     case move(to: ChannelID)
     case stage(ChannelID, suppress: Bool, requestedAt: Timestamp?)
@@ -37,10 +37,10 @@ struct VoiceTable {
     }
 
     func decide(
-        _ order: VoiceOrder, for userID: UserID, rights: (ChannelID) throws(APIError) -> VoiceRights
+        _ command: VoiceCommand, for userID: UserID, rights: (ChannelID) throws(APIError) -> VoiceRights
     ) throws(APIError) -> VoiceState {
         guard var state = states[userID] else { throw .notInVoice }
-        switch order {
+        switch command {
         case .disconnect: return state.ended
         case .move(let channelID):
             // Camera and screen stop, because the user has not chosen these viewers.

@@ -54,10 +54,10 @@ final class ChannelOwner {
             tail: MessageTail(
                 messages: stored.tail, reacted: stored.reacted, hasOlder: stored.tail.count >= MessageTail.capacity),
             nonces: nonces, lastPinAt: nil)
-        state.oweInherited(
+        state.enqueueInherited(
             bug == .reactionVoidsForgotten ? stored.corrections.filter(\.isOfMessage) : stored.corrections)
         writer = ChannelWriter(state, host: SimulatedChannelHost(id: id, home: home))
-        writer.payCorrections()
+        writer.publishCorrections()
     }
 
     var node: ChatNode { home.node }
@@ -65,7 +65,7 @@ final class ChannelOwner {
     var state: ChannelState { _read { yield writer.state } }
     /// The seq that the next change gets.
     var nextSequence: SequenceNumber { state.lastSequence + 1 }
-    var hasUnsettled: Bool { state.hasUnsettled || !state.owedCorrections.isEmpty }
+    var hasUnsettled: Bool { state.hasUnsettled || !state.queuedCorrections.isEmpty }
 
     func deactivate() {
         isActive = false

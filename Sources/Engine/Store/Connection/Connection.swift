@@ -83,7 +83,7 @@ final class Connection {
     /// Looks at what has arrived on an idle connection, without waiting. False when the connection has died.
     func checkIdle() -> Bool {
         // A server that closes says why first: the end stands behind the words, and takes another look to be seen.
-        for _ in 0..<Connection.longestFarewell where isUsable {
+        for _ in 0..<Connection.idleReadLimit where isUsable {
             var descriptor = pollfd(fd: socket, events: Int16(POLLIN), revents: 0)
             guard poll(&descriptor, 1, 0) > 0 else { break }
             isUsable = PQconsumeInput(handle) == 1 && PQstatus(handle) == CONNECTION_OK
@@ -92,7 +92,7 @@ final class Connection {
     }
 
     /// Reads of an idle connection, each of kilobytes. A server has a notice or a changed setting to tell, no more.
-    private static let longestFarewell = 16
+    private static let idleReadLimit = 16
 
     /// Sends `statements` as one pipeline and waits for all answers, until `deadline`.
     ///

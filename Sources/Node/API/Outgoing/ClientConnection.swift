@@ -55,9 +55,9 @@ public final class ClientConnection: Sendable {
     }
 
     /// The next part of the response.
-    /// - Parameter isPatient: without a deadline: the request is still being sent.
-    public func next(isPatient: Bool = false) async throws -> HTTPClientResponsePart {
-        let timeout = isPatient ? nil : closeAfterTimeout()
+    /// - Parameter hasTimeout: false while the request is still being sent.
+    public func next(hasTimeout: Bool = true) async throws -> HTTPClientResponsePart {
+        let timeout = hasTimeout ? closeAfterTimeout() : nil
         defer { timeout?.cancel() }
         return try await channel.eventLoop.flatSubmit { [channel, handler] in
             let promise = channel.eventLoop.makePromise(of: HTTPClientResponsePart.self)

@@ -78,7 +78,7 @@ public struct OutgoingHTTP: Sendable {
         var response = OutgoingResponse(status: 0, headers: [:], body: [])
         var limit = BodyLimit.whole(atMost: 0)
         while true {
-            switch try await connection.next(isPatient: true) {
+            switch try await connection.next(hasTimeout: false) {
             case .head(let head):
                 response.status = Int(head.status.code)
                 response.headers = head.headers

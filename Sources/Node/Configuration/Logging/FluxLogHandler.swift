@@ -15,7 +15,7 @@ package struct FluxLogHandler: LogHandler {
 
     /// A logger that was given a level of its own keeps it.
     package var logLevel: Logger.Level {
-        get { ownLevel ?? sink.orderedLevel ?? configuredLevel }
+        get { ownLevel ?? sink.levelOverride ?? configuredLevel }
         set { ownLevel = newValue }
     }
 

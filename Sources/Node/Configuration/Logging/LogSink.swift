@@ -8,12 +8,12 @@ package final class LogSink: Sendable {
 
     private let descriptor: Int32
     private let gate = NIOLock()
-    private let order = NIOLockedValueBox<Logger.Level?>(nil)
+    private let override = NIOLockedValueBox<Logger.Level?>(nil)
 
     /// The level that `flux admin log-level` has put in the place of the configured one.
-    package var orderedLevel: Logger.Level? {
-        get { order.withLockedValue { $0 } }
-        set { order.withLockedValue { $0 = newValue } }
+    package var levelOverride: Logger.Level? {
+        get { override.withLockedValue { $0 } }
+        set { override.withLockedValue { $0 = newValue } }
     }
 
     init(descriptor: Int32) {

@@ -46,7 +46,8 @@ extension NodeEdge {
                 services: services, queue: engine.realtime.pushQueue,
                 client: WebPushClient(database, http: outgoing, contact: origin), logger: logger),
             FileFeature(
-                copier: copier, adminState: administration.orders, database: database, node: node, readiness: readiness,
+                copier: copier, adminState: administration.adminState, database: database, node: node,
+                readiness: readiness,
                 logger: logger),
             HealthFeature(readiness: readiness, cluster: store.identity.cluster),
             administration,

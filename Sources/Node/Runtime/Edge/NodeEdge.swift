@@ -69,11 +69,12 @@ package struct NodeEdge: Sendable {
             switch name {
             case .announcement: realtime.tellPeople(.announcementUpdate, ["announcement": value ?? .null])
             case .logLevel:
-                LogSink.standardError.orderedLevel = value?["text"]?.stringValue.flatMap(Logger.Level.init(rawValue:))
+                LogSink.standardError.levelOverride = value?["text"]?.stringValue.flatMap(Logger.Level.init(rawValue:))
             }
         }
         let administration = Administration(
-            system: accounts, services: services, settings: shared, orders: adminState, connectedUsers: realtime.users)
+            system: accounts, services: services, settings: shared, adminState: adminState,
+            connectedUsers: realtime.users)
         operatorResponder = administration.operatorResponder()
         let features = try Self.features(
             configuration, engine: engine, store: store, services: services, accounts: accounts,

@@ -17,7 +17,7 @@ struct FileFeature: Feature {
     let readiness: Readiness
     let logger: Logger
 
-    var routes: [Route] { FileRoutes(storage: copier.storage, orders: adminState).routes }
+    var routes: [Route] { FileRoutes(storage: copier.storage, adminState: adminState).routes }
 
     var jobs: [Job] {
         let own = copier.storage.own

@@ -24,7 +24,7 @@ public final class FluxNode: Sendable {
     /// How long a stopping node tries to give its slots away before it leaves with them.
     private static let handoverTime = Duration.seconds(30)
     /// How long clients have to hear that their connection ends: a second after they were told to come back.
-    private static let farewellTime = TimeAmount.seconds(8)
+    private static let closeTimeout = TimeAmount.seconds(8)
     /// How long a stopping node waits for its jobs.
     private static let jobTimeout = Duration.seconds(1)
 
@@ -249,7 +249,7 @@ public final class FluxNode: Sendable {
         let left = await engine.cluster.handSessionsOver()
         if left > 0 { logger.notice("sessions end that no other node has taken", metadata: ["count": "\(left)"]) }
         await server.stop()
-        await edge.gateway.connectionsEnded(within: Self.farewellTime)
+        await edge.gateway.connectionsEnded(within: Self.closeTimeout)
         try outcome.get()
     }
 

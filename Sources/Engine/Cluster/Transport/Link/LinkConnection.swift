@@ -37,7 +37,7 @@ final class LinkConnection: ChannelInboundHandler, @unchecked Sendable {
     private var pulse: LinkPulse?
     private var pulseTask: RepeatedTask?
     private var deadlineTask: Scheduled<Void>?
-    private var farewellTask: Scheduled<Void>?
+    private var closeTask: Scheduled<Void>?
     private var link: PendingLink?
     /// Frames and bytes received since the last count. They are counted once a turn, not once a frame.
     private var received = (frameCount: 0, byteCount: 0)
@@ -141,7 +141,7 @@ final class LinkConnection: ChannelInboundHandler, @unchecked Sendable {
     }
 
     func channelInactive(context: ChannelHandlerContext) {
-        farewellTask?.cancel()
+        closeTask?.cancel()
         ended()
         context.fireChannelInactive()
     }
@@ -390,7 +390,7 @@ final class LinkConnection: ChannelInboundHandler, @unchecked Sendable {
         guard canTalk else { return context.close(promise: nil) }
         send(.refusal(refusal))
         context.close(mode: .output, promise: nil)
-        farewellTask = eventLoop.scheduleTask(in: limits.farewellTime) { self.context?.close(promise: nil) }
+        closeTask = eventLoop.scheduleTask(in: limits.farewellTime) { self.context?.close(promise: nil) }
     }
 
     /// Nothing is delivered or sent any more; said once.

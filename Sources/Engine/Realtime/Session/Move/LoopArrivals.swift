@@ -304,9 +304,9 @@ package final class LoopArrivals<Host: SessionMoveHost> {
             switch claim.step(at: now, isOver: host.isOver(claim.holder)) {
             case .abandon: abandon(claim, resumable: false)
             case .wait: break
-            case .askAgain(let isPatient):
+            case .askAgain(let keepsClient):
                 askToSettle(claimed.session)
-                guard !isPatient else { continue }
+                guard !keepsClient else { continue }
                 claimed.client?.refuse(resumable: true)
                 claims[ticket]?.client = nil
             }

@@ -10,8 +10,8 @@ package struct SessionClaim: Equatable, Sendable {
     package enum Step: Equatable {
         /// The holder is not asked yet.
         case wait
-        /// The holder is asked again. - Parameter isPatient: whether a client that waits may go on waiting.
-        case askAgain(isPatient: Bool)
+        /// The holder is asked again. - Parameter keepsClient: whether a client that waits may go on waiting.
+        case askAgain(keepsClient: Bool)
         /// The session is over: its holder has ended, and nobody can say what the client was told.
         case abandon
     }
@@ -42,6 +42,6 @@ package struct SessionClaim: Equatable, Sendable {
     ///   - isOver: whether the holder's process has ended.
     package func step(at now: UInt64, isOver: Bool) -> Step {
         if isOver { return .abandon }
-        return isReached ? .askAgain(isPatient: now < since + SessionArrival.timeout) : .wait
+        return isReached ? .askAgain(keepsClient: now < since + SessionArrival.timeout) : .wait
     }
 }

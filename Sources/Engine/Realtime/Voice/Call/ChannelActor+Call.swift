@@ -13,7 +13,7 @@ extension ChannelActor {
             do { try await requireAdmission(of: wish.state.userID) } catch { return respond.fail(error) }
         }
         guard !isOver else { return respond.fail(SlotLoss.notBegun) }
-        loop.voice.desk(of: direct, epoch: state.epoch).take(request, respond)
+        loop.voice.coordinator(of: direct, epoch: state.epoch).take(request, respond)
     }
 
     func setRinging(_ rings: Bool, _ command: ChannelCommand) async throws -> CommandReply {

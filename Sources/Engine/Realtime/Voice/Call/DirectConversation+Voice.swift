@@ -36,8 +36,8 @@ extension DirectConversation: VoiceHostContext {
 
     /// Brings the call in line with a block, or with other recipients.
     func reviewCall(without removed: [UserID] = []) {
-        guard let desk = loop.voice[value.id] else { return }
-        desk.reviewAll()
+        guard let coordinator = loop.voice[value.id] else { return }
+        coordinator.reviewAll()
         voiceCall.stopRinging(removed)
         for userID in removed { tell(CallUpdate(channelID: value.id), to: userID) }
     }

@@ -3,7 +3,7 @@ import FluxStore
 
 extension GuildHome: VoiceHostContext {
     var voiceHost: VoiceHost { .guild(guildID) }
-    var voiceDesk: VoiceCoordinator { loop.voice.desk(of: self, epoch: epoch) }
+    var voiceCoordinator: VoiceCoordinator { loop.voice.coordinator(of: self, epoch: epoch) }
 
     func voiceRights(of userID: UserID, in channelID: ChannelID) throws(APIError) -> VoiceRights {
         guard let rights = try state?.voiceRights(of: userID, in: channelID, at: .now()) else { throw .unknownChannel }
@@ -22,35 +22,36 @@ extension GuildHome: VoiceHostContext {
 
     /// Ends or changes the media that applied changes no longer allow (I7).
     func reviewVoice(after changes: [GuildChange]) {
-        guard let desk = loop.voice[guildID] else { return }
+        guard let coordinator = loop.voice[guildID] else { return }
         for change in changes {
             switch change {
-            case .memberUpdated(let member): desk.review(member.userID)
-            case .memberRemoved(let userID): desk.review(userID)
+            case .memberUpdated(let member): coordinator.review(member.userID)
+            case .memberRemoved(let userID): coordinator.review(userID)
             case .guildUpdated, .guildDeleted, .channelUpdated, .channelDeleted, .roleUpdated, .roleDeleted,
                 .safetyChanged:
-                return desk.reviewAll()
+                return coordinator.reviewAll()
             default: break
             }
         }
     }
 
-    /// Refuses a plan whose orders pass a limit or their users' rights.
-    func checkVoiceOrders(of plan: GuildPlan) throws(APIError) {
-        for (userID, order) in plan.voiceOrders { _ = try voiceDesk.decide(order, for: userID) }
+    /// Refuses a plan whose commands pass a limit or their users' rights.
+    func checkVoiceCommands(of plan: GuildPlan) throws(APIError) {
+        for (userID, command) in plan.voiceCommands { _ = try voiceCoordinator.decide(command, for: userID) }
     }
 
-    /// Carries out a committed plan's orders. Their users may have left meanwhile.
-    func carryOutVoiceOrders(of plan: GuildPlan) {
-        for (userID, order) in plan.voiceOrders {
-            guard let desk = loop.voice[guildID], let state = try? desk.decide(order, for: userID) else { continue }
-            desk.set(state)
+    /// Carries out a committed plan's commands. Their users may have left meanwhile.
+    func applyVoiceCommands(of plan: GuildPlan) {
+        for (userID, command) in plan.voiceCommands {
+            guard let coordinator = loop.voice[guildID], let state = try? coordinator.decide(command, for: userID)
+            else { continue }
+            coordinator.set(state)
         }
     }
 
     /// Returns when the latest change of the user's voice state is announced.
     func voiceIsAnnounced(of userID: UserID, isolation: isolated (any Actor)? = #isolation) async {
-        guard let desk = loop.voice[guildID] else { return }
-        await withCheckedContinuation { continuation in desk.whenStored(userID) { _ in continuation.resume() } }
+        guard let coordinator = loop.voice[guildID] else { return }
+        await withCheckedContinuation { continuation in coordinator.whenStored(userID) { _ in continuation.resume() } }
     }
 }

@@ -25,13 +25,13 @@ extension GuildState {
         else { throw .unknownVoiceState }
         if operation == .state { return GuildPlan(reply: CommandReply(status: 200, body: body(of: state))) }
         var plan = GuildPlan(reply: .nothing)
-        plan.voiceOrders[id] = try stageOrder(for: state, in: channelID, held: held, request)
+        plan.voiceCommands[id] = try stageCommand(for: state, in: channelID, held: held, request)
         return plan
     }
 
-    private func stageOrder(
+    private func stageCommand(
         for state: VoiceState, in channelID: ChannelID, held: Permissions, _ request: GuildRequest
-    ) throws(APIError) -> VoiceOrder {
+    ) throws(APIError) -> VoiceCommand {
         let isOwn = state.userID == request.callerID
         var reader = request.reader
         let named = reader.snowflake("channel_id").value
@@ -65,7 +65,7 @@ extension GuildState {
             guard rights.permissions.contains(.moveMembers) else { throw .missingPermissions }
             options = ["count": "1", "channel_id": JSON(channelID)]
         }
-        plan.voiceOrders[userID] = channelID.map { .move(to: $0) } ?? .disconnect
+        plan.voiceCommands[userID] = channelID.map { .move(to: $0) } ?? .disconnect
         let entry = AuditEntry(
             id: try request.mint(), guildID: id, action: channelID == nil ? .memberDisconnect : .memberMove,
             userID: request.callerID,

@@ -46,7 +46,7 @@ struct VoiceRelay: Sendable {
 
     func close(_ socket: VoiceSocketID, _ code: VoiceCloseCode) { _ = send(code.signal, to: socket) }
 
-    /// Hands a frame to its desk on this node.
+    /// Hands a frame to its coordinator on this node.
     func deliver(_ frame: VoiceFrame) {
         mesh.run(on: mesh.index(of: Slot(of: frame.hostID))) { loop in
             guard loop.voice[frame.hostID]?.receive(frame) != true else { return }

@@ -1,8 +1,8 @@
 import FluxCore
 
-/// Administrators' orders that every node obeys until they expire: the announcement, the log level and banned addresses.
+/// Administrators' entries that every node obeys until they expire: the announcement, the log level and banned addresses.
 public struct AdminState: Sendable {
-    /// The orders that exist once.
+    /// The entries that exist once.
     public enum Name: String, Sendable {
         case announcement
         case logLevel = "log_level"
@@ -15,23 +15,23 @@ public struct AdminState: Sendable {
 
     public init(_ database: Database) { self.database = database }
 
-    /// The orders in force, each as `{id, text, expires_at}`.
+    /// The entries in force, each as `{id, text, expires_at}`.
     public func current() async throws(StoreError) -> [Name: JSON] {
-        var orders: [Name: JSON] = [:]
-        for var order in try await database.listing(Queries.current).compactMap(\.objectValue) {
-            guard let name = order["name"]?.stringValue.flatMap(Name.init) else { continue }
-            order["name"] = nil
-            orders[name] = .object(order)
+        var entries: [Name: JSON] = [:]
+        for var entry in try await database.listing(Queries.current).compactMap(\.objectValue) {
+            guard let name = entry["name"]?.stringValue.flatMap(Name.init) else { continue }
+            entry["name"] = nil
+            entries[name] = .object(entry)
         }
-        return orders
+        return entries
     }
 
-    /// Replaces an order. Without seconds it holds until it is withdrawn.
+    /// Replaces an entry. Without seconds it holds until it is withdrawn.
     public func give(_ name: Name, id: Snowflake, text: String, seconds: Int?) async throws(StoreError) {
         try await database.run(Statement(Queries.give, [.text(name.rawValue), .id(id), .text(text), .int(seconds)]))
     }
 
-    /// Ends an order.
+    /// Ends an entry.
     public func withdraw(_ name: Name) async throws(StoreError) {
         try await database.run(Statement(Queries.withdraw, [.text(name.rawValue)]))
     }
@@ -55,25 +55,25 @@ public struct AdminState: Sendable {
         private static let banColumns = "abbrev(address::inet) AS address, reason, created_at, expires_at"
 
         static let current = PreparedQuery(
-            "orders.current", "SELECT name, id, text, expires_at FROM server_orders \(inForce)")
+            "adminState.current", "SELECT name, id, text, expires_at FROM server_orders \(inForce)")
         static let give = PreparedQuery(
-            "orders.give",
+            "adminState.give",
             """
             INSERT INTO server_orders VALUES ($1, $2, $3, now() + $4 * interval '1 second')
             ON CONFLICT (name) DO UPDATE SET id = $2, text = $3, expires_at = excluded.expires_at
             """, [.text, .int8, .text, .int4])
-        static let withdraw = PreparedQuery("orders.withdraw", "DELETE FROM server_orders WHERE name = $1", [.text])
+        static let withdraw = PreparedQuery("adminState.withdraw", "DELETE FROM server_orders WHERE name = $1", [.text])
         static let bans = PreparedQuery(
-            "orders.bans", "SELECT \(banColumns) FROM address_bans \(inForce) ORDER BY created_at DESC")
-        static let forget = PreparedQuery("orders.forget", "DELETE FROM address_bans WHERE expires_at <= now()")
+            "adminState.bans", "SELECT \(banColumns) FROM address_bans \(inForce) ORDER BY created_at DESC")
+        static let forget = PreparedQuery("adminState.forget", "DELETE FROM address_bans WHERE expires_at <= now()")
         static let ban = PreparedQuery(
-            "orders.ban",
+            "adminState.ban",
             """
             INSERT INTO address_bans SELECT network($1::inet), $2, now(), now() + $3 * interval '1 second'
             WHERE (SELECT count(*) FROM address_bans) < \(banLimit)
             ON CONFLICT (address) DO UPDATE SET reason = $2, expires_at = excluded.expires_at RETURNING \(banColumns)
             """, [.text, .text, .int4])
         static let unban = PreparedQuery(
-            "orders.unban", "DELETE FROM address_bans WHERE address = network($1::inet) RETURNING 1", [.text])
+            "adminState.unban", "DELETE FROM address_bans WHERE address = network($1::inet) RETURNING 1", [.text])
     }
 }

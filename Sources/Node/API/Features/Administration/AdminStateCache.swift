@@ -3,10 +3,10 @@ import FluxSecurity
 import FluxStore
 import NIOConcurrencyHelpers
 
-/// This node's copy of the administrators' orders. While Postgres is away, the last ones stand.
+/// This node's copy of the administrators' entries. While Postgres is away, the last ones stand.
 public final class AdminStateCache: Sendable {
     private struct State {
-        var orders: [AdminState.Name: JSON] = [:]
+        var entries: [AdminState.Name: JSON] = [:]
         var addresses: [String] = []
         var banned = AddressRanges.none
         /// Nil before the first reading.
@@ -20,7 +20,7 @@ public final class AdminStateCache: Sendable {
     private let onChange: @Sendable (AdminState.Name, JSON?) -> Void
     private let state = NIOLockedValueBox(State())
 
-    /// - Parameter onChange: called with a new order, or with nil when one has ended.
+    /// - Parameter onChange: called with a new entry, or with nil when one has ended.
     public init(_ database: Database, onChange: @escaping @Sendable (AdminState.Name, JSON?) -> Void) {
         store = AdminState(database)
         quarantine = Quarantine(database)
@@ -38,12 +38,12 @@ public final class AdminStateCache: Sendable {
         return try await quarantine.all().contains(file)
     }
 
-    subscript(name: AdminState.Name) -> JSON? { state.withLockedValue { $0.orders[name] } }
+    subscript(name: AdminState.Name) -> JSON? { state.withLockedValue { $0.entries[name] } }
 
-    /// Reads the orders again.
+    /// Reads the entries again.
     public func refresh() async throws {
         let start = ContinuousClock.now
-        let orders = try await store.current()
+        let entries = try await store.current()
         let addresses = try await store.bans().compactMap { $0["address"]?.stringValue }
         let quarantined = try await quarantine.all()
         let changed: Set<AdminState.Name> = state.withLockedValue { state in
@@ -51,9 +51,9 @@ public final class AdminStateCache: Sendable {
             let banned = addresses == state.addresses ? state.banned : AddressRanges(addresses) ?? state.banned
             defer {
                 state = State(
-                    orders: orders, addresses: addresses, banned: banned, quarantined: quarantined, readAt: start)
+                    entries: entries, addresses: addresses, banned: banned, quarantined: quarantined, readAt: start)
             }
-            return Set(orders.keys).union(state.orders.keys).filter { orders[$0] != state.orders[$0] }
+            return Set(entries.keys).union(state.entries.keys).filter { entries[$0] != state.entries[$0] }
         }
         for name in changed { onChange(name, self[name]) }
     }

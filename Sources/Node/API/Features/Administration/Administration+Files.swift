@@ -67,7 +67,7 @@ extension Administration {
     }
 
     @RouteBuilder var quarantineRoutes: [Route] {
-        let quarantine = orders.quarantine
+        let quarantine = adminState.quarantine
         admin(
             .get, "/admin/quarantine", "List quarantined files", query: ["before?": .id, "limit?": .range(1, 200)],
             response: [
@@ -91,7 +91,7 @@ extension Administration {
                 throw APIError.notAdministrable("\(Quarantine.limit) files are in quarantine. Remove or release some.")
             }
             guard try await quarantine.add(request.id("file"), reason: reason) else { throw APIError.unknownFile }
-            try await orders.refresh()
+            try await adminState.refresh()
             return ["quarantined": true]
         }
         admin(
@@ -99,7 +99,7 @@ extension Administration {
             response: ["quarantined": .bool]
         ) { request in
             guard try await quarantine.release(request.id("file")) else { throw APIError.unknownFile }
-            try await orders.refresh()
+            try await adminState.refresh()
             return ["quarantined": false]
         }
     }

@@ -29,7 +29,7 @@ extension Administration {
     /// A failure loses nothing: a client reads its notices with each new session.
     private func showNotices(to user: UserID) async throws {
         let body: JSON = [
-            "announcement": try await orders.store.current()[.announcement] ?? .null,
+            "announcement": try await adminState.store.current()[.announcement] ?? .null,
             "notices": .array(try await notices.list(for: user)),
         ]
         try await services.publish(.announcementUpdate, body, to: user)

@@ -53,7 +53,7 @@ extension Administration {
             try await withdraw(.logLevel)
         }
         admin(.get, "/admin/address-bans", "List address bans", response: ["bans": .list(.addressBan)]) { _ in
-            ["bans": .array(try await orders.store.bans())]
+            ["bans": .array(try await adminState.store.bans())]
         }
         admin(
             .post, "/admin/address-bans", "Ban an address",
@@ -62,17 +62,17 @@ extension Administration {
         admin(
             .delete, "/admin/address-bans", "Lift an address ban", query: ["address": .text], response: .deleted
         ) { request in
-            guard try await orders.store.unban(Self.network(request.query["address"] ?? "")) else {
+            guard try await adminState.store.unban(Self.network(request.query["address"] ?? "")) else {
                 throw APIError.unknownBan
             }
-            try await orders.refresh()
+            try await adminState.refresh()
             return ["deleted": true]
         }
     }
 
     private func current(_ name: AdminState.Name) async throws -> JSON {
-        try await orders.refresh()
-        return [name.rawValue: orders[name] ?? .null]
+        try await adminState.refresh()
+        return [name.rawValue: adminState[name] ?? .null]
     }
 
     private func give(
@@ -83,12 +83,12 @@ extension Administration {
         let text = reader.require("text", readText(&reader)) ?? ""
         let seconds = reader.integer("seconds", in: Self.durations).value ?? usualSeconds
         try reader.finish()
-        try await orders.store.give(name, id: services.owners.mintID(), text: text, seconds: seconds)
+        try await adminState.store.give(name, id: services.owners.mintID(), text: text, seconds: seconds)
         return try await current(name)
     }
 
     private func withdraw(_ name: AdminState.Name) async throws -> JSON {
-        try await orders.store.withdraw(name)
+        try await adminState.store.withdraw(name)
         return try await current(name)
     }
 
@@ -105,10 +105,10 @@ extension Administration {
         guard let range = AddressRanges([network]), !spared.contains(where: range.contains) else {
             throw APIError.notAdministrable("This would ban your own address or the server's.")
         }
-        guard let ban = try await orders.store.ban(network, reason: reason, seconds: seconds) else {
+        guard let ban = try await adminState.store.ban(network, reason: reason, seconds: seconds) else {
             throw APIError.notAdministrable("There are \(AdminState.banLimit) bans already. Lift some first.")
         }
-        try await orders.refresh()
+        try await adminState.refresh()
         return ban
     }
 

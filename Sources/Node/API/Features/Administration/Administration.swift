@@ -19,8 +19,8 @@ public struct Administration: Feature {
     public typealias ConnectedUsers = @Sendable (_ node: Int, _ before: UserID, _ limit: Int) async throws -> [UserID]
 
     public let tag = "Administration"
-    /// The orders in force on this node.
-    public let orders: AdminStateCache
+    /// The announcement, log level and bans in force on this node.
+    public let adminState: AdminStateCache
     let system: AccountSystem
     let services: Services
     let settings: any AdministeredSettings
@@ -28,19 +28,19 @@ public struct Administration: Feature {
     let connectedUsers: ConnectedUsers
 
     public init(
-        system: AccountSystem, services: Services, settings: any AdministeredSettings, orders: AdminStateCache,
+        system: AccountSystem, services: Services, settings: any AdministeredSettings, adminState: AdminStateCache,
         connectedUsers: @escaping ConnectedUsers
     ) {
         self.system = system
         self.services = services
         self.settings = settings
-        self.orders = orders
+        self.adminState = adminState
         self.connectedUsers = connectedUsers
         users = AdministeredUsers(system.database)
     }
 
     public var jobs: [Job] {
-        [Job("admin_state.refresh", every: .seconds(1)) { try await orders.refresh() }]
+        [Job("admin_state.refresh", every: .seconds(1)) { try await adminState.refresh() }]
     }
 
     public var routes: [Route] {
@@ -51,7 +51,7 @@ public struct Administration: Feature {
         ) { request in
             .json([
                 "administrator": .bool(try await isAdministrator(request)),
-                "announcement": orders[.announcement] ?? .null,
+                "announcement": adminState[.announcement] ?? .null,
                 "notices": .array(try await notices.list(for: request.caller.userID)),
             ])
         }
@@ -81,7 +81,7 @@ public struct Administration: Feature {
         messageRoutes
         noticeRoutes
         serverRoutes
-        let desk = ReportService(system.database, services: services)
+        let service = ReportService(system.database, services: services)
         admin(
             .get, "/admin/reports", "List reports",
             query: [
@@ -91,16 +91,16 @@ public struct Administration: Feature {
         ) { request in
             let scope = Reports.Scope(
                 queue: try request.query.word("queue") ?? .server, guild: try request.query.snowflake("guild_id"))
-            return try await desk.list(scope, request)
+            return try await service.list(scope, request)
         }
         admin(.get, "/admin/reports/{report}", "Get a report", response: .report) { request in
-            guard let report = try await desk.reports.find(request.id("report"), in: .init()) else {
+            guard let report = try await service.reports.find(request.id("report"), in: .init()) else {
                 throw APIError.unknownReport
             }
             return report
         }
         admin(.patch, "/admin/reports/{report}", "Handle a report", body: .reportEdit, response: .report) {
-            try await desk.update(in: .init(), by: $0.json(), $0)
+            try await service.update(in: .init(), by: $0.json(), $0)
         }
     }
 

@@ -11,12 +11,12 @@ import NIOCore
 /// without scripts, and what is no picture, sound or film is a download.
 public struct FileRoutes: Sendable {
     private let storage: any ObjectStorage
-    private let orders: AdminStateCache?
+    private let adminState: AdminStateCache?
 
-    /// Makes the routes over a storage. The orders name the files in quarantine.
-    public init(storage: any ObjectStorage, orders: AdminStateCache? = nil) {
+    /// Makes the routes over a storage. The adminState name the files in quarantine.
+    public init(storage: any ObjectStorage, adminState: AdminStateCache? = nil) {
         self.storage = storage
-        self.orders = orders
+        self.adminState = adminState
     }
 
     @RouteBuilder public var routes: [Route] {
@@ -39,7 +39,7 @@ public struct FileRoutes: Sendable {
             let key = AttachmentStore.key(
                 channelID: channelID, attachmentID: attachmentID, filename: try request.text("file"))
         else { throw APIError.notFound }
-        if try await orders?.isQuarantined(attachmentID) == true { throw APIError.notFound }
+        if try await adminState?.isQuarantined(attachmentID) == true { throw APIError.notFound }
         let filename = try request.text("file")
         let type = MediaType.of(filename) ?? MediaType.unknown
         var headers = Self.headers(type: type, tag: Self.tag(of: key), cache: "private, max-age=31536000, immutable")

@@ -14,16 +14,16 @@ public struct ReportFeature: Feature {
     ]
 
     public let tag = "Moderation"
-    private let desk: ReportService
+    private let service: ReportService
     private let services: Services
 
     public init(services: Services, database: Database) {
-        desk = ReportService(database, services: services)
+        service = ReportService(database, services: services)
         self.services = services
     }
 
     public var jobs: [Job] {
-        [Job("reports.purge", every: .seconds(3_600)) { try await desk.reports.purge() }]
+        [Job("reports.purge", every: .seconds(3_600)) { try await service.reports.purge() }]
     }
 
     public var routes: [Route] {
@@ -48,13 +48,13 @@ public struct ReportFeature: Feature {
             .get, "/guilds/{guild}/reports", "List a guild's reports", access: .user,
             query: ["state?": .reportState, "before?": .id, "limit?": .range(1, 200)],
             response: ["reports": .list(.report)]
-        ) { .json(try await desk.list(scope($0), $0)) }
+        ) { .json(try await service.list(scope($0), $0)) }
         Route(
             .patch, "/guilds/{guild}/reports/{report}", "Handle a guild's report", access: .user, limit: .guildChange,
             body: .reportEdit, response: .report
         ) { request in
             let body = try await request.json()
-            return .json(try await desk.update(in: scope(request), by: body, request))
+            return .json(try await service.update(in: scope(request), by: body, request))
         }
     }
 
@@ -83,10 +83,10 @@ public struct ReportFeature: Feature {
         let queue = wanted == .server ? .server : try await queue(for: subject)
         let new = try services.owners.mintID()
         guard
-            let id = try await desk.reports.add(
+            let id = try await service.reports.add(
                 new, by: reporter, about: subject, to: queue, category: category.rawValue, comment: comment)
         else { throw APIError.tooManyReports }
-        if id == new { await desk.announce(queue, subject.guild) }
+        if id == new { await service.announce(queue, subject.guild) }
         return .json(["id": JSON(id), "queue": .string(queue.rawValue)])
     }
 

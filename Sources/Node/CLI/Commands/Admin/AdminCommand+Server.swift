@@ -21,7 +21,7 @@ extension AdminCommand {
             TimeArgument?
         @Flag(help: "Take the announcement down.") var clear = false
 
-        func run() async throws { try await order("announcement", text, for: time, clears: clear) }
+        func run() async throws { try await change("announcement", text, for: time, clears: clear) }
     }
 
     struct LogLevel: AdminJob {
@@ -34,13 +34,13 @@ extension AdminCommand {
         var time: TimeArgument?
         @Flag(help: "Go back to each node's logging.level.") var clear = false
 
-        func run() async throws { try await order("log-level", level, for: time, clears: clear) }
+        func run() async throws { try await change("log-level", level, for: time, clears: clear) }
     }
 }
 
 extension AdminJob {
-    /// Gives, withdraws or shows an order.
-    fileprivate func order(_ name: String, _ text: String?, for time: TimeArgument?, clears: Bool) async throws {
+    /// Sets, clears or shows a temporary setting.
+    fileprivate func change(_ name: String, _ text: String?, for time: TimeArgument?, clears: Bool) async throws {
         let answer: JSON
         if let text {
             guard !clears else { throw CommandFailure(.usage, "--clear takes no value") }

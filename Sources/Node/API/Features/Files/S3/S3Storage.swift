@@ -198,7 +198,7 @@ public final class S3Storage: ObjectStorage {
     ) async throws -> S3Response {
         while true {
             // Informational heads come before the one that counts.
-            guard case .head(let head) = try await connection.next(isPatient: true) else {
+            guard case .head(let head) = try await connection.next(hasTimeout: false) else {
                 throw StorageError.unavailable("a body before its head")
             }
             if head.status.code < 200 { continue }
