@@ -73,11 +73,8 @@ package struct AdminServer: Sendable {
 
     private func administer(_ request: Request) async throws -> Response {
         let body = try await request.body.collect(upTo: Self.bodyLimit)
-        guard Self.isGuarded(request) else { return Self.unguarded }
-        // A page whose name has been pointed at this port may add the header. It cannot make a change without `Origin`.
-        guard request.headers[.origin] == nil, request.headers[.userAgent]?.hasPrefix("Mozilla/") != true else {
-            return Self.refusal(.forbidden, "browsers administer through the web client")
-        }
+        if let refusal = Self.refusalOfPage(request) { return refusal }
+        guard request.headers[.userAgent]?.hasPrefix("Mozilla/") != true else { return Self.refusalOfBrowser }
         guard let responder = administration() else {
             return Self.refusal(.serviceUnavailable, "the node is starting or stopping; see /readyz")
         }
@@ -89,7 +86,7 @@ package struct AdminServer: Sendable {
     private func provision(_ request: Request) async throws -> Response {
         // Read even when it is of no use: an answer to a request that is still coming can be lost with the connection.
         let body = try await request.body.collect(upTo: Self.bodyLimit)
-        guard Self.isGuarded(request) else { return Self.unguarded }
+        if let refusal = Self.refusalOfPage(request) { return refusal }
         guard readiness.isReady else {
             return Self.refusal(.serviceUnavailable, "the node is not ready; see /readyz")
         }
@@ -114,13 +111,16 @@ package struct AdminServer: Sendable {
             })
     }
 
-    /// Whether no web page can have made the request.
-    static func isGuarded(_ request: Request) -> Bool {
-        guardField.map { request.headers[$0] != nil } ?? false
+    /// The answer to a request that a web page may have made; nil for any other.
+    static func refusalOfPage(_ request: Request) -> Response? {
+        guard let guardField, request.headers[guardField] != nil else {
+            return refusal(.forbidden, "the header \(guardHeader): 1 is missing")
+        }
+        // A page whose name has been pointed at this port may add the header. It cannot make a change without `Origin`.
+        return request.headers[.origin] == nil ? nil : refusalOfBrowser
     }
 
-    /// The answer to a request that one may have made.
-    static var unguarded: Response { refusal(.forbidden, "the header \(guardHeader): 1 is missing") }
+    private static var refusalOfBrowser: Response { refusal(.forbidden, "browsers administer through the web client") }
 
     package static func json(_ status: HTTPResponse.Status, _ bytes: [UInt8]) -> Response {
         Response(

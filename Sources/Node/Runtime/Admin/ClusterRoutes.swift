@@ -44,7 +44,7 @@ package struct ClusterRoutes: Sendable {
         router.on(RouterPath(Self.root + path), method: method) { request, context in
             // Read even when it is of no use: an answer to a request that is still coming can be lost with the connection.
             let bytes = try await request.body.collect(upTo: AdminServer.bodyLimit)
-            guard AdminServer.isGuarded(request) else { return AdminServer.unguarded }
+            if let refusal = AdminServer.refusalOfPage(request) { return refusal }
             do {
                 guard let cluster = cluster() else {
                     throw CommandFailure(.unavailable, "the node has not opened its database yet, or has closed it")

@@ -43,6 +43,8 @@ def test_only_administrators_get_in(node, club):
     with httpx.Client(trust_env=False) as http:
         for headers in ({}, {"X-Flux-Admin": "1", "Origin": "http://example.org"}):
             assert http.post(f"{node.admin_url}/admin/v1/users", json={"username": "eve"}, headers=headers).status_code == 403
+            for path in ("provision", "cluster/tokens", "cluster/undrain"):
+                assert http.post(f"{node.admin_url}/admin/v1/{path}", json={}, headers=headers).status_code == 403, path
 
 
 def test_an_account_from_start_to_end(node, cluster):
