@@ -21,6 +21,11 @@ import Testing
         let ready = try await nia.identify()
         #expect(ready.data["guilds"]?.arrayValue?.count == 3)
         #expect(ready.data["relationships"]?.arrayValue?.count == 6)
+        let club = try #require(ready.data["guilds"]?.arrayValue?.compactMap { $0["id"]?.snowflakeValue }.min())
+        let channels = try await door.send(
+            .GET, "/api/v10/guilds/\(club)/channels", headers: [("Authorization", token)]
+        ).body.arrayValue
+        #expect(channels?.filter { $0["type"] == 2 }.map { $0["name"] } == ["Lounge"])
         #expect(try await node.stop() == .exit(0))
 
         // Whoever lives there is left alone.

@@ -53,6 +53,8 @@ def found_a_club(ada: Person, lin: Person, hands: Hands) -> None:
     hands.write(ada.page.get_by_label("Name", exact=True), "Club")
     ada.page.keyboard.press("Enter")
     expect(ada.page.get_by_text("Club is ready")).to_be_visible()
+    guild = ada.call("GET", "/users/@me/guilds")[-1]["id"]
+    assert {one["name"]: one["type"] for one in ada.call("GET", f"/guilds/{guild}/channels")} == {"general": 0, "Lounge": 2}
     link = ada.page.get_by_label("Invite link")
     expect(link).to_have_value(re.compile("/invite/"))
     lin.go(link.input_value())

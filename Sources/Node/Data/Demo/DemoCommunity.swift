@@ -26,6 +26,7 @@ package enum DemoCommunity {
     struct Channel {
         /// As talks call it: with a dash for each space.
         var name: String
+        var kind = ChannelKind.text
         var topic: String?
         var category: String?
         /// The role that alone sees it.
@@ -159,6 +160,7 @@ package enum DemoCommunity {
             Channel(name: "photographs", category: "By the stove", talk: photographs),
             Channel(name: "recipes", topic: "Must work on one hob", category: "By the stove", talk: recipes),
             Channel(name: "small-talk", category: "By the stove", unread: 1, talk: smallTalk),
+            Channel(name: "Lounge", kind: .voice, category: "By the stove", talk: ""),
         ])
 
     private static let press = Guild(
@@ -172,5 +174,7 @@ package enum DemoCommunity {
     private static let choir = Guild(
         name: "Sunday Choir", description: "We sing, more or less together.", owner: "sofia",
         members: ["sofia", "nia", "greta", "oskar", "yusuf"], invite: "sundaychoir",
-        channels: [Channel(name: "rehearsals", talk: rehearsals)])
+        channels: [
+            Channel(name: "rehearsals", talk: rehearsals), Channel(name: "Practice-room", kind: .voice, talk: ""),
+        ])
 }

@@ -157,7 +157,7 @@ struct DemoWriter {
             statements.append(
                 .insertChannel(
                     Channel(
-                        id: id, kind: .text, guildID: guildID, name: channel.name.replacing("-", with: " "),
+                        id: id, kind: channel.kind, guildID: guildID, name: channel.name.replacing("-", with: " "),
                         position: position, topic: channel.topic,
                         parentID: channel.category.flatMap { categories[$0] })))
             guard let role = channel.role.flatMap({ scribe.roles[$0] }) else { continue }

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { guildStrings } from "strings/guild";
 import { errorMessage } from "../../core/i18n/error-messages";
-import type { Guild } from "../../core/model/types";
+import { ChannelType, type Guild } from "../../core/model/types";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -53,6 +53,8 @@ function CreateGuild({ onClose, onBack }: StepProps) {
     try {
       const guild = await client.api.post<Guild>("/guilds", {
         name: name.trim(),
+        // As on Discord, the API alone creates no voice channel.
+        channels: [{ name: "general" }, { name: t.voiceChannel, type: ChannelType.voice }],
       });
       onClose();
       navigate(routePath({ at: "channel", guild: guild.id }));
