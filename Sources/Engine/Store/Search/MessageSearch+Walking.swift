@@ -43,7 +43,7 @@ struct SearchWalk {
 
 extension MessageSearch {
     /// Finds a page of common words without counting all their hits. Nil where the index is the better way.
-    func walk(_ query: SearchQuery, in channels: [ChannelID], of guild: GuildID?) async throws(StoreError) -> Hits? {
+    func walk(_ query: SearchQuery, _ match: Match, in channels: [ChannelID]) async throws(StoreError) -> Hits? {
         guard query.order != .relevance, query.isPinned == nil else { return nil }
         let isAscending = query.order == .oldest
         func position(_ id: MessageID) -> Int64 { Int64(clamping: id.rawValue) * (isAscending ? 1 : -1) }
@@ -56,7 +56,7 @@ extension MessageSearch {
                 isAscending ? Self.forward : Self.backward,
                 [
                     .ids(Array(open.keys)), .intArray(open.values.map(abs)), .id(end), .int(depth),
-                    .text(query.terms(in: channels, of: guild)),
+                    .text(match.terms), .ids(match.titled.map(\.messageID)),
                 ])
             var readings: [(channel: ChannelID, hits: [Int64], last: Int64?)] = []
             for row in try await database.transaction([Statement(Self.settings), statement])[1] {
@@ -79,12 +79,13 @@ extension MessageSearch {
             name,
             """
             SELECT c.id, r.* FROM unnest($1, $2) AS c (id, reached) CROSS JOIN LATERAL (
-                SELECT coalesce(array_agg(message_id) FILTER (WHERE $5 IS NULL OR terms @@ (SELECT $5::tsquery)), '{}'),
+                SELECT coalesce(array_agg(message_id)
+                        FILTER (WHERE $5 IS NULL OR terms @@ (SELECT $5::tsquery) OR message_id = ANY ($6)), '{}'),
                     CASE WHEN count(*) = $4 THEN \(last)(message_id) END
                 FROM (
                     SELECT message_id, terms FROM search_entries
                     WHERE channel_id = c.id AND message_id \(beyond) c.reached AND $3 \(beyond) message_id
                     ORDER BY message_id \(order) LIMIT $4) e) r
-            """, [.int8Array, .int8Array, .int8, .int4, .text])
+            """, [.int8Array, .int8Array, .int8, .int4, .text, .int8Array])
     }
 }

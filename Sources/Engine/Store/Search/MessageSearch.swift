@@ -9,6 +9,17 @@ public struct MessageSearch: Sendable {
         public var page: [Mentions.Place] = []
     }
 
+    /// A query as the index understands it.
+    struct Match {
+        /// The `tsquery` of a hit; nil if every message is one.
+        var terms: String?
+        /// Messages that are hits only with the title of the thread that they begin.
+        var titled: [Mentions.Place] = []
+    }
+
+    /// The most hits by a thread's title. The newest count.
+    private static let titledLimit = 1_000
+
     let database: Database
 
     public init(_ database: Database) { self.database = database }
@@ -17,16 +28,23 @@ public struct MessageSearch: Sendable {
     public func find(_ query: SearchQuery, in channels: [ChannelID], of guild: GuildID?) async throws(StoreError)
         -> Hits
     {
-        guard !query.findsNothing, !channels.isEmpty else { return Hits() }
-        if !query.needsTotal, let hits = try await walk(query, in: channels, of: guild) { return hits }
+        let expression = SearchExpression(query.content)
+        // Signs are not indexed, so they alone find nothing.
+        guard !expression.isEmpty || query.content.allSatisfy(\.isWhitespace), !channels.isEmpty else { return Hits() }
+        let (wanted, excluded) = expression.queries(with: try await SearchStems(of: expression.stemmed, in: database))
+        var match = Match(terms: query.terms(with: wanted + excluded.map { "!" + $0 }, in: channels, of: guild))
+        if !wanted.isEmpty { match.titled = try await titled(match.terms, byOneOf: wanted, in: channels) }
+        if !query.needsTotal, let hits = try await walk(query, match, in: channels) { return hits }
+        let ranked = query.order == .relevance && !wanted.isEmpty ? wanted.joined(separator: "&") : nil
         let answers = try await database.transaction([
             Statement(Self.settings),
             Statement(
                 Self.find,
                 [
-                    .ids(channels), .text(query.terms(in: channels, of: guild)), .id(query.after), .id(query.before),
-                    query.isPinned.map(SQLValue.bool) ?? .null, .text(query.order == .relevance ? query.words : nil),
+                    .ids(channels), .text(match.terms), .id(query.after), .id(query.before),
+                    query.isPinned.map(SQLValue.bool) ?? .null, .text(ranked),
                     .bool(query.order == .oldest), .int(query.offset), .int(query.limit),
+                    .ids(match.titled.map(\.channelID)), .ids(match.titled.map(\.messageID)),
                 ]),
         ])
         var hits = Hits()
@@ -37,6 +55,34 @@ public struct MessageSearch: Sendable {
         }
         return hits
     }
+
+    private func titled(_ terms: String?, byOneOf wanted: [String], in channels: [ChannelID]) async throws(StoreError)
+        -> [Mentions.Place]
+    {
+        let statement = Statement(
+            Self.titled, [.ids(channels), .text(terms), .text(wanted.joined(separator: "|")), .int(Self.titledLimit)])
+        var places: [Mentions.Place] = []
+        for row in try await database.transaction([Statement(Self.settings), statement])[1] {
+            places.append(Mentions.Place(channelID: try row.id(0), messageID: try row.id(1)))
+        }
+        return places
+    }
+
+    // A title counts for the message that its thread was started from, or else for the thread's first. That is looked up here and
+    // not stored, because deletions change it.
+    private static let titled = PreparedQuery(
+        "search.titled",
+        """
+        WITH threads AS MATERIALIZED (
+            SELECT channel_id AS id, title_terms, (SELECT parent_id FROM channels WHERE id = s.channel_id) AS parent_id
+            FROM search_cursors s WHERE channel_id = ANY ($1) AND title_terms @@ (SELECT $3::tsquery))
+        SELECT e.channel_id, e.message_id FROM threads t CROSS JOIN LATERAL (
+            SELECT * FROM search_entries WHERE channel_id = t.parent_id AND message_id = t.id AND t.parent_id = ANY ($1)
+            UNION ALL (SELECT * FROM search_entries WHERE channel_id = t.id ORDER BY message_id LIMIT 1)
+            ORDER BY message_id LIMIT 1) e
+        WHERE (e.terms || t.title_terms) @@ (SELECT $2::tsquery) AND NOT e.terms @@ (SELECT $2::tsquery)
+        ORDER BY e.message_id DESC LIMIT $4
+        """, [.int8Array, .text, .text, .int4])
 
     // The best plan depends on the words and on the size of the tables. A bitmap that outgrows work_mem checks whole pages.
     static let settings = PreparedQuery(
@@ -58,9 +104,12 @@ public struct MessageSearch: Sendable {
         WITH pins AS (SELECT ARRAY(SELECT id FROM messages WHERE channel_id = ANY ($1) AND pinned_at IS NOT NULL) AS ids
             WHERE $5 IS NOT NULL
         ), hits AS MATERIALIZED (
-            SELECT channel_id, message_id, ts_rank(terms, $6::tsquery, 1) AS rank FROM search_entries
-            WHERE \(key("channel_id")) = ANY ($1) AND ($2 IS NULL OR terms @@ $2::tsquery)
-                AND \(key("message_id")) > $3 AND \(key("message_id")) < $4
+            SELECT * FROM (
+                SELECT channel_id, message_id, CASE WHEN $6 IS NOT NULL THEN ts_rank(terms, (SELECT $6::tsquery), 1) END AS rank
+                FROM search_entries
+                WHERE \(key("channel_id")) = ANY ($1) AND ($2 IS NULL OR terms @@ $2::tsquery)
+                UNION ALL SELECT *, CASE WHEN $6 IS NOT NULL THEN 1::real END FROM unnest($10, $11)) found
+            WHERE \(key("message_id")) > $3 AND \(key("message_id")) < $4
                 AND ($5 IS NOT TRUE OR message_id = ANY ((SELECT ids FROM pins)::bigint[]))
                 AND ($5 IS NOT FALSE OR message_id NOT IN (SELECT unnest(ids) FROM pins))
         )
@@ -68,5 +117,5 @@ public struct MessageSearch: Sendable {
             SELECT *, CASE WHEN $7 THEN message_id ELSE -message_id END AS place FROM hits
             ORDER BY rank DESC, place OFFSET $8 LIMIT $9) page ON true
         ORDER BY rank DESC, place
-        """, [.int8Array, .text, .int8, .int8, .bool, .text, .bool, .int4, .int4])
+        """, [.int8Array, .text, .int8, .int8, .bool, .text, .bool, .int4, .int4, .int8Array, .int8Array])
 }

@@ -4,12 +4,9 @@ import FluxCore
 ///
 /// Ids grow with seq and a channel commits in order (I2), so one cursor a channel misses nothing.
 public struct SearchIndex: Sendable {
-    /// The most new messages, and the most log entries, of one step.
+    /// The most new messages, the most outdated entries, and the most log entries, of one step.
     private static let stepRows = 1_000
     private static let stepChannels = 100
-    /// Bounds for long messages: bytes of new entries, and changed messages. A step that always timed out would stop the sweep.
-    private static let stepBytes = 512 << 10
-    private static let stepChanges = 100
 
     /// How far a channel is indexed.
     public struct Cursor: Sendable {
@@ -20,26 +17,35 @@ public struct SearchIndex: Sendable {
         var message: MessageID
         var logSeq: SequenceNumber
         var version: Int64
+        /// Entries up to this message were written by an older build and lack word forms; 0 if none was.
+        var outdated: MessageID
+        /// A thread's name.
+        let title: String?
+
+        var titleTerms: SearchTerms? { title.map { SearchTerms(texts: [$0]) } }
     }
 
     let database: Database
 
     public init(_ database: Database) { self.database = database }
 
-    /// The cursors of those channels that have changes to index.
+    /// The cursors of those channels that have changes to index. Those that only have outdated entries come last.
     public func behind(among channels: [ChannelID]) async throws(StoreError) -> [Cursor] {
         var cursors: [Cursor] = []
         for row in try await database.run(Statement(Queries.behind, [.ids(channels)])) {
             var cursor = Cursor(
                 channel: try row.id(0), isBuilt: try row.bool(1), guild: try row.optionalID(2),
-                message: MessageID(try row.integer(3, as: UInt64.self)), logSeq: try row.int(4), version: try row.int(5)
-            )
+                message: MessageID(try row.integer(3, as: UInt64.self)), logSeq: try row.int(4),
+                version: try row.int(5),
+                outdated: MessageID(try row.integer(7, as: UInt64.self)), title: try row.optionalText(8))
             // The log was purged before it was applied, so any entry may be stale.
             if let head = try row.optionalInt(6) {
                 try await database.run(
                     Statement(Queries.restart, [.id(cursor.channel), .int(cursor.version), .int(head)]),
                     timeout: .seconds(300))
-                (cursor.message, cursor.logSeq, cursor.isBuilt) = (MessageID(0), head, false)
+                (cursor.message, cursor.logSeq, cursor.isBuilt, cursor.outdated) = (
+                    MessageID(0), head, false, MessageID(0)
+                )
                 cursor.version += 1
             }
             cursors.append(cursor)
@@ -52,33 +58,38 @@ public struct SearchIndex: Sendable {
         let taken = Array(waiting.prefix(Self.stepChannels))
         guard !taken.isEmpty else { return [] }
         let channels = taken.map(\.channel)
-        var piece = Piece(taken, share: Self.stepRows / taken.count)
+        var piece = SearchStep(taken, share: Self.stepRows / taken.count)
         // The log is read before the messages. A change in between is then applied twice, but never missed.
         let answers = try await database.transaction([
             Statement(Queries.log, [.ids(channels), .intArray(taken.map(\.logSeq)), .int(piece.share)]),
             Statement(Queries.new, [.ids(channels), .ids(taken.map(\.message)), .int(piece.share)]),
+            Statement(Queries.outdated, [.ids(channels), .ids(taken.map(\.outdated)), .int(piece.share)]),
         ])
         let changed = try piece.apply(log: answers[0])
-        try piece.apply(messages: answers[1], areNew: true)
+        try piece.apply(new: answers[1])
+        try piece.apply(outdated: answers[2])
         if !changed.isEmpty {
             let rows = try await database.run(
                 Statement(Queries.changed, [.ids(changed.map(\.channel)), .ids(changed.map(\.message))]))
-            try piece.apply(messages: rows, areNew: false)
+            try piece.apply(changed: rows)
         }
         let moved = piece.movedCursors
+        let stems = try await SearchStems(of: piece.stemmed, in: database)
         var lost = Set(channels)
         let written = try await database.transaction(
             [
-                Statement(MessageSearch.settings), Self.write(moved, piece.entries),
+                Statement(MessageSearch.settings), Self.write(moved, piece.entries, stems),
             ], timeout: .seconds(120))
         for row in written[1] { lost.remove(try row.id(0)) }
         var rest = Array(waiting.dropFirst(taken.count))
-        rest += moved.filter { !lost.contains($0.channel) && piece.isFull($0.channel) }
+        rest += moved.filter { !lost.contains($0.channel) && (piece.isFull($0.channel) || $0.outdated > MessageID(0)) }
         if !lost.isEmpty { rest += try await behind(among: Array(lost)) }
         return rest
     }
 
-    private static func write(_ cursors: [Cursor], _ entries: [Key: String?]) -> Statement {
+    private static func write(_ cursors: [Cursor], _ entries: [SearchStep.Key: SearchTerms?], _ stems: SearchStems)
+        -> Statement
+    {
         // In key order, so that a channel's entries lie together on disk.
         let entries = entries.sorted { ($0.key.channel, $0.key.message) < ($1.key.channel, $1.key.message) }
         return Statement(
@@ -86,75 +97,10 @@ public struct SearchIndex: Sendable {
             [
                 .ids(cursors.map(\.channel)), .ids(cursors.map(\.message)), .intArray(cursors.map(\.logSeq)),
                 .intArray(cursors.map(\.version)), .boolArray(cursors.map(\.isBuilt)), .ids(entries.map(\.key.channel)),
-                .ids(entries.map(\.key.message)), .textArray(entries.map(\.value)),
+                .ids(entries.map(\.key.message)), .textArray(entries.map { $0.value?.vector(with: stems) }),
+                .ids(cursors.map(\.outdated)), .textArray(cursors.map(\.title)),
+                .textArray(cursors.map { $0.titleTerms?.vector(with: stems) }),
             ])
-    }
-
-    private struct Key: Hashable {
-        let channel: ChannelID
-        let message: MessageID
-    }
-
-    /// The changes of one step.
-    private struct Piece {
-        /// The rows that each channel may contribute.
-        let share: Int
-        /// Nil removes an entry.
-        private(set) var entries: [Key: String?] = [:]
-        private var cursors: [ChannelID: Cursor] = [:]
-        private var rowCounts: [ChannelID: Int] = [:]
-
-        init(_ taken: [Cursor], share: Int) {
-            self.share = share
-            for cursor in taken { cursors[cursor.channel] = cursor }
-        }
-
-        func isFull(_ channel: ChannelID) -> Bool { rowCounts[channel, default: 0] >= share }
-
-        var movedCursors: [Cursor] {
-            cursors.values.map { cursor in
-                var moved = cursor
-                moved.version += 1
-                moved.isBuilt = cursor.isBuilt || !isFull(cursor.channel)
-                return moved
-            }
-        }
-
-        /// Returns the indexed messages that have to be read again.
-        mutating func apply(log: Rows) throws(StoreError) -> [Key] {
-            for row in log {
-                let (channel, seq) = (try row.id(0), try row.int(1))
-                guard let cursor = cursors[channel] else { continue }
-                guard entries.count < stepChanges else {
-                    rowCounts[channel] = share
-                    continue
-                }
-                rowCounts[channel, default: 0] += 1
-                cursors[channel]?.logSeq = max(cursor.logSeq, seq)
-                let bulk = try row.optionalBytes(3).flatMap { try? JSON.parse($0) }?["ids"]?.arrayValue ?? []
-                for case let id? in [try row.optionalID(2)] + bulk.map(\.snowflakeValue) where id <= cursor.message {
-                    entries.updateValue(nil, forKey: Key(channel: channel, message: id))
-                }
-            }
-            return Array(entries.keys)
-        }
-
-        mutating func apply(messages: Rows, areNew: Bool) throws(StoreError) {
-            var bytes = 0
-            for row in messages {
-                guard let cursor = cursors[try row.id(0)] else { continue }
-                guard !areNew || bytes < stepBytes else {
-                    rowCounts[cursor.channel] = share
-                    continue
-                }
-                let stored = try MessageColumns.read(row, guildID: cursor.guild)
-                if areNew { rowCounts[cursor.channel, default: 0] += 1 }
-                cursors[cursor.channel]?.message = max(cursor.message, stored.message.id)
-                guard !stored.isDeleted, let terms = SearchTerms.vector(of: stored.message) else { continue }
-                entries[Key(channel: cursor.channel, message: stored.message.id)] = terms
-                bytes += terms.utf8.count
-            }
-        }
     }
 
     private enum Queries {
@@ -162,19 +108,24 @@ public struct SearchIndex: Sendable {
         static let behind = PreparedQuery(
             "search.behind",
             """
-            SELECT c.id, coalesce(s.is_built, false), c.guild_id, coalesce(s.message_id, 0),
+            SELECT c.id, coalesce(s.is_built, newest.id IS NULL), c.guild_id, coalesce(s.message_id, 0),
                 coalesce(s.log_seq, greatest(logged.seq, f.seq, 0)), coalesce(s.version, 0),
-                CASE WHEN f.seq > s.log_seq THEN greatest(logged.seq, f.seq) END
+                CASE WHEN f.seq > s.log_seq THEN greatest(logged.seq, f.seq) END, own.outdated, own.title
             FROM channels c \(ChannelRow.heads) LEFT JOIN search_cursors s ON s.channel_id = c.id
-            WHERE c.id = ANY ($1) AND c.deleted_at IS NULL
-                AND (newest.id > coalesce(s.message_id, 0) OR greatest(logged.seq, f.seq) > s.log_seq)
+            CROSS JOIN LATERAL (SELECT CASE WHEN c.kind IN (10, 11, 12) THEN c.name END AS title,
+                coalesce(CASE WHEN s.forms_version = s.version THEN s.outdated_up_to ELSE s.message_id END, 0) AS outdated) own
+            CROSS JOIN LATERAL (SELECT (newest.id > coalesce(s.message_id, 0) OR greatest(logged.seq, f.seq) > s.log_seq
+                OR own.title IS DISTINCT FROM s.title) IS TRUE AS is_changed) news
+            WHERE c.id = ANY ($1) AND c.deleted_at IS NULL AND (news.is_changed OR own.outdated > 0)
+            ORDER BY news.is_changed DESC
             """, [.int8Array])
 
         static let restart = PreparedQuery(
             "search.restart",
             """
             WITH won AS (
-                UPDATE search_cursors SET message_id = 0, log_seq = $3, version = $2 + 1, is_built = false
+                UPDATE search_cursors SET message_id = 0, log_seq = $3, version = $2 + 1, is_built = false,
+                    outdated_up_to = 0, forms_version = $2 + 1
                 WHERE channel_id = $1 AND version = $2 RETURNING 1)
             DELETE FROM search_entries WHERE channel_id = $1 AND EXISTS (SELECT FROM won)
             """, [.int8, .int8, .int8])
@@ -199,6 +150,15 @@ public struct SearchIndex: Sendable {
             ORDER BY m.channel_id, m.id
             """, [.int8Array, .int8Array, .int4])
 
+        // The newest first, because people search for those most.
+        static let outdated = PreparedQuery(
+            "search.outdated",
+            """
+            SELECT \(MessageColumns.columns) FROM unnest($1, $2) AS c (id, last) CROSS JOIN LATERAL (
+                SELECT * FROM messages WHERE channel_id = c.id AND id <= c.last AND c.last > 0 ORDER BY id DESC LIMIT $3) m
+            ORDER BY m.channel_id, m.id DESC
+            """, [.int8Array, .int8Array, .int4])
+
         static let changed = PreparedQuery(
             "search.changed",
             """
@@ -212,11 +172,15 @@ public struct SearchIndex: Sendable {
             "search.write",
             """
             WITH won AS (
-                INSERT INTO search_cursors AS s (channel_id, message_id, log_seq, version, is_built)
-                SELECT * FROM unnest($1, $2, $3, $4, $5) AS c (id, message, seq, version, is_built)
+                INSERT INTO search_cursors AS s
+                    (channel_id, message_id, log_seq, version, is_built, outdated_up_to, forms_version, title, title_terms)
+                SELECT id, message, seq, version, is_built, outdated, version, title, terms::tsvector
+                FROM unnest($1, $2, $3, $4, $5, $9, $10, $11) AS c (id, message, seq, version, is_built, outdated, title, terms)
                 WHERE c.version = 1 OR (SELECT true FROM search_cursors WHERE channel_id = c.id) ORDER BY 1
                 ON CONFLICT (channel_id) DO UPDATE SET message_id = excluded.message_id, log_seq = excluded.log_seq,
-                    version = excluded.version, is_built = excluded.is_built WHERE s.version = excluded.version - 1
+                    version = excluded.version, is_built = excluded.is_built, outdated_up_to = excluded.outdated_up_to,
+                    forms_version = excluded.version, title = excluded.title, title_terms = excluded.title_terms
+                WHERE s.version = excluded.version - 1
                 RETURNING channel_id
             ), entries AS (
                 SELECT * FROM unnest($6, $7, $8) AS e (channel_id, message_id, terms)
@@ -230,6 +194,10 @@ public struct SearchIndex: Sendable {
                 ON CONFLICT (channel_id, message_id) DO UPDATE SET terms = excluded.terms
             )
             SELECT channel_id FROM won
-            """, [.int8Array, .int8Array, .int8Array, .int8Array, .boolArray, .int8Array, .int8Array, .textArray])
+            """,
+            [
+                .int8Array, .int8Array, .int8Array, .int8Array, .boolArray, .int8Array, .int8Array, .textArray,
+                .int8Array, .textArray, .textArray,
+            ])
     }
 }

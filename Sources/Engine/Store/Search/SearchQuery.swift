@@ -4,7 +4,7 @@ import FluxCore
 public struct SearchQuery: Sendable {
     public enum Order: Sendable { case newest, oldest, relevance }
 
-    /// Words, and phrases in quotation marks.
+    /// See `SearchExpression`.
     public var content = ""
     public var authors: [UserID] = []
     public var mentions: [UserID] = []
@@ -24,27 +24,13 @@ public struct SearchQuery: Sendable {
 
     public init() {}
 
-    /// The `tsquery` of the words; nil where there are none.
-    var words: String? {
-        // Phones and input methods write their own quotation marks.
-        let parts = content.split(omittingEmptySubsequences: false) { "\"“”„«»＂「」".contains($0) }
-        let phrases = parts.enumerated()
-            .flatMap { $0.isMultiple(of: 2) ? $1.split(whereSeparator: \.isWhitespace) : [$1] }
-            .map { SearchWords.split(String($0)).map { "'\($0.pair ?? $0.text)'" }.joined(separator: "<->") }
-            .filter { !$0.isEmpty }
-        return phrases.isEmpty ? nil : phrases.joined(separator: "&")
-    }
-
-    /// Whether the content has only signs that are not indexed.
-    var findsNothing: Bool { words == nil && !content.allSatisfy(\.isWhitespace) }
-
-    /// The whole `tsquery`; nil where the primary key answers the search.
-    func terms(in channels: [ChannelID], of guild: GuildID?) -> String? {
+    /// The whole `tsquery`, given those of the content; nil where the primary key answers the search.
+    func terms(with words: [String], in channels: [ChannelID], of guild: GuildID?) -> String? {
         func either(_ tag: SearchTerms.Tag, _ ids: [Snowflake]) -> String? {
             ids.isEmpty ? nil : "(" + ids.map { tag($0) }.joined(separator: "|") + ")"
         }
         let wanted =
-            [words, either(.author, authors), either(.mention, mentions)].compactMap(\.self)
+            words + [either(.author, authors), either(.mention, mentions)].compactMap(\.self)
             + traits.map(SearchTerms.tag)
         let place =
             channels.count <= Self.channelTagLimit

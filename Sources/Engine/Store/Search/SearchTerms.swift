@@ -5,10 +5,14 @@ public enum SearchTrait: String, Sendable, CaseIterable {
     case link, embed, file, image, video, sound, poll, snapshot
 }
 
-/// The terms under which a message is found: its words, and a tag for each filter. A tag begins with a sign that no word has.
-enum SearchTerms {
+/// The terms under which a message or a title is found: its words, their stems, and a tag for each filter.
+///
+/// Tags and stems begin with a sign that no word begins with.
+struct SearchTerms {
     /// Positions in a `tsvector` end at 16,383.
-    static let positionLimit = 16_000
+    private static let positionLimit = 16_000
+    /// Later words of a message match only as they are written.
+    private static let stemmedLimit = 1_000
 
     enum Tag: String {
         case guild = "$"
@@ -21,27 +25,52 @@ enum SearchTerms {
 
     static func tag(_ trait: SearchTrait) -> String { "+" + trait.rawValue }
 
-    /// The text form of the message's `tsvector`; nil for a system message.
-    static func vector(of message: Message) -> String? {
+    private var tags: [String] = []
+    /// A word's parts follow it, at its position.
+    private var words: [SearchWords.Word] = []
+    private var positions: [Int] = []
+
+    /// Nil for a system message.
+    init?(_ message: Message) {
         guard message.kind.isSentByPeople else { return nil }
         var texts = [message.content] + message.attachments.flatMap { [$0.filename, $0.description ?? ""] }
         for json in [message.embeds, message.components, message.snapshots, message.poll ?? .null] {
-            collectTexts(of: json, into: &texts)
+            Self.collectTexts(of: json, into: &texts)
         }
-        var tags = [Tag.channel(message.channelID), Tag.author(message.authorID)]
+        self.init(texts: texts)
+        tags = [Tag.channel(message.channelID), Tag.author(message.authorID)]
         if let guild = message.guildID { tags.append(Tag.guild(guild)) }
         tags += message.mentions.map { Tag.mention($0) }
-        tags += SearchTrait.allCases.filter { has($0, message) }.map(tag)
-        var vector = tags.joined(separator: " ")
+        tags += SearchTrait.allCases.filter { Self.has($0, message) }.map(Self.tag)
+    }
+
+    init(texts: [String]) {
         var position = 0
         for text in texts {
-            for word in SearchWords.split(text) where position < positionLimit {
-                position += 1
-                vector += " '\(word.text)':\(position)"
-                if let pair = word.pair { vector += " '\(pair)':\(position)" }
-            }
             // The gap keeps a phrase from matching across two texts.
             position += 1
+            for word in SearchWords.split(text) where position < Self.positionLimit {
+                position += 1
+                words += [word] + word.parts
+                positions += repeatElement(position, count: 1 + word.parts.count)
+            }
+        }
+    }
+
+    var count: Int { tags.count + words.count }
+
+    /// The words whose stems `vector` needs.
+    var stemmed: [SearchWords.Word] { Array(words.prefix(Self.stemmedLimit)) }
+
+    /// The text form of the `tsvector`.
+    func vector(with stems: SearchStems) -> String {
+        var vector = tags.joined(separator: " ")
+        for (word, position) in zip(words, positions) {
+            vector += " '\(word.text)':\(position)"
+            if let pair = word.pair { vector += " '\(pair)':\(position)" }
+        }
+        for (terms, position) in zip(stems.terms(ofText: stemmed), positions) {
+            for term in terms { vector += " '\(term)':\(position)" }
         }
         return vector
     }

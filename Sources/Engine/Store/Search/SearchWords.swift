@@ -6,46 +6,83 @@ enum SearchWords {
     static let wordLimit = 64
 
     struct Word: Equatable {
-        /// Holds no ASCII but letters and digits, so it needs no escaping in a `tsvector` or a `tsquery`.
+        /// Holds no ASCII but letters, digits, `+` and `#`, so it needs no escaping in a quoted `tsvector` or `tsquery`.
         var text: String
         /// In scripts without spaces each character is a word. This is that character with the next, which is far rarer.
         var pair: String?
+        /// In lower case, with the accents and apostrophes that stemmers go by. Nil for what has no forms, such as numbers.
+        var spelling: String?
+        /// The pieces between its apostrophes: `eau` finds `l'eau`.
+        var parts: [Word] = []
     }
 
-    private enum Kind { case letter, unspaced, emoji, ignored, separator }
+    private enum Kind { case letter, apostrophe, unspaced, emoji, ignored, separator }
+    private typealias Scalars = ArraySlice<(scalar: Unicode.Scalar, kind: Kind)>
 
     static func split(_ text: String) -> [Word] {
+        var rest: Scalars = lowercased(text).unicodeScalars.map { ($0, kind(of: $0)) }.filter { $0.1 != .ignored }[...]
         var words: [Word] = []
-        var letters = ""
-        var previous = Kind.separator
-        for scalar in fold(text).unicodeScalars {
-            let kind = kind(of: scalar)
-            if kind == .ignored { continue }
-            defer { previous = kind }
+        while let (scalar, kind) = rest.first {
             if kind == .letter {
-                if letters.utf8.count < wordLimit { letters.unicodeScalars.append(scalar) }
+                let word = takeWord(from: &rest)
+                if !word.text.isEmpty { words.append(word) }
                 continue
             }
-            if !letters.isEmpty { words.append(Word(text: letters)) }
-            letters = ""
-            if kind == .unspaced, previous == .unspaced, let last = words.indices.last {
-                words[last].pair = words[last].text + String(scalar)
+            rest.removeFirst()
+            guard kind == .unspaced || kind == .emoji else { continue }
+            words.append(Word(text: String(scalar)))
+            if kind == .unspaced, let next = rest.first, next.kind == .unspaced {
+                words[words.count - 1].pair = String(scalar) + String(next.scalar)
             }
-            if kind != .separator { words.append(Word(text: String(scalar))) }
         }
-        if !letters.isEmpty { words.append(Word(text: letters)) }
         return words
     }
 
-    /// Removes differences of case, width and accents.
-    private static func fold(_ text: String) -> String {
-        if text.utf8.allSatisfy({ $0 < 0x80 }) {
-            return String(decoding: text.utf8.map { $0 >= 0x41 && $0 <= 0x5A ? $0 | 0x20 : $0 }, as: UTF8.self)
+    private static func takeWord(from rest: inout Scalars) -> Word {
+        var spelling = ""
+        while let (scalar, kind) = rest.first,
+            kind == .letter || kind == .apostrophe && rest.dropFirst().first?.kind == .letter
+        {
+            // Accents take room that folding gives back.
+            if spelling.utf8.count < 4 * wordLimit { spelling.unicodeScalars.append(kind == .letter ? scalar : "'") }
+            rest.removeFirst()
+        }
+        // C, C++ and C# are three words. Longer ones stay whole without their signs, as in "Notepad++" or "issue#7".
+        if spelling.utf8.count == 1, spelling.first?.isLetter == true {
+            for signs in ["++", "#"] where rest.lazy.map(\.scalar).starts(with: signs.unicodeScalars) {
+                return Word(text: spelling + signs)
+            }
+        }
+        var whole = word(spelled: spelling)
+        if spelling.utf8.contains(UInt8(ascii: "'")) {
+            whole.parts = spelling.unicodeScalars.split(separator: "'").map { word(spelled: String($0)) }
+                .filter { !$0.text.isEmpty }
+        }
+        return whole
+    }
+
+    private static func word(spelled spelling: String) -> Word {
+        let hasForms = spelling.utf8.count <= wordLimit && !spelling.utf8.contains { $0 >= 0x30 && $0 <= 0x39 }
+        return Word(text: fold(spelling), spelling: hasForms ? spelling : nil)
+    }
+
+    /// Removes differences of case and width.
+    private static func lowercased(_ text: String) -> String {
+        guard text.utf8.allSatisfy({ $0 < 0x80 }) else {
+            return text.decomposedStringWithCompatibilityMapping.lowercased().precomposedStringWithCanonicalMapping
+        }
+        return String(decoding: text.utf8.map { $0 >= 0x41 && $0 <= 0x5A ? $0 | 0x20 : $0 }, as: UTF8.self)
+    }
+
+    /// Removes the accents and apostrophes of a spelling or a stem.
+    static func fold(_ spelling: String) -> String {
+        if spelling.utf8.allSatisfy({ $0 < 0x80 }) {
+            return String(decoding: spelling.utf8.filter { $0 != UInt8(ascii: "'") }.prefix(wordLimit), as: UTF8.self)
         }
         var folded = ""
-        for scalar in text.decomposedStringWithCompatibilityMapping.lowercased().unicodeScalars {
+        for scalar in spelling.decomposedStringWithCanonicalMapping.unicodeScalars where folded.utf8.count < wordLimit {
             switch scalar {
-            case "\u{300}"..."\u{36F}": break
+            case "\u{300}"..."\u{36F}", "'": break
             case "ß": folded += "ss"
             case "ς": folded += "σ"
             case "ı": folded += "i"
@@ -57,6 +94,7 @@ enum SearchWords {
 
     private static func kind(of scalar: Unicode.Scalar) -> Kind {
         let value = scalar.value
+        if scalar == "'" || scalar == "’" || scalar == "ʼ" { return .apostrophe }
         if value < 0x80 {
             return value >= 0x61 && value <= 0x7A || value >= 0x30 && value <= 0x39 ? .letter : .separator
         }

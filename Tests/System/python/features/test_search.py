@@ -2,6 +2,7 @@
 import itertools
 import json
 import random
+import re
 import subprocess
 
 import pytest
@@ -23,6 +24,10 @@ def sql(cluster, text):
     return subprocess.run(["psql", cluster.database, "-XAtc", text], check=True, capture_output=True, text=True).stdout.strip()
 
 
+def base36(number):
+    return base36(number // 36) + "0123456789abcdefghijklmnopqrstuvwxyz"[number % 36] if number else ""
+
+
 def test_words_phrases_and_scripts(club):
     texts = ["The **red** bridge", "a bridge, red", "Café an der Straße", "明日は東京タワーへ", "京都の東", "我们在北京用Flux聊天",
              "서울에서 만나요", "ПРИВЕТ 👍🏽", "see https://example.org/a_b it's", "ガイド"]
@@ -33,6 +38,57 @@ def test_words_phrases_and_scripts(club):
               "ｶﾞｲﾄﾞ": [9], "カイト": [], "?!": [], "red' | 'cafe": [], "ﷺ" * 1024: []}
     for query, numbers in wanted.items():
         assert found(club.member, f"/guilds/{club.guild}", query) == [texts[number] for number in numbers], query
+
+
+def test_word_forms_prefixes_and_exclusions(club):
+    texts = ["Two paddles are missing", "Who translated the river-guides?", "I don’t have the key", "Die Schwimmwesten sind trocken",
+             "Our app is written in C#", "Plan C is the lake", "The red boats leak", "The red tent is dry", "I hate C++20 and --force",
+             "Ada's hat is at -5", "dont go", "las canciones de la montaña", "nous avons mangé à l'école", "Красные лодки",
+             "neue Hunde", "Where are the Versicherungen for it?", "abbiamo parlato con i ragazzi"]
+    for text in texts:
+        club.owner.send(club.channel, text)
+    wanted = {"paddle": [0], "paddling": [0], '"paddle"': [], "translate": [1], "river-guide": [1], "dont": [10, 2], "don't": [10, 2],
+              '"i dont have"': [2], "Schwimmweste": [3], "schwimm*": [3], "schwimm": [], "p*": [], "C#": [4], "c": [5], "c++": [8],
+              "red -boat": [7], 'red -"red tent"': [6], "red -te*": [6], "red - tent": [7], "hated": [8], "hats": [9], "ada": [9],
+              "--force": [8], "-5": [9], "canción": [11], "manger écoles": [12], "красный лодка": [13], "Hund": [14],
+              "Versicherung": [15], "parlare ragazzo": [16]}
+    for query, numbers in wanted.items():
+        assert found(club.member, f"/guilds/{club.guild}", query) == [texts[number] for number in numbers], query
+    assert found(club.member, f"/channels/{club.channel}", "-the -is", sort_order="asc")[:3] == [texts[0], texts[3], texts[8]]
+    assert found(club.member, f"/guilds/{club.guild}", "red -boat", sort_by="relevance") == [texts[7]]
+
+
+def test_thread_titles(club):
+    owner, member, place, channel = club.owner, club.member, f"/guilds/{club.guild}", f"/channels/{club.channel}"
+    starter = owner.send(club.channel, "which one?")["id"]
+    owner.post(f"{channel}/messages/{starter}/threads", {"name": "Roof racks"})
+    assert found(member, place, "roof rack") == ["which one?"]
+    post, private = (owner.post(f"{channel}/threads", {"name": "Roof box", "type": kind})["id"] for kind in (11, 12))
+    for thread, text in [(starter, "the black one"), (post, "cheap roof"), (post, "sold"), (private, "secret")]:
+        owner.send(thread, text)
+    for query, filters, hits in [("roof", {}, ["cheap roof", "which one?"]), ("cheap box", {}, ["cheap roof"]), ("rack -which", {}, []),
+                                 ("rack", {"author_id": member.id}, []), ("rack", {"max_id": starter}, [])]:
+        assert found(member, place, query, **filters) == hits, query
+    owner.delete(f"{channel}/messages/{starter}")
+    assert found(member, place, "rack") == ["the black one"]
+    owner.patch(f"/channels/{starter}", {"name": "Trailers"})
+    assert (found(member, place, "rack"), found(member, place, "trailer")) == ([], ["the black one"])
+
+
+@pytest.mark.parametrize("count", [3, pytest.param(4000, marks=pytest.mark.long)])
+def test_entries_of_an_older_build_are_renewed(cluster, club, count):
+    def total(words):
+        return search(club.owner, f"/channels/{channel}", words, limit=1)["total_results"]
+
+    channel = club.owner.post(f"/guilds/{club.guild}/channels", {"name": "old"})["id"]
+    # What an older node leaves behind: it knows neither stems nor the columns after `is_built`.
+    sql(cluster, f"""INSERT INTO messages (channel_id, id, seq, epoch, author_id, flags, kind, tts, mention_everyone, content)
+                     SELECT {channel}, {channel} + n, n, 1, 1, 0, 0, false, false, 'paddles' FROM generate_series(1, {count}) n;
+                     INSERT INTO search_entries SELECT channel_id, id, 'paddles:1 #{base36(int(channel))}'
+                     FROM messages WHERE channel_id = {channel};
+                     INSERT INTO search_cursors VALUES ({channel}, {channel} + {count}, 0, 1, true)""")
+    assert total("paddles") == count
+    until(lambda: total("paddle") == count)
 
 
 def test_filters_pages_and_order(club):
@@ -114,7 +170,8 @@ def test_any_text_finds_itself(club):
     signs = [*"'\\:&|!()<->*$#=@+ \n", *"aZ9éßİ東京タ서ก😀＇＼ﷺ\u0301\u200d\ufe0f\u3099", "x" * 70]
     for text in ["a " + "".join(draw.choices(signs, k=30)) + " z" for _ in range(20)] + ["ﷺ" * 200, "京" * 200]:
         sent = club.owner.send(club.channel, text)
-        assert sent["content"] in found(club.owner, f"/channels/{club.channel}", text), ascii(text)
+        query = re.sub(r"(?<!\S)-", "--", text)  # A single dash would exclude its word.
+        assert sent["content"] in found(club.owner, f"/channels/{club.channel}", query), ascii(text)
 
 
 @pytest.mark.long

@@ -1,61 +1,45 @@
 import { useEffect, useRef } from "react";
 import { searchStrings } from "strings/search";
-import { formatDateTime } from "../../core/i18n/times";
-import type { Id, Message } from "../../core/model/types";
+import { type Id, isThread, type Message } from "../../core/model/types";
 import { channelPath } from "../../core/routes";
-import { client } from "../../core/start";
-import { Avatar } from "../../ui/avatar";
 import { Link } from "../../ui/link";
 import { useStrings } from "../../ui/strings";
-import { useValue } from "../../ui/value";
-import { Attachments } from "../files/attachments";
-import { Markdown } from "../markdown/markdown";
-import { termsOf } from "./query";
+import { MessageCard, useChannel } from "../message-card/card";
+import { highlightPattern } from "./query";
 
 interface HitProps {
-  message: Message & { poll?: { question: { text?: string } } };
+  message: Message;
   guild: Id | undefined;
   /** The search. */
   text: string;
   onClose(): void;
 }
 
+/** The flag of a message at which a thread was started. The thread has the message's id. */
+const hasThread = 32;
+
 /** One message that was found, and the link to its place. */
 export function Hit({ message, guild, text, onClose }: HitProps) {
   const t = useStrings(searchStrings);
-  const { author, channel_id: id } = message;
-  const face = useValue(
-    () => (message.webhook_id ? author : client.store.displayUser(author, guild)),
-    [message, guild],
-  );
-  const channel = useValue(() => client.store.channels.get(id)?.name, [id]);
+  const id = message.channel_id;
+  const channel = useChannel(id);
+  const started = useChannel(message.flags & hasThread ? message.id : undefined);
+  // The words may stand in the title alone.
+  const title = isThread(channel) ? channel?.name : started?.name;
   const body = useRef<HTMLDivElement>(null);
-  useEffect(() => (body.current ? mark(body.current, text) : undefined), [text]);
-  const shown = [
-    message.content,
-    message.poll?.question.text,
-    ...message.embeds.flatMap((embed) => [embed.title, embed.description]),
-    ...(message.message_snapshots ?? []).map((snapshot) => snapshot.message.content),
-  ];
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the title arrives later, and is marked too
+  useEffect(() => (body.current ? mark(body.current, text) : undefined), [text, title]);
   // On a narrow screen the panel would cover the message.
   const reveal = () => matchMedia("(max-width: 1100px)").matches && onClose();
   return (
     <li className="search-hit">
-      <p className="search-author">
-        <Avatar user={face} size="tiny" />
-        <b dir="auto">{face.global_name || face.username}</b>
-        <time dateTime={message.timestamp}>{formatDateTime(Date.parse(message.timestamp))}</time>
-      </p>
-      <div ref={body}>
-        <Markdown text={shown.filter(Boolean).join("\n")} guild={guild} />
-        <Attachments files={message.attachments} />
-      </div>
+      <MessageCard message={message} guild={guild} title={title} bodyRef={body} />
       <Link
         className="button quiet"
         to={channelPath(guild ? { id, guild_id: guild } : { id }, message.id)}
         onClick={reveal}
       >
-        {guild && channel ? t.showIn(channel) : t.show}
+        {guild && channel?.name ? t.showIn(channel.name) : t.show}
       </Link>
     </li>
   );
@@ -63,9 +47,8 @@ export function Hit({ message, guild, text, onClose }: HitProps) {
 
 /** Highlights the searched words without changing React's elements. Returns the function that undoes it. */
 function mark(element: Element, text: string): (() => void) | undefined {
-  const wanted = termsOf(text).flatMap(({ filter, value }) => (!filter && value.match(/[\p{L}\p{N}]+/gu)) || []);
-  if (wanted.length === 0 || !CSS.highlights) return undefined;
-  const pattern = new RegExp(wanted.map((word) => (/^\w+$/.test(word) ? `\\b${word}\\b` : word)).join("|"), "giu");
+  const pattern = highlightPattern(text);
+  if (!pattern || !CSS.highlights) return undefined;
   const highlight = CSS.highlights.get("search") ?? new Highlight();
   CSS.highlights.set("search", highlight);
   const ranges: StaticRange[] = [];

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { idAt } from "../../core/model/ids";
-import { parametersOf, UnknownValue } from "./query";
+import { highlightPattern, parametersOf, UnknownValue } from "./query";
 
 const ids: Record<string, string[]> = { ada: ["1"], "notice board": ["2"] };
 const read = async (text: string) => Object.fromEntries(await parametersOf(text, async (_, name) => ids[name] ?? []));
@@ -25,4 +25,11 @@ test("a value that means nothing is refused", async () => {
   for (const text of ["from:bob", "has:cake", "before:2023-02-29", "after:01/02/2024", "pinned:"]) {
     assert.ok((await read(text).catch((error: unknown) => error)) instanceof UnknownValue, text);
   }
+});
+
+test("forms of the wanted words are highlighted", () => {
+  const text = "Two paddles, red boats; I don't know C++ or C. Schwimmwesten 明日は東京へ";
+  const marked = (search: string) => text.match(highlightPattern(search) ?? /$^/) ?? [];
+  assert.deepEqual(marked("paddling dont c++ schwimm* 東京"), ["paddles", "don't", "C++", "Schwimmwesten", "東京"]);
+  assert.deepEqual(marked('red -boat -"two paddles" from:know "paddle" ?!'), ["red"]);
 });

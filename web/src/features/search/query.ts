@@ -15,7 +15,7 @@ export interface Term {
 }
 
 const quoted = '["“”„][^"“”„]*["“”„]?';
-const term = new RegExp(`(${filters.join("|")}): ?(${quoted}|\\S*)|${quoted}|\\S+`, "gi");
+const term = new RegExp(`(${filters.join("|")}): ?(${quoted}|\\S*)|-?${quoted}|\\S+`, "gi");
 
 /** Splits a search into words, phrases and filters. */
 export function termsOf(text: string): Term[] {
@@ -25,6 +25,26 @@ export function termsOf(text: string): Term[] {
     start: index,
     end: index + whole.length,
   }));
+}
+
+/** Matches the searched words in a hit. Only the server has stemmers, so a word's forms are guessed from its beginning. */
+export function highlightPattern(text: string): RegExp | undefined {
+  const patterns = termsOf(text).flatMap(({ filter, value }) => {
+    if (filter || /^-[^-\d]/.test(value)) return [];
+    const words = value.match(/\b[a-z](\+\+|#)|[\p{L}\p{N}]+(['’][\p{L}\p{N}]+)*/giu) ?? [];
+    return words.map((word) => {
+      if (/[+#]/.test(word)) return `\\b${word.replaceAll("+", "\\+")}`;
+      // These scripts have no spaces between words.
+      if (/[\u0e00-\u109f\u1780-\u17ff\u3000-\ud7ff]/.test(word)) return word;
+      const letters = [...word.replace(/['’]/g, "")];
+      const isPrefix = value.endsWith("*");
+      const isExact = /^["“”„]/.test(value) || /\d/.test(word);
+      const kept = isPrefix || isExact ? letters : letters.slice(0, Math.max(4, letters.length - 3));
+      const ending = isPrefix ? "*" : `{0,${isExact ? 0 : letters.length - kept.length + 3}}`;
+      return `(?<![\\p{L}\\p{N}])${kept.join("['’]?")}[\\p{L}'’]${ending}(?![\\p{L}\\p{N}])`;
+    });
+  });
+  return patterns.length > 0 ? new RegExp(patterns.join("|"), "giu") : undefined;
 }
 
 /** A filter whose value means nothing here. */

@@ -54,7 +54,7 @@ public struct AuthorMove: Sendable {
         "authorMove.overtakeIndexing",
         """
         INSERT INTO search_cursors AS s (channel_id, message_id, log_seq, version, is_built) VALUES ($1, 0, 0, 1, false)
-        ON CONFLICT (channel_id) DO UPDATE SET version = s.version + 1
+        ON CONFLICT (channel_id) DO UPDATE SET version = s.version + 1, forms_version = s.forms_version + 1
         """, [.int8])
 
     private static let moveQuery = PreparedQuery(

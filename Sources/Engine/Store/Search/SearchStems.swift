@@ -1,0 +1,104 @@
+/// The stems of some words by Postgres's Snowball stemmers, and the terms that follow from them.
+///
+/// A stem's term names its language. Otherwise `hate`, whose German stem is `hat`, would find every English hat.
+struct SearchStems {
+    /// The raw values are in stored entries.
+    enum Language: String {
+        case english = "en"
+        case german = "de"
+        case spanish = "es"
+        case french = "fr"
+        case portuguese = "pt"
+        case italian = "it"
+        case dutch = "nl"
+        case swedish = "sv"
+        case danish = "da"
+        case norwegian = "no"
+        case finnish = "fi"
+        case hungarian = "hu"
+        case turkish = "tr"
+        case russian = "ru"
+        case greek = "el"
+        case armenian = "hy"
+        case arabic = "ar"
+        case hindi = "hi"
+        case tamil = "ta"
+    }
+
+    private struct Script {
+        let letters: ClosedRange<UInt32>
+        let languages: [Language]
+        let query: PreparedQuery
+
+        init(_ letters: ClosedRange<UInt32>, _ languages: [Language]) {
+            self.letters = letters
+            self.languages = languages
+            let stems = languages.map { "coalesce((ts_lexize('\($0)_stem', word))[1], '')" }.joined(separator: ", ")
+            query = PreparedQuery(
+                "search.stems.\(letters.lowerBound)", "SELECT word, ARRAY[\(stems)] FROM unnest($1) word", [.textArray])
+        }
+    }
+
+    /// Those for which Postgres has stop words, by which they are told apart.
+    private static let latin: [Language] = [
+        .english, .german, .spanish, .french, .portuguese, .italian, .dutch, .swedish, .danish, .norwegian, .finnish,
+        .hungarian, .turkish,
+    ]
+    /// The web client's languages. They are tried where a text's own is uncertain.
+    private static let likely: Set<Language> = [.german, .spanish, .french, .portuguese]
+    private static let scripts = [
+        Script(0x61...0x24F, latin), Script(0x370...0x3FF, [.greek]), Script(0x400...0x4FF, [.russian]),
+        Script(0x530...0x58F, [.armenian]), Script(0x600...0x6FF, [.arabic]), Script(0x900...0x97F, [.hindi]),
+        Script(0xB80...0xBFF, [.tamil]),
+    ]
+    /// Words of one query, which keeps it far from its timeout.
+    private static let batchSize = 5_000
+
+    /// By spelling. A stop word's stem is empty.
+    private var stems: [String: [(language: Language, stem: String)]] = [:]
+
+    init(of words: some Sequence<SearchWords.Word>, in database: Database) async throws(StoreError) {
+        let spellings = Set(words.compactMap(\.spelling))
+        for script in Self.scripts {
+            let wanted = spellings.filter { script.letters.contains($0.unicodeScalars.first?.value ?? 0) }.map(
+                Optional.init)
+            for start in stride(from: 0, to: wanted.count, by: Self.batchSize) {
+                let batch = Array(wanted[start...].prefix(Self.batchSize))
+                for row in try await database.run(Statement(script.query, [.textArray(batch)])) {
+                    stems[try row.text(0)] = zip(script.languages, try row.texts(1)).map { ($0, $1) }
+                }
+            }
+        }
+    }
+
+    /// The terms that a searched word may match. A search is too short to tell its language, so these are of all languages.
+    func terms(ofSearched word: SearchWords.Word) -> [String] { terms(of: word) { _, _ in true } }
+
+    /// The terms under which each word of one text is stored.
+    ///
+    /// They are those of English, which turns up everywhere, and of the language with the most stop words in the text. The likely
+    /// languages add their long stems, which seldom collide, and shorter ones if the stop words say little.
+    func terms(ofText words: [SearchWords.Word]) -> [[String]] {
+        var votes: [Language: Int] = [:]
+        for word in words {
+            for (language, stem) in self[word] where stem.isEmpty { votes[language, default: 0] += 1 }
+        }
+        let most = votes.values.max() ?? 0
+        return words.map { word in
+            terms(of: word) { language, stem in
+                language == .english || !Self.latin.contains(language)
+                    || votes[language] == most && votes[.english] != most
+                    || Self.likely.contains(language) && stem.utf8.count >= (most < 2 ? 4 : 8)
+            }
+        }
+    }
+
+    private subscript(word: SearchWords.Word) -> [(language: Language, stem: String)] {
+        word.spelling.flatMap { stems[$0] } ?? []
+    }
+
+    private func terms(of word: SearchWords.Word, where isWanted: (Language, String) -> Bool) -> [String] {
+        self[word].filter { !$0.stem.isEmpty && isWanted($0.language, $0.stem) }
+            .map { "~" + $0.language.rawValue + SearchWords.fold($0.stem) }
+    }
+}

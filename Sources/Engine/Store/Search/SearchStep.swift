@@ -1,0 +1,108 @@
+import FluxCore
+
+/// The changes that one step of indexing makes, gathered from the rows that it reads.
+struct SearchStep {
+    struct Key: Hashable {
+        let channel: ChannelID
+        let message: MessageID
+    }
+
+    /// Bounds for long messages: terms of new and outdated entries, and changed messages. A step that always timed out would stop the sweep.
+    private static let termLimit = 30_000
+    private static let changeLimit = 100
+
+    /// The rows that each channel may contribute.
+    let share: Int
+    /// Nil removes an entry.
+    private(set) var entries: [Key: SearchTerms?] = [:]
+    private var cursors: [ChannelID: SearchIndex.Cursor] = [:]
+    private var rowCounts: [ChannelID: Int] = [:]
+    private var termCount = 0
+
+    init(_ taken: [SearchIndex.Cursor], share: Int) {
+        self.share = share
+        for cursor in taken { cursors[cursor.channel] = cursor }
+    }
+
+    /// Whether the channel may have more new messages or log entries.
+    func isFull(_ channel: ChannelID) -> Bool { rowCounts[channel, default: 0] >= share }
+
+    var movedCursors: [SearchIndex.Cursor] {
+        cursors.values.map { cursor in
+            var moved = cursor
+            moved.version += 1
+            moved.isBuilt = cursor.isBuilt || !isFull(cursor.channel)
+            return moved
+        }
+    }
+
+    /// The words whose stems the entries and titles need.
+    var stemmed: [SearchWords.Word] {
+        (Array(entries.values) + cursors.values.map(\.titleTerms)).flatMap { $0?.stemmed ?? [] }
+    }
+
+    /// Returns the indexed messages that have to be read again.
+    mutating func apply(log: Rows) throws(StoreError) -> [Key] {
+        for row in log {
+            let (channel, seq) = (try row.id(0), try row.int(1))
+            guard let cursor = cursors[channel] else { continue }
+            guard entries.count < Self.changeLimit else {
+                rowCounts[channel] = share
+                continue
+            }
+            rowCounts[channel, default: 0] += 1
+            cursors[channel]?.logSeq = max(cursor.logSeq, seq)
+            let bulk = try row.optionalBytes(3).flatMap { try? JSON.parse($0) }?["ids"]?.arrayValue ?? []
+            for case let id? in [try row.optionalID(2)] + bulk.map(\.snowflakeValue) where id <= cursor.message {
+                entries.updateValue(nil, forKey: Key(channel: channel, message: id))
+            }
+        }
+        return Array(entries.keys)
+    }
+
+    /// - Parameter messages: each channel's oldest first.
+    mutating func apply(new messages: Rows) throws(StoreError) {
+        for row in messages {
+            let channel = try row.id(0)
+            guard termCount < Self.termLimit else {
+                rowCounts[channel] = share
+                continue
+            }
+            rowCounts[channel, default: 0] += 1
+            let id = try index(row)
+            cursors[channel]?.message = id
+        }
+    }
+
+    /// - Parameter messages: each channel's newest first.
+    mutating func apply(outdated messages: Rows) throws(StoreError) {
+        var counts: [ChannelID: Int] = [:]
+        for row in messages {
+            let channel = try row.id(0)
+            guard termCount < Self.termLimit else {
+                counts[channel] = share
+                continue
+            }
+            counts[channel, default: 0] += 1
+            let id = try index(row)
+            cursors[channel]?.outdated = MessageID(id.rawValue - 1)
+        }
+        for channel in Array(cursors.keys) where counts[channel, default: 0] < share {
+            cursors[channel]?.outdated = MessageID(0)
+        }
+    }
+
+    mutating func apply(changed messages: Rows) throws(StoreError) {
+        for row in messages { _ = try index(row) }
+    }
+
+    private mutating func index(_ row: Row) throws(StoreError) -> MessageID {
+        let channel = try row.id(0)
+        let stored = try MessageColumns.read(row, guildID: cursors[channel]?.guild)
+        if !stored.isDeleted, let terms = SearchTerms(stored.message) {
+            entries[Key(channel: channel, message: stored.message.id)] = terms
+            termCount += terms.count
+        }
+        return stored.message.id
+    }
+}
