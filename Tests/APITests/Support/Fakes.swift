@@ -85,7 +85,7 @@ struct FakeDirectory: Directory {
     func guilds(of user: UserID) async throws -> [GuildID] { memberships[user] ?? [] }
     func guild(ofInvite code: String) async throws -> GuildID? { invites[code] }
     func mentions(
-        of user: UserID, before: MessageID?, in guild: GuildID?, limit: Int
+        of user: UserID, _ filter: Mentions.Filter, limit: Int
     ) async throws -> [Mentions.Place] { [] }
     func profile(of user: UserID, for viewer: UserID) async throws -> Profile {
         Profile(mutualGuilds: [], mutualFriends: [], isAcquainted: acquainted.contains(user))

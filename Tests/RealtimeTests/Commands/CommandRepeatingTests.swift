@@ -181,6 +181,8 @@ import Testing
                 (.updateRelationship(bob.userID), ["nickname": "b"]), (.removeRelationship(bob.userID), .null),
                 (.setRelationship(eve.userID), ["type": 2]), (.setNote(bob.userID), ["note": "n"]),
                 (.updateSettings, ["theme": "light"]), (.updateProfile, ["global_name": "Ada"]),
+                (.saveMessage(direct, MessageID(4)), .null), (.unsaveMessage(MessageID(4)), .null),
+                (.dismissMention(MessageID(4)), .null),
             ]
             return operations.enumerated().map { number, command in
                 UserCommand(

@@ -106,6 +106,8 @@ import Testing
         ),
         (.updateGuildSettings(GuildID(7)), ["muted": true, "message_notifications": 1, "channel_overrides": []]),
         (.setNote(UserID(2)), ["note": "n"]),
+        (.saveMessage(ChannelID(3), MessageID(4)), [:]),
+        (.dismissMention(MessageID(4)), [:]),
     ]
 
     @Test func bodiesOfUserCommandsAreRefusedOrPlanned() {

@@ -33,4 +33,16 @@ struct UserSubjectTests {
         let counts = try [set(UserID(2), "edited"), set(UserID(2), ""), set(UserID(5_001), "")]
         #expect(counts == [1, 1, 0])
     }
+
+    @Test func aDismissalForgetsExpiredOnesOrElseTheOldestAtTheLimit() {
+        let planning = UserPlanning(now: .now()) { Snowflake(1) }
+        let recent = Snowflake.lowest(atMilliseconds: planning.now.milliseconds).rawValue
+        func forgotten(among ids: ClosedRange<UInt64>) -> [UserChange] {
+            let held = Dictionary(uniqueKeysWithValues: ids.map { (Snowflake($0), [UInt8]()) })
+            return state([.dismissedMentions: held]).dismissMention(MessageID(recent - 1), planning).changes.dropLast()
+        }
+        #expect(forgotten(among: recent...recent + 1_998) == [])
+        #expect(forgotten(among: recent...recent + 1_999) == [.entry(.dismissedMentions, Snowflake(recent), nil)])
+        #expect(forgotten(among: 1...50) == (1...10).map { .entry(.dismissedMentions, Snowflake(UInt64($0)), nil) })
+    }
 }

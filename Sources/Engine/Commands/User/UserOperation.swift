@@ -39,6 +39,13 @@ public enum UserOperation: Sendable, Equatable {
     /// Body: `note`.
     case setNote(UserID)
 
+    /// Answered with `SavedMessages`.
+    case savedMessages
+    /// The edge has asked the channel whether the person can read the message.
+    case saveMessage(ChannelID, MessageID)
+    case unsaveMessage(MessageID)
+    case dismissMention(MessageID)
+
     /// The server sends an event to the user's sessions. Body: its `d`. Answered with a `UserReach`.
     case publish(EventKind)
     /// Answered with a `UserReach`.
@@ -62,10 +69,11 @@ extension UserOperation: CommandOperation {
     package var isRecorded: Bool {
         switch self {
         case .get, .listRelationships, .listDirectMessages, .receipts, .settings, .note, .acknowledge,
-            .acknowledgeMany, .publish, .reach, .secondFactorChanged:
+            .acknowledgeMany, .publish, .reach, .secondFactorChanged, .savedMessages:
             false
         case .updateProfile, .delete, .requestFriend, .setRelationship, .removeRelationship, .updateRelationship,
-            .openDirectMessage, .closeDirectMessage, .updateSettings, .updateGuildSettings, .setNote:
+            .openDirectMessage, .closeDirectMessage, .updateSettings, .updateGuildSettings, .setNote,
+            .saveMessage, .unsaveMessage, .dismissMention:
             true
         }
     }
@@ -104,6 +112,10 @@ extension UserOperation: WireCodable {
             writer.byte(kind.rawValue)
         case .reach: put(21, since: WireVersion(rawValue: 3))
         case .secondFactorChanged: put(22, since: WireVersion(rawValue: 3))
+        case .savedMessages: put(23, since: WireVersion(rawValue: 6))
+        case .saveMessage(let channelID, let messageID): put(24, channelID, messageID, since: WireVersion(rawValue: 6))
+        case .unsaveMessage(let id): put(25, id, since: WireVersion(rawValue: 6))
+        case .dismissMention(let id): put(26, id, since: WireVersion(rawValue: 6))
         }
     }
 
@@ -131,6 +143,10 @@ extension UserOperation: WireCodable {
         case 20: self = .publish(try reader.eventKind())
         case 21: self = .reach
         case 22: self = .secondFactorChanged
+        case 23: self = .savedMessages
+        case 24: self = .saveMessage(try reader.value(), try reader.value())
+        case 25: self = .unsaveMessage(try reader.value())
+        case 26: self = .dismissMention(try reader.value())
         case let other: throw .unknownCase(UInt64(other))
         }
     }

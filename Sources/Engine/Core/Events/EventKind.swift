@@ -75,6 +75,9 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case stageInstanceCreate = 72
     case stageInstanceUpdate = 73
     case stageInstanceDelete = 74
+    case recentMentionDelete = 75
+    case savedMessageCreate = 76
+    case savedMessageDelete = 77
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
     public var name: String {
@@ -166,6 +169,9 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
         case .stageInstanceCreate: "STAGE_INSTANCE_CREATE"
         case .stageInstanceUpdate: "STAGE_INSTANCE_UPDATE"
         case .stageInstanceDelete: "STAGE_INSTANCE_DELETE"
+        case .recentMentionDelete: "RECENT_MENTION_DELETE"
+        case .savedMessageCreate: "SAVED_MESSAGE_CREATE"
+        case .savedMessageDelete: "SAVED_MESSAGE_DELETE"
         }
     }
 }
@@ -217,7 +223,7 @@ extension EventKind {
             .userSettingsUpdate, .userGuildSettingsUpdate, .userNoteUpdate, .sessionsReplace, .interactionSuccess,
             .interactionFailure, .channelRecipientAdd, .channelRecipientRemove, .applicationCommandAutocompleteResponse,
             .interactionModalCreate, .reportUpdate, .announcementUpdate, .voiceRefusal, .callCreate, .callUpdate,
-            .callDelete:
+            .callDelete, .recentMentionDelete, .savedMessageCreate, .savedMessageDelete:
             true
         default: false
         }

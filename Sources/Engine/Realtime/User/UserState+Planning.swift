@@ -48,6 +48,11 @@ extension UserState {
         case .note(let id): return try showNote(about: id)
         case .setNote(let id): return try setNote(about: id, command.body, planning)
 
+        case .savedMessages: return listSavedMessages()
+        case .saveMessage(let channelID, let messageID): return try saveMessage(messageID, in: channelID, planning)
+        case .unsaveMessage(let id): return unsaveMessage(id)
+        case .dismissMention(let id): return dismissMention(id, planning)
+
         case .get, .updateProfile, .delete, .listDirectMessages, .openDirectMessage, .closeDirectMessage, .publish,
             .reach, .secondFactorChanged:
             throw .notFound

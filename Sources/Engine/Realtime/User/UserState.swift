@@ -111,8 +111,8 @@ package struct UserState: Sendable {
         case .receiptsWithdrawn:
             throttle.withdraw()
         case .entry(let subject, let id, let value):
+            if let event = subject.event(id, value, self[subject][id]) { outcome.events.append(event) }
             entries[subject.table, default: [:]][id] = value
-            outcome.events.append(subject.event(id, value))
         }
     }
 

@@ -52,5 +52,6 @@ public struct Migration: Sendable {
         Migration(29, "deletion", PackageResources._029_deletion_sql, oldestReader: 11),
         Migration(30, "quotas", PackageResources._030_quotas_sql, oldestReader: 11),
         Migration(31, "word_forms", PackageResources._031_word_forms_sql, oldestReader: 11),
+        Migration(32, "inbox", PackageResources._032_inbox_sql, oldestReader: 11),
     ]
 }

@@ -86,4 +86,13 @@ public struct QueryParameters: Sendable {
         }
         return cursor
     }
+
+    /// An ISO 8601 time; 400/50035 for anything else.
+    func timestamp(_ name: String) throws(APIError) -> Timestamp? {
+        guard let text = self[name] else { return nil }
+        guard let time = Timestamp(iso8601: text) else {
+            throw .form([name], code: "DATE_TIME_TYPE_PARSE", message: "Not a valid ISO 8601 time.")
+        }
+        return time
+    }
 }

@@ -27,9 +27,8 @@ public protocol Directory: Sendable {
     func guilds(of user: UserID) async throws -> [GuildID]
     /// The guild that an invite leads to.
     func guild(ofInvite code: String) async throws -> GuildID?
-    /// The newest messages below `before` that mention a person, a role of theirs or everyone, in one guild or in all of theirs; also those
-    /// that they may not see.
-    func mentions(of user: UserID, before: MessageID?, in guild: GuildID?, limit: Int) async throws -> [Mentions.Place]
+    /// The newest messages that mention a person; also those that they may not see.
+    func mentions(of user: UserID, _ filter: Mentions.Filter, limit: Int) async throws -> [Mentions.Place]
     /// Returns the details of `user` that `viewer` may see beyond the public ones (protocol 9.4).
     func profile(of user: UserID, for viewer: UserID) async throws -> Profile
 }

@@ -6,14 +6,17 @@ import NIOCore
 /// Lists of messages. Libraries take a short page for the last one, so a list is never cut. One that is too large for an actor's reply
 /// is streamed instead, and the node holds one of its messages at a time (protocol 3.7).
 extension Services {
+    /// Bytes of messages that a list from several channels holds. Further ones are fetched again while the response is sent.
+    static let heldListBytes = 1 << 20
+
     /// One element of a list.
     struct ListedMessage: Sendable {
         let channel: ChannelID
         let id: MessageID
         /// Nil if it has still to be fetched.
         var body: [UInt8]?
-        /// In the new list of pins, the element is an object of this and the message.
-        var pinnedAt: Timestamp?
+        /// In lists of pins and bookmarks, the element is an object of this member and the message.
+        var beside: (key: StaticString, value: JSON)?
     }
 
     /// Answers with a channel's history or pins.
@@ -21,8 +24,9 @@ extension Services {
         let reply = try await channelReply(operation, on: channel, request, body: MessageOutline.accepted)
         guard reply.status == MessageOutline.status else { return APIResponse(reply) }
         let outline = try MessageOutline(reply)
-        let messages = outline.ids.enumerated().map {
-            ListedMessage(channel: channel, id: $1, pinnedAt: outline.pinnedAt?[$0])
+        let messages = outline.ids.enumerated().map { index, id in
+            ListedMessage(
+                channel: channel, id: id, beside: outline.pinnedAt.map { ("pinned_at", .string($0[index].iso8601)) })
         }
         guard outline.pinnedAt != nil else { return stream(messages, request) }
         return stream(messages, opening: #"{"items":["#, closing: #"],"has_more":\#(outline.hasMore)}"#, request)
@@ -49,10 +53,10 @@ extension Services {
                 if fetched == nil { fetched = try await visibleMessage(message.id, in: message.channel, request) }
                 guard let fetched else { continue }
                 var buffer = ByteBuffer(string: separator)
-                if let pinnedAt = message.pinnedAt {
+                if let (key, value) = message.beside {
                     var writer = JSONWriter()
                     writer.beginObject()
-                    writer.field("pinned_at", pinnedAt)
+                    writer.field(key, value)
                     writer.field("message", raw: fetched)
                     writer.endObject()
                     buffer.writeBytes(writer.bytes)

@@ -76,7 +76,12 @@ public struct Services: Sendable {
 
     /// Performs an operation on the caller's account.
     func perform(_ operation: UserOperation, _ request: APIRequest, body: JSON = .null) async throws -> APIResponse {
-        APIResponse(try await owners.perform(request.command(operation, body: body)))
+        APIResponse(try await userReply(operation, request, body: body))
+    }
+
+    /// The reply of the caller's account to an operation, for answers that are put together from several.
+    func userReply(_ operation: UserOperation, _ request: APIRequest, body: JSON = .null) async throws -> CommandReply {
+        try await owners.perform(request.command(operation, body: body))
     }
 
     /// Performs an operation on a channel that only channels of guilds know; 403/50003 in a direct conversation.

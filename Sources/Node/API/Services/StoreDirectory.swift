@@ -30,9 +30,9 @@ public struct StoreDirectory: Directory {
     public func guild(ofInvite code: String) async throws -> GuildID? { try await invites.find(code)?.guildID }
 
     public func mentions(
-        of user: UserID, before: MessageID?, in guild: GuildID?, limit: Int
+        of user: UserID, _ filter: Mentions.Filter, limit: Int
     ) async throws -> [Mentions.Place] {
-        try await mentions.list(of: user, before: before, guildID: guild, limit: limit, at: .now())
+        try await mentions.list(of: user, filter, limit: limit, at: .now())
     }
 
     public func profile(of user: UserID, for viewer: UserID) async throws -> Profile {

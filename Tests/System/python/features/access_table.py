@@ -91,6 +91,8 @@ ENTRIES = [
         entry(f"POST {M}/ack", VIEW, {}, filters=True),
         entry("POST /read-states/ack-bulk", VIEW, {"read_states": [{"channel_id": "{channel}", "message_id": "{message}"}]},
               filters=True),
+        entry("PUT /users/@me/saved-messages/{channel}/{message}", HISTORY),
+        entry("GET /users/@me/saved-messages", HISTORY, filters=True),
         entry(f"POST {M}/reports", HISTORY, {"category": "spam"}),
         entry(f"POST {C}/typing", WRITE),
         entry(f"POST {C}/messages", WRITE, SAY),
@@ -260,7 +262,8 @@ EXEMPT = {
         /auth/* /users/@me /users/@me/archive /users/@me/archive/{code} /users/@me/connections /users/@me/delete /users/@me/mfa/*
         /users/@me/notes/{user} /users/@me/notices/{notice} /users/@me/oidc/* /users/@me/push /users/@me/push/test /users/@me/security
         /users/@me/server /users/@me/settings /users/@me/guilds/{guild}/settings DELETE:/users/@me/relationships/{user}
-        PATCH:/users/@me/relationships/{user} POST:/guilds
+        PATCH:/users/@me/relationships/{user} POST:/guilds /users/@me/mentions/{message} /users/@me/saved-messages/ids
+        DELETE:/users/@me/saved-messages/{channel}/{message} RECENT_MENTION_DELETE SAVED_MESSAGE_CREATE SAVED_MESSAGE_DELETE
         USER_UPDATE USER_SETTINGS_UPDATE USER_GUILD_SETTINGS_UPDATE USER_NOTE_UPDATE SESSIONS_REPLACE MESSAGE_ACK RELATIONSHIP_ADD
         RELATIONSHIP_UPDATE RELATIONSHIP_REMOVE op:3""",
     "It concerns only the caller's own application.": """

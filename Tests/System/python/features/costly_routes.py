@@ -304,6 +304,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /stage-instances/{channel} /sticker-packs /users/@me /users/@me/archive/{code} /users/@me/channels /users/@me/connections
         /users/@me/guilds /users/@me/guilds/{guild}/member /users/@me/mentions /users/@me/notes/{user} /users/@me/push
         /users/@me/relationships /users/@me/security /users/@me/server /users/@me/settings /users/{user} /users/{user}/profile
+        /users/@me/saved-messages /users/@me/saved-messages/ids
         /voice/regions /webhooks/{webhook} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/messages/{message}
     """,
     "POST": """
@@ -322,12 +323,14 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /guilds/{guild}/emojis/{emoji} /guilds/{guild}/imported-authors/{author}/claims/{user} /guilds/{guild}/lockdown
         /guilds/{guild}/members/{user} /guilds/{guild}/members/{user}/roles/{role} /guilds/{guild}/roles/{role} /invites/{code}
         /stage-instances/{channel} /users/@me/guilds/{guild} /users/@me/notices/{notice} /users/@me/push /users/@me/relationships/{user}
+        /users/@me/mentions/{message} /users/@me/saved-messages/{channel}/{message}
         /webhooks/{webhook} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/messages/{message}
     """,
     "PUT": """
         /channels/{channel}/messages/pins/{message} /channels/{channel}/messages/{message}/reactions/{emoji}/{user}
         /channels/{channel}/pins/{message} /channels/{channel}/recipients/{user} /channels/{channel}/thread-members/{user}
         /guilds/{guild}/imported-authors/{author}/claims/{user} /guilds/{guild}/members/{user}/roles/{role}
+        /users/@me/saved-messages/{channel}/{message}
     """,
 }.items() for path in paths.split()}
 

@@ -219,6 +219,11 @@ export function isByWebhook(message: Pick<Message, "author" | "webhook_id" | "ap
   return Boolean(message.webhook_id) && message.application_id !== message.author.id;
 }
 
+/** Whether a user wrote the message, as opposed to a system message. */
+export function isUserMessage({ type }: Message): boolean {
+  return type === MessageType.plain || type === MessageType.reply || (type >= 20 && type !== MessageType.pollResult);
+}
+
 /** The text that stands for a message in a reply or a notification: its content, or its poll's question. */
 export function textOf(message: { content: string; poll?: { question: { text?: string | null } } }): string {
   return message.content || message.poll?.question.text || "";

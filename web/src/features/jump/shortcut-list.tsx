@@ -15,6 +15,7 @@ export function ShortcutList() {
   const t = useStrings(jumpStrings);
   const everywhere = [
     ["Ctrl K", t.jump],
+    ["Ctrl I", t.inbox],
     ["Ctrl ,", t.settingsKey],
     ["Ctrl /", t.keysKey],
     ["Alt ↑ ↓", t.channel],

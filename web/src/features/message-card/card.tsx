@@ -44,7 +44,7 @@ export function MessageCard({ message, guild, title, bodyRef }: CardProps) {
             {title}
           </p>
         )}
-        <Markdown text={shown.filter(Boolean).join("\n")} guild={guild} />
+        <Markdown text={shown.filter(Boolean).join("\n")} guild={guild} everyone={message.mention_everyone} />
         <Attachments files={message.attachments} />
       </div>
     </div>

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { messageMenuStrings } from "strings/messageMenu";
 import { getStrings } from "../../core/i18n/strings";
-import type { Message } from "../../core/model/types";
+import { isUserMessage, type Message } from "../../core/model/types";
 import { showOverlay } from "../../core/overlays";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
@@ -18,7 +18,7 @@ import { EmojiPopover } from "../emoji/popover";
 import { useContributions } from "../slots/slots";
 import { type ChannelContextValue, useChannelContext } from "./channel-context";
 import { JumpToDate } from "./jump-to-date";
-import { isText, isUserMessage, useMessagePermissions } from "./permissions";
+import { isText, useMessagePermissions } from "./permissions";
 import { QuickReactions } from "./quick-reactions";
 import { useHasToolbar, useShiftHeld } from "./toolbar";
 

@@ -3,7 +3,14 @@ import { messageStrings } from "strings/message";
 import { isEphemeral } from "../../core/history/ephemeral";
 import { getStrings } from "../../core/i18n/strings";
 import { formatFullDate, formatTime } from "../../core/i18n/times";
-import { type Id, isByWebhook, type Message, MessageType, suppressEmbedsFlag } from "../../core/model/types";
+import {
+  type Id,
+  isByWebhook,
+  isUserMessage,
+  type Message,
+  MessageType,
+  suppressEmbedsFlag,
+} from "../../core/model/types";
 import { client } from "../../core/start";
 import { Avatar } from "../../ui/avatar";
 import { Boundary, lazy } from "../../ui/boundary";
@@ -21,7 +28,6 @@ import { useContextMenu } from "./context-menu";
 import { EditField } from "./edit";
 import { Embeds } from "./embeds";
 import { Forwarded } from "./forwarded";
-import { isUserMessage } from "./permissions";
 import { Reactions } from "./reactions";
 import { ReplyPreview } from "./reply-preview";
 import { SystemLine } from "./system";

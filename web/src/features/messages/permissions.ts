@@ -1,12 +1,7 @@
 import { Permission } from "../../core/model/permissions";
-import { ChannelType, type Id, type Message, MessageType } from "../../core/model/types";
+import { ChannelType, type Id, isUserMessage, type Message } from "../../core/model/types";
 import { client } from "../../core/start";
 import { useValue } from "../../ui/value";
-
-/** Whether a user wrote the message, as opposed to a system message. */
-export function isUserMessage({ type }: Message): boolean {
-  return type === MessageType.plain || type === MessageType.reply || (type >= 20 && type !== MessageType.pollResult);
-}
 
 /** Whether a message can be forwarded, and edited by its author. A poll cannot: its votes belong to its question. */
 export function isText(message: Message): boolean {

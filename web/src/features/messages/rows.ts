@@ -1,8 +1,7 @@
 import { isEphemeral } from "../../core/history/ephemeral";
 import { daysBetween } from "../../core/i18n/times";
-import { type Message, MessageType } from "../../core/model/types";
+import { isUserMessage, type Message, MessageType } from "../../core/model/types";
 import type { PendingMessage } from "../../core/outbox/outbox";
-import { isUserMessage } from "./permissions";
 
 /** A row of a channel: what stands before the first message, a message, one that is on its way, or a run of blocked people's. */
 export type Row =

@@ -5,7 +5,7 @@ extension UserSubject {
     /// A person's private notes about others (protocol 5.2).
     static let notes = UserSubject(
         table: .notes, part: .note,
-        event: { peerID, note in
+        event: { peerID, note, _ in
             UserEvent(.userNoteUpdate) {
                 $0.json(["id": JSON(peerID), "note": .string(String(decoding: note ?? [], as: UTF8.self))])
             }

@@ -6,7 +6,7 @@ extension UserSubject {
     /// A person's notification settings for each guild and its channels (protocol 5.2).
     static let guildSettings = UserSubject(
         table: .guildSettings, part: .guildSettings,
-        event: { _, settings in UserEvent(.userGuildSettingsUpdate) { $0.raw(settings ?? Array("{}".utf8)) } },
+        event: { _, settings, _ in UserEvent(.userGuildSettingsUpdate) { $0.raw(settings ?? Array("{}".utf8)) } },
         ready: { entries, writer in
             writer.beginObject()
             writer.key("entries")

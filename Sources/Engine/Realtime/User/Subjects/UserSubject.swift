@@ -5,12 +5,12 @@ import FluxStore
 ///
 /// A subject says how it is shown. `UserState` stores, applies and digests all subjects alike.
 package struct UserSubject: Sendable, Equatable {
-    static let all: [UserSubject] = [.guildSettings, .notes]
+    static let all: [UserSubject] = [.guildSettings, .notes, .savedMessages, .dismissedMentions]
 
     let table: PersonalTable
     let part: StableHash.Part
-    /// The event for a new value, or for nil after a removal.
-    let event: @Sendable (Snowflake, [UInt8]?) -> UserEvent
+    /// The event for a new value, which is nil after a removal.
+    let event: @Sendable (Snowflake, _ value: [UInt8]?, _ former: [UInt8]?) -> UserEvent?
     /// Writes the part of READY that bears the table's name. Nil leaves the subject out of READY.
     var ready: (@Sendable (PersonalTable.Entries, inout JSONWriter) -> Void)?
 
@@ -21,7 +21,7 @@ extension StableHash {
     /// The parts of what a user's sessions are shown. A new one goes last, because nodes of different versions compare digests.
     enum Part: UInt64 {
         case relationship = 1
-        case settings, guildSettings, note, face, guild, openConversation
+        case settings, guildSettings, note, face, guild, openConversation, savedMessage, dismissedMention
     }
 }
 

@@ -18,19 +18,34 @@ public struct Mentions: Sendable {
         }
     }
 
+    /// The mentions that are asked for. Those by name always count.
+    public struct Filter: Sendable {
+        public var before: MessageID?
+        /// Nil stands for all of the person's guilds.
+        public var guildID: GuildID?
+        public var includesEveryone = true
+        public var includesRoles = true
+
+        public init() {}
+    }
+
     private let database: Database
 
     public init(_ database: Database) { self.database = database }
 
-    /// The newest messages below `before` that mention a person, a role of theirs or everyone, in one guild or in all of theirs. Whether they
-    /// may see them is not asked here.
+    /// The newest messages that mention a person, except those that they dismissed or whose author they block. Whether they may see
+    /// them is not asked here.
     public func list(
-        of userID: UserID, before: MessageID?, guildID: GuildID?, limit: Int, at now: Timestamp
+        of userID: UserID, _ filter: Filter, limit: Int, at now: Timestamp
     ) async throws(StoreError) -> [Place] {
         let oldest = Snowflake.lowest(atMilliseconds: now.adding(seconds: -Self.seconds).milliseconds)
-        let end: SQLValue = before.map { .id($0) } ?? .int(.max)
+        let end: SQLValue = filter.before.map { .id($0) } ?? .int(.max)
         let statement = Statement(
-            Queries.list, [.id(userID), .id(guildID), .id(oldest), end, .int(limit), .int(Self.scanLimit)])
+            Queries.list,
+            [
+                .id(userID), .id(filter.guildID), .id(oldest), end, .int(limit), .int(Self.scanLimit),
+                .bool(filter.includesEveryone), .bool(filter.includesRoles),
+            ])
         var places: [Place] = []
         for row in try await database.run(statement) {
             places.append(Place(channelID: try row.id(0), messageID: try row.id(1)))
@@ -52,12 +67,13 @@ public struct Mentions: Sendable {
                         AND (m.mention_everyone OR m.mentions IS NOT NULL OR m.mention_roles IS NOT NULL)
                     ORDER BY m.id DESC LIMIT $6) recent
                 WHERE recent.author_id <> member.user_id AND recent.deleted_seq IS NULL
-                    AND (recent.mention_everyone OR member.user_id = ANY (recent.mentions)
-                        OR recent.mention_roles && member.roles)
+                    AND ($7 AND recent.mention_everyone OR member.user_id = ANY (recent.mentions)
+                        OR $8 AND recent.mention_roles && member.roles)
+                    AND recent.id NOT IN (SELECT message_id FROM dismissed_mentions WHERE user_id = $1)
                     AND \(ReadStates.Queries.isWelcome("recent", "member.user_id"))
                 ORDER BY recent.id DESC LIMIT $5) found
             WHERE member.user_id = $1 AND ($2::bigint IS NULL OR member.guild_id = $2)
             ORDER BY found.id DESC LIMIT $5
-            """, [.int8, .int8, .int8, .int8, .int4, .int4])
+            """, [.int8, .int8, .int8, .int8, .int4, .int4, .bool, .bool])
     }
 }

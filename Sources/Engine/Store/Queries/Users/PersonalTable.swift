@@ -7,8 +7,12 @@ public struct PersonalTable: Sendable, Hashable {
     public static let notes = PersonalTable("notes", key: "other_id", value: "note", limit: 5_000)
     public static let guildSettings = PersonalTable(
         "user_guild_settings", key: "guild_id", value: "settings", isJSON: true, limit: 1_000)
+    public static let savedMessages = PersonalTable(
+        "saved_messages", key: "message_id", value: "save_data", isJSON: true, limit: 500)
+    public static let dismissedMentions = PersonalTable(
+        "dismissed_mentions", key: "message_id", value: "dismissed_at", limit: 2_000)
 
-    public static let all = [notes, guildSettings]
+    public static let all = [notes, guildSettings, savedMessages, dismissedMentions]
 
     /// One person's values, in UTF-8.
     public typealias Entries = [Snowflake: [UInt8]]

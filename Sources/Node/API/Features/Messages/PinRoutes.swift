@@ -12,13 +12,7 @@ struct PinRoutes {
             response: ["items": .list(["pinned_at": .time, "message": .message]), "has_more": .bool]
         ) { request in
             let limit = try request.query.integer("limit", in: 1...50) ?? 50
-            var before: Timestamp?
-            if let text = request.query["before"] {
-                before = Timestamp(iso8601: text)
-                if before == nil {
-                    throw APIError.form(["before"], code: "DATE_TIME_TYPE_PARSE", message: "Not a valid ISO 8601 time.")
-                }
-            }
+            let before = try request.query.timestamp("before")
             return try await services.list(
                 .pins(before: before, limit: limit, legacy: false), on: request.id("channel"), request)
         }

@@ -74,6 +74,7 @@ public struct UserFeature: Feature {
         }
         RelationshipRoutes(services: services).routes
         MentionRoutes(services: services).routes
+        SavedMessageRoutes(services: services).routes
     }
 
     /// Changes a person's account: their actor all but the password, once that is confirmed where it has to be.

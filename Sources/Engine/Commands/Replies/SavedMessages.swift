@@ -1,0 +1,50 @@
+import FluxCore
+
+/// A person's bookmarks, whether or not they can still read them. The reply to `UserOperation.savedMessages`.
+public struct SavedMessages: TypedReply {
+    /// One bookmark. Its JSON is the API's `save_data`.
+    public struct Bookmark: TypedReply {
+        public let channelID: ChannelID
+        public let messageID: MessageID
+        /// No two bookmarks of a person have the same, so it serves as the cursor of a page.
+        public let savedAt: Timestamp
+
+        package init(channelID: ChannelID, messageID: MessageID, savedAt: Timestamp) {
+            (self.channelID, self.messageID, self.savedAt) = (channelID, messageID, savedAt)
+        }
+
+        public init(json: JSON) throws(MalformedReply) {
+            channelID = try json.required("channel_id", \.snowflakeValue)
+            messageID = try json.required("message_id", \.snowflakeValue)
+            savedAt = try json.required("saved_at") { $0.stringValue.flatMap(Timestamp.init(iso8601:)) }
+        }
+
+        public var json: JSON {
+            ["channel_id": JSON(channelID), "message_id": JSON(messageID), "saved_at": .string(savedAt.iso8601)]
+        }
+    }
+
+    /// The error code for one bookmark too many.
+    public static let fullCode = 30_074
+
+    /// The last saved first.
+    public let bookmarks: [Bookmark]
+    /// Those whose messages the person does not want to see.
+    public let blocked: Set<UserID>
+
+    package init(bookmarks: [Bookmark], blocked: Set<UserID>) { (self.bookmarks, self.blocked) = (bookmarks, blocked) }
+
+    public init(json: JSON) throws(MalformedReply) {
+        bookmarks = try json.required("bookmarks", \.arrayValue).map(Bookmark.init(json:))
+        blocked = Set(
+            try json.required("blocked", \.arrayValue).map { id throws(MalformedReply) in
+                try id.required(\.snowflakeValue)
+            })
+    }
+
+    package var reply: CommandReply {
+        .ok {
+            $0.json(["bookmarks": .array(bookmarks.map(\.json)), "blocked": .array(blocked.sorted().map { JSON($0) })])
+        }
+    }
+}

@@ -1,0 +1,81 @@
+import type { Handlers } from "../../core/event-bus";
+import type { Id, Message } from "../../core/model/types";
+import { client } from "../../core/start";
+import type { FetchPage, MessageList } from "./list";
+
+/** Where a list comes from, and the events that change it. */
+export interface Source {
+  readonly fetch: FetchPage;
+  handlers(list: MessageList): Handlers;
+}
+
+export interface MentionFilter {
+  /** Empty for all communities. */
+  readonly guild: Id;
+  readonly everyone: boolean;
+  readonly roles: boolean;
+}
+
+const limit = 25;
+
+/** After these the person may be able to read other messages. Only the server knows which. */
+const accessEvents = [
+  "READY",
+  "CHANNEL_UPDATE",
+  "CHANNEL_DELETE",
+  "THREAD_DELETE",
+  "GUILD_DELETE",
+  "GUILD_ROLE_UPDATE",
+  "GUILD_ROLE_DELETE",
+  "RELATIONSHIP_ADD",
+  "RELATIONSHIP_REMOVE",
+];
+
+function commonHandlers(list: MessageList): Handlers {
+  return {
+    ...Object.fromEntries(accessEvents.map((name) => [name, () => list.refresh()])),
+    GUILD_MEMBER_UPDATE: ({ user }: { user: { id: Id } }) => user.id === client.store.me.get()?.id && list.refresh(),
+    MESSAGE_UPDATE: (message: Message) => list.update(message),
+    MESSAGE_DELETE: ({ id }: { id: Id }) => list.remove([id]),
+    MESSAGE_DELETE_BULK: ({ ids }: { ids: Id[] }) => list.remove(ids),
+  };
+}
+
+export function mentions({ guild, everyone, roles }: MentionFilter): Source {
+  return {
+    async fetch(before, signal) {
+      const query = { limit, before, guild_id: guild || undefined, everyone, roles };
+      const messages = await client.api.get<Message[]>("/users/@me/mentions", query, signal);
+      return { messages, next: messages[limit - 1]?.id };
+    },
+    handlers: (list) => ({
+      ...commonHandlers(list),
+      MESSAGE_CREATE: (message: Message) => mayMentionMe(message) && list.refresh(),
+      RECENT_MENTION_DELETE: ({ message_id }: { message_id: Id }) => list.remove([message_id]),
+    }),
+  };
+}
+
+function mayMentionMe({ mention_everyone, mention_roles, mentions }: Message): boolean {
+  return mention_everyone || mention_roles.length > 0 || mentions.some(({ id }) => id === client.store.me.get()?.id);
+}
+
+interface BookmarkPage {
+  results: { message: Message; save_data: { saved_at: string } }[];
+  has_more: boolean;
+}
+
+export const bookmarks: Source = {
+  async fetch(before, signal) {
+    const page = await client.api.get<BookmarkPage>("/users/@me/saved-messages", { limit, before }, signal);
+    return {
+      messages: page.results.map(({ message }) => message),
+      next: page.has_more ? page.results.at(-1)?.save_data.saved_at : undefined,
+    };
+  },
+  handlers: (list) => ({
+    ...commonHandlers(list),
+    SAVED_MESSAGE_CREATE: () => list.refresh(),
+    SAVED_MESSAGE_DELETE: ({ message_id }: { message_id: Id }) => list.remove([message_id]),
+  }),
+};

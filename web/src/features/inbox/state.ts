@@ -1,0 +1,33 @@
+import { inboxEntryStrings } from "strings/inboxEntry";
+import { getStrings } from "../../core/i18n/strings";
+import type { Id, Message } from "../../core/model/types";
+import { Cell } from "../../core/reactive";
+import { client } from "../../core/start";
+import type { Anchor } from "../../ui/popover";
+import { toast, tryOrToast } from "../../ui/toast";
+
+export const icons = {
+  inbox: "M3 11l2-6.5h10l2 6.5v3.5a1.5 1.5 0 0 1-1.5 1.5h-11A1.5 1.5 0 0 1 3 14.5zM3 11h4l1 2h4l1-2h4",
+  bookmark: "M5.5 3.5h9v13L10 13l-4.5 3.5z",
+} as const;
+
+/** Where the inbox is open. */
+export const inboxAnchor = new Cell<Anchor | undefined>(undefined);
+
+export const bookmarkIdsKey = "bookmark-ids";
+
+/** Read it inside `useValue`. False until the ids have arrived. */
+export function isBookmarked(message: Id): boolean {
+  const fetch = (signal: AbortSignal) => client.api.get<Id[]>("/users/@me/saved-messages/ids", {}, signal);
+  return client.queries.get(bookmarkIdsKey, fetch).data?.includes(message) ?? false;
+}
+
+/** Answers whether it worked. */
+export function setBookmark({ id, channel_id }: Message, isOn: boolean): Promise<boolean> {
+  const t = getStrings(inboxEntryStrings);
+  const path = `/users/@me/saved-messages/${channel_id}/${id}`;
+  return tryOrToast(isOn ? t.notBookmarked : t.notRemoved, async () => {
+    await (isOn ? client.api.put(path) : client.api.delete(path));
+    toast(isOn ? t.bookmarked : t.removed);
+  });
+}
