@@ -1,145 +1,146 @@
-# A single Flux node. Every key with its default; keys without a value may be left out.
+# A single Flux node. Every key with its default; keys without a value may be omitted.
 #
 # A variable FLUX_ + the key in capitals, dots as underscores (FLUX_DATABASE_URL), overrides a key;
 # options of `flux node run` override both. `flux config check` reads a file without starting a node.
 
-# The node's name, unique in its cluster. Nothing: the machine's host name. Allowed: 1 to 63 of a-z, 0-9 and -,
-# beginning with a letter or digit, or nothing.
+# The node's name, unique in its cluster. Default: the machine's host name. Allowed: 1 to 63 of a-z, 0-9 and -,
+# beginning with a letter or digit, or unset.
 name:
 # Where people and bots connect, HTTP and WebSocket on one port. 0.0.0.0:8080 or [::]:8080 serves every
 # interface. Allowed: host:port, with port 0 for any free one.
 listen: 127.0.0.1:8080
-# Where the other nodes of the cluster connect. They must reach it, so on several machines no 127.0.0.1.
-# Allowed: host:port, with port 0 for any free one.
-cluster_listen: 127.0.0.1:7400
-# Where the other nodes are told to connect, behind a 0.0.0.0 or a port that is passed on. Nothing:
-# cluster_listen. Allowed: host:port, with port 0 for any free one, or nothing.
-cluster_advertise:
-# How much of the cluster this node takes, against the others: one with 2 gets twice as many guilds and people
-# as one with 1. Allowed: a whole number from 1 to 100.
-cluster_weight: 1
-# Where /metrics, /livez, /readyz and the admin API are served, without a password: keep it private. Allowed:
+# Where the other nodes of the cluster connect. With several machines, it must not be 127.0.0.1. Allowed:
 # host:port, with port 0 for any free one.
+cluster_listen: 127.0.0.1:7400
+# The address advertised to other nodes, for use with 0.0.0.0 or port forwarding. Default: cluster_listen.
+# Allowed: host:port, with port 0 for any free one, or unset.
+cluster_advertise:
+# This node's share of the load, relative to the others: one with 2 gets twice as many guilds and people as one
+# with 1. Allowed: a whole number from 1 to 100.
+cluster_weight: 1
+# Where /metrics, /livez, /readyz and the admin API are served, without authentication: keep it private.
+# Allowed: host:port, with port 0 for any free one.
 admin_listen: 127.0.0.1:9400
-# The directory of keys, files and the private Postgres. It is made if missing. Allowed: a path.
+# The directory for keys, files and the private Postgres. It is created if missing. Allowed: a path.
 data_dir: data
 # The origin by which clients reach the server. It goes into links and the gateway address, and browser requests
-# with cookies must come from it. Nothing: made from listen and tls. Allowed: an http:// or https:// URL without
-# path, query or user, or nothing.
+# with cookies must come from it. Default: derived from listen and tls. Allowed: an http:// or https:// URL
+# without path, query or user, or unset.
 public_url:
-# Proxies whose X-Forwarded-For and X-Forwarded-Proto are believed. Allowed: a list, each an IP address or a
+# Proxies whose X-Forwarded-For and X-Forwarded-Proto are trusted. Allowed: a list, each an IP address or a
 # range such as 10.0.0.0/8.
 trusted_proxies: []
-# Event loops. Nothing: one per core. Allowed: a whole number from 1 to 256, or nothing.
+# Event loops. Default: one per core. Allowed: a whole number from 1 to 256, or unset.
 loops:
 
 # Postgres.
 database:
-  # Which Postgres to use. Nothing: the node runs a private one in data_dir. Allowed: a postgres:// URL, or
-  # nothing.
+  # Which Postgres to use. If unset, the node runs a private one in data_dir. Allowed: a postgres:// URL, or
+  # unset.
   url:
-  # A file that holds the URL, instead of url. Allowed: a path, or nothing.
+  # A file that contains the URL, instead of url. Allowed: a path, or unset.
   url_file:
   # Connections for reads and for changes that are not messages. Allowed: a whole number from 1 to 256.
   connections: 4
-  # Write-behind lanes; each has one connection more. Two are enough for most machines. Allowed: a whole number
+  # Write-behind lanes; each uses one more connection. Two are enough for most machines. Allowed: a whole number
   # from 1 to 64.
   lanes: 2
 
-# TLS on the client port: both files or none. SIGHUP reads them again.
+# TLS on the client port: both files or none. SIGHUP reloads them.
 tls:
-  # PEM: certificate and chain. Allowed: a path, or nothing.
+  # PEM: certificate and chain. Allowed: a path, or unset.
   cert:
-  # PEM: private key. Allowed: a path, or nothing.
+  # PEM: private key. Allowed: a path, or unset.
   key:
-  # Lets Linux encrypt the output of TLS 1.3 connections, if it has the module tls. Allowed: on or off.
+  # Lets Linux encrypt the output of TLS 1.3 connections, if the tls kernel module is available. Allowed: on or
+  # off.
   kernel: off
 
-# Where uploaded files are kept.
+# Where uploaded files are stored.
 storage:
   # A directory, or an S3-compatible store. Allowed: one of directory, s3.
   kind: directory
-  # For kind directory. Nothing: files in data_dir. Nodes copy what they lack. Allowed: a path, or nothing.
+  # For kind directory. Default: files in data_dir. Nodes copy missing files from each other. Allowed: a path,
+  # or unset.
   directory:
-  # Disk space that uploads leave for Postgres. Nothing: a tenth of the disk, at most 1 GiB. Allowed: a size
-  # from 0 B to 1048576 GiB (B, KiB, MiB or GiB), or nothing.
+  # Disk space that uploads leave for Postgres. Default: a tenth of the disk, at most 1 GiB. Allowed: a size
+  # from 0 B to 1048576 GiB (B, KiB, MiB or GiB), or unset.
   keep_free:
   s3:
-    # The service, for example https://s3.eu-central-1.amazonaws.com. Allowed: an http:// or https:// URL, or
-    # nothing.
+    # The endpoint URL, for example https://s3.eu-central-1.amazonaws.com. Allowed: an http:// or https:// URL,
+    # or unset.
     endpoint:
-    # The bucket. Allowed: a bucket's name, or nothing.
+    # The bucket. Allowed: a bucket's name, or unset.
     bucket:
     # The region that requests are signed for; auto for R2. Allowed: a region's name.
     region: us-east-1
-    # The bucket in the path, not in the host name. Allowed: on or off.
+    # Put the bucket in the path, not in the host name. Allowed: on or off.
     path_style: on
-    # The access key's id. Allowed: an access key id, or nothing.
+    # The access key's id. Allowed: an access key id, or unset.
     access_key:
-    # A file that holds it, instead of access_key. Allowed: a path, or nothing.
+    # A file that contains it, instead of access_key. Allowed: a path, or unset.
     access_key_file:
-    # The secret key. Allowed: a secret access key, or nothing.
+    # The secret key. Allowed: a secret access key, or unset.
     secret_key:
-    # A file that holds it, instead of secret_key. Allowed: a path, or nothing.
+    # A file that contains it, instead of secret_key. Allowed: a path, or unset.
     secret_key_file:
 
 # The web client, which is served at the root of the client port.
 web:
-  # The build of the web client; it is read once, at the start. Nothing: ../share/flux/web beside the program,
-  # or web/dist of the checkout that the program was built or is run in. Allowed: a path, or nothing.
+  # The build of the web client; it is read once, at startup. Default: ../share/flux/web beside the program, or
+  # web/dist of the checkout that the program was built or is run in. Allowed: a path, or unset.
   directory:
 
 # Voice, camera and screen share.
 voice:
-  # Opens the media port. Set it alike on all nodes. Allowed: on or off.
+  # Opens the media port. Use the same value on all nodes. Allowed: on or off.
   enabled: on
-  # The media port, UDP and TCP; 0.0.0.0 includes IPv6. Nothing: 7402, or a free port if that is taken, on the
+  # The media port, UDP and TCP; 0.0.0.0 includes IPv6. Default: 7402, or a free port if that is taken, on the
   # address of listen, or on all addresses behind a proxy. Allowed: host:port, with port 0 for any free one, or
-  # nothing.
+  # unset.
   listen:
-  # The addresses that clients are told instead, behind NAT. Allowed: a list, each an IP address, with a port if
-  # that differs.
+  # The addresses advertised to clients, for a node behind NAT. Allowed: a list, each an IP address, with a port
+  # if that differs.
   public_addresses: []
-  # Relays for clients that cannot reach the media port. Allowed: a list, each a URL such as turn:HOST:3478 or
-  # turns:HOST:443.
+  # TURN servers for clients that cannot reach the media port. Allowed: a list, each a URL such as
+  # turn:HOST:3478 or turns:HOST:443.
   turn_urls: []
-  # coturn's static-auth-secret. Allowed: a secret, or nothing.
+  # coturn's static-auth-secret. Allowed: a secret, or unset.
   turn_secret:
-  # A file that holds it, instead of turn_secret. Allowed: a path, or nothing.
+  # A file that contains it, instead of turn_secret. Allowed: a path, or unset.
   turn_secret_file:
 
-# Bounds on what one client or one node may use.
+# Limits on what one client or one node may use.
 limits:
-  # Characters (Unicode scalar values) of a message. Allowed: a whole number from 1 to 16000.
+  # Maximum characters (Unicode scalar values) in a message. Allowed: a whole number from 1 to 16000.
   message_length: 2000
-  # Size of one uploaded file. Allowed: a size from 1 KiB to 4 GiB (B, KiB, MiB or GiB).
+  # Maximum size of an uploaded file. Allowed: a size from 1 KiB to 4 GiB (B, KiB, MiB or GiB).
   attachment_size: 25 MiB
-  # Events that a session keeps so that its client can resume. Allowed: a whole number from 64 to 1000000.
+  # Events that a session buffers so that its client can resume. Allowed: a whole number from 64 to 1000000.
   replay_events: 4096
-  # Bytes that a session keeps so that its client can resume. Allowed: a size from 64 KiB to 1 GiB (B, KiB, MiB
-  # or GiB).
+  # Bytes that a session buffers so that its client can resume. Allowed: a size from 64 KiB to 1 GiB (B, KiB,
+  # MiB or GiB).
   replay_bytes: 8 MiB
-  # What all sessions of the node keep together; the oldest is dropped first. Allowed: a size of at least 1 MiB
-  # (B, KiB, MiB or GiB), or 1% to 90% of the machine's memory.
+  # Total buffer size of all sessions on the node; the oldest events are dropped first. Allowed: a size of at
+  # least 1 MiB (B, KiB, MiB or GiB), or 1% to 90% of the machine's memory.
   replay_memory: 10%
-  # Unsent bytes at which a client that reads nothing is closed; it may resume. Allowed: a size from 64 KiB to
-  # 256 MiB (B, KiB, MiB or GiB).
+  # Unsent bytes at which a slow client is disconnected; it may resume. Allowed: a size from 64 KiB to 256 MiB
+  # (B, KiB, MiB or GiB).
   slow_consumer: 2 MiB
-  # How long an HTTP connection without a request is kept. Longer than the proxy in front keeps it, or some
-  # requests through it fail: Google's load balancers need 620s. Allowed: a time from 5s to 1d (ms, s, m, h or
-  # d).
+  # Idle timeout of HTTP connections. It must be longer than the proxy's, or some requests through it fail:
+  # Google's load balancers need 620s. Allowed: a duration from 5s to 1d (ms, s, m, h or d).
   http_idle: 150s
-  # How long a session waits for its client to come back. Allowed: a time from 5s to 1h (ms, s, m, h or d).
+  # How long a session waits for its client to reconnect. Allowed: a duration from 5s to 1h (ms, s, m, h or d).
   session_resume: 2m
-  # After how much idle time a guild, channel or user leaves memory. Allowed: a time from 1s to 1d (ms, s, m, h
-  # or d).
+  # Idle time after which a guild, channel or user is unloaded from memory. Allowed: a duration from 1s to 1d
+  # (ms, s, m, h or d).
   passivation: 10m
 
 # Tokens / seconds of each bucket, per credential and channel or guild.
 rate_limits:
   # Off for load tests and private machines only. Allowed: on or off.
   enabled: on
-  # All calls of one credential together. Allowed: tokens/seconds, such as 50/10.
+  # All requests of one credential together. Allowed: tokens/seconds, such as 50/10.
   global: 50/1
   # Sending messages, over REST and over the gateway. Allowed: tokens/seconds, such as 50/10.
   message_create: 50/10
@@ -163,11 +164,11 @@ rate_limits:
   application_create: 20/60
   # Searches. Allowed: tokens/seconds, such as 50/10.
   search: 10/10
-  # New accounts, by address; not for loopback. Allowed: tokens/seconds, such as 50/10.
+  # New accounts, per IP address, except loopback. Allowed: tokens/seconds, such as 50/10.
   register: 10/60
-  # Sign-ins, by address; not for loopback. Allowed: tokens/seconds, such as 50/10.
+  # Logins, per IP address, except loopback. Allowed: tokens/seconds, such as 50/10.
   login: 20/60
-  # Token refreshes, by address; not for loopback. Allowed: tokens/seconds, such as 50/10.
+  # Token refreshes, per IP address, except loopback. Allowed: tokens/seconds, such as 50/10.
   refresh: 60/60
   # Payloads of one gateway connection, heartbeats and sends not counted. Allowed: tokens/seconds, such as
   # 50/10.
@@ -175,49 +176,48 @@ rate_limits:
   # Presence changes of one gateway connection. Allowed: tokens/seconds, such as 50/10.
   presence: 5/20
 
-# Accounts. Access tokens live 15 minutes, sign-ins 30 days without use.
+# Accounts. Access tokens expire after 15 minutes, logins after 30 days without use.
 auth:
-  # Who may make an account: anybody, people with an invite to a guild, or nobody. Allowed: one of open,
+  # Who may create an account: anyone, people with an invite to a guild, or no one. Allowed: one of open,
   # invitation, closed.
   registration: open
   oidc:
-    # An OpenID Connect provider, exactly as it names itself. Register public_url/login/oidc there as the
-    # redirect. Allowed: an https:// URL, or nothing.
+    # An OpenID Connect provider, exactly as in its issuer field. Register public_url/login/oidc there as the
+    # redirect URI. Allowed: an https:// URL, or unset.
     issuer:
-    # This server's id at the provider. Allowed: a client id, or nothing.
+    # This server's client id at the provider. Allowed: a client id, or unset.
     client_id:
-    # Its secret. Nothing: a public client. Allowed: a client secret, or nothing.
+    # The client secret. Unset for a public client. Allowed: a client secret, or unset.
     client_secret:
-    # A file that holds it, instead of client_secret. Allowed: a path, or nothing.
+    # A file that contains it, instead of client_secret. Allowed: a path, or unset.
     client_secret_file:
-    # The provider's name on the log-in button. Allowed: a name.
+    # The provider's name on the login button. Allowed: a name.
     name: single sign-on
-    # Everybody whom the provider knows may make an account, whatever auth.registration says. Allowed: on or
-    # off.
+    # Any user of the provider may create an account, regardless of auth.registration. Allowed: on or off.
     admit_all: off
 
 # Mail that verifies addresses and resets passwords.
 mail:
-  # The SMTP server. Nothing: no mail is sent. Allowed: a host name, or nothing.
+  # The SMTP server. If unset, no mail is sent. Allowed: a host name, or unset.
   host:
-  # Its port. Nothing: 587 for starttls, 465 for tls, 25 for plain. Allowed: a whole number from 1 to 65535, or
-  # nothing.
+  # Its port. Default: 587 for starttls, 465 for tls, 25 for plain. Allowed: a whole number from 1 to 65535, or
+  # unset.
   port:
-  # How the connection is protected. Allowed: one of starttls, tls, plain.
+  # How the connection is encrypted. Allowed: one of starttls, tls, plain.
   security: starttls
-  # The sender's address. Allowed: an e-mail address, or nothing.
+  # The sender's address. Allowed: an email address, or unset.
   from:
-  # The account at the server. Allowed: a user name, or nothing.
+  # The SMTP username. Allowed: a username, or unset.
   username:
-  # Its password. Allowed: a password, or nothing.
+  # Its password. Allowed: a password, or unset.
   password:
-  # A file that holds it, instead of password. Allowed: a path, or nothing.
+  # A file that contains it, instead of password. Allowed: a path, or unset.
   password_file:
 
 # Requests that the node makes to other servers.
 outgoing:
-  # Private networks that addresses given by users (links, bot endpoints, push services) may lead to. Allowed: a
-  # list, each an IP address or a range such as 10.0.0.0/8.
+  # Private networks that URLs from users (links, bot endpoints, push services) may point to. Allowed: a list,
+  # each an IP address or a range such as 10.0.0.0/8.
   allowed_networks: []
 
 # Link previews.
@@ -229,7 +229,7 @@ previews:
 
 # What is written to standard error.
 logging:
-  # The lowest level that is written. Allowed: one of trace, debug, info, notice, warning, error, critical.
+  # The minimum log level. Allowed: one of trace, debug, info, notice, warning, error, critical.
   level: info
-  # Lines for people, or one JSON object a line. Allowed: one of text, json.
+  # Human-readable text, or one JSON object per line. Allowed: one of text, json.
   format: text

@@ -139,7 +139,7 @@ struct AdminTests {
                 .POST, "/admin/v1/cluster/drain", within: .milliseconds(200), ifUnanswered: "Who knows.")
         }
         #expect(failure?.status == .noNode)
-        #expect(failure?.message.contains("has said nothing for 200ms") == true)
+        #expect(failure?.message.contains("did not respond within 200ms") == true)
         #expect(failure?.message.hasSuffix(" Who knows.") == true)
         try await listener.close()
     }

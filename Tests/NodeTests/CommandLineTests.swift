@@ -129,7 +129,7 @@ struct CommandLineTests {
     func joinStatuses() {
         let address = Endpoint(host: "10.0.0.1", port: 7400)
         let cases: [(JoinError, FluxConfiguration.ExitStatus, String)] = [
-            (.refused(.wrongToken), .wrongToken, "no such token"), (.refused(.usedToken), .usedToken, "used"),
+            (.refused(.wrongToken), .wrongToken, "unknown token"), (.refused(.usedToken), .usedToken, "used"),
             (.refused(.expiredToken), .expiredToken, "expired"),
             (.refused(.wrongCluster), .wrongCluster, "another cluster"), (.notTheCluster, .wrongCluster, "cluster"),
             (.refused(.nameTaken), .nameTaken, "chat-1"), (.refused(.version(.own)), .versionMismatch, "version"),

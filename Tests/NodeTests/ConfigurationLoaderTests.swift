@@ -107,7 +107,7 @@ struct ConfigurationLoaderTests {
     func unknownKeys() throws {
         #expect(
             try problems("name: a\nlisten_on: 1\n") == ["FILE:2: unknown key listen_on; did you mean listen?"]
-                || problems("name: a\nlisten_on: 1\n").first?.hasPrefix("FILE:2: unknown key listen_on; known here: ")
+                || problems("name: a\nlisten_on: 1\n").first?.hasPrefix("FILE:2: unknown key listen_on; valid keys: ")
                     == true
         )
         #expect(try problems("lissten: 127.0.0.1:1") == ["FILE:1: unknown key lissten; did you mean listen?"])
@@ -116,7 +116,7 @@ struct ConfigurationLoaderTests {
                 == ["FILE:2: unknown key limits.mesage_length; did you mean limits.message_length?"])
         #expect(
             try problems("tls:\n  zzzzzzzz: 5\n") == [
-                "FILE:2: unknown key tls.zzzzzzzz; known here: tls.cert, tls.kernel, tls.key"
+                "FILE:2: unknown key tls.zzzzzzzz; valid keys: tls.cert, tls.kernel, tls.key"
             ]
         )
         #expect(
@@ -130,11 +130,11 @@ struct ConfigurationLoaderTests {
     func allAtOnce() throws {
         let found = try problems("listen: nowhere\nlimits:\n  message_length: 0\nlogging:\n  level: loud\n")
         #expect(found.count == 3)
-        #expect(found.first?.hasPrefix("FILE:1: listen: \"nowhere\" is refused; allowed: host:port") == true)
-        #expect(found[1] == "FILE:3: limits.message_length: \"0\" is refused; allowed: a whole number from 1 to 16000")
+        #expect(found.first?.hasPrefix("FILE:1: listen: \"nowhere\" is invalid; allowed: host:port") == true)
+        #expect(found[1] == "FILE:3: limits.message_length: \"0\" is invalid; allowed: a whole number from 1 to 16000")
         #expect(
             found[2]
-                == "FILE:5: logging.level: \"loud\" is refused; allowed: one of trace, debug, info, notice, warning, error, critical"
+                == "FILE:5: logging.level: \"loud\" is invalid; allowed: one of trace, debug, info, notice, warning, error, critical"
         )
     }
 
@@ -156,14 +156,14 @@ struct ConfigurationLoaderTests {
         let found = try problems("", ["FLUX_LIMITS_MESSAGE_LENGTH": "many"])
         #expect(
             found == [
-                "environment FLUX_LIMITS_MESSAGE_LENGTH: limits.message_length: \"many\" is refused; allowed: a whole number from 1 to 16000"
+                "environment FLUX_LIMITS_MESSAGE_LENGTH: limits.message_length: \"many\" is invalid; allowed: a whole number from 1 to 16000"
             ])
     }
 
     @Test("A variable that sets nothing is a warning, for orchestrators make their own")
     func strayVariables() throws {
         let loaded = try load(nil, ["FLUX_LISTN": "x", "FLUX_CONFIG": "y", "PATH": "z"])
-        #expect(loaded.warnings == ["environment FLUX_LISTN: sets no key; did you mean FLUX_LISTEN?"])
+        #expect(loaded.warnings == ["environment FLUX_LISTN: matches no key; did you mean FLUX_LISTEN?"])
     }
 
     @Test("Secrets come from files, never show, and are never set twice in one place")
@@ -184,10 +184,10 @@ struct ConfigurationLoaderTests {
         let overridden = try load("database:\n  url_file: \(secret.path)\n", ["FLUX_DATABASE_URL": "postgres://x/y"])
         #expect(overridden.configuration.database.url?.exposed == "postgres://x/y")
         let wrong = try problems("database:\n  url: mysql://root:geheim@db\n")
-        #expect(wrong == ["FILE:2: database.url: the value is refused; allowed: a postgres:// URL"])
+        #expect(wrong == ["FILE:2: database.url: the value is invalid; allowed: a postgres:// URL"])
         #expect(
             try problems("database:\n  url_file: /nonexistent/url\n") == [
-                "FILE:2: /nonexistent/url: there is no such file"
+                "FILE:2: /nonexistent/url: no such file"
             ])
     }
 

@@ -75,7 +75,7 @@ struct MemberIdentityTests {
                 try Data(content.utf8).write(to: URL(fileURLWithPath: directory.file("identity.json")))
                 let failure = #expect(throws: CommandFailure.self) { try file.read() }
                 #expect(failure?.status == .configuration)
-                #expect(failure?.message.contains("put it back from a backup") == true)
+                #expect(failure?.message.contains("restore it from a backup") == true)
             }
         }
     }
@@ -143,7 +143,7 @@ struct MemberIdentityTests {
             // While a node of the cluster lives neither disk nor database are touched.
             _ = try await LeaseStore(database).register(node: 4, name: fourth.name, lanes: 1, at: .now())
             let alive = await #expect(throws: CommandFailure.self) { _ = try await check.beginAnew(nil) }
-            #expect(alive?.message.contains("these nodes live: \(fourth.name);") == true)
+            #expect(alive?.message.contains("nodes are still running: \(fourth.name);") == true)
             #expect(try file.read() == fourth)
             #expect(try await check.establish(fourth) == fourth)
         }

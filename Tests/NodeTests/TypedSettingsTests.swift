@@ -124,17 +124,17 @@ struct TypedSettingsTests {
     @Test(
         "What is ambiguous or wrong is refused with its line and what to do",
         arguments: [
-            ("limits:\n\tmessage_length: 100\n", 2, "tab"), ("listen: ::1:8080", 1, "stands in brackets"),
-            ("listen: 8080", 1, "it has no address"), ("listen: http://127.0.0.1:8080", 1, "only host:port"),
+            ("limits:\n\tmessage_length: 100\n", 2, "tab"), ("listen: ::1:8080", 1, "in brackets"),
+            ("listen: 8080", 1, "the host is missing"), ("listen: http://127.0.0.1:8080", 1, "only host:port"),
             ("public_url: chat.example.org", 1, "begin with https://"),
             ("name: a\nstorage:\n  s3: {endpoint: s3.example.org}", 3, "begin with https://"),
             ("storage:\n  s3:\n    endpoint: https://s3.example.org\n    bucket: b\n", 3, "storage.kind: s3"),
             ("limits: {attachment_size: 1.5GB}", 1, "whole number"),
-            ("logging.level: debug\nlogging: {level: error}", 2, "written twice"),
+            ("logging.level: debug\nlogging: {level: error}", 2, "duplicate key"),
             ("storage: {kind: s3, s3: {endpoint: 'https://s3.example/bucket'}}", 1, "no path"),
-            ("data_dir: $HOME/flux", 1, "variables are not replaced"),
+            ("data_dir: $HOME/flux", 1, "variables are not expanded"),
             ("database:\n  url: ${DATABASE_URL}", 2, "set FLUX_DATABASE_URL"),
-            ("cluster_advertise: '*:7400'", 1, "cannot connect to every address"),
+            ("cluster_advertise: '*:7400'", 1, "cannot connect to a wildcard address"),
         ])
     func refusals(_ yaml: String, _ line: Int, _ reason: String) throws {
         let problems = try loading.problems(yaml)

@@ -49,12 +49,12 @@ struct AdminClient: Sendable {
         var answer = ByteBuffer()
         try await send(method, path, body: body.encoded(), within: limit, ifUnanswered: hint) { piece in
             guard answer.readableBytes + piece.readableBytes <= Self.answerLimit else {
-                throw CommandFailure(.failure, "the node's answer is too long")
+                throw CommandFailure(.failure, "the node's response is too long")
             }
             answer.writeImmutableBuffer(piece)
         }
         guard let value = try? JSON.parse(Array(answer.readableBytesView)) else {
-            throw CommandFailure(.failure, "the node's answer is no JSON: is \(url) an admin port of Flux?")
+            throw CommandFailure(.failure, "the node's response is not JSON: is \(url) an admin port of Flux?")
         }
         return value
     }
@@ -87,9 +87,9 @@ struct AdminClient: Sendable {
             let reason =
                 switch failure {
                 case .silent:
-                    "what listens at \(url) takes connections and has said nothing for \(TimeText.text(limit)): is it an "
-                        + "admin port of Flux, and has the node's process been stopped?"
-                case .closed: "the node closed the connection before its answer was complete"
+                    "\(url) accepts connections but did not respond within \(TimeText.text(limit)): is it an "
+                        + "admin port of Flux, and is the node's process suspended?"
+                case .closed: "the node closed the connection before its response was complete"
                 }
             throw CommandFailure(.noNode, hint.isEmpty ? reason : "\(reason) \(hint)")
         }
@@ -105,7 +105,9 @@ struct AdminClient: Sendable {
             let connection = try? await ClientConnection.open(
                 host: host, port: port, tls: nil, group: .singletonMultiThreadedEventLoopGroup,
                 timeout: Self.connectTime)
-        else { throw CommandFailure(.noNode, "no node answers at \(url): is it running, with this admin_listen?") }
+        else {
+            throw CommandFailure(.noNode, "no node answers at \(url): is it running, and is this its admin_listen?")
+        }
         let headers: HTTPHeaders = [
             "Host": "\(host):\(port)", "Content-Type": "application/json", "Content-Length": String(body.count),
             "Connection": "close", AdminServer.guardHeader: "1",
@@ -154,6 +156,6 @@ struct AdminClient: Sendable {
             return fields.isEmpty
                 ? CommandFailure(exit, message) : CommandFailure(.usage, fields.joined(separator: " "))
         }
-        return CommandFailure(exit, "the node refused with \(status.code): \(body)")
+        return CommandFailure(exit, "the node returned status \(status.code): \(body)")
     }
 }

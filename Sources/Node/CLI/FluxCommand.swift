@@ -8,8 +8,8 @@ public struct FluxCommand: AsyncParsableCommand {
         commandName: "flux",
         abstract: "A chat platform for communities that host it themselves.",
         discussion: """
-            A node serves people and bots on one port (default http://127.0.0.1:8080). With no database configured it \
-            runs a private Postgres in its data directory, so `flux node run` is all that a first try needs.
+            A node serves people and bots on one port (default http://127.0.0.1:8080). With no database configured it runs a \
+            private Postgres in its data directory, so `flux node run` is enough to try it.
 
             Exit status:
             \(statuses)

@@ -56,6 +56,6 @@ public struct ConfigurationKey: Sendable {
     package func refusal(of text: String) -> String {
         // A password may stand before an @, whatever else is wrong with the address.
         let shown = isSecret || text.contains("@") ? "the value" : "\"\(text)\""
-        return "\(path): \(shown) is refused" + (objection(text).map { ": " + $0 } ?? "; allowed: \(allowed)")
+        return "\(path): \(shown) is invalid" + (objection(text).map { ": " + $0 } ?? "; allowed: \(allowed)")
     }
 }

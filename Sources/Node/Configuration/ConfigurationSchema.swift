@@ -20,16 +20,16 @@ public enum ConfigurationSchema {
         Section(name: "", summary: "The node itself.", keys: node),
         Section(name: "database", summary: "Postgres.", keys: database),
         Section(
-            name: "tls", summary: "TLS on the client port: both files or none. SIGHUP reads them again.", keys: tls),
-        Section(name: "storage", summary: "Where uploaded files are kept.", keys: storage),
+            name: "tls", summary: "TLS on the client port: both files or none. SIGHUP reloads them.", keys: tls),
+        Section(name: "storage", summary: "Where uploaded files are stored.", keys: storage),
         Section(name: "web", summary: "The web client, which is served at the root of the client port.", keys: web),
         Section(name: "voice", summary: "Voice, camera and screen share.", keys: voice),
-        Section(name: "limits", summary: "Bounds on what one client or one node may use.", keys: limits),
+        Section(name: "limits", summary: "Limits on what one client or one node may use.", keys: limits),
         Section(
             name: "rate_limits",
             summary: "Tokens / seconds of each bucket, per credential and channel or guild.", keys: rateLimits),
         Section(
-            name: "auth", summary: "Accounts. Access tokens live 15 minutes, sign-ins 30 days without use.",
+            name: "auth", summary: "Accounts. Access tokens expire after 15 minutes, logins after 30 days without use.",
             keys: authentication + provider),
         Section(name: "mail", summary: "Mail that verifies addresses and resets passwords.", keys: mail),
         Section(name: "outgoing", summary: "Requests that the node makes to other servers.", keys: outgoing),
@@ -40,52 +40,52 @@ public enum ConfigurationSchema {
     private static let node: [ConfigurationKey] = [
         ConfigurationKey(
             "name", optional: .nodeName, \.name,
-            "The node's name, unique in its cluster. Nothing: the machine's host name."),
+            "The node's name, unique in its cluster. Default: the machine's host name."),
         ConfigurationKey(
             "listen", .endpoint, \.listen,
             "Where people and bots connect, HTTP and WebSocket on one port. 0.0.0.0:8080 or [::]:8080 serves every interface."
         ),
         ConfigurationKey(
             "cluster_listen", .endpoint, \.clusterListen,
-            "Where the other nodes of the cluster connect. They must reach it, so on several machines no 127.0.0.1."),
+            "Where the other nodes of the cluster connect. With several machines, it must not be 127.0.0.1."),
         ConfigurationKey(
             "cluster_advertise", optional: .endpoint, \.clusterAdvertise,
-            "Where the other nodes are told to connect, behind a 0.0.0.0 or a port that is passed on. Nothing: "
+            "The address advertised to other nodes, for use with 0.0.0.0 or port forwarding. Default: "
                 + "cluster_listen."),
         ConfigurationKey(
             "cluster_weight", .number(1...100), \.clusterWeight,
-            "How much of the cluster this node takes, against the others: one with 2 gets twice as many guilds and "
+            "This node's share of the load, relative to the others: one with 2 gets twice as many guilds and "
                 + "people as one with 1."),
         ConfigurationKey(
             "admin_listen", .endpoint, \.adminListen,
-            "Where /metrics, /livez, /readyz and the admin API are served, without a password: keep it private."),
+            "Where /metrics, /livez, /readyz and the admin API are served, without authentication: keep it private."),
         ConfigurationKey(
             "data_dir", .path, \.dataDirectory,
-            "The directory of keys, files and the private Postgres. It is made if missing."),
+            "The directory for keys, files and the private Postgres. It is created if missing."),
         ConfigurationKey(
             "public_url", optional: .origin, \.publicURL,
             "The origin by which clients reach the server. It goes into links and the gateway address, and browser "
-                + "requests with cookies must come from it. Nothing: made from listen and tls."),
+                + "requests with cookies must come from it. Default: derived from listen and tls."),
         ConfigurationKey(
             "trusted_proxies", list: .addressRange, \.trustedProxies,
-            "Proxies whose X-Forwarded-For and X-Forwarded-Proto are believed."),
+            "Proxies whose X-Forwarded-For and X-Forwarded-Proto are trusted."),
         ConfigurationKey(
-            "loops", optional: .number(1...256), \.loops, "Event loops. Nothing: one per core."),
+            "loops", optional: .number(1...256), \.loops, "Event loops. Default: one per core."),
     ]
 
     private static let database: [ConfigurationKey] = [
         ConfigurationKey(
             "database.url", optional: .secret("a postgres:// URL"), \.database.url, secret: true,
-            "Which Postgres to use. Nothing: the node runs a private one in data_dir."),
+            "Which Postgres to use. If unset, the node runs a private one in data_dir."),
         ConfigurationKey(
             "database.url_file", optional: .path, \.database.urlFile,
-            "A file that holds the URL, instead of url."),
+            "A file that contains the URL, instead of url."),
         ConfigurationKey(
             "database.connections", .number(1...256), \.database.connections,
             "Connections for reads and for changes that are not messages."),
         ConfigurationKey(
             "database.lanes", .number(1...64), \.database.lanes,
-            "Write-behind lanes; each has one connection more. Two are enough for most machines."),
+            "Write-behind lanes; each uses one more connection. Two are enough for most machines."),
     ]
 
     private static let tls: [ConfigurationKey] = [
@@ -93,76 +93,76 @@ public enum ConfigurationSchema {
         ConfigurationKey("tls.key", optional: .path, \.tls.key, "PEM: private key."),
         ConfigurationKey(
             "tls.kernel", .flag, \.tls.usesKernel,
-            "Lets Linux encrypt the output of TLS 1.3 connections, if it has the module tls."),
+            "Lets Linux encrypt the output of TLS 1.3 connections, if the tls kernel module is available."),
     ]
 
     private static let storage: [ConfigurationKey] = [
         ConfigurationKey("storage.kind", .choice(), \.storage.kind, "A directory, or an S3-compatible store."),
         ConfigurationKey(
             "storage.directory", optional: .path, \.storage.directory,
-            "For kind directory. Nothing: files in data_dir. Nodes copy what they lack."),
+            "For kind directory. Default: files in data_dir. Nodes copy missing files from each other."),
         ConfigurationKey(
             "storage.keep_free", optional: .size(0...(1 << 50)), \.storage.keepFreeBytes,
-            "Disk space that uploads leave for Postgres. Nothing: a tenth of the disk, at most 1 GiB."),
+            "Disk space that uploads leave for Postgres. Default: a tenth of the disk, at most 1 GiB."),
         ConfigurationKey(
             "storage.s3.endpoint", optional: .serviceURL, \.storage.s3.endpoint,
-            "The service, for example https://s3.eu-central-1.amazonaws.com."),
+            "The endpoint URL, for example https://s3.eu-central-1.amazonaws.com."),
         ConfigurationKey("storage.s3.bucket", optional: .text("a bucket's name"), \.storage.s3.bucket, "The bucket."),
         ConfigurationKey(
             "storage.s3.region", .text("a region's name"), \.storage.s3.region,
             "The region that requests are signed for; auto for R2."),
         ConfigurationKey(
-            "storage.s3.path_style", .flag, \.storage.s3.pathStyle, "The bucket in the path, not in the host name."),
+            "storage.s3.path_style", .flag, \.storage.s3.pathStyle, "Put the bucket in the path, not in the host name."),
         ConfigurationKey(
             "storage.s3.access_key", optional: .secret("an access key id"), \.storage.s3.accessKey, secret: true,
             "The access key's id."),
         ConfigurationKey(
             "storage.s3.access_key_file", optional: .path, \.storage.s3.accessKeyFile,
-            "A file that holds it, instead of access_key."),
+            "A file that contains it, instead of access_key."),
         ConfigurationKey(
             "storage.s3.secret_key", optional: .secret("a secret access key"), \.storage.s3.secretKey, secret: true,
             "The secret key."),
         ConfigurationKey(
             "storage.s3.secret_key_file", optional: .path, \.storage.s3.secretKeyFile,
-            "A file that holds it, instead of secret_key."),
+            "A file that contains it, instead of secret_key."),
     ]
 
     private static let web: [ConfigurationKey] = [
         ConfigurationKey(
             "web.directory", optional: .path, \.web.directory,
-            "The build of the web client; it is read once, at the start. Nothing: ../share/flux/web beside the program, or "
+            "The build of the web client; it is read once, at startup. Default: ../share/flux/web beside the program, or "
                 + "web/dist of the checkout that the program was built or is run in.")
     ]
 
     private static let limits: [ConfigurationKey] = [
         ConfigurationKey(
             "limits.message_length", .number(1...16_000), \.limits.messageLength,
-            "Characters (Unicode scalar values) of a message."),
+            "Maximum characters (Unicode scalar values) in a message."),
         ConfigurationKey(
             "limits.attachment_size", .size((1 << 10)...(4 << 30)), \.limits.attachmentBytes,
-            "Size of one uploaded file."),
+            "Maximum size of an uploaded file."),
         ConfigurationKey(
             "limits.replay_events", .number(64...1_000_000), \.limits.replayEvents,
-            "Events that a session keeps so that its client can resume."),
+            "Events that a session buffers so that its client can resume."),
         ConfigurationKey(
             "limits.replay_bytes", .size((64 << 10)...(1 << 30)), \.limits.replayBytes,
-            "Bytes that a session keeps so that its client can resume."),
+            "Bytes that a session buffers so that its client can resume."),
         ConfigurationKey(
             "limits.replay_memory", .memory, \.limits.replayMemory,
-            "What all sessions of the node keep together; the oldest is dropped first."),
+            "Total buffer size of all sessions on the node; the oldest events are dropped first."),
         ConfigurationKey(
             "limits.slow_consumer", .size((64 << 10)...(256 << 20)), \.limits.slowConsumerBytes,
-            "Unsent bytes at which a client that reads nothing is closed; it may resume."),
+            "Unsent bytes at which a slow client is disconnected; it may resume."),
         ConfigurationKey(
             "limits.http_idle", .duration(.seconds(5)...(.seconds(86_400))), \.limits.httpIdle,
-            "How long an HTTP connection without a request is kept. Longer than the proxy in front keeps it, or some requests through "
+            "Idle timeout of HTTP connections. It must be longer than the proxy's, or some requests through "
                 + "it fail: Google's load balancers need 620s."),
         ConfigurationKey(
             "limits.session_resume", .duration(.seconds(5)...(.seconds(3_600))), \.limits.sessionResume,
-            "How long a session waits for its client to come back."),
+            "How long a session waits for its client to reconnect."),
         ConfigurationKey(
             "limits.passivation", .duration(.seconds(1)...(.seconds(86_400))), \.limits.passivation,
-            "After how much idle time a guild, channel or user leaves memory."),
+            "Idle time after which a guild, channel or user is unloaded from memory."),
     ]
 
     private static let rateLimits: [ConfigurationKey] =
@@ -170,7 +170,7 @@ public enum ConfigurationSchema {
             ConfigurationKey(
                 "rate_limits.enabled", .flag, \.rateLimits.enabled, "Off for load tests and private machines only."),
             ConfigurationKey(
-                "rate_limits.global", .allowance, \.rateLimits.global, "All calls of one credential together."),
+                "rate_limits.global", .allowance, \.rateLimits.global, "All requests of one credential together."),
         ]
         + RateLimitBucket.allCases.map { bucket in
             ConfigurationKey(
@@ -197,22 +197,22 @@ public enum ConfigurationSchema {
         case .friendRequest: "Friend requests."
         case .applicationCreate: "New applications and bot tokens."
         case .search: "Searches."
-        case .register: "New accounts, by address; not for loopback."
-        case .login: "Sign-ins, by address; not for loopback."
-        case .refresh: "Token refreshes, by address; not for loopback."
+        case .register: "New accounts, per IP address, except loopback."
+        case .login: "Logins, per IP address, except loopback."
+        case .refresh: "Token refreshes, per IP address, except loopback."
         }
     }
 
     private static let authentication: [ConfigurationKey] = [
         ConfigurationKey(
             "auth.registration", .choice(), \.authentication.registration,
-            "Who may make an account: anybody, people with an invite to a guild, or nobody.")
+            "Who may create an account: anyone, people with an invite to a guild, or no one.")
     ]
 
     private static let outgoing: [ConfigurationKey] = [
         ConfigurationKey(
             "outgoing.allowed_networks", list: .addressRange, \.outgoingAllowedNetworks,
-            "Private networks that addresses given by users (links, bot endpoints, push services) may lead to.")
+            "Private networks that URLs from users (links, bot endpoints, push services) may point to.")
     ]
 
     private static let previews: [ConfigurationKey] = [
@@ -226,7 +226,8 @@ public enum ConfigurationSchema {
     private static let logging: [ConfigurationKey] = [
         ConfigurationKey(
             "logging.level", .choice(or: ["warn": .warning, "err": .error, "fatal": .critical]), \.logging.level,
-            "The lowest level that is written."),
-        ConfigurationKey("logging.format", .choice(), \.logging.format, "Lines for people, or one JSON object a line."),
+            "The minimum log level."),
+        ConfigurationKey(
+            "logging.format", .choice(), \.logging.format, "Human-readable text, or one JSON object per line."),
     ]
 }

@@ -62,21 +62,21 @@ extension ExitStatus {
     public var meaning: String {
         switch self {
         case .success: "done"
-        case .failure: "failed otherwise"
-        case .wrongToken: "no such join token"
+        case .failure: "other failure"
+        case .wrongToken: "unknown join token"
         case .usedToken: "the join token was used by another node"
         case .expiredToken: "the join token has expired"
-        case .wrongCluster: "node, token and database are not of one cluster"
-        case .nameTaken: "another node has the name"
-        case .versionMismatch: "this build and the cluster's speak no common version"
-        case .noQuorum: "no quorum, more than half of the nodes would be needed"
-        case .noNode: "no node answers"
+        case .wrongCluster: "node, token and database belong to different clusters"
+        case .nameTaken: "the node name is already taken"
+        case .versionMismatch: "this build and the cluster have no wire version in common"
+        case .noQuorum: "no quorum: more than half of the nodes are needed"
+        case .noNode: "the node is unreachable"
         case .removed: "the node was removed from its cluster"
-        case .usage: "wrong command line"
-        case .unavailable: "something needed does not answer, or is taken (address, data directory)"
+        case .usage: "invalid command line"
+        case .unavailable: "a required service is unreachable, or an address or data directory is in use"
         case .cannotCreate: "a file cannot be written"
-        case .configuration: "the configuration, the database or Postgres's settings are refused"
-        case .interrupted: "ended by a second signal"
+        case .configuration: "the configuration, the database or Postgres's settings are invalid"
+        case .interrupted: "stopped by a second signal"
         }
     }
 }

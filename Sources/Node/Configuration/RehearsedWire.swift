@@ -13,7 +13,7 @@ package enum RehearsedWire {
         guard let part = environment[variable] else { return .own }
         guard isRehearsalAllowed else {
             throw CommandFailure(
-                .configuration, "environment \(variable): only debug builds rehearse upgrades; unset it")
+                .configuration, "environment \(variable): only debug builds simulate upgrades; unset it")
         }
         switch part {
         case "next": return .next

@@ -32,7 +32,7 @@ public struct SignInSettings: Sendable, Equatable {
         }
         if let sender, Mailbox(sender) == nil { refuse("mail.from", "needs a bare address, such as flux@example.org") }
         if mailPassword != nil, mailSecurity == .plain {
-            refuse("mail.security", "plain would show mail.password to the network; use starttls or tls")
+            refuse("mail.security", "plain would send mail.password unencrypted; use starttls or tls")
         }
         return found
     }

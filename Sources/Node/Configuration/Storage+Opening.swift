@@ -33,7 +33,7 @@ extension NodeConfiguration.Storage {
             let configuration = S3Configuration(
                 endpoint: s3.endpoint ?? "", bucket: s3.bucket ?? "", region: s3.region, credentials: credentials,
                 isPathStyle: s3.pathStyle)
-        else { throw CommandFailure(.configuration, "storage.s3.endpoint: no http:// or https:// URL") }
+        else { throw CommandFailure(.configuration, "storage.s3.endpoint: not an http:// or https:// URL") }
         return configuration
     }
 }

@@ -26,22 +26,24 @@ public struct VoiceSettings: Sendable, Equatable {
 
 extension ConfigurationSchema {
     static let voice: [ConfigurationKey] = [
-        ConfigurationKey("voice.enabled", .flag, \.voice.isEnabled, "Opens the media port. Set it alike on all nodes."),
+        ConfigurationKey(
+            "voice.enabled", .flag, \.voice.isEnabled, "Opens the media port. Use the same value on all nodes."),
         ConfigurationKey(
             "voice.listen", optional: .endpoint, \.voice.listen,
-            "The media port, UDP and TCP; 0.0.0.0 includes IPv6. Nothing: 7402, or a free port if that is taken, on the address of "
+            "The media port, UDP and TCP; 0.0.0.0 includes IPv6. Default: 7402, or a free port if that is taken, on the address of "
                 + "listen, or on all addresses behind a proxy."),
         ConfigurationKey(
             "voice.public_addresses", list: publicAddress, \.voice.publicAddresses,
-            "The addresses that clients are told instead, behind NAT."),
+            "The addresses advertised to clients, for a node behind NAT."),
         ConfigurationKey(
-            "voice.turn_urls", list: turnURL, \.voice.turnURLs, "Relays for clients that cannot reach the media port."),
+            "voice.turn_urls", list: turnURL, \.voice.turnURLs,
+            "TURN servers for clients that cannot reach the media port."),
         ConfigurationKey(
             "voice.turn_secret", optional: .secret("a secret"), \.voice.turnSecret, secret: true,
             "coturn's static-auth-secret."),
         ConfigurationKey(
             "voice.turn_secret_file", optional: .path, \.voice.turnSecretFile,
-            "A file that holds it, instead of turn_secret."),
+            "A file that contains it, instead of turn_secret."),
     ]
 
     private static let publicAddress = ConfigurationValueType<Endpoint>(

@@ -18,7 +18,7 @@ struct ServerData {
                     try await work(ServerData(database: database, storage: storage))
                 } catch StoreError.refused("42P01", _) {
                     throw CommandFailure(
-                        .versionMismatch, "the database is of an older version; start the node with this one first")
+                        .versionMismatch, "the database schema is outdated; start the node with this version first")
                 }
             }
         }

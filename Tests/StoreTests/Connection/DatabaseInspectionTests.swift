@@ -30,7 +30,7 @@ struct DatabaseInspectionTests {
         let database = try test.open(connections: 1)
         let cases = [
             (test.url + " options='-c default_transaction_read_only=on'", "is read-only"),
-            (test.url + " options='-c role=pg_monitor'", "user pg_monitor may not make tables in database \(name)"),
+            (test.url + " options='-c role=pg_monitor'", "user pg_monitor may not create tables in database \(name)"),
             (test.url.replacing("dbname=\(name)", with: "dbname=nowhere"), "does not exist"),
             (test.url.replacing("dbname=\(name)", with: "dbname=\(name)_latin"), "has the encoding LATIN1"),
         ]

@@ -25,7 +25,7 @@ import Testing
                 let refused = try await Self.command(["drain"], on: cluster[0])
                 #expect(refused.ending == .exit(16), "\(refused.errors)")
                 #expect(
-                    refused.errors.contains("The node is still draining: `flux node undrain` ends that."),
+                    refused.errors.contains("The node is still draining: `flux node undrain` cancels that."),
                     "\(refused.errors)")
                 #expect(await Self.slots(0, of: cluster) ?? 0 > 0)
             }
@@ -71,7 +71,7 @@ import Testing
             async let shown = Self.command(["status"], on: node)
             for answer in [try await listed, try await shown] {
                 #expect(answer.ending == .exit(17))
-                #expect(answer.errors.contains("has said nothing for 15s"), "\(answer.errors)")
+                #expect(answer.errors.contains("did not respond within 15s"), "\(answer.errors)")
             }
             node.proceed()
             let later = try await Self.command(["ls"], on: node)

@@ -32,7 +32,7 @@ import Testing
                 defer { stranger.remove() }
                 let alive = try await initialise(in: stranger, database: postgres.url, ["--anew"])
                 #expect(alive.ending == .exit(1))
-                #expect(alive.errors.contains("of which these nodes live: \(node.name);"), "\(alive.errors)")
+                #expect(alive.errors.contains("whose nodes are still running: \(node.name);"), "\(alive.errors)")
                 #expect(!FileManager.default.fileExists(atPath: stranger.file("identity.json")))
 
                 // Without what the node was nobody is let in by a mere start.
@@ -40,7 +40,7 @@ import Testing
                 try FileManager.default.removeItem(atPath: identity)
                 let refused = try await initialise(in: node.directory, database: postgres.url)
                 #expect(refused.ending == .exit(13))
-                #expect(refused.errors.contains("`flux node init --anew` makes a new cluster"), "\(refused.errors)")
+                #expect(refused.errors.contains("`flux node init --anew` creates a new cluster"), "\(refused.errors)")
                 try node.relaunch()
                 #expect(try await node.process.waitForEnd() == .exit(13))
 

@@ -81,7 +81,7 @@ import Testing
                 // Alive, it cannot be removed.
                 let alive = try await command(["remove", second.name], on: first)
                 #expect(alive.status == .exit(1))
-                #expect(alive.errors.contains("node \(second.name) lives"), "\(alive.errors)")
+                #expect(alive.errors.contains("node \(second.name) is running"), "\(alive.errors)")
 
                 // A restart, and the same command once more, which is now a restart.
                 #expect(try await second.stop() == .exit(0))
@@ -102,10 +102,10 @@ import Testing
 
                 // Dead, it is removed once and for all; asking again is no error.
                 try await again.kill()
-                for removed in ["removed", "was removed before"] {
+                for removed in ["removed", "was already removed"] {
                     let answer = try await eventually("the node to be dead") { () async throws -> Result? in
                         let answer = try await command(["remove", second.name], on: first)
-                        return answer.errors.contains("lives") ? nil : answer
+                        return answer.errors.contains("is running:") ? nil : answer
                     }
                     #expect(answer.status == .exit(0), "\(answer.errors)")
                     #expect(answer.lastLine == removed)
@@ -141,11 +141,11 @@ import Testing
                 #expect(try await command(["token", "revoke", good], on: first).status == .exit(0))
                 let unknown = try await refusedJoin(at: first.clusterAddress, token: good)
                 #expect(unknown.status == .exit(10))
-                #expect(unknown.errors.contains("the cluster knows no such token"), "\(unknown.errors)")
+                #expect(unknown.errors.contains("unknown token"), "\(unknown.errors)")
             }
             let garbled = try await refusedJoin(at: first.clusterAddress, token: String(used.dropLast()))
             #expect(garbled.status == .exit(10))
-            #expect(garbled.errors.contains("this is no join token"), "\(garbled.errors)")
+            #expect(garbled.errors.contains("this is not a join token"), "\(garbled.errors)")
 
             let short = try await token(on: first, ["--ttl", "1s"])
             _ = try await eventually("the token to expire") { () async throws -> Bool? in
@@ -171,7 +171,7 @@ import Testing
             try await withNode { other in
                 let foreign = try await refusedJoin(at: other.clusterAddress, token: token)
                 #expect(foreign.status == .exit(13))
-                #expect(foreign.errors.contains("not of the cluster that the token is for"), "\(foreign.errors)")
+                #expect(foreign.errors.contains("does not belong to the token's cluster"), "\(foreign.errors)")
                 // A private Postgres cannot be shared, which is said before anybody tries.
                 let alone = try await command(["token", "create"], on: other)
                 #expect(alone.status == .exit(78))
@@ -183,7 +183,7 @@ import Testing
                     "--admin-listen", "127.0.0.1:0", "--cluster-listen", "127.0.0.1:0",
                 ])
                 #expect(elsewhere.ending == .exit(13))
-                #expect(elsewhere.errors.contains("holds a node of cluster"), "\(elsewhere.errors)")
+                #expect(elsewhere.errors.contains("contains a node of cluster"), "\(elsewhere.errors)")
             }
 
             // Nor is a second cluster made in a database that has one.
@@ -288,7 +288,7 @@ import Testing
                 second.pause()
                 let removed = try await eventually("the node to be dead") { () async throws -> Result? in
                     let answer = try await command(["remove", second.name], on: first)
-                    return answer.errors.contains("lives") ? nil : answer
+                    return answer.errors.contains("is running:") ? nil : answer
                 }
                 #expect(removed.status == .exit(0), "\(removed.errors)")
                 second.proceed()

@@ -38,7 +38,7 @@ import Testing
                 #expect(try await node.client().send(.POST, "/api/v10/auth/register", account).status == 403)
             }
 
-            #expect(try await config("set", "limits.message_length", "many").text.contains("is refused; allowed:"))
+            #expect(try await config("set", "limits.message_length", "many").text.contains("is invalid; allowed:"))
             #expect(try await config("set", "listen", "a:1").text.contains("each node has it in its own configuration"))
 
             // A restart changes nothing, but one with an edited configuration changes all nodes.

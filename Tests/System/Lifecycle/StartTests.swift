@@ -58,7 +58,7 @@ import Testing
             ] {
                 let refused = try await Self.run([option, "127.0.0.1:\(port)"])
                 #expect(refused.ending == .exit(69))
-                let words = "flux: \(key) 127.0.0.1:\(port): cannot be listened on: Address already in use\n"
+                let words = "flux: \(key) 127.0.0.1:\(port): cannot listen: Address already in use\n"
                 #expect(refused.errors.hasSuffix(words), "\(refused.errors)")
             }
         }

@@ -13,7 +13,7 @@ public struct DatabaseInfo: Sendable {
 
     public init(_ database: Database) async throws(StoreError) {
         guard let row = try await database.run(Statement(Self.server)).first else {
-            throw .corrupt("the server says nothing of itself")
+            throw .corrupt("the server did not report its settings")
         }
         serverVersion = try row.integer("version")
         hasTables = try row.bool("has_tables")

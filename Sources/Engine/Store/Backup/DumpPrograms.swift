@@ -67,7 +67,7 @@ public struct DumpPrograms: Sendable {
         command.hearsTerminal = true
         let outcome = try await onThread("pg-dump") { [command] () throws(StoreError) in try command.run() }
         guard outcome.succeeded else {
-            throw .unusable("\(command.executable) ended with \(outcome.status): \(outcome.output)".onOneLine)
+            throw .unusable("\(command.executable) exited with \(outcome.status): \(outcome.output)".onOneLine)
         }
     }
 }

@@ -13,8 +13,8 @@ public struct ConnectionString: Sendable, CustomStringConvertible {
         if let mistake = Self.mistake(in: text) { throw .unusable(mistake) }
         guard let options = PQconninfoParse(text, nil) else {
             throw .unusable(
-                "libpq cannot read it; a URL is postgres://user:password@host:port/database, and behind a ? only "
-                    + "libpq's own parameters may stand, such as sslmode")
+                "libpq cannot parse it; a URL is postgres://user:password@host:port/database, and after a ? only "
+                    + "libpq's own parameters are allowed, such as sslmode")
         }
         defer { PQconninfoFree(options) }
         values = [:]
@@ -26,10 +26,10 @@ public struct ConnectionString: Sendable, CustomStringConvertible {
         }
         let ports = values["port"]?.split(separator: ",", omittingEmptySubsequences: false) ?? []
         guard ports.allSatisfy({ $0.isEmpty || UInt16($0).map { $0 > 0 } == true }) else {
-            throw .unusable("the port is no number from 1 to 65535; a : or / in a password is written %3A or %2F")
+            throw .unusable("the port is not a number from 1 to 65535; a : or / in a password is written %3A or %2F")
         }
         if let wanted = values["target_session_attrs"], ["read-only", "standby"].contains(wanted) {
-            throw .unusable("target_session_attrs=\(wanted) leads to servers that take no writes; leave it out")
+            throw .unusable("target_session_attrs=\(wanted) selects read-only servers; remove it")
         }
     }
 

@@ -42,7 +42,7 @@ public struct DatabaseInspection: Sendable {
             do throws(StoreError) {
                 let facts = try look()
                 if facts.encoding != "UTF8", facts.hasSchema {
-                    logger.warning("the database has the encoding \(facts.encoding), which cannot hold every message")
+                    logger.warning("the database has the encoding \(facts.encoding), which cannot store every message")
                 }
                 guard let refusal = facts.refusal else { return }
                 failure = .unusable(refusal)
@@ -59,7 +59,9 @@ public struct DatabaseInspection: Sendable {
         let connection = try Connection(configuration, isForLooking: true)
         let result = try connection.run([Statement(Self.facts)], until: .now + .seconds(5))
         if let failure = result.failure { throw failure.error }
-        guard let rows = result.rows.first, !rows.isEmpty else { throw .corrupt("the server says nothing of itself") }
+        guard let rows = result.rows.first, !rows.isEmpty else {
+            throw .corrupt("the server did not report its settings")
+        }
         let row = rows[0]
         return Facts(
             version: try row.integer("version"), versionName: try row.text("version_name"),
@@ -91,16 +93,16 @@ public struct DatabaseInspection: Sendable {
             if isReadOnly {
                 return
                     "database \(database) is read-only: the server is a standby, or default_transaction_read_only is on; "
-                    + "name the server that takes writes"
+                    + "use the primary server"
             }
             // One that has worked so far goes on.
             if encoding != "UTF8", !hasSchema {
                 return
-                    "database \(database) has the encoding \(encoding), which cannot hold every message; make one with "
+                    "database \(database) has the encoding \(encoding), which cannot store every message; create one with "
                     + "ENCODING 'UTF8' TEMPLATE template0"
             }
             if !mayCreate {
-                return "user \(user) may not make tables in database \(database); make it the owner: ALTER DATABASE "
+                return "user \(user) may not create tables in database \(database); make it the owner: ALTER DATABASE "
                     + "\(database) OWNER TO \(user)"
             }
             return nil

@@ -33,11 +33,11 @@ extension StoreError: CustomStringConvertible {
         switch self {
         case .unavailable(let reason): "Postgres cannot be reached: \(reason)"
         case .overloaded: "too many calls are waiting for Postgres"
-        case .timedOut: "Postgres did not answer in time"
+        case .timedOut: "Postgres timed out"
         case .constraint(let name, let state): "constraint \(name) refused the change (\(state))"
         case .refused(let state, let message): "Postgres refused the statement (\(state)): \(message)"
         case .fenced: "this node is no longer the owner"
-        case .corrupt(let what): "unexpected answer from Postgres: \(what)"
+        case .corrupt(let what): "unexpected response from Postgres: \(what)"
         case .invalid(let what): "statement does not fit its query: \(what)"
         case .unusable(let what): what
         case .unsafeSettings(let setting, let value, let remedy): "Postgres has \(setting) = \(value): \(remedy)"

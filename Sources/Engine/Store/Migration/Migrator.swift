@@ -29,7 +29,7 @@ public struct Migrator: Sendable {
                 do throws(StoreError) {
                     try transaction.runScript(migration.sql)
                 } catch .refused(_, let message) {
-                    throw .schema("step \(migration.number) \(migration.name) failed: \(message)")
+                    throw .schema("migration \(migration.number) \(migration.name) failed: \(message)")
                 }
                 try transaction.run(
                     Statement(
@@ -58,14 +58,14 @@ public struct Migrator: Sendable {
             guard try !row.isNull("is_same") else {
                 if try row.integer("oldest_reader", as: Int.self) <= newest { continue }
                 throw .schema(
-                    "the database has step \(number) (\(name)), which this version does not know: it was written by a "
-                        + "newer version that does not work beside this one; run that one, or restore a backup from before the upgrade"
+                    "the database has migration \(number) (\(name)), which this version does not know: it was written by a "
+                        + "newer version that is incompatible with this one; run that one, or restore a backup from before the upgrade"
                 )
             }
             guard try row.bool("is_same") else {
                 throw .schema(
-                    "step \(number) (\(name)) was applied with another content than this version has; "
-                        + "use the version that made this database")
+                    "migration \(number) (\(name)) was applied with a different checksum than this version has; "
+                        + "use the version that created this database")
             }
             present.insert(number)
         }

@@ -59,12 +59,12 @@ extension PrivatePostgres {
                 throw .unusable("\(configuration.dataDirectory) has no private Postgres")
             }
             guard let from = old.programs.major, let newest = ServerPrograms.installed().last else {
-                throw .cannotStart("\(old.programs.control) does not tell its version")
+                throw .cannotStart("\(old.programs.control) did not report its version")
             }
             guard from < newest.major else { return .isNewest(from) }
             let kept = "\(old.place.data)-\(from)"
             guard !FileManager.default.fileExists(atPath: kept) else {
-                throw .unusable("\(kept) is in the way, from an earlier upgrade: remove it, or move it away")
+                throw .unusable("\(kept) is left over from an earlier upgrade: remove it, or move it away")
             }
             let dump = old.place.root + "/upgrade.dump"
             defer { unlink(dump) }
@@ -113,7 +113,7 @@ extension PrivatePostgres {
     private static func run(_ executable: String, _ arguments: [String]) throws(StoreError) {
         let outcome = try ProgramCall(executable, arguments).run()
         guard outcome.succeeded else {
-            throw .unusable("\(executable) ended with \(outcome.status): \(outcome.output)".onOneLine)
+            throw .unusable("\(executable) exited with \(outcome.status): \(outcome.output)".onOneLine)
         }
     }
 

@@ -139,7 +139,7 @@ public final class PrivatePostgres: Sendable {
             kill(former, SIGQUIT)
             let deadline = ContinuousClock.now + .seconds(60)
             while process == former {
-                guard ContinuousClock.now < deadline else { throw .cannotStart("process \(former) does not end") }
+                guard ContinuousClock.now < deadline else { throw .cannotStart("process \(former) does not exit") }
                 usleep(10_000)
             }
         }
@@ -240,7 +240,7 @@ public final class PrivatePostgres: Sendable {
             } catch {
                 // Whoever started it does so again; waiting would be for nobody.
                 guard process != nil else {
-                    throw .cannotStart("it ended before it accepted connections; see \(place.log)")
+                    throw .cannotStart("it exited before it accepted connections; see \(place.log)")
                 }
                 guard ContinuousClock.now < deadline else {
                     throw .cannotStart("it does not accept connections: \(error)")
@@ -285,7 +285,7 @@ public final class PrivatePostgres: Sendable {
         guard outcome.succeeded else {
             // The last lines say why; the rest is in the file.
             let log = (try? String(contentsOfFile: place.log, encoding: .utf8))?.suffix(600) ?? ""
-            throw .cannotStart("\(executable) ended with \(outcome.status): \(outcome.output)\n\(log)".onOneLine)
+            throw .cannotStart("\(executable) exited with \(outcome.status): \(outcome.output)\n\(log)".onOneLine)
         }
         return outcome.output
     }
@@ -298,7 +298,7 @@ public final class PrivatePostgres: Sendable {
                 try FileManager.default.createDirectory(
                     atPath: path, withIntermediateDirectories: true, attributes: [.posixPermissions: Int(mode)])
             } catch {
-                throw .cannotStart("\(path) cannot be made: \(error)")
+                throw .cannotStart("\(path) cannot be created: \(error)")
             }
         }
         guard let user else { return }

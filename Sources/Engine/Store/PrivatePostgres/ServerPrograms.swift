@@ -21,8 +21,8 @@ struct ServerPrograms: Sendable, Equatable {
         }
         // A newer one, which is what comes without a number, cannot read the data.
         throw .cannotStart(
-            "its data is of Postgres \(version), whose programs were not found; install them (Debian, Ubuntu: apt-get "
-                + "install postgresql-\(version)). To go on with a newer version, install that one beside it and run "
+            "its data is from Postgres \(version), whose programs were not found; install them (Debian, Ubuntu: apt-get "
+                + "install postgresql-\(version)). To use a newer version, install it as well and run "
                 + "`flux postgres upgrade`")
     }
 

@@ -51,7 +51,7 @@ struct ServerUser: Sendable, Equatable {
     func own(_ path: String) throws(StoreError) {
         guard isForeign else { return }
         guard chown(path, userID, groupID) == 0 else {
-            throw .cannotStart("\(path) cannot be given to \(name): \(String(cString: strerror(errno)))")
+            throw .cannotStart("\(path) cannot be chowned to \(name): \(String(cString: strerror(errno)))")
         }
     }
 

@@ -18,33 +18,32 @@ struct AdminCommand: ParsableCommand {
     /// `flux admin provision`.
     struct Provision: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Make many accounts, guilds and memberships at once, for load tests and imports.",
+            abstract: "Create accounts, guilds and memberships in bulk, for load tests and imports.",
             discussion: """
-                Writes one JSON line a person: {user_id, username, access_token, guild_ids, channel_ids}. Guild g has the \
-                people g*M to g*M+M-1, counted round; the first owns it. The accounts have no password, and the \
-                tokens are good for 15 minutes: run it again with the same prefix and numbers, and it finds what it \
-                made and gives new ones.
+                Writes one JSON line per person: {user_id, username, access_token, guild_ids, channel_ids}. Guild g has the \
+                people g*M to g*M+M-1, wrapping around; the first owns it. The accounts have no password, and the tokens are \
+                valid for 15 minutes. Run it again with the same prefix and numbers to get new tokens for the same accounts.
                 """)
 
         @Option(help: "The node's admin port (or FLUX_ADMIN).")
         var admin = AdminOptions.presetAddress
 
-        @Option(help: "How many accounts.")
+        @Option(help: "Number of accounts.")
         var users = 1
 
-        @Option(help: "How many guilds.")
+        @Option(help: "Number of guilds.")
         var guilds = 0
 
-        @Option(help: "How many members in each guild.")
+        @Option(help: "Number of members per guild.")
         var members = 1
 
-        @Option(help: "How many text channels in each guild.")
+        @Option(help: "Number of text channels per guild.")
         var channels = 1
 
-        @Option(help: "What usernames begin with: 1 to 24 of a-z, 0-9, . and _")
+        @Option(help: "Username prefix: 1 to 24 of a-z, 0-9, . and _")
         var prefix = "user"
 
-        @Option(help: "Where the lines go; - for standard output.", completion: .file())
+        @Option(help: "The output file; - for standard output.", completion: .file())
         var out = "-"
 
         /// The node makes everything before it sends the first line.

@@ -11,7 +11,7 @@ struct AdminOptions: ParsableArguments {
         return given.isEmpty ? "http://127.0.0.1:9400" : given
     }
 
-    @Option(help: ArgumentHelp("The admin port of the node that is asked (or FLUX_ADMIN).", valueName: "url"))
+    @Option(help: ArgumentHelp("The node's admin port (or FLUX_ADMIN).", valueName: "url"))
     var admin = AdminOptions.presetAddress
 
     @Flag(help: "Print one JSON object.")

@@ -10,11 +10,11 @@ struct BackupCommand: AsyncParsableCommand {
         commandName: "backup",
         abstract: "Copy database, files, identity and configuration into a new directory.",
         discussion: """
-            The nodes may keep running. In a cluster, run it on any one node. The backup holds every key of the server: \
+            The nodes may keep running. In a cluster, run it on any one node. The backup contains all of the server's keys: \
             keep it private. \(ConfigurationOptions.installedHelp)
             """)
 
-    @Argument(help: "The directory to make.", completion: .directory)
+    @Argument(help: "The directory to create.", completion: .directory)
     var directory: String
 
     @Flag(help: "Succeed even if files are missing, or only other nodes have them.")
@@ -31,9 +31,10 @@ struct BackupCommand: AsyncParsableCommand {
         print(
             json
                 ? String(decoding: manifest.json.encoded(), as: UTF8.self)
-                : "\(directory) holds the database of \(manifest.begunAt.iso8601) and \(manifest.fileCount) files")
+                : "\(directory) contains the database as of \(manifest.begunAt.iso8601) and \(manifest.fileCount) files"
+        )
         if let missing = manifest.missingFileCount, missing > 0 {
-            AdminOptions.advise(["The backup lacks \(missing) files that the database names."])
+            AdminOptions.advise(["The backup is missing \(missing) files that the database refers to."])
         }
     }
 }

@@ -6,7 +6,7 @@ extension ConfigurationCommand {
     /// `flux config shared`.
     struct Shared: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show the settings that the cluster keeps for all nodes.")
+            abstract: "Show the settings that all nodes share.")
 
         @OptionGroup var options: AdminOptions
 
@@ -25,8 +25,8 @@ extension ConfigurationCommand {
         static let configuration = CommandConfiguration(
             commandName: "set", abstract: "Change a shared setting on all nodes, while they run.",
             discussion: """
-                It is in force within a second and outlasts restarts. To edit the key in one node's configuration and \
-                restart that node does the same.
+                It takes effect within a second and persists across restarts. Editing the key in one node's configuration \
+                and restarting that node does the same.
                 """)
 
         @OptionGroup var options: AdminOptions

@@ -14,8 +14,8 @@ struct ConfigurationCommand: ParsableCommand {
     /// `flux config check`.
     struct Check: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Read a configuration and tell everything that is wrong with it.",
-            discussion: "Exit status: 0 when a node would start with it, 78 when not. Nothing is started or written.")
+            abstract: "Validate a configuration and list all errors.",
+            discussion: "Exit status: 0 if it is valid, otherwise 78. Nothing is started or written.")
 
         @OptionGroup var options: ConfigurationOptions
 
@@ -38,7 +38,7 @@ struct ConfigurationCommand: ParsableCommand {
                 AdminOptions.advise(warnings.map { "warning: " + $0 })
                 guard problems.isEmpty else { throw ConfigurationProblems(problems: problems) }
                 let file = options.file(ProcessInfo.processInfo.environment)
-                print("\(file ?? "the default configuration") is fine")
+                print("\(file ?? "the default configuration") is valid")
             }
             if !problems.isEmpty { throw ExitCode(ExitStatus.configuration.rawValue) }
         }
@@ -68,15 +68,15 @@ struct ConfigurationCommand: ParsableCommand {
     /// `flux config print`.
     struct Print: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Print the configuration in force, and where each value comes from.",
-            discussion: "Secrets are shown as ***. The cluster overrules the keys that `flux config shared` lists.")
+            abstract: "Print the effective configuration, and where each value comes from.",
+            discussion: "Secrets are shown as ***. The cluster overrides the keys that `flux config shared` lists.")
 
         @OptionGroup var options: ConfigurationOptions
 
-        @Flag(help: "Print the reference file instead: every key with its default and its meaning.")
+        @Flag(help: "Print the reference file instead: every key with its default and description.")
         var reference = false
 
-        @Flag(help: "Print a table in Markdown: every key with its default and its meaning.")
+        @Flag(help: "Print a table in Markdown: every key with its default and description.")
         var table = false
 
         func run() throws {

@@ -31,7 +31,8 @@ extension ConfigurationOptions {
     func installation(toBeWrittenTo path: String, from base: String?) throws -> Installation {
         let folder = URL(fileURLWithPath: path).deletingLastPathComponent().path
         guard FileManager.default.isWritableFile(atPath: folder) else {
-            throw CommandFailure(.cannotCreate, "\(path) cannot be written; run this as root, or name another --config")
+            throw CommandFailure(
+                .cannotCreate, "\(path) cannot be written; run this as root, or specify another --config")
         }
         var options = self
         options.config = base ?? ""

@@ -4,7 +4,7 @@ import Foundation
 
 /// The options that override a node's configuration.
 struct ConfigurationOptions: ParsableArguments {
-    @Option(help: "The YAML file (or FLUX_CONFIG). Without one the defaults stand.", completion: .file())
+    @Option(help: "The YAML file (or FLUX_CONFIG). If omitted, the defaults are used.", completion: .file())
     var config: String?
 
     @Option(help: "The node's name.")
@@ -19,7 +19,7 @@ struct ConfigurationOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Where metrics, health and the admin API are served.", valueName: "host:port"))
     var adminListen: String?
 
-    @Option(help: "The directory of keys, files and the private Postgres.", completion: .directory)
+    @Option(help: "The directory for keys, files and the private Postgres.", completion: .directory)
     var dataDir: String?
 
     @Option(help: "A postgres:// URL. Other users of the machine can see it: prefer database.url_file.")
@@ -36,7 +36,7 @@ struct ConfigurationOptions: ParsableArguments {
     mutating func validate() throws {
         for assignment in assignments where !assignment.contains("=") {
             // The typed text may be a secret.
-            throw ValidationError("--set: expected key=value, with the = between them")
+            throw ValidationError("--set: expected key=value")
         }
     }
 

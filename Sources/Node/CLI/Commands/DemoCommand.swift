@@ -10,14 +10,14 @@ import Logging
 struct DemoCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "demo",
-        abstract: "Fill a new server with a made-up community, for a look around.",
+        abstract: "Fill a new server with a demo community.",
         discussion: """
-            Writes thirteen people, three guilds and ten weeks of talk into the data directory and the database of a node \
-            that does not run, and says how to log in. `flux node run` with the same options then serves them. A server \
-            on which people have accounts is refused and stays as it is.
+            Writes thirteen people, three guilds and ten weeks of messages into the data directory and database of a stopped \
+            node, and prints how to log in. Then start it with `flux node run` and the same options. A server that already \
+            has accounts is left unchanged.
             """)
 
-    @Option(help: "Everybody's password: 8 to 72 characters. Without it one is made up.")
+    @Option(help: "The password of all accounts: 8 to 72 characters. If omitted, one is generated.")
     var password: String?
 
     @OptionGroup var options: ConfigurationOptions
@@ -36,7 +36,7 @@ struct DemoCommand: AsyncParsableCommand {
         print(
             """
             Log in as \(DemoCommunity.visitor) with the password \(password)
-            In another browser be somebody else, such as jonas, greta or aylin: all have this password.
+            In another browser, log in as jonas, greta or aylin, with the same password.
             """)
     }
 

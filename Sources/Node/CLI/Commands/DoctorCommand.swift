@@ -6,10 +6,10 @@ import FluxCore
 struct DoctorCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "doctor",
-        abstract: "Find the usual faults of this machine's node, and say what to do.",
+        abstract: "Check this machine's node for common problems, and suggest fixes.",
         discussion: """
-            Checks clock, disk, descriptors, Postgres, bucket, certificate, proxy and the ports of other nodes. Ends with \
-            status 1 if it finds a problem; warnings do not count. \(ConfigurationOptions.installedHelp)
+            Checks clock, disk, file descriptors, Postgres, bucket, certificate, proxy and the ports of other nodes. Exits \
+            with status 1 if it finds a problem; warnings do not count. \(ConfigurationOptions.installedHelp)
             """)
 
     @Flag(help: "Print one JSON object.")

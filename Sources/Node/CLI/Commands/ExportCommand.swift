@@ -4,12 +4,12 @@ import FluxData
 /// `flux export`.
 struct ExportCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "export", abstract: "Write a guild to files.", subcommands: [OfGuild.self])
+        commandName: "export", abstract: "Export a guild to files.", subcommands: [OfGuild.self])
 
     /// `flux export guild`.
     struct OfGuild: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "guild", abstract: "Write a guild in the JSON format of DiscordChatExporter, with its files.",
+            commandName: "guild", abstract: "Export a guild in the JSON format of DiscordChatExporter, with its files.",
             discussion: """
                 Run it on a node's machine, with the node's configuration. The node may be running. Private channels are \
                 included. `flux import discord` reads the folder on another server.
@@ -18,7 +18,7 @@ struct ExportCommand: ParsableCommand {
         @Argument(help: "The guild's id or name.")
         var guild: String
 
-        @Option(help: "A new folder for the export; guild-ID if left out.", completion: .directory)
+        @Option(help: "A new folder for the export; guild-ID if omitted.", completion: .directory)
         var out: String?
 
         @OptionGroup var options: ConfigurationOptions

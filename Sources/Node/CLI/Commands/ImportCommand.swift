@@ -5,7 +5,7 @@ import FluxData
 /// `flux import`.
 struct ImportCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "import", abstract: "Bring a guild in from Discord or from another Flux.",
+        commandName: "import", abstract: "Import a guild from Discord or from another Flux server.",
         subcommands: [Discord.self])
 
     /// `flux import discord`.
@@ -13,9 +13,9 @@ struct ImportCommand: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Import the JSON files of DiscordChatExporter or of `flux export guild`.",
             discussion: """
-                Run it on a node's machine, with the node's configuration. The node may be running. The guild appears when all \
-                of it is written. After an interruption, run the same command again. Everything that is left out is named on \
-                standard output, with its file and line.
+                Run it on a node's machine, with the node's configuration. The node may be running. The guild appears when \
+                the import is complete. To resume after an interruption, run the same command again. Everything that is \
+                skipped is listed on standard output, with its file and line.
                 """)
 
         @Argument(help: "A JSON file, or a folder with such files at any depth.", completion: .file())
@@ -24,10 +24,10 @@ struct ImportCommand: ParsableCommand {
         @Option(help: ArgumentHelp("The account that will own the guild.", valueName: "username"))
         var owner: String?
 
-        @Option(help: "The folder of the media, if the exporter was given one.", completion: .directory)
+        @Option(help: "The media folder, if the exporter was given one.", completion: .directory)
         var mediaDir: String?
 
-        @Flag(help: "Only read the messages and name the broken ones. Needs no server.")
+        @Flag(help: "Only validate the messages and list the invalid ones. Needs no server.")
         var dryRun = false
 
         @OptionGroup var options: ConfigurationOptions
@@ -36,7 +36,7 @@ struct ImportCommand: ParsableCommand {
             let importer = try Importer(path, mediaFolder: mediaDir)
             if dryRun { return try importer.check() }
             guard let owner else {
-                throw CommandFailure(.usage, "--owner is missing: name the account that will own the guild")
+                throw CommandFailure(.usage, "--owner is missing: specify the account that will own the guild")
             }
             try await importer.run(into: options.installation(), owner: owner)
         }

@@ -11,15 +11,15 @@ import Logging
 struct NodeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "node",
-        abstract: "Run a node, and see and change its cluster.",
+        abstract: "Run a node and manage its cluster.",
         discussion: """
             One node is a cluster of one. A second one joins it:
 
               on a node of the cluster   flux node token create
               on the new machine         flux node join HOST:7400 --token TOKEN --cluster-listen ADDRESS:7400
 
-            `run`, `init` and `join` are about the data directory of this machine. The others ask a running node through \
-            its admin port.
+            `run`, `init` and `join` work on this machine's data directory. The others call a running node through its admin \
+            port.
             """,
         subcommands: [
             Run.self, Init.self, Join.self, NodeTokenCommand.self, List.self, Status.self, Drain.self,
@@ -31,12 +31,12 @@ struct NodeCommand: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Run a node until SIGTERM.",
             discussion: """
-                The options override the configuration file and FLUX_* variables. On an empty data directory it makes a \
-                cluster first, as `flux node init` does. SIGTERM or SIGINT drains: the node \
-                goes unready, its clients are told to reconnect, everything accepted is committed, then it ends with \
-                status 0. Another one, a second later or more, ends it at once. SIGHUP reads the certificates again.
+                The options override the configuration file and FLUX_* variables. With an empty data directory it first \
+                creates a cluster, like `flux node init`. SIGTERM or SIGINT starts a graceful shutdown: the node stops being \
+                ready, tells its clients to reconnect, commits all accepted writes, and exits with status 0. A second \
+                signal, at least a second later, stops it immediately. SIGHUP reloads the certificates.
 
-                While it serves, node.json in the data directory holds its process id and addresses.
+                While it runs, node.json in the data directory contains its process id and addresses.
                 """)
 
         @OptionGroup var options: ConfigurationOptions
@@ -49,20 +49,20 @@ struct NodeCommand: ParsableCommand {
     /// `flux node init`.
     struct Init: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Make a new cluster and its first node, without running it.",
+            abstract: "Create a new cluster and its first node, without running it.",
             discussion: """
-                Makes the cluster's id, its certificate authority and the node's certificate in the data directory, and \
-                the schema in the database. Where that was done it changes nothing. A database that belongs to another \
-                cluster is refused.
+                Creates the cluster's id, its certificate authority and the node's certificate in the data directory, and \
+                the schema in the database. If they exist, it changes nothing. A database that belongs to another cluster is \
+                rejected.
 
-                With --anew a cluster that is over does not stand in the way: one whose nodes are gone for good with what \
-                they were (identity.json), or of which the database is a copy. It is refused while a node of it lives. The \
-                new cluster keeps everything that was said, accounts included; nodes and join tokens of the old one mean \
-                nothing to it. What the node of this data directory was stays in identity-CLUSTER.json. It makes a new \
-                cluster each time; after an interruption it goes on.
+                With --anew it replaces the database's old cluster. Use that if all its nodes are lost together with their \
+                identity.json, or if the database is a copy. It fails while a node of the old cluster is running. The new \
+                cluster keeps all data, including accounts; the old nodes and join tokens become invalid. This node's old \
+                identity is saved as identity-CLUSTER.json. Each run creates another cluster, but an interrupted run is \
+                resumed.
                 """)
 
-        @Flag(help: "Make a new cluster in the place of one that is over, and keep what was said in it.")
+        @Flag(help: "Replace a lost or copied cluster with a new one, and keep its data.")
         var anew = false
 
         @Flag(help: "Print one JSON object.")
@@ -89,24 +89,25 @@ struct NodeCommand: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Join a cluster, then run the node until SIGTERM.",
             discussion: """
-                Asks the node at HOST:PORT, which is the cluster_listen of any node of the cluster. It is believed only \
-                when it shows the authority that the token names. The node gets its number, its certificate and the \
-                database's URL, and then runs as with `flux node run`, which is how it is started from then on. Repeated, \
-                it only runs.
+                Contacts the node at HOST:PORT, which is the cluster_listen of any node in the cluster. That node is trusted \
+                only if its certificate authority matches the token. The new node receives its id, its certificate and the \
+                database URL, and then runs. From then on, start it with `flux node run`. If it has joined already, it only \
+                runs.
 
-                Exit status, beside those of `run`: 10 the cluster knows no such token, 11 the token was used, 12 it has \
-                expired, 13 another cluster, 14 the name is taken, 15 this build is too old or too new for the cluster, \
-                17 no node answers, 69 Postgres does not answer. Then nothing has changed.
+                Exit status, in addition to those of `run`: 10 unknown token, 11 token already used, 12 token expired, 13 \
+                wrong cluster, 14 name already taken, 15 this build is too old or too new for the cluster, 17 node \
+                unreachable, 69 Postgres unreachable. In these cases nothing has changed.
                 """)
 
         @Argument(help: ArgumentHelp("A node of the cluster.", valueName: "host:port"))
         var address: String
 
         @Option(
-            help: "What `flux node token create` printed. Other users of the machine can see it: prefer --token-file.")
+            help: "The token from `flux node token create`. Other users of the machine can see it: prefer --token-file."
+        )
         var token: String?
 
-        @Option(help: "A file that holds the token.", completion: .file())
+        @Option(help: "A file that contains the token.", completion: .file())
         var tokenFile: String?
 
         @OptionGroup var options: ConfigurationOptions
@@ -117,7 +118,7 @@ struct NodeCommand: ParsableCommand {
                 throw ValidationError("\(address): expected host:port\(objection)")
             }
             guard (token == nil) != (tokenFile == nil) else {
-                throw ValidationError("give one of --token and --token-file")
+                throw ValidationError("specify either --token or --token-file")
             }
         }
 
@@ -125,7 +126,7 @@ struct NodeCommand: ParsableCommand {
             guard let address = Endpoint(address) else { throw CommandFailure(.usage, "expected host:port") }
             guard let token = JoinToken(parsing: try text()) else {
                 throw CommandFailure(
-                    .wrongToken, "this is no join token; take the whole line that `flux node token create` printed")
+                    .wrongToken, "this is not a join token; copy the whole line that `flux node token create` printed")
             }
             try await NodeCommand.run(options, joining: NodeJoining(address: address, token: token))
         }

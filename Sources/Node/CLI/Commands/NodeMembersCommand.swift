@@ -9,8 +9,8 @@ extension NodeCommand {
         static let configuration = CommandConfiguration(
             commandName: "ls", abstract: "List the nodes of the cluster.",
             discussion: """
-                State: active takes part; draining gives its slots away; left has gone in good order and may be started \
-                again; dead is one of the first two whose heartbeats have stopped.
+                States: active is serving; draining is handing over its slots; left has shut down gracefully and may be \
+                started again; dead was active or draining, but its heartbeats have stopped.
                 """)
 
         @OptionGroup var options: AdminOptions
@@ -33,10 +33,10 @@ extension NodeCommand {
     /// `flux node status`.
     struct Status: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show one node, and how the cluster looks from it.",
+            abstract: "Show one node's status and its view of the cluster.",
             discussion: """
-                What `flux node ls` shows stands in Postgres; this shows what the node itself sees: whom it holds alive, to \
-                whom it has links, who owns how many slots.
+                `flux node ls` reads from Postgres. This shows the node's own view: which nodes it considers alive, which it \
+                is connected to, and how many slots each owns.
                 """)
 
         @OptionGroup var options: AdminOptions
@@ -53,7 +53,7 @@ extension NodeCommand {
                     ["version", "\(answer["version"]?.stringValue ?? ""), wire \(answer["wire"]?.stringValue ?? "")"],
                     ["ready", reasons.isEmpty ? "yes" : "no: " + reasons.joined(separator: "; ")],
                     ["state", NodeCommand.state(node)],
-                    ["certified until", TextTable.moment(node["certified_until"])],
+                    ["certificate expires", TextTable.moment(node["certified_until"])],
                     ["unowned slots", "\(answer["unowned_slots"]?.intValue ?? 0) of \(Slot.count)"],
                 ])
                 let members = (answer["view"]?.arrayValue ?? []).map { member in
@@ -76,15 +76,15 @@ extension NodeCommand {
     /// `flux node drain`.
     struct Drain: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Give all slots and clients of a node to the others, and keep it running.",
+            abstract: "Move all slots and clients of a node to the other nodes, and keep it running.",
             discussion: """
-                Returns when nothing is left to give away. The node is not ready, and gets neither slots nor clients until \
-                `flux node undrain` or its next start. Sessions go on, on the nodes that their clients come to. The only \
-                node of a cluster has nobody to give anything to, and keeps what it has.
+                Returns when the node is drained. It is then not ready, and gets no slots or clients until `flux node \
+                undrain` or its next start. Sessions resume on the nodes that their clients reconnect to. The only node of a \
+                cluster keeps its slots and clients.
 
-                Exit status 16: the node still has slots, and reaches none of the others or at most half of the cluster, so \
-                nobody can take them; 1: it still has slots for another reason, which is said. A drain that failed stays in \
-                force: `flux node undrain` ends it, and the same command tries again.
+                Exit status 16: the node still has slots, because it reaches no other node or at most half of the cluster; \
+                1: it still has slots for another reason, which is printed. After a failure the node keeps draining: run the \
+                command again to retry, or `flux node undrain` to cancel.
                 """)
 
         /// Longer than the node takes: a minute for its slots, ten seconds for its clients, and the answers of Postgres.
@@ -103,30 +103,29 @@ extension NodeCommand {
     /// `flux node undrain`.
     struct Undrain: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Let a drained node take its share of the slots again.")
+            abstract: "Return a drained node to service.")
 
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
             let answer = try await options.client().call(.POST, ClusterRoutes.root + "/undrain")
-            options.show(answer) { _ in ["takes part again"] }
+            options.show(answer) { _ in ["is active again"] }
         }
     }
 
     /// `flux node leave`.
     struct Leave: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Let a node leave the cluster in good order, and end its process.",
+            abstract: "Drain a node and shut it down gracefully.",
             discussion: """
-                Drains the node, commits everything that was accepted, and ends the process; returns when it has ended. A node \
-                that cannot be drained does not leave: the exit statuses are those of `flux node drain`, and the node goes on, \
-                draining; but the last one that has not left goes. SIGTERM ends it in any case; the others then take its \
-                slots when it is gone. A node that has left is still a member and may be started again; `flux node remove` \
-                on another node makes it none. A service manager that starts it again after an end with status 0 makes it \
-                a node that takes part again.
+                Drains the node, commits all accepted writes, and returns when the process has exited. A node that cannot be \
+                drained keeps running and draining, with the exit statuses of `flux node drain`. The cluster's last node can \
+                always leave. SIGTERM stops a node in any case; the others then take over its slots. A node that has left is \
+                still a member and may be started again, also by a service manager that restarts it after exit status 0. To \
+                remove it, run `flux node remove` on another node.
 
-                A node that has left answers nobody, so a repeated command fails with status 17. With --data-dir it looks \
-                there, and it is no error.
+                A node that has left does not respond, so repeating the command fails with status 17. With --data-dir the \
+                command checks that directory and succeeds.
                 """)
 
         /// Longer than a drained node takes to end what is open.
@@ -135,7 +134,7 @@ extension NodeCommand {
         @OptionGroup var options: AdminOptions
 
         @Option(
-            help: "The node's data directory on this machine: tells whether a node that does not answer has left.",
+            help: "The node's data directory on this machine: shows whether an unreachable node has left.",
             completion: .directory)
         var dataDir: String?
 
@@ -145,7 +144,7 @@ extension NodeCommand {
             do {
                 answer = try await client.call(
                     .POST, ClusterRoutes.root + "/leave", within: Drain.timeout,
-                    ifUnanswered: "The node may leave all the same.")
+                    ifUnanswered: "The node may still leave.")
             } catch let failure as CommandFailure where failure.status == .noNode && hasLeft {
                 options.show(["leaving": false]) { _ in ["has left already"] }
                 return
@@ -154,7 +153,7 @@ extension NodeCommand {
             while await client.isAnswered() {
                 guard ContinuousClock.now < end else {
                     throw CommandFailure(
-                        .failure, "the node has not ended after \(TimeText.text(Self.timeout)); see its log")
+                        .failure, "the node has not exited after \(TimeText.text(Self.timeout)); see its log")
                 }
                 try await Task.sleep(for: .milliseconds(100))
             }
@@ -167,10 +166,10 @@ extension NodeCommand {
     /// `flux node remove`.
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Remove a dead node for good.",
+            abstract: "Permanently remove a dead node.",
             discussion: """
-                Its certificate is accepted no longer, its slots are free, its name may be given again. A node that lives \
-                is refused: it leaves by `flux node leave`. One that was removed already is no error.
+                Its certificate is revoked, its slots are released, and its name can be reused. A running node cannot be \
+                removed: use `flux node leave` first. Removing a node twice is not an error.
                 """)
 
         @OptionGroup var options: AdminOptions
@@ -183,12 +182,12 @@ extension NodeCommand {
 
         func run() async throws {
             guard ConfigurationValueType<String>.nodeName.parse(.scalar(name)) != nil else {
-                throw CommandFailure(.usage, "\(name): no node can have this name")
+                throw CommandFailure(.usage, "\(name): invalid node name")
             }
             let answer = try await options.client().call(
                 .DELETE, ClusterRoutes.root + "/nodes/\(name)", body: ["lose_files": .bool(loseFiles)])
             options.show(answer) { answer in
-                [answer["removed"]?.boolValue == true ? "removed" : "was removed before"]
+                [answer["removed"]?.boolValue == true ? "removed" : "was already removed"]
             }
         }
     }

@@ -8,21 +8,21 @@ import FluxSecurity
 struct NodeTokenCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "token",
-        abstract: "Make, list and revoke the tokens with which nodes join.",
+        abstract: "Create, list and revoke join tokens.",
         subcommands: [Create.self, List.self, Revoke.self])
 
     /// `flux node token create`.
     struct Create: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Make a token that lets one node in.",
+            abstract: "Create a token that lets one node join.",
             discussion: """
-                Standard output has the token alone, standard error what to do with it. It names the cluster and its \
-                authority, and holds a secret that is good once and until it expires; nobody can show it again.
+                Prints the token on standard output, and instructions on standard error. The token identifies the cluster \
+                and its certificate authority. It can be used once, until it expires, and cannot be shown again.
                 """)
 
         @OptionGroup var options: AdminOptions
 
-        @Option(help: "How long it is good: 1s to 30d (s, m, h or d).")
+        @Option(help: "How long it is valid: 1s to 30d (s, m, h or d).")
         var ttl = TimeText.text(.seconds(JoinToken.defaultLifetimeSeconds))
 
         private var seconds: Int? {
@@ -32,7 +32,7 @@ struct NodeTokenCommand: ParsableCommand {
         }
 
         mutating func validate() throws {
-            guard seconds != nil else { throw ValidationError("--ttl \(ttl): expected a time from 1s to 30d") }
+            guard seconds != nil else { throw ValidationError("--ttl \(ttl): expected a duration from 1s to 30d") }
         }
 
         func run() async throws {
@@ -52,7 +52,7 @@ struct NodeTokenCommand: ParsableCommand {
     /// `flux node token ls`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "ls", abstract: "List the tokens: unused ones, used ones and by whom, expired ones.")
+            commandName: "ls", abstract: "List the unused, used and expired tokens.")
 
         @OptionGroup var options: AdminOptions
 
@@ -74,8 +74,8 @@ struct NodeTokenCommand: ParsableCommand {
     /// `flux node token revoke`.
     struct Revoke: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Revoke a token, so that it lets nobody in any more.",
-            discussion: "A node that joined with it stays a member. A token that is gone already is no error.")
+            abstract: "Revoke a token.",
+            discussion: "A node that joined with it stays a member. Revoking a token twice is not an error.")
 
         @OptionGroup var options: AdminOptions
 
@@ -85,11 +85,11 @@ struct NodeTokenCommand: ParsableCommand {
         func run() async throws {
             // An id as it is: nothing in it needs escaping, and what does is neither an id nor a token.
             guard token.utf8.allSatisfy({ $0.isTokenByte }), !token.isEmpty else {
-                throw CommandFailure(.usage, "\(token): neither a token nor the id of one (`flux node token ls`)")
+                throw CommandFailure(.usage, "\(token): not a token or a token id (`flux node token ls`)")
             }
             let answer = try await options.client().call(.DELETE, ClusterRoutes.root + "/tokens/\(token)")
             options.show(answer) { answer in
-                [answer["revoked"]?.boolValue == true ? "revoked" : "there is no such token (any more)"]
+                [answer["revoked"]?.boolValue == true ? "revoked" : "no such token"]
             }
         }
     }

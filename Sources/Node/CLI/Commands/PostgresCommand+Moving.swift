@@ -9,14 +9,14 @@ extension PostgresCommand {
     /// `flux postgres restore`.
     struct Restore: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Put a backup into the private Postgres, while no node runs on it.",
+            abstract: "Restore a dump into the private Postgres, while its nodes are stopped.",
             discussion: """
-                The file is one that `pg_dump --format=custom` wrote, also that of another Postgres. What the private \
-                Postgres holds is replaced; it stays in the database \(PrivatePostgres.replacedDatabase) until the next \
-                restore. Every epoch is raised, as `flux postgres restored` does it for a Postgres of your own.
+                The file must come from `pg_dump --format=custom`, of this or another Postgres. It replaces the current \
+                data, which is kept in the database \(PrivatePostgres.replacedDatabase) until the next restore. Every epoch \
+                is raised, as `flux postgres restored` does for an external Postgres.
                 """)
 
-        @Argument(help: "The backup.", completion: .file())
+        @Argument(help: "The dump file.", completion: .file())
         var file: String
 
         @OptionGroup var options: ConfigurationOptions
@@ -30,18 +30,17 @@ extension PostgresCommand {
                 let server = try await PrivatePostgres.start(configuration, logger: logger)
                 try await withCleanup({ try await server.restore(path) }, cleanup: { try await server.stop() })
             }
-            print("the backup is in its place; start the node")
+            print("the backup is restored; start the node")
         }
     }
 
     /// `flux postgres upgrade`.
     struct Upgrade: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Move the private Postgres to the newest version that is installed, while no node runs on it.",
+            abstract: "Upgrade the private Postgres to the newest installed version, while its nodes are stopped.",
             discussion: """
-                Postgres reads the data of its own major version alone, so both have to be installed: the one that the \
-                data is of, and the new one. The former data stays beside the new; where something fails, it is in its \
-                place again.
+                Postgres reads only data of its own major version, so both the old and the new version must be installed. \
+                The old data is kept next to the new, and is put back if the upgrade fails.
                 """)
 
         @OptionGroup var options: ConfigurationOptions
@@ -53,8 +52,8 @@ extension PostgresCommand {
             switch outcome {
             case .isNewest(let version): print("nothing to do: no Postgres newer than version \(version) is installed")
             case .moved(let from, let to, let kept):
-                print("moved from Postgres \(from) to \(to); start the node")
-                AdminOptions.advise(["The former data is in \(kept): remove it when all is well."])
+                print("upgraded from Postgres \(from) to \(to); start the node")
+                AdminOptions.advise(["The old data is in \(kept): remove it once everything works."])
             }
         }
     }
@@ -73,7 +72,7 @@ private enum PrivateServer {
         let known = try IdentityFile(in: directory, logger: logger).read()
         guard configuration.database.url == nil, known?.databaseURL == nil else {
             throw CommandFailure(
-                .usage, "the node uses a Postgres of your own; the manual says under \"Postgres\" what to do there")
+                .usage, "the node uses an external Postgres; see \"Postgres\" in the manual")
         }
         return try await CommandFailure.explaining {
             try await work(PrivatePostgres.Configuration(dataDirectory: directory.path, adoptsOrphans: true), logger)

@@ -10,7 +10,7 @@ import Logging
 struct PostgresCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "postgres",
-        abstract: "Restore, upgrade and run a private Postgres, or tell a database of your own that it was restored.",
+        abstract: "Restore, upgrade and run a private Postgres, or mark an external database as restored.",
         subcommands: [Restore.self, Upgrade.self, Run.self, Restored.self])
 
     /// `flux postgres run`.
@@ -18,12 +18,12 @@ struct PostgresCommand: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Run a private Postgres until SIGTERM.",
             discussion: """
-                For several nodes on one machine; a node alone runs one by itself. Prints its postgres:// URL on \
-                standard output when it accepts connections. It listens on 127.0.0.1 and asks for a password, which is \
-                made at the first start and is part of the URL.
+                For several nodes on one machine; a single node starts one by itself. Prints its postgres:// URL on standard \
+                output once it accepts connections. It listens on 127.0.0.1 and requires a password, which is generated at \
+                the first start and is part of the URL.
                 """)
 
-        @Option(help: "The directory of its data; made if missing.", completion: .directory)
+        @Option(help: "Its data directory; created if missing.", completion: .directory)
         var dataDir: String
 
         @Option(help: "Its port on 127.0.0.1.")
@@ -56,10 +56,10 @@ struct PostgresCommand: ParsableCommand {
     /// `flux postgres restored`.
     struct Restored: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Raise every epoch, after a backup was put back and before a node starts.",
+            abstract: "Raise every epoch, after restoring a backup and before a node starts.",
             discussion: """
-                Clients and nodes remember epochs of the time that the backup does not know. Raised, every channel's \
-                numbers continue above whatever they have seen, and clients are told what was rolled back.
+                Clients and nodes may remember epochs that are newer than the backup. Raising them makes every channel's \
+                numbers continue above those, and tells clients what was rolled back.
                 """)
 
         @OptionGroup var options: ConfigurationOptions
@@ -68,7 +68,7 @@ struct PostgresCommand: ParsableCommand {
             let loaded = try options.load()
             guard let url = loaded.configuration.database.url?.exposed else {
                 throw CommandFailure(
-                    .usage, "no database.url is set; for the private Postgres there is `flux postgres restore FILE`")
+                    .usage, "no database.url is set; for the private Postgres use `flux postgres restore FILE`")
             }
             let logger = loaded.configuration.logging.logger("flux.postgres")
             try await CommandFailure.explaining {

@@ -8,17 +8,17 @@ import Foundation
 struct RestoreCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore",
-        abstract: "Bring a server back from a backup, while its nodes are stopped.",
+        abstract: "Restore a server from a backup, while its nodes are stopped.",
         discussion: """
-            A damaged or newer backup (status 78), or one of another server (13), is refused before anything changes. \
-            \(ConfigurationOptions.installedHelp) If the file is missing, it is made from the backup and the options, \
-            with a private Postgres and a directory for files unless the options name others.
+            A damaged or newer backup (status 78), or one from another server (13), is rejected before anything changes. \
+            \(ConfigurationOptions.installedHelp) If the file is missing, it is created from the backup and the options, \
+            with a private Postgres and a directory for files unless the options say otherwise.
             """)
 
-    @Argument(help: "A directory that `flux backup` made.", completion: .directory)
+    @Argument(help: "A directory that `flux backup` created.", completion: .directory)
     var directory: String
 
-    @Flag(help: "Replace what the private Postgres holds.")
+    @Flag(help: "Overwrite the data in the private Postgres.")
     var replace = false
 
     @Flag(help: "Only verify the backup. It fails if files are missing.")
@@ -34,7 +34,7 @@ struct RestoreCommand: AsyncParsableCommand {
         let manifest = try await CommandFailure.explaining {
             let backup = try folder.verify()
             let missing = try await folder.missingFileCount(of: backup)
-            let complaint = "lacks \(missing) files that its database names"
+            let complaint = "is missing \(missing) files that its database refers to"
             if check, missing > 0 {
                 throw CommandFailure(
                     .configuration, "the backup is incomplete: it \(complaint). The rest can be restored")
@@ -43,7 +43,7 @@ struct RestoreCommand: AsyncParsableCommand {
             if missing > 0 { AdminOptions.advise(["The backup \(complaint)."]) }
             return backup.manifest
         }
-        let outcome = check ? "is whole" : "is restored; start the node"
+        let outcome = check ? "is intact" : "is restored; start the node"
         print(
             json
                 ? String(decoding: manifest.json.encoded(), as: UTF8.self)
@@ -63,8 +63,8 @@ struct RestoreCommand: AsyncParsableCommand {
         }
         guard !others.isEmpty else { return }
         AdminOptions.advise([
-            "The other nodes count as stopped: \(others.joined(separator: ", ")). Start each on this database, "
-                + "or drop it with `flux node remove`."
+            "The other nodes are marked as stopped: \(others.joined(separator: ", ")). Start each on this database, "
+                + "or remove it with `flux node remove`."
         ])
     }
 }

@@ -8,23 +8,23 @@ import Foundation
 struct SetupCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "setup",
-        abstract: "Ask five questions, start the server, make its administrator and check its address.",
+        abstract: "Ask five questions, start the server, create its administrator and check its address.",
         discussion: """
-            Writes \(Installation.systemFile), or ./node.yaml if /etc/flux is missing. If the file exists, it stays as it \
-            is and only the missing steps are done. Ends with status 69 if the server runs but its address does not work yet.
+            Writes \(Installation.systemFile), or ./node.yaml if /etc/flux is missing. An existing file is left unchanged, \
+            and only the missing steps are run. Exits with status 69 if the server runs but its address does not work yet.
 
               flux setup --yes --address chat.example.org --front nginx --password-file FILE
 
-            Postgres, files and certificates are preset by their keys: --set database.url_file=FILE.
+            Postgres, files and certificates can be set by their keys: --set database.url_file=FILE.
             """)
 
-    @Flag(help: "Ask nothing: take the options and the defaults.")
+    @Flag(help: "Do not prompt: use the options and the defaults.")
     var yes = false
 
     @Option(help: "The address that people will open.")
     var address: String?
 
-    @Option(help: "caddy, nginx, haproxy, traefik, certificate (the node does TLS) or plain (no TLS).")
+    @Option(help: "caddy, nginx, haproxy, traefik, certificate (the node terminates TLS) or plain (no TLS).")
     var front: String?
 
     @Option(help: "Who may register: open, invitation or closed.")
@@ -34,7 +34,7 @@ struct SetupCommand: AsyncParsableCommand {
     var administrator: String?
 
     @Option(
-        help: "A file with that account's password. Otherwise it is asked for, or drawn and printed.",
+        help: "A file with that account's password. Otherwise it is asked for, or generated and printed.",
         completion: .file())
     var passwordFile: String?
 
@@ -114,13 +114,14 @@ struct SetupCommand: AsyncParsableCommand {
         guard existing["users"]?.arrayValue?.isEmpty == true else { return }
         var given = password
         try await dialogue.ask("The administrator's username", preset: "admin", given: administrator) { name in
-            let password = try given.take() ?? dialogue.read("   Password (hidden; empty draws one)", isSecret: true)
+            let password =
+                try given.take() ?? dialogue.read("   Password (hidden; leave empty to generate one)", isSecret: true)
             let body: JSON = [
                 "username": .string(name), "administrator": true,
                 "password": password.isEmpty ? .null : .string(password),
             ]
             let drawn = try await node.call(.POST, "/admin/v1/users", body: body)["password"]?.stringValue
-            dialogue.say("Made the administrator \(name)" + (drawn.map { " with the password \($0)" } ?? "."))
+            dialogue.say("Created the administrator \(name)" + (drawn.map { " with the password \($0)" } ?? "."))
         }
     }
 

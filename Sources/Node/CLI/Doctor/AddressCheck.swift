@@ -18,14 +18,14 @@ struct AddressCheck {
 
     func run() async -> [Finding] {
         let remedy =
-            "Check the name's DNS record and certificate, the firewall, and that the proxy leads to \(configuration.listen)."
+            "Check the name's DNS record and certificate, the firewall, and that the proxy forwards to \(configuration.listen)."
         do {
             let arrival = try await get(ProxyRoute.path)
             guard arrival["server"]?.stringValue == ProxyRoute.mark(of: cluster) else {
-                return [Finding("address", .problem, "\(origin) leads to another server", remedy: remedy)]
+                return [Finding("address", .problem, "\(origin) points to another server", remedy: remedy)]
             }
             let limit = try await get("/api/v10/gateway")["limits"]?["attachment_size"]?.intValue
-            return [Finding("address", .ok, "\(origin) leads here")] + forwarding(arrival) + [
+            return [Finding("address", .ok, "\(origin) points to this server")] + forwarding(arrival) + [
                 await webSocket(), await upload(bytes: limit ?? configuration.limits.attachmentBytes),
             ]
         } catch {
@@ -42,7 +42,7 @@ struct AddressCheck {
             // A proxy that appends to the field is sound, and looks the same from its own machine.
             return [
                 Finding(
-                    "proxy", isLocal ? .warning : .problem, "it passes on an address that the client made up",
+                    "proxy", isLocal ? .warning : .problem, "it forwards an address that the client can spoof",
                     remedy: "Make it set X-Forwarded-For to the client's address (nginx: $remote_addr).")
             ]
         }
@@ -51,7 +51,7 @@ struct AddressCheck {
         if endsTLS && !trustsAny || !isLocal && ClientAddress(client)?.isLoopback == true {
             return [
                 Finding(
-                    "proxy", .problem, "limits and bans see \(client) for all clients",
+                    "proxy", .problem, "rate limits and bans see \(client) for all clients",
                     remedy: "Add \(client) to trusted_proxies, and make the proxy set X-Forwarded-For.")
             ]
         }
@@ -66,7 +66,7 @@ struct AddressCheck {
         let opens = await status(.GET, "/?v=10&encoding=json", fields, within: .seconds(10)) == .switchingProtocols
         return Finding(
             "websocket", opens ? .ok : .problem, opens ? "opens" : "does not open",
-            remedy: "Make the proxy speak HTTP/1.1 to the node and pass Upgrade and Connection on.")
+            remedy: "Make the proxy use HTTP/1.1 to the node and forward the Upgrade and Connection headers.")
     }
 
     /// Announces an upload and sends none of it. A proxy with a smaller limit refuses at once; others may wait for the body.
@@ -76,15 +76,17 @@ struct AddressCheck {
             == .payloadTooLarge
         return Finding(
             "upload", isRefused ? .problem : .ok,
-            "a length of \(ByteSize.text(bytes)) is \(isRefused ? "refused" : "not refused")",
-            remedy: "Lift the proxy's limit on request bodies (nginx: client_max_body_size 0).")
+            "a request body of \(ByteSize.text(bytes)) is \(isRefused ? "rejected" : "not rejected")",
+            remedy: "Remove the proxy's limit on request bodies (nginx: client_max_body_size 0).")
     }
 
     private func get(_ path: String) async throws -> JSON {
         guard let address = WebAddress(origin + path) else { throw CommandFailure(.configuration, "no valid address") }
         let response = try await OutgoingHTTP().send(
             OutgoingRequest(.GET, address, headers: [("X-Forwarded-For", Self.claimedAddress)], chosenBy: .operator))
-        guard response.status == 200 else { throw CommandFailure(.unavailable, "\(path) answers \(response.status)") }
+        guard response.status == 200 else {
+            throw CommandFailure(.unavailable, "\(path) returns status \(response.status)")
+        }
         return (try? JSON.parse(response.body)) ?? .null
     }
 

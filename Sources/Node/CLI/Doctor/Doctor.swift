@@ -34,7 +34,7 @@ struct Doctor {
         let remedy = "Read its log: journalctl -u flux, or node.log in the data directory."
         guard let card = installation.card else {
             return Finding(
-                "node", .problem, "none serves from \(installation.dataDirectory)", remedy: "Start it. " + remedy)
+                "node", .problem, "no node is running in \(installation.dataDirectory)", remedy: "Start it. " + remedy)
         }
         do {
             let status = try await AdminClient(card.admin).call(.GET, ClusterRoutes.root + "/status")
@@ -86,7 +86,7 @@ struct Doctor {
         guard !Endpoint.isLoopback(address.host) else { return [] }
         return [
             Finding(
-                "admin port", .warning, "\(address) asks for no password",
+                "admin port", .warning, "\(address) has no authentication",
                 remedy: "Set admin_listen to 127.0.0.1, or close the port in the firewall.")
         ]
     }
@@ -119,7 +119,7 @@ struct Doctor {
             let storage = try installation.storage()
             try await storage.put(UploadedContent(ByteBuffer(string: "flux")), at: key, contentType: "text/plain")
             try await storage.delete(key)
-            return [Finding("bucket", .ok, "takes files")]
+            return [Finding("bucket", .ok, "accepts uploads")]
         } catch {
             return [Finding("bucket", failed: error, remedy: "Check endpoint, bucket, region and keys.")]
         }
@@ -146,7 +146,7 @@ struct Doctor {
                 return findings
             }
         } catch {
-            return [Finding("postgres", failed: error, remedy: "Check database.url, and that the server runs.")]
+            return [Finding("postgres", failed: error, remedy: "Check database.url, and that the server is running.")]
         }
     }
 
@@ -160,7 +160,7 @@ struct Doctor {
         ]
         if !survey.hasAutovacuum {
             findings.append(
-                Finding("postgres", .warning, "autovacuum = off", remedy: "Turn it on, or tables grow without end."))
+                Finding("postgres", .warning, "autovacuum = off", remedy: "Turn it on, or tables keep growing."))
         }
         do throws(StoreError) {
             try await ServerCheck(database).requireDurability()
@@ -186,12 +186,12 @@ struct Doctor {
     private func peer(_ node: NodeRow) async -> Finding {
         guard node.isLive, node.state != .left, let address = Endpoint(node.address) else {
             return Finding(
-                "peer", .warning, "\(node.name) does not run", remedy: "Start it, or: flux node remove \(node.name)")
+                "peer", .warning, "\(node.name) is not running", remedy: "Start it, or: flux node remove \(node.name)")
         }
         let isOpen = await address.acceptsConnections()
         return Finding(
             "peer", isOpen ? .ok : .problem,
-            "\(node.name) \(isOpen ? "is" : "cannot be") reached at \(address)",
+            "\(node.name) is \(isOpen ? "reachable" : "unreachable") at \(address)",
             remedy: "Open that port between the nodes, or correct its cluster_listen and cluster_advertise.")
     }
 }

@@ -46,7 +46,7 @@ struct Finding: Equatable {
         let certain = max(.zero, max(offset, .zero - offset) - roundTrip / 2)
         return Finding(
             "clock", certain > .seconds(1) ? .problem : certain > .milliseconds(250) ? .warning : .ok,
-            "\(Int(certain / .milliseconds(1))) ms from Postgres's",
+            "\(Int(certain / .milliseconds(1))) ms off Postgres's clock",
             remedy: "Run NTP on both machines: timedatectl set-ntp true")
     }
 

@@ -29,12 +29,12 @@ struct VoiceCheck {
         func warn(_ text: String, _ remedy: String) {
             findings.append(Finding("voice", .warning, text, remedy: remedy))
         }
-        if !origin.hasPrefix("https:") { warn("browsers give no microphone to \(origin)", "Serve it by https.") }
+        if !origin.hasPrefix("https:") { warn("browsers block the microphone on \(origin)", "Serve it over HTTPS.") }
         if settings.publicAddresses.isEmpty,
             addresses.compactMap({ ClientAddress($0.host) }).allSatisfy(Self.privateRanges.contains)
         {
             warn(
-                "clients are told only private addresses",
+                "only private addresses are advertised to clients",
                 "Set voice.public_addresses, and forward the port to this machine.")
         }
         if settings.listen == nil, first.port != VoiceSettings.usualPort {
@@ -55,12 +55,13 @@ struct VoiceCheck {
                 continue
             }
         }
-        if closed.isEmpty { return Finding("voice", .ok, "\(endpoint) answers by UDP and TCP") }
+        if closed.isEmpty { return Finding("voice", .ok, "\(endpoint) responds over UDP and TCP") }
         return Finding(
             "voice", closed.count == 2 ? .problem : .warning,
-            "\(endpoint) does not answer by \(closed.joined(separator: " and "))",
+            "\(endpoint) does not respond over \(closed.joined(separator: " and "))",
             remedy:
-                "Open or forward that port, or correct voice.public_addresses. Some routers answer only from outside.")
+                "Open or forward that port, or correct voice.public_addresses. Some routers forward only traffic from outside."
+        )
     }
 
     /// coturn listens for TCP on each of its ports.
@@ -72,7 +73,8 @@ struct VoiceCheck {
         let isOpen = await endpoint.acceptsConnections()
         return [
             Finding(
-                "voice", isOpen ? .ok : .warning, "the relay \(endpoint) \(isOpen ? "is" : "cannot be") reached by TCP",
+                "voice", isOpen ? .ok : .warning,
+                "the TURN server \(endpoint) is \(isOpen ? "reachable" : "unreachable") over TCP",
                 remedy: "Start coturn, or correct voice.turn_urls.")
         ]
     }

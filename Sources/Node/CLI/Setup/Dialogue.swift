@@ -23,7 +23,7 @@ struct Dialogue {
             do {
                 return try await accept(given.take() ?? read(question, preset: preset))
             } catch is EndOfInput {
-                throw CommandFailure(.usage, "no answer came; --yes takes the defaults")
+                throw CommandFailure(.usage, "no input; use --yes to accept the defaults")
             } catch {
                 let failure = CommandFailure(explaining: error)
                 guard isInteractive else { throw failure }

@@ -17,7 +17,7 @@ struct NodeService {
         else { return try await startInBackground() }
         if let directory = installation.configuration.storage.directory { try allowWriting(to: directory) }
         try SystemProgram.run(["systemctl", "enable", "--now", "flux"])
-        return "The service flux runs, and starts with the machine."
+        return "The flux service is running, and starts at boot."
     }
 
     /// The unit makes everything outside the data directory read-only.

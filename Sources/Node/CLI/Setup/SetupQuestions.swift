@@ -61,7 +61,8 @@ struct SetupQuestions {
 
     mutating func postgres() async throws {
         let preset = configuration.database.url == nil ? "private" : "own"
-        try await dialogue.ask("3. Postgres (private: Flux runs it, own: you do)", preset: preset) { answer in
+        try await dialogue.ask("3. Postgres (private: managed by Flux, own: your own server)", preset: preset) {
+            answer in
             switch answer.lowercased() {
             case "private":
                 try PrivatePostgres.requirePrograms()
@@ -85,7 +86,7 @@ struct SetupQuestions {
             try await ServerCheck(database).requireDurability()
             guard try await DatabaseInfo(database).cluster == own else {
                 throw CommandFailure(
-                    .wrongCluster, "the database is another server's; `flux node join` adds a node to that one")
+                    .wrongCluster, "the database belongs to another server; `flux node join` adds a node to that one")
             }
         }
         configuration.database.url = Secret(url)
@@ -123,7 +124,7 @@ struct SetupQuestions {
             let key = try key("storage.s3." + name)
             let answer = try dialogue.read(
                 "   " + name, preset: key.read(configuration)?.line ?? "", isSecret: key.isSecret)
-            guard !answer.isEmpty else { throw CommandFailure(.usage, "\(key.path) is needed") }
+            guard !answer.isEmpty else { throw CommandFailure(.usage, "\(key.path) is required") }
             try set(key.path, answer.normalized)
         }
         try require(await Doctor(installation: installation).bucket())
@@ -137,7 +138,7 @@ struct SetupQuestions {
 
     private func key(_ path: String) throws(CommandFailure) -> ConfigurationKey {
         if let key = ConfigurationSchema.keys.first(where: { $0.path == path }) { return key }
-        throw CommandFailure(.failure, "there is no key \(path)")
+        throw CommandFailure(.failure, "unknown key \(path)")
     }
 
     private mutating func set(_ path: String, _ text: String) throws(CommandFailure) {

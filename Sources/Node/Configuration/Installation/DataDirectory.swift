@@ -15,7 +15,7 @@ package final class DataDirectory: Sendable {
         do {
             try FileManager.default.createDirectory(atPath: self.path, withIntermediateDirectories: true)
         } catch {
-            throw CommandFailure(.cannotCreate, "data_dir \(path): cannot be made: \(error.localizedDescription)")
+            throw CommandFailure(.cannotCreate, "data_dir \(path): cannot be created: \(error.localizedDescription)")
         }
         lock = open(self.path + "/node.lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         guard lock >= 0 else {
@@ -36,7 +36,7 @@ package final class DataDirectory: Sendable {
         do {
             try FileManager.default.createDirectory(atPath: file(name), withIntermediateDirectories: true)
         } catch {
-            throw CommandFailure(.cannotCreate, "\(file(name)): cannot be made: \(error.localizedDescription)")
+            throw CommandFailure(.cannotCreate, "\(file(name)): cannot be created: \(error.localizedDescription)")
         }
         return file(name)
     }

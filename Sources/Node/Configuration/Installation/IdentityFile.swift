@@ -22,7 +22,7 @@ package struct IdentityFile: Sendable {
         } catch {
             throw CommandFailure(
                 .configuration,
-                "\(identity.path): cannot be used: \(error); put it back from a backup, or move it away and join again")
+                "\(identity.path): cannot be used: \(error); restore it from a backup, or move it away and join again")
         }
     }
 

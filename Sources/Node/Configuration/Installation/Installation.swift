@@ -51,7 +51,7 @@ package struct Installation {
     package func requireIdentity() throws(CommandFailure) -> MemberIdentity {
         if let identity = try identity() { return identity }
         throw CommandFailure(
-            .configuration, "no node has run in \(dataDirectory); name the node's --config or --data-dir")
+            .configuration, "no node has run in \(dataDirectory); specify the node's --config or --data-dir")
     }
 
     package func storage() throws(CommandFailure) -> any ObjectStorage {
@@ -103,7 +103,7 @@ package struct Installation {
             try await withDatabase(at: url) { database in
                 let info = try await DatabaseInfo(database)
                 guard info.cluster == identity.cluster.bytes else {
-                    throw CommandFailure(.wrongCluster, "the database is not this node's: is database.url right?")
+                    throw CommandFailure(.wrongCluster, "the database is not this node's: check database.url")
                 }
                 return try await work(database, url, info)
             }
@@ -127,8 +127,8 @@ extension CommandFailure {
         case let failure as CommandFailure: self = failure
         case let error as StoreError: self.init(error)
         case let problems as ConfigurationProblems: self.init(.configuration, problems.description)
-        case StorageError.refused(let reason): self.init(.cannotCreate, "the storage refuses: \(reason)")
-        case StorageError.unavailable(let reason): self.init(.unavailable, "the storage fails: \(reason)")
+        case StorageError.refused(let reason): self.init(.cannotCreate, "the storage rejected the request: \(reason)")
+        case StorageError.unavailable(let reason): self.init(.unavailable, "storage error: \(reason)")
         case let error as CocoaError:
             self.init(.cannotCreate, "\(error.filePath ?? "a file"): \(error.localizedDescription)")
         default: self.init(.failure, "\(error)")

@@ -114,7 +114,7 @@ extension MemberIdentity {
             _ = try CertificateAuthority(identity: authority)
             _ = try ClusterCredentials(authorityPEM: authority.certificateChainPEM, identity: certificate)
             guard try certificate.nodeCertificate() == NodeCertificate(cluster: cluster, node: node.rawValue) else {
-                throw MemberIdentityError("the certificate is another node's")
+                throw MemberIdentityError("the certificate belongs to another node")
             }
         } catch let error as MemberIdentityError {
             throw error

@@ -28,7 +28,7 @@ package struct PrivateFile: Sendable {
         guard fstat(descriptor, &status) == 0 else { throw failure("cannot be read") }
         if status.st_mode & 0o077 != 0 {
             guard fchmod(descriptor, 0o600) == 0 else {
-                throw failure("may be read by others, and cannot be closed to them")
+                throw failure("is readable by other users, and its permissions cannot be changed")
             }
             onExposed()
         }
@@ -36,7 +36,7 @@ package struct PrivateFile: Sendable {
             throw failure("cannot be read")
         }
         guard data.count <= Self.byteLimit else {
-            throw CommandFailure(.configuration, "\(path): larger than 1 MiB, so it is not what it should be")
+            throw CommandFailure(.configuration, "\(path): larger than 1 MiB, so it is not valid")
         }
         return Array(data)
     }

@@ -57,7 +57,7 @@ struct ConfigurationDocument {
             case .sequence(let sequence):
                 append(sequence, path: path, line: line)
             case .alias(let alias):
-                refuse(alias.mark, "\(path): aliases are not used here; write the value out")
+                refuse(alias.mark, "\(path): YAML aliases are not supported; write the value out")
             }
         }
     }
@@ -66,7 +66,7 @@ struct ConfigurationDocument {
         var items: [String] = []
         for node in sequence {
             guard case .scalar(let scalar) = node else {
-                refuse(node.mark, "\(path): a list may hold single values only")
+                refuse(node.mark, "\(path): a list may contain only scalar values")
                 return
             }
             items.append(Self.text(of: scalar))
@@ -91,7 +91,7 @@ struct ConfigurationDocument {
                 .composer(_, let problem, let mark, _):
                 (mark.line, problem)
             case .duplicatedKeysInMapping(let duplicates, let context):
-                (context.mark.line, "written twice: " + duplicates.joined(separator: ", "))
+                (context.mark.line, "duplicate key: " + duplicates.joined(separator: ", "))
             case .reader(let problem, let offset, _, _):
                 (yaml.prefix(offset ?? 0).count { $0 == "\n" } + 1, problem)
             default: (1, "it cannot be read")
@@ -100,8 +100,8 @@ struct ConfigurationDocument {
         if let tab = lines.prefix(line).lastIndex(where: { $0.prefix(while: \.isWhitespace).contains("\t") }) {
             return ConfigurationProblem(
                 place: .file(file, line: tab + 1),
-                message: "the line is indented with a tab; YAML takes only spaces there")
+                message: "the line is indented with a tab; YAML allows only spaces")
         }
-        return ConfigurationProblem(place: .file(file, line: line), message: "not readable as YAML: \(message)")
+        return ConfigurationProblem(place: .file(file, line: line), message: "invalid YAML: \(message)")
     }
 }

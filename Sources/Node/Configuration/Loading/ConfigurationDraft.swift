@@ -28,12 +28,12 @@ struct ConfigurationDraft {
             case (.scalar("")?, let key?, _):  // left empty: not set
                 if entry.isTilde, let preset = key.read(NodeConfiguration()) {
                     warnings.append(
-                        "\(place): \(key.path): ~ alone means nothing in YAML, so the default stands, \(preset.line); "
+                        "\(place): \(key.path): ~ alone means null in YAML, so the default is used, \(preset.line); "
                             + "write the path out if a home directory was meant")
                 }
             case (.scalar("")?, nil, true), (nil, nil, true): break
             case (_?, let key?, _) where places[key.path] != nil:
-                report(.init(place: place, message: "written twice: \(key.path)"))
+                report(.init(place: place, message: "duplicate key: \(key.path)"))
             case (let text?, let key?, _): set(key, to: text, from: place)
             case (nil, let key?, _):
                 problems.append(
@@ -59,7 +59,7 @@ struct ConfigurationDraft {
     mutating func set(_ key: ConfigurationKey, to text: ConfigurationText, from place: ConfigurationProblem.Place) {
         guard !text.line.namesVariable else {
             let message =
-                "variables (${NAME}) are not replaced here; set \(key.environmentName) in the environment instead"
+                "variables (${NAME}) are not expanded here; set \(key.environmentName) in the environment instead"
             return report(.init(place: place, message: "\(key.path): \(message)"))
         }
         guard key.write(text, &configuration) else {
@@ -90,7 +90,7 @@ struct ConfigurationDraft {
     private mutating func reportUnknown(_ path: String, at place: ConfigurationProblem.Place) {
         // Without a space behind its colon a value, which may be a secret, becomes a part of the key.
         if let colon = path.firstIndex(of: ":") {
-            return report(.init(place: place, message: "\(path[..<colon]): a space has to follow the colon"))
+            return report(.init(place: place, message: "\(path[..<colon]): a space must follow the colon"))
         }
         let section = path.split(separator: ".").dropLast().joined(separator: ".")
         let candidates = Set(Self.keysByPath.keys).union(Self.sections)
@@ -100,7 +100,7 @@ struct ConfigurationDraft {
         } else {
             let here = candidates.filter { $0.split(separator: ".").dropLast().joined(separator: ".") == section }
             let known = here.isEmpty ? candidates.filter { !$0.contains(".") } : here
-            hint = "known here: " + known.sorted().joined(separator: ", ")
+            hint = "valid keys: " + known.sorted().joined(separator: ", ")
         }
         report(.init(place: place, message: "unknown key \(path); \(hint)"))
     }
@@ -159,12 +159,12 @@ struct ConfigurationDraft {
         checkDatabase()
         if configuration.clusterAdvertise == nil, configuration.clusterListen.isEveryAddress {
             report(
-                "cluster_listen: other nodes cannot connect to every address; set cluster_advertise to the "
-                    + "one that they reach", at: "cluster_listen")
+                "cluster_listen: other nodes cannot connect to a wildcard address; set cluster_advertise to the "
+                    + "address that they can reach", at: "cluster_listen")
         }
         if configuration.clusterAdvertise?.isEveryAddress == true {
             report(
-                "cluster_advertise: other nodes cannot connect to every address; name the one that they reach",
+                "cluster_advertise: other nodes cannot connect to a wildcard address; use one that they can reach",
                 at: "cluster_advertise")
         }
         if let address = configuration.clusterAdvertise, address.port == 0 {
@@ -181,7 +181,7 @@ struct ConfigurationDraft {
         let place = places["database.url"] ?? places["database.url_file"] ?? .preset
         guard url.hasPrefix("postgres://") || url.hasPrefix("postgresql://") else {
             return report(
-                .init(place: place, message: "database.url: the value is refused; allowed: a postgres:// URL"))
+                .init(place: place, message: "database.url: the value is invalid; allowed: a postgres:// URL"))
         }
         do throws(StoreError) {
             _ = try ConnectionString(url)
@@ -204,7 +204,8 @@ struct ConfigurationDraft {
                     }
                 }
             if let named, places["storage.kind"] == nil {
-                report("\(named) is of no use without storage.kind: s3; add that, or take the store out", at: named)
+                report(
+                    "\(named) has no effect without storage.kind: s3; add that, or remove the S3 settings", at: named)
             }
             return
         }

@@ -66,7 +66,7 @@ public struct ConfigurationLoader: Sendable {
         let known = Set(ConfigurationSchema.keys.map(\.environmentName)).union(Self.reservedVariables)
         return environment.keys.filter { $0.hasPrefix("FLUX_") && !known.contains($0) }.sorted().map { name in
             let hint = EditDistance.nearest(to: name, among: known).map { "; did you mean \($0)?" } ?? ""
-            return "environment \(name): sets no key\(hint)"
+            return "environment \(name): matches no key\(hint)"
         }
     }
 

@@ -30,7 +30,7 @@ public enum ConfigurationPrinter {
     public static func reference() -> String {
         let preset = NodeConfiguration()
         var lines = [
-            "# A single Flux node. Every key with its default; keys without a value may be left out.",
+            "# A single Flux node. Every key with its default; keys without a value may be omitted.",
             "#",
             "# A variable FLUX_ + the key in capitals, dots as underscores (FLUX_DATABASE_URL), overrides a key;",
             "# options of `flux node run` override both. `flux config check` reads a file without starting a node.",

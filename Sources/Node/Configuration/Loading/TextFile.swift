@@ -35,7 +35,7 @@ package enum TextFile {
     private static func systemFailure() -> Failure {
         let reason =
             switch errno {
-            case ENOENT: "there is no such file"
+            case ENOENT: "no such file"
             case EACCES: "not readable by this user"
             case EISDIR: "a directory, not a file"
             default: "not readable: " + String(cString: strerror(errno))
@@ -65,7 +65,7 @@ package enum TextFile {
         }
         guard bytes.count.isMultiple(of: 2),
             let text = String(validating: units.first == 0xFEFF ? units.dropFirst() : units[...], as: UTF16.self)
-        else { throw Failure(reason: "neither UTF-8 nor whole UTF-16 text; save the file as UTF-8") }
+        else { throw Failure(reason: "neither UTF-8 nor valid UTF-16 text; save the file as UTF-8") }
         return text
     }
 }

@@ -43,7 +43,7 @@ package struct ConfigurationValueType<Value: Sendable>: Sendable {
     /// The same, or nothing at all.
     var orNothing: ConfigurationValueType<Value?> {
         ConfigurationValueType<Value?>(
-            allowed: allowed + ", or nothing",
+            allowed: allowed + ", or unset",
             parse: { text in
                 if text == .scalar("") { return .some(nil) }
                 return parse(text).map { .some($0) }

@@ -68,7 +68,7 @@ extension ConfigurationValueType<String> {
     package static let path = Self(
         allowed: "a path", scalar: { $0.isEmpty || $0.hasPrefix("$") ? nil : $0.asPath }, text: { $0 }
     ).objecting {
-        $0.hasPrefix("$") ? "variables are not replaced here" : $0.hasPrefix("~") ? "write the home directory out" : nil
+        $0.hasPrefix("$") ? "variables are not expanded here" : $0.hasPrefix("~") ? "write the home directory out" : nil
     }
 
     /// An `http` or `https` origin in the form in which browsers send it: lower case, without the scheme's own port and
@@ -100,11 +100,11 @@ extension ConfigurationValueType<String> {
             return Self.origin.parse(.scalar(text)) == nil ? nil : scheme + rest
         },
         text: { $0 }
-    ).objecting { withoutScheme($0) ?? "only a host and a port stand in it, no path and no bucket" }
+    ).objecting { withoutScheme($0) ?? "it may contain only a host and a port, no path or bucket" }
 
     private static func withoutScheme(_ text: String) -> String? {
-        if text.contains("@") { return "no name and no password stand in it" }
-        return text.contains("://") ? nil : "it has to begin with https:// or http://"
+        if text.contains("@") { return "it must not contain a username or password" }
+        return text.contains("://") ? nil : "it must begin with https:// or http://"
     }
 
     /// An address or a range in CIDR notation.
@@ -162,7 +162,7 @@ extension ConfigurationValueType<Duration> {
     /// A length of time: a number with ms, s, m, h or d; alone it means seconds.
     static func duration(_ range: ClosedRange<Duration>) -> Self {
         Self(
-            allowed: "a time from \(TimeText.text(range.lowerBound)) to \(TimeText.text(range.upperBound))"
+            allowed: "a duration from \(TimeText.text(range.lowerBound)) to \(TimeText.text(range.upperBound))"
                 + " (ms, s, m, h or d)",
             scalar: { text in TimeText.parse(text).flatMap { range.contains($0) ? $0 : nil } }, text: TimeText.text
         ).objecting(Quantity.objection)

@@ -42,10 +42,10 @@ public struct Endpoint: Sendable, Hashable, CustomStringConvertible, LosslessStr
         if text.contains("://") { return "an address has no http:// and no path here, only host:port" }
         let parts = text.split(separator: ":", omittingEmptySubsequences: false)
         if parts.count > 2, !text.contains("[") {
-            return "an IPv6 address stands in brackets, with the port behind them: [::1]:8080"
+            return "put an IPv6 address in brackets, followed by the port: [::1]:8080"
         }
         let isPortAlone = parts.last.map { UInt16($0) != nil } == true && parts.dropLast().allSatisfy(\.isEmpty)
         return isPortAlone
-            ? "it has no address: 127.0.0.1 serves this machine alone, 0.0.0.0 every interface" : nil
+            ? "the host is missing: 127.0.0.1 serves only this machine, 0.0.0.0 every interface" : nil
     }
 }

@@ -15,6 +15,6 @@ enum Quantity {
     /// The reason why a number with a point or a comma is refused: 1.500 is another number from country to country.
     static func objection(to text: String) -> String? {
         guard text.first?.isNumber == true, text.contains(where: { $0 == "." || $0 == "," }) else { return nil }
-        return "write a whole number without point or comma, of a smaller unit if need be"
+        return "write a whole number without point or comma, in a smaller unit if necessary"
     }
 }

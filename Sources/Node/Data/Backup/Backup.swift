@@ -24,11 +24,11 @@ package struct Backup {
     package func write(to folder: BackupFolder) async throws -> BackupManifest {
         let identity = try installation.requireIdentity()
         guard !FileManager.default.fileExists(atPath: folder.path) else {
-            throw CommandFailure(.cannotCreate, "\(folder.path) exists; name a new directory")
+            throw CommandFailure(.cannotCreate, "\(folder.path) already exists; specify a new directory")
         }
         let draft = BackupFolder(folder.path + ".partial")
         guard mkdir(draft.path, 0o700) == 0 else {
-            throw CommandFailure(.cannotCreate, "\(draft.path): cannot be made: \(String(cString: strerror(errno)))")
+            throw CommandFailure(.cannotCreate, "\(draft.path): cannot be created: \(String(cString: strerror(errno)))")
         }
         defer { try? FileManager.default.removeItem(atPath: draft.path) }
         let manifest = try await fill(draft, as: identity)
@@ -60,7 +60,7 @@ package struct Backup {
                     """)
             }
             guard try await store.releaseFiles(), try await DatabaseInfo(database).schema == survey.schema else {
-                throw CommandFailure(.unavailable, "Postgres was away or upgraded during the backup; try again")
+                throw CommandFailure(.unavailable, "Postgres was unavailable or upgraded during the backup; try again")
             }
             let manifest = BackupManifest(
                 begunAt: begunAt, schema: survey.schema, postgres: survey.serverVersion, fileCount: files.count,
@@ -81,7 +81,7 @@ package struct Backup {
         if places.count == 1, storage.kind == .s3 || FileManager.default.fileExists(atPath: place) { return }
         throw CommandFailure(
             .configuration,
-            "the node's files (\(used ?? "place unknown")) are not in \(place); use the node's configuration and working directory"
+            "the node's files (\(used ?? "location unknown")) are not in \(place); use the node's configuration and working directory"
         )
     }
 

@@ -40,7 +40,7 @@ package struct BackupEntry: Equatable {
             entries.append(entry)
         }
         if let part = Part.allCases.first(where: { !names.contains($0.rawValue) }) {
-            throw .damagedBackup("\(listName) lacks \(part.rawValue)")
+            throw .damagedBackup("\(listName) is missing \(part.rawValue)")
         }
         return entries
     }

@@ -55,7 +55,7 @@ package struct BackupFolder {
         guard FileManager.default.isReadableFile(atPath: path(of: .manifest)) else {
             throw CommandFailure(
                 .configuration,
-                "\(path) is no backup of Flux that this user can read: expected a directory with backup.json")
+                "\(path) is not a Flux backup that this user can read: expected a directory with backup.json")
         }
         let manifest = try BackupManifest(parsing: read(BackupEntry.Part.manifest.rawValue))
         let entries = try BackupEntry.parse(read(BackupEntry.listName, limit: Self.listLimit))
@@ -67,7 +67,7 @@ package struct BackupFolder {
             throw CommandFailure.damagedBackup("\(listed.name) does not match its checksum")
         }
         guard let identity = try? MemberIdentity(parsing: read(BackupEntry.Part.identity.rawValue)) else {
-            throw CommandFailure.damagedBackup("identity.json is no node's identity")
+            throw CommandFailure.damagedBackup("identity.json is not a valid node identity")
         }
         return Verified(manifest: manifest, identity: identity, files: files)
     }

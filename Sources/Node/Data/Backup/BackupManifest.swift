@@ -29,13 +29,13 @@ extension BackupManifest {
     /// Reads a manifest, and refuses one of a newer version.
     init(parsing bytes: [UInt8]) throws(CommandFailure) {
         guard let json = try? JSON.parse(bytes), let format = json["format"]?.intValue else {
-            throw .damagedBackup("backup.json names no format")
+            throw .damagedBackup("backup.json has no format field")
         }
         guard format <= Self.format else { throw Self.newer("format \(format)", than: Self.format) }
         guard let version = json["flux"]?.stringValue, let schema = json["schema"]?.intValue,
             let postgres = json["postgres"]?.intValue, let fileCount = json["files"]?.intValue,
             let begunAt = Timestamp(iso8601: json["begun_at"]?.stringValue ?? "")
-        else { throw .damagedBackup("backup.json lacks a field") }
+        else { throw .damagedBackup("backup.json is missing a field") }
         guard schema <= Migration.all.count else { throw Self.newer("schema \(schema)", than: Migration.all.count) }
         self.init(
             version: version, begunAt: begunAt, schema: schema, postgres: postgres, fileCount: fileCount,
@@ -44,7 +44,8 @@ extension BackupManifest {
 
     private static func newer(_ found: String, than known: Int) -> CommandFailure {
         CommandFailure(
-            .configuration, "the backup is of a newer Flux (\(found); this one knows \(known)); upgrade Flux first")
+            .configuration, "the backup is from a newer Flux (\(found); this one supports \(known)); upgrade Flux first"
+        )
     }
 }
 

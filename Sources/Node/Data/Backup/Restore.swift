@@ -81,14 +81,14 @@ package struct Restore {
             .configuration,
             isPrivate
                 ? "the server has data; add --replace to drop everything after \(backup.manifest.begunAt.iso8601)"
-                : "the database is not empty; create an empty one and name it in database.url")
+                : "the database is not empty; create an empty one and set database.url to it")
     }
 
     private func requireOurs(_ cluster: [UInt8], in place: String) throws(CommandFailure) {
         guard cluster != backup.identity.cluster.bytes else { return }
         throw CommandFailure(
             .wrongCluster,
-            "the backup is of another server (\(backup.identity.cluster)) than \(place) (\(Hexadecimal.encode(cluster))); "
+            "the backup is from another server (\(backup.identity.cluster)) than \(place) (\(Hexadecimal.encode(cluster))); "
                 + "restore into an empty data directory and database")
     }
 

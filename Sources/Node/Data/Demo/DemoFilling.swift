@@ -18,8 +18,8 @@ package enum DemoFilling {
             throw CommandFailure(
                 .failure,
                 """
-                people have accounts on this server, and the demo is for a new one. To look at a demo that is there, run the \
-                node; for another one choose an empty --data-dir
+                people have accounts on this server, and the demo needs a new one. To see an existing demo, run the node; \
+                for another demo, choose an empty --data-dir
                 """)
         }
         let storage = try configuration.storage.open(

@@ -54,7 +54,7 @@ struct ExportedMedia {
         let path = "guild_Files/\(place)/\(name)"
         guard !FileManager.default.fileExists(atPath: "\(folder)/\(path)") else { return path }
         guard let key, let object = try await storage.open(key, range: nil) else {
-            report.problem(path, "left out: this node's storage does not have the file")
+            report.problem(path, "skipped: this node's storage does not have the file")
             return path
         }
         let file = try create(path)

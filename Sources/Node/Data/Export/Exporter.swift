@@ -10,7 +10,7 @@ package enum Exporter {
         try await ServerData.use(installation) { server in
             let ids = try await HistoryReader(server.database).guilds(called: guild)
             guard ids.count < 2 else {
-                throw CommandFailure(.usage, "\(guild): several guilds have this name; give an id: \(ids)")
+                throw CommandFailure(.usage, "\(guild): several guilds have this name; specify an id: \(ids)")
             }
             guard let id = ids.first, let loaded = try await GuildLoading(server.database).load(id) else {
                 throw CommandFailure(.usage, "\(guild): no guild has this id or name")
@@ -24,7 +24,7 @@ package enum Exporter {
         let (manager, partial, report) = (FileManager.default, folder + ".partial", MoveReport())
         for path in [folder, partial] where manager.fileExists(atPath: path) {
             guard (try? manager.contentsOfDirectory(atPath: path))?.isEmpty == true else {
-                throw CommandFailure(.cannotCreate, "\(path) is there already; remove it, or choose another --out")
+                throw CommandFailure(.cannotCreate, "\(path) already exists; remove it, or choose another --out")
             }
         }
         do {
@@ -41,7 +41,7 @@ package enum Exporter {
             throw CommandFailure(.cannotCreate, "\(partial): cannot be written: \(error.localizedDescription)")
         }
         guard report.problemCount == 0 else {
-            throw CommandFailure(.failure, "the export lacks the files named above")
+            throw CommandFailure(.failure, "the export is missing the files listed above")
         }
     }
 }

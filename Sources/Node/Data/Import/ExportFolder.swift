@@ -17,7 +17,7 @@ struct ExportFolder {
     /// - Parameter media: the folder that the exporter was given as `--media-dir`.
     init(_ path: String, media: String?) throws(CommandFailure) {
         for case let given? in [path, media] where !FileManager.default.isReadableFile(atPath: given) {
-            throw CommandFailure(.usage, "\(given): not there, or not readable by this user")
+            throw CommandFailure(.usage, "\(given): not found, or not readable by this user")
         }
         let path = Self.resolved(path)
         mediaRoot = media.map(Self.resolved)
@@ -48,7 +48,7 @@ struct ExportFolder {
 
     func source(of file: String) throws(Unusable) -> ExportScanner.Source {
         guard isInside(file), let handle = FileHandle(forReadingAtPath: file) else {
-            throw Unusable(reason: "not readable by this user, or a link that leaves the export")
+            throw Unusable(reason: "not readable by this user, or a symlink that points outside the export")
         }
         return { range in
             let size = Int(try handle.seekToEnd())
@@ -80,7 +80,7 @@ struct ExportFolder {
         guard let path = locate(address, from: file) else {
             throw Unusable(
                 reason: Self.isOnWeb(address)
-                    ? "only its address is in the export; export with --media"
+                    ? "only its URL is in the export; export with --media"
                     : "\(address) is not in the export; see --media-dir")
         }
         let read = try source(of: path)

@@ -22,7 +22,7 @@ struct ExportSummary {
             do {
                 try read(file, number: index + 1)
             } catch let unusable as ExportFolder.Unusable {
-                report.problem(folder.name(of: file), "file passed over: \(unusable.reason)")
+                report.problem(folder.name(of: file), "file skipped: \(unusable.reason)")
             }
         }
         for place in Set(folder.files.map(ExportFolder.folder)).sorted() {
@@ -49,16 +49,16 @@ struct ExportSummary {
             switch item {
             case .broken(let lines):
                 report.problem(
-                    "\(name):\(lines.lowerBound)", "passed over: broken JSON, up to line \(lines.upperBound)")
+                    "\(name):\(lines.lowerBound)", "skipped: invalid JSON, up to line \(lines.upperBound)")
             case .cutOff(let line):
-                report.problem("\(name):\(line)", "passed over: the file is cut off or broken from here on")
+                report.problem("\(name):\(line)", "skipped: the file is truncated or invalid from here on")
             case .message(let json, let start, let isRepaired):
                 do throws(APIError) {
                     let message = try ExportedMessage(json, file: file, line: start.line, now: now)
                     survey.add(message, from: start, to: scanner.place.offset, in: channel, exportedAt: exportedAt)
                     if isRepaired { report.problem("\(name):\(start.line)", "characters replaced: NUL, or not UTF-8") }
                 } catch {
-                    report.problem("\(name):\(start.line)", "message passed over: \(error.fieldsAndReasons)")
+                    report.problem("\(name):\(start.line)", "message skipped: \(error.fieldsAndReasons)")
                 }
             }
         }
@@ -94,7 +94,7 @@ struct ExportSummary {
                 try? JSON.parse(JSONRepair.repair(Array($0.trimmingPrefix([0xEF, 0xBB, 0xBF]))))
             }),
             let survey = json["id"]?.snowflakeValue.flatMap({ guilds[$0] })
-        else { throw CommandFailure(.failure, "\(file): not JSON, or not of the guild beside it; export again") }
+        else { throw CommandFailure(.failure, "\(file): not JSON, or not from the guild in this folder; export again") }
         do { try survey.layout.apply(json) } catch {
             throw CommandFailure(.failure, "\(file): \(error.fieldsAndReasons)")
         }
@@ -108,8 +108,8 @@ struct ExportSummary {
         if start.starts(with: "PK".utf8) { return "a ZIP archive; unpack it first" }
         if start.prefix(4).contains(0) { return "not UTF-8; save it as UTF-8" }
         return switch start.first(where: { $0 > 0x20 && $0 < 0x80 }).map(Unicode.Scalar.init) {
-        case "{": "no list of messages was found up to line \(line); it is broken, or not of DiscordChatExporter"
-        case "[": "not of DiscordChatExporter; Discord's own data package holds only one person's words"
+        case "{": "no list of messages was found up to line \(line); it is invalid, or not from DiscordChatExporter"
+        case "[": "not from DiscordChatExporter; Discord's own data package contains only one person's messages"
         default: "not JSON; export with --format Json"
         }
     }

@@ -21,7 +21,7 @@ struct ExportedMessage {
         id = reader.require("id", reader.snowflake("id")) ?? MessageID(0)
         // A channel's next ids have to be greater. Those of a node run up to five minutes ahead.
         if id.timestamp > now.adding(seconds: 600) {
-            reader.refuse("id", code: "", message: "Its time is in the future.")
+            reader.refuse("id", code: "", message: "Its timestamp is in the future.")
         }
         content = reader.string("content", length: 0...Self.contentLimit).value ?? ""
         author = json["author"] ?? .null
@@ -32,7 +32,7 @@ struct ExportedMessage {
         kind = ExportFormat.number(of: json["type"] ?? "Default", in: ExportFormat.messageKinds).flatMap(
             MessageKind.init)
         if kind == nil, content.isEmpty, json.elements("embeds").isEmpty, json.elements("attachments").isEmpty {
-            reader.refuse("type", code: "", message: "Flux has no notice of kind \(json.label("type") ?? "?").")
+            reader.refuse("type", code: "", message: "Flux has no system message of type \(json.label("type") ?? "?").")
         }
         try reader.finish()
         (self.json, self.file, self.line) = (json, file, line)

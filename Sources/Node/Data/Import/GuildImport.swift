@@ -38,9 +38,9 @@ final class GuildImport {
         var channels = survey.layout.channels.values.sorted { $0.id < $1.id }
         switch try await writer.begin(channels: channels.map(\.id), fingerprint: survey.fingerprint) {
         case .fresh: break
-        case .resumed: report.say("\(title): going on with the interrupted import")
-        case .restarted: report.say("\(title): the interrupted import had other messages, so it starts again")
-        case .finished: return report.say("\(title): imported before; nothing was changed")
+        case .resumed: report.say("\(title): resuming the interrupted import")
+        case .restarted: report.say("\(title): the interrupted import had different messages, so it starts over")
+        case .finished: return report.say("\(title): already imported; nothing was changed")
         case .taken:
             throw CommandFailure(
                 .failure,
@@ -75,7 +75,7 @@ final class GuildImport {
         guard try await Memberships(database).reserve(guildID, for: owner.id, limit: limit) else {
             throw CommandFailure(
                 .failure,
-                "\(owner.username) is in \(limit) guilds, which is the limit. Leave one or name another owner, and import again"
+                "\(owner.username) is in \(limit) guilds, which is the limit. Leave one or choose another owner, and import again"
             )
         }
     }
@@ -185,7 +185,7 @@ final class GuildImport {
             let name = entry.emoji.name
             if rows.count == GuildLayout.limits.emojis {
                 report.problem(
-                    media.folder.name(of: picture.file), "emoji \(name) left out: a guild has at most \(rows.count)")
+                    media.folder.name(of: picture.file), "emoji \(name) skipped: a guild has at most \(rows.count)")
             } else if let isAnimated = try await media.emoji(picture, id: id, name: name) {
                 rows.append(
                     .putEmoji(

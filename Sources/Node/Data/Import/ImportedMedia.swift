@@ -60,9 +60,9 @@ final class ImportedMedia {
         do {
             return try await store()
         } catch let unusable as ExportFolder.Unusable {
-            report.problem(place, "\(subject) left out: \(unusable.reason)")
+            report.problem(place, "\(subject) skipped: \(unusable.reason)")
         } catch let error as APIError where error.form != nil {
-            report.problem(place, "\(subject) left out: \(error.fieldsAndReasons)")
+            report.problem(place, "\(subject) skipped: \(error.fieldsAndReasons)")
         }
         return nil
     }

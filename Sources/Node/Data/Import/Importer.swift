@@ -19,7 +19,7 @@ package struct Importer {
         for guild in try guilds() {
             report.say(
                 """
-                \(guild.layout.guild.name): \(guild.messageCount) messages, repeats included, in \(guild.stretches.count) \
+                \(guild.layout.guild.name): \(guild.messageCount) messages, including duplicates, in \(guild.stretches.count) \
                 channels, \(guild.people.count) authors
                 """)
         }
@@ -28,12 +28,12 @@ package struct Importer {
     package func run(into installation: Installation, owner: String) async throws {
         guard ServiceUser(owning: installation.dataDirectory) == nil else {
             throw CommandFailure(
-                .usage, "the node could not use files of root; run this as its user, such as with `sudo -u flux`")
+                .usage, "the node could not use files owned by root; run this as its user, such as with `sudo -u flux`")
         }
         try await ServerData.use(installation) { server in
             guard let account = try await Users(server.database).person(named: owner),
                 !account.username.contains(ExportedGuild.placeholderSign)
-            else { throw CommandFailure(.usage, "--owner \(owner): nobody has this username; register first") }
+            else { throw CommandFailure(.usage, "--owner \(owner): no account has this username; register first") }
             let media = ImportedMedia(folder, report: report, server: server)
             for guild in try guilds() {
                 do {
@@ -44,7 +44,7 @@ package struct Importer {
                 }
             }
         }
-        if report.problemCount > 0 { report.say("Left out or changed, as named above: \(report.problemCount)") }
+        if report.problemCount > 0 { report.say("Skipped or changed, as listed above: \(report.problemCount)") }
     }
 
     private func guilds() throws -> [ExportedGuild] {

@@ -114,7 +114,7 @@ final class MessageImport {
             }
             message.poll = poll.closed(with: PollTally(counts: counts), at: json.moment("expiry") ?? .now())
         } catch {
-            note("part left out: \(error.fieldsAndReasons)")
+            note("part skipped: \(error.fieldsAndReasons)")
         }
     }
 
@@ -172,7 +172,7 @@ final class MessageImport {
             return [["type": "poll_result", "fields": fields]]
         }
         if embeds.count > MessageLimits.embeds {
-            note("embeds left out: a message has at most \(MessageLimits.embeds)")
+            note("embeds skipped: a message has at most \(MessageLimits.embeds)")
         }
         return .array(Array(embeds.prefix(MessageLimits.embeds)))
     }
@@ -192,7 +192,7 @@ final class MessageImport {
             }
             return stored(addressed).arrayValue ?? []
         } catch {
-            note("part left out: \(error.fieldsAndReasons)")
+            note("part skipped: \(error.fieldsAndReasons)")
             return []
         }
     }
@@ -214,7 +214,7 @@ final class MessageImport {
         var sets: [ReactionSet] = []
         for json in source.json.elements("reactions") {
             guard let emoji = Emoji(exported: json["emoji"]) else {
-                note("reaction left out: emoji.name is not an emoji")
+                note("reaction skipped: emoji.name is not an emoji")
                 continue
             }
             var users = Set(json.elements("users").compactMap { $0["id"]?.snowflakeValue })

@@ -49,7 +49,7 @@ package struct ClusterAdministration: Sendable {
             ]
         } catch .overloaded {
             throw CommandFailure(
-                .failure, "\(ClusterStore.tokenLimit) tokens lie unused; revoke some (`flux node token ls`)")
+                .failure, "\(ClusterStore.tokenLimit) tokens are unused; revoke some (`flux node token ls`)")
         } catch {
             throw CommandFailure(error)
         }
@@ -79,7 +79,7 @@ package struct ClusterAdministration: Sendable {
         } else if let bytes = Hexadecimal.decode(name), bytes.count == ClusterStore.tokenNameByteCount {
             prefix = bytes
         } else {
-            throw CommandFailure(.usage, "\(name): neither a token nor the id of one (`flux node token ls`)")
+            throw CommandFailure(.usage, "\(name): not a token or a token id (`flux node token ls`)")
         }
         let wasThere = try await store.revokeToken(hashPrefix: prefix)
         return ["revoked": .bool(wasThere)]
@@ -116,9 +116,9 @@ package struct ClusterAdministration: Sendable {
     /// How long a leaving node waits for others to copy its files.
     private static let copyTime = Duration.seconds(30)
     /// The notice to an operator that a failed drain is still in effect.
-    static let stillDrains = "The node is still draining: `flux node undrain` ends that."
+    static let stillDrains = "The node is still draining: `flux node undrain` cancels that."
     /// The same where it is not known how far the drain came.
-    package static let mayDrain = "The node may drain all the same (`flux node ls`): `flux node undrain` ends that."
+    package static let mayDrain = "The node may still be draining (`flux node ls`): `flux node undrain` cancels that."
 
     /// Gives all its slots to other nodes, and gets none until it is undrained or starts again: `{drained}`.
     func drain() async throws -> JSON {
@@ -128,7 +128,7 @@ package struct ClusterAdministration: Sendable {
         }
         let status = await part.status()
         if !isDone, status.unreadyReasons.contains(.noDatabase) {
-            throw CommandFailure(.unavailable, "Postgres does not answer the node. \(Self.stillDrains)")
+            throw CommandFailure(.unavailable, "The node cannot reach Postgres. \(Self.stillDrains)")
         }
         // Whether it owns slots is decided there, and nowhere else.
         let members = try await asking(orSay: Self.stillDrains) { () throws(StoreError) in try await store.members() }
@@ -159,7 +159,7 @@ package struct ClusterAdministration: Sendable {
             _ = try await drain()
             guard try await copies.awaitCopies(of: identity.node.rawValue, atMost: Self.copyTime) else {
                 throw CommandFailure(
-                    .failure, "other nodes are still copying this node's files; say it again later. \(Self.stillDrains)"
+                    .failure, "other nodes are still copying this node's files; try again later. \(Self.stillDrains)"
                 )
             }
         }
@@ -189,7 +189,7 @@ package struct ClusterAdministration: Sendable {
             throw CommandFailure(
                 .failure,
                 "node \(name) may have files that no other node has: start it and let it leave (`flux node leave`), "
-                    + "or give them up with --lose-files")
+                    + "or discard them with --lose-files")
         }
         switch try await store.remove(nodeNamed: name) {
         case .removed(let wasMember):
@@ -197,7 +197,8 @@ package struct ClusterAdministration: Sendable {
             return ["removed": .bool(wasMember)]
         case .alive:
             throw CommandFailure(
-                .failure, "node \(name) lives: let it leave (`flux node leave` on it), or stop it and wait 3 seconds")
+                .failure,
+                "node \(name) is running: let it leave (`flux node leave` on it), or stop it and wait 3 seconds")
         case .unknown: throw CommandFailure(.failure, "no node of the cluster is called \(name)")
         }
     }

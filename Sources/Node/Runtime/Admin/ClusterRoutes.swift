@@ -50,7 +50,7 @@ package struct ClusterRoutes: Sendable {
                     throw CommandFailure(.unavailable, "the node has not opened its database yet, or has closed it")
                 }
                 guard let body = bytes.readableBytes == 0 ? [:] : try? JSON.parse(Array(bytes.readableBytesView)) else {
-                    throw CommandFailure(.usage, "the body is no JSON")
+                    throw CommandFailure(.usage, "the body is not JSON")
                 }
                 let parameter = context.parameters.get("name") ?? context.parameters.get("id") ?? ""
                 return AdminServer.json(.ok, try await answer(cluster, body, parameter).encoded())

@@ -27,18 +27,18 @@ struct DrainOutcome {
         let present = others.filter { $0.state != .left }
         if isInMinority {
             return CommandFailure(
-                .noQuorum, "the node reaches at most half of the cluster, so nobody can take its \(slots) slots")
+                .noQuorum, "the node reaches at most half of the cluster, so no node can take its \(slots) slots")
         }
         if !present.isEmpty, !present.contains(where: \.isReached) {
             return CommandFailure(
-                .noQuorum, "the node reaches none of the other nodes, so nobody can take its \(slots) slots")
+                .noQuorum, "the node reaches none of the other nodes, so no node can take its \(slots) slots")
         }
         if !others.isEmpty, !present.contains(where: { $0.isReached && $0.state == .active }) {
             return CommandFailure(
-                .failure, "every other node has left or drains as well, so nobody takes the node's \(slots) slots")
+                .failure, "every other node has left or is draining too, so no node can take the node's \(slots) slots")
         }
         return CommandFailure(
             .failure,
-            "the node still gives slots away and has \(slots); ask again (`flux node status` counts them)")
+            "the node is still handing over slots and has \(slots) left; try again (`flux node status` counts them)")
     }
 }

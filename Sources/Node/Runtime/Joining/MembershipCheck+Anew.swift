@@ -44,13 +44,13 @@ extension MembershipCheck {
         case .alive(let names):
             throw CommandFailure(
                 .failure,
-                "the database belongs to cluster \(Hexadecimal.encode(owner.id)), of which these nodes live: "
-                    + "\(names.joined(separator: ", ")); stop them, and wait for 3 seconds where one was killed")
-        case .nothingThere: throw CommandFailure(.failure, "the database's cluster has just gone; try again")
+                "the database belongs to cluster \(Hexadecimal.encode(owner.id)), whose nodes are still running: "
+                    + "\(names.joined(separator: ", ")); stop them, and wait 3 seconds if one was killed")
+        case .nothingThere: throw CommandFailure(.failure, "the database's cluster was just removed; try again")
         case .begun, .notCertified: break
         }
         guard var member = try made.withLockedValue({ $0 })?.get() else {
-            throw CommandFailure(.failure, "no node could be made")
+            throw CommandFailure(.failure, "the node could not be created")
         }
         member.stage = .member
         try file.write(member)

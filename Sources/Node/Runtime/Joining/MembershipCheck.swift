@@ -26,7 +26,7 @@ struct MembershipCheck: Sendable {
                 throw CommandFailure(
                     .configuration,
                     "name: the node of this data directory is called \(known.name), not \(name); "
-                        + "a node keeps its name for ever")
+                        + "a node cannot be renamed")
             }
             switch known.stage {
             case .founding: return try await found(known)
@@ -75,7 +75,7 @@ struct MembershipCheck: Sendable {
         guard let owner = try await store.cluster() else {
             throw CommandFailure(
                 .wrongCluster,
-                "the database holds no cluster, and this node is a member of \(member.cluster): is database.url right? "
+                "the database contains no cluster, and this node is a member of \(member.cluster): is database.url right? "
                     + anewIfGone)
         }
         guard owner.id == member.cluster.bytes, owner.authority == (try member.authorityFingerprint()) else {
@@ -112,13 +112,13 @@ struct MembershipCheck: Sendable {
     private func belongsElsewhere(_ owner: ClusterRow) -> CommandFailure {
         CommandFailure(
             .wrongCluster,
-            "the database belongs to cluster \(Hexadecimal.encode(owner.id)) already, and this data directory holds no "
-                + "node of it: make a token on one of its nodes (`flux node token create`) and join with it "
-                + "(`flux node join`), or put identity.json back from a backup. \(anewIfGone)")
+            "the database belongs to cluster \(Hexadecimal.encode(owner.id)) already, and this data directory contains no "
+                + "node of it: create a token on one of its nodes (`flux node token create`) and join with it "
+                + "(`flux node join`), or restore identity.json from a backup. \(anewIfGone)")
     }
 
     private var anewIfGone: String {
-        "(If every node of its cluster is gone for good, `flux node init --anew` makes a new cluster of what is there.)"
+        "(If every node of its cluster is permanently lost, `flux node init --anew` creates a new cluster from its data.)"
     }
 }
 

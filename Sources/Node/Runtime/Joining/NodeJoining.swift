@@ -24,7 +24,7 @@ public struct NodeJoining: Sendable {
             guard known.cluster == token.cluster else {
                 throw CommandFailure(
                     .wrongCluster,
-                    "the data directory holds a node of cluster \(known.cluster), and the token is for \(token.cluster)"
+                    "the data directory contains a node of cluster \(known.cluster), and the token is for \(token.cluster)"
                 )
             }
             logger.notice("the node is a member already", metadata: ["name": "\(known.name)"])
@@ -37,7 +37,7 @@ public struct NodeJoining: Sendable {
             throw CommandFailure(
                 .configuration,
                 "cluster_listen: the other nodes could not reach this one at \(advertised); set cluster_listen to an "
-                    + "address of this machine that they reach, or cluster_advertise")
+                    + "address of this machine that they can reach, or cluster_advertise")
         }
         let key = try file.joiningKey { try CertificateSigningRequest.generate().privateKeyPEM }
         let name = configuration.newNodeName

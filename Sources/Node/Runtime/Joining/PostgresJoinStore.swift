@@ -14,8 +14,8 @@ struct PostgresJoinStore: JoinStore {
 
     /// Advice for a Postgres that only its own node can reach.
     static let privateDatabase =
-        "this node runs a private Postgres, which no other node can reach; a cluster needs one that all nodes reach: "
-        + "start one (`flux postgres run` on this machine is enough for a try) and name it as database.url"
+        "this node runs a private Postgres, which no other node can reach; a cluster needs one that all nodes can reach: "
+        + "start one (`flux postgres run` on this machine is enough for testing) and set database.url to it"
 
     func admit(
         _ applicant: JoinApplicant,
@@ -50,7 +50,8 @@ struct PostgresJoinStore: JoinStore {
         case .expiredToken: throw .expiredToken
         case .nameTaken: throw .nameTaken
         case .full: throw .full
-        case .notCertified: throw refusal.withLockedValue(\.self) ?? .unavailable("no certificate could be made")
+        case .notCertified:
+            throw refusal.withLockedValue(\.self) ?? .unavailable("the certificate could not be created")
         }
     }
 

@@ -25,6 +25,6 @@ extension CommandFailure {
     /// - Parameter name: the key of the configuration and its value.
     init(listeningOn name: String, _ error: any Error) {
         let reason = (error as? IOError).map { String(cString: strerror($0.errnoCode)) } ?? "\(error)"
-        self.init(.unavailable, "\(name): cannot be listened on: \(reason)")
+        self.init(.unavailable, "\(name): cannot listen: \(reason)")
     }
 }

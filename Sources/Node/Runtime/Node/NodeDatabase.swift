@@ -77,7 +77,8 @@ package struct NodeDatabase: Sendable {
             } catch {
                 await control.close()
                 guard case .refused("42501", let message) = error else { throw error }
-                throw StoreError.unusable("the database's user lacks a right: \(message); it has to own Flux's tables")
+                throw StoreError.unusable(
+                    "the database's user lacks a privilege: \(message); it must own Flux's tables")
             }
         } catch {
             throw CommandFailure(error)

@@ -107,7 +107,7 @@ final class SharedSettings: AdministeredSettings {
             let hint =
                 ConfigurationSchema.keys.contains { $0.path == path }
                 ? "each node has it in its own configuration" : "`flux config shared` lists them"
-            throw CommandFailure(.usage, "\(path) is none of the settings that the cluster keeps; \(hint)")
+            throw CommandFailure(.usage, "\(path) is not a shared setting; \(hint)")
         }
         var changed = NodeConfiguration()
         guard key.write(.scalar(text.normalized), &changed) else { throw CommandFailure(.usage, key.refusal(of: text)) }

@@ -70,7 +70,7 @@ def test_an_account_from_start_to_end(node, cluster):
     assert ben.refusal("GET", "/users/@me") == (401, 0)
 
     unconfirmed = attempt(node, "user", "delete", name)
-    assert unconfirmed.returncode == 64 and f"This deletes {name}" in unconfirmed.stderr
+    assert unconfirmed.returncode == 64 and f"This permanently deletes {name}" in unconfirmed.stderr
     keyboard, terminal = pty.openpty()
     for answer, status in ((b"\n", 1), (b"y\n", 0)):
         os.write(keyboard, answer)
@@ -228,7 +228,7 @@ def test_messages_are_deleted_by_age(node, club):
     clean = ("message", "clean", "--user", ben.name, "--older-than")
     assert admin(node, *clean, "1d", "--yes") == {"deleted": 0}
     until(lambda: ada.get(f"/admin/messages?older_than_seconds=1&channel_id={direct}")["direct_count"] == 1)
-    assert "1 of them in DMs. Pinned messages stay" in attempt(node, *clean, "1s").stderr
+    assert "1 of them in DMs. Pinned messages are kept" in attempt(node, *clean, "1s").stderr
     assert admin(node, *clean, "1s", "--channel", channel, "--yes") == {"deleted": 1}
     session.expect("MESSAGE_DELETE_BULK", ids=[old["id"]])
 

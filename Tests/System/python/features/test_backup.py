@@ -91,8 +91,8 @@ def test_files_that_the_storage_lacks_are_reported(tmp_path, capfd):
         assert "4 of 4 files are missing" in machine.doctor("problem")["files"]
         assert "--skip-missing-files" in machine.flux("backup", tmp_path / "part", status=69).stderr
         assert not list(tmp_path.glob("part*"))
-        assert "lacks 4 files" in machine.flux("backup", tmp_path / "part", "--skip-missing-files").stderr
-        assert "lacks 4 files" in machine.flux("restore", tmp_path / "part", "--check", status=78).stderr
+        assert "missing 4 files" in machine.flux("backup", tmp_path / "part", "--skip-missing-files").stderr
+        assert "missing 4 files" in machine.flux("restore", tmp_path / "part", "--check", status=78).stderr
 
         # Earlier builds did not count.
         manifest = json.loads((tmp_path / "part/backup.json").read_text())
@@ -100,18 +100,18 @@ def test_files_that_the_storage_lacks_are_reported(tmp_path, capfd):
         (tmp_path / "part/backup.json").write_text(json.dumps(manifest))
         parts = ["backup.json", "database.dump", "identity.json", "node.yaml"]
         (tmp_path / "part/SHA256SUMS").write_text(run("sha256sum", *parts, cwd=tmp_path / "part").stdout)
-        assert "lacks 1 files" in machine.flux("restore", tmp_path / "part", "--check", status=78).stderr
+        assert "missing 1 files" in machine.flux("restore", tmp_path / "part", "--check", status=78).stderr
 
         shutil.copytree(tmp_path / "unmounted", machine.data / "files", dirs_exist_ok=True)
         machine.flux("backup", tmp_path / "whole")
-        assert "is whole" in machine.flux("restore", tmp_path / "whole", "--check").stdout
+        assert "is intact" in machine.flux("restore", tmp_path / "whole", "--check").stdout
 
 
 @pytest.mark.parametrize("name, change, reason", [
     ("database.dump", lambda old: old[:-1], "checksum"),
     ("files/attachments/*/*/*", lambda old: old + b"x", "checksum"),
     ("identity.json", None, "missing"),
-    ("backup.json", None, "no backup"),
+    ("backup.json", None, "not a Flux backup"),
     ("backup.json", lambda old: old.replace(b'"format":1', b'"format":2'), "newer"),
     ("backup.json", lambda old: old.replace(b'"schema":', b'"schema":9'), "newer"),
     ("SHA256SUMS", lambda old: b"".join(old.splitlines(True)[:-1]), "lists"),

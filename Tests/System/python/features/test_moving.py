@@ -76,7 +76,7 @@ def test_an_export_comes_in(cluster, person, old):
     # The guild's actor now remembers that there is no such guild.
     assert owner.refusal("GET", f"/guilds/{old.guild}")[0] == 404
     said = bring(cluster, old.folder, owner)
-    assert "imported 7 messages, 2 channels and 2 authors" in said and "Left out" not in said, said
+    assert "imported 7 messages, 2 channels and 2 authors" in said and "Skipped" not in said, said
     session.expect("GUILD_CREATE", id=old.guild, owner_id=owner.id)
     first, reply, notice, hook, long, forward = history(owner, old.talk)
     assert (first["content"], first["pinned"], first["author"]["global_name"]) == ("summit", True, "Ada L")
@@ -95,7 +95,7 @@ def test_an_export_comes_in(cluster, person, old):
     assert found(owner, f"/guilds/{old.guild}", "thread") == ["in a thread"]
     assert owner.send(old.talk, "new")["seq"] == 7
 
-    assert "imported before" in bring(cluster, old.folder, owner)
+    assert "already imported" in bring(cluster, old.folder, owner)
     assert "on this server already" in bring(cluster, old.folder / "a.json", owner, status=1)
     owner.delete(f"/channels/{old.talk}/messages/{forward['id']}")
     until(lambda: httpx.get(forwarded, trust_env=False).status_code == 404)
@@ -130,7 +130,7 @@ def test_broken_parts_are_named_and_the_rest_comes_in(cluster, person, tmp_path)
         (folder / name).write_text(content)
     said = bring(cluster, folder, owner)
     line = text[:text.rindex("{", 0, text.index("BROKEN"))].count("\n") + 1
-    for words in [f"a.json:{line}: passed over", "author.id", "embeds.0.title", "future", "cut off", "characters replaced",
+    for words in [f"a.json:{line}: skipped", "author.id", "embeds.0.title", "future", "truncated", "characters replaced",
                   "--format Json", "unpack", "data package", "export with --media"]:
         assert words in said
     assert [(one["content"], one["attachments"]) for one in history(owner, talk["id"])] == [
@@ -184,7 +184,7 @@ def test_a_killed_import_goes_on(cluster, person, tmp_path, is_changed):
     if is_changed:
         messages.insert(0, message(0, ada, "earlier", reactions=like))
         write(tmp_path / "b.json", guild, talk, messages[:1])
-    assert ("starts again" if is_changed else "going on") in bring(cluster, tmp_path, owner)
+    assert ("starts over" if is_changed else "resuming") in bring(cluster, tmp_path, owner)
     assert sql(cluster, f"SELECT seq, id {rows} ORDER BY id").split() == [f"{seq}|{one['id']}" for seq, one in enumerate(messages, 1)]
     assert sql(cluster, f"SELECT count(*) FROM reactions WHERE channel_id = {talk['id']}") == str(len(messages))
 
@@ -227,10 +227,10 @@ def test_an_exported_guild_is_the_same_on_a_fresh_server(cluster, own_cluster, p
     member.send(thread, "inside")
 
     flux(cluster, "export", "guild", old.guild, "--out", tmp_path / "out")
-    assert "there already" in flux(cluster, "export", "guild", old.guild, "--out", tmp_path / "out", status=73)
+    assert "already exists" in flux(cluster, "export", "guild", old.guild, "--out", tmp_path / "out", status=73)
     fresh = own_cluster(1)
     heir, returned = (Client(fresh.nodes[0].url).register() for _ in range(2))
-    assert "Left out" not in (said := bring(fresh, tmp_path / "out", heir)), said
+    assert "Skipped" not in (said := bring(fresh, tmp_path / "out", heir)), said
     talks = [old.talk, board, thread, history(owner, old.talk)[0]["id"]]
     for path in [place, f"{place}/channels", *(f"/channels/{one}{part}" for one in talks for part in ("", "/messages", "/messages/pins"))]:
         assert comparable(heir.get(path)) == comparable(owner.get(path)), path

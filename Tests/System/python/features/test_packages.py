@@ -110,7 +110,7 @@ def test_from_the_deb_to_a_chat_behind_nginx_then_purge_and_restore(root):
         shutil.rmtree(root.data)
         root.install(NEW)
         root.run("flux", "restore", "/root/backup")
-        assert "Made the administrator" not in root.run(*flux, "setup", "--yes")
+        assert "Created the administrator" not in root.run(*flux, "setup", "--yes")
         assert root.run("find", "/var/lib/flux", "!", "-user", "flux") == ""
     finally:
         root.run("nginx", "-s", "stop")

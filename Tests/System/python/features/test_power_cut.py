@@ -20,7 +20,7 @@ def test_lock_files_that_name_other_processes(cluster):
         with subprocess.Popen(["cat"], stdin=subprocess.PIPE, user=owner.st_uid if os.geteuid() == 0 else None, cwd="/") as other:
             (machine.data / "node.json").write_text(json.dumps(card | {"pid": other.pid}))
             try:
-                assert "none serves" in machine.doctor("problem")["node"]
+                assert "no node is running" in machine.doctor("problem")["node"]
             finally:
                 (machine.data / "node.json").unlink()
             for process in other.pid, other_server, None:

@@ -42,7 +42,7 @@ def test_wrong_answers_are_asked_again_with_their_reasons(machine):
     assert "long and hidden" not in said and machine.config.stat().st_mode & 0o077 == 0
     assert [user["username"] for user in log_in(url, "ada", "long and hidden").get("/admin/users")["users"]] == ["ada"]
     assert Client(url).request("POST", "/auth/register", {"username": "lin", "password": "long enough"}).is_client_error
-    assert "Made" not in machine.flux("setup", "--yes").stdout
+    assert "Created" not in machine.flux("setup", "--yes").stdout
 
     assert {"node", "postgres", "clock", "address", "websocket", "upload"} <= set(machine.doctor("ok"))
     sql(machine.database, "ALTER DATABASE flux SET synchronous_commit = off")
@@ -68,9 +68,9 @@ def test_doctor_finds_a_closed_port_and_a_wrong_server(own_cluster, cluster):
     own = own_cluster(2, "--set", f"public_url={cluster.nodes[0].url}")
     doctor = [own.program, "doctor", "--data-dir", own.nodes[1].data]
     said = run(*doctor, status=1).stdout
-    assert "node1 is reached" in said and "leads to another server" in said
+    assert "node1 is reachable" in said and "points to another server" in said
     sql(own.database, f"UPDATE nodes SET address = '127.0.0.1:{free_port()}' WHERE name = 'node1'")
-    assert "node1 cannot be reached" in run(*doctor, status=1).stdout
+    assert "node1 is unreachable" in run(*doctor, status=1).stdout
 
 
 @contextlib.contextmanager
@@ -146,7 +146,7 @@ def test_a_websocket_and_25_mib_pass_the_proxy(machine, request, name):
 def test_doctor_finds_the_usual_gaps_in_nginx(machine, request):
     port, _ = set_up_behind("nginx", machine, request)
     with proxy("nginx", machine.home, port, lambda text: re.sub("(client_max_body_size|proxy_set_header) .*", "", text)):
-        assert {"websocket", "upload"} <= set(machine.doctor("problem")) and "made up" in machine.doctor("warning")["proxy"]
+        assert {"websocket", "upload"} <= set(machine.doctor("problem")) and "spoof" in machine.doctor("warning")["proxy"]
         machine.stop()
         machine.config.write_text(re.sub("trusted_proxies.*", "", machine.config.read_text()))
         assert "for all clients" in machine.start().doctor("problem")["proxy"]

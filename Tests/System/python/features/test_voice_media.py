@@ -71,4 +71,4 @@ def test_the_doctor_tries_each_address_that_clients_are_told(own_cluster):
     done = subprocess.run([os.environ["FLUX"], "doctor", "--json", "--data-dir", node.data], capture_output=True, text=True)
     right, other = (one for one in json.loads(done.stdout)["findings"] if one["check"] == "voice")
     assert right["level"] == "ok"
-    assert (other["level"], other["text"]) == ("problem", f"{wrong} does not answer by UDP and TCP")
+    assert (other["level"], other["text"]) == ("problem", f"{wrong} does not respond over UDP and TCP")

@@ -27,9 +27,9 @@ public enum JoinError: Error, Sendable, CustomStringConvertible {
         case .refused(let refusal): refusal.description
         case .noCommonVersion(let cluster, let own):
             JoinRefusal.noCommonVersion(cluster: cluster, newcomer: own)
-        case .notTheCluster: "the node at this address is not of the cluster that the token is for"
+        case .notTheCluster: "the node at this address does not belong to the token's cluster"
         case .unreachable(let why): "the node cannot be reached: \(why)"
-        case .malformedAnswer(let what): "the node's answer cannot be used: \(what)"
+        case .malformedAnswer(let what): "the node's response is invalid: \(what)"
         }
     }
 }
@@ -176,7 +176,7 @@ private final class JoinClientHandler: ChannelInboundHandler {
         RawFrame(kind: JoinRequest.frameKind, body: request.encoded(dialect: dialect)).encode(into: &buffer)
         context.writeAndFlush(wrapOutboundOut(buffer), promise: nil)
         deadlineTask = context.eventLoop.assumeIsolated().scheduleTask(in: timeout) {
-            self.finish(.failure(JoinError.unreachable("no answer came")), context)
+            self.finish(.failure(JoinError.unreachable("the request timed out")), context)
         }
     }
 
@@ -192,7 +192,7 @@ private final class JoinClientHandler: ChannelInboundHandler {
     }
 
     func channelInactive(context: ChannelHandlerContext) {
-        finish(.failure(JoinError.unreachable("the connection ended without an answer")), context)
+        finish(.failure(JoinError.unreachable("the connection closed without a response")), context)
         context.fireChannelInactive()
     }
 
@@ -225,7 +225,7 @@ extension NIOConnectionError {
         case let error as IOError: String(cString: strerror(error.errnoCode))
         case let error as ChannelError: "\(error)"
         case let error?: "\(error)"
-        case nil: "nobody knows the host \(host)"
+        case nil: "cannot resolve the host \(host)"
         }
     }
 }

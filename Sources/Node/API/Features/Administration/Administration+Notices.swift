@@ -15,7 +15,7 @@ extension Administration {
             let user = try await account(request.text("user"))
             guard !user.isBot else { throw APIError.notAdministrable("This is a bot. Send the notice to its owner.") }
             guard let notice = try await notices.add(text, id: services.owners.mintID(), for: user.id) else {
-                throw APIError.notAdministrable("\(ServerNotices.limit) notices wait for this person already.")
+                throw APIError.notAdministrable("\(ServerNotices.limit) notices are already pending for this person.")
             }
             try? await showNotices(to: user.id)
             return notice

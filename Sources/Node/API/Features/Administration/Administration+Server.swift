@@ -106,7 +106,7 @@ extension Administration {
             throw APIError.notAdministrable("This would ban your own address or the server's.")
         }
         guard let ban = try await adminState.store.ban(network, reason: reason, seconds: seconds) else {
-            throw APIError.notAdministrable("There are \(AdminState.banLimit) bans already. Lift some first.")
+            throw APIError.notAdministrable("There are \(AdminState.banLimit) bans already. Remove some first.")
         }
         try await adminState.refresh()
         return ban

@@ -201,6 +201,8 @@ extension Administration {
     }
 
     private func refuseBot(_ user: User) throws(APIError) {
-        guard !user.isBot else { throw .notAdministrable("This is a bot. Log it out to void its token, or delete it.") }
+        guard !user.isBot else {
+            throw .notAdministrable("This is a bot. Log it out to revoke its token, or delete it.")
+        }
     }
 }

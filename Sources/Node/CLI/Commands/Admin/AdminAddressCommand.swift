@@ -7,7 +7,7 @@ struct AdminAddressCommand: ParsableCommand {
         commandName: "address", abstract: "Ban network addresses.", subcommands: [Ls.self, Ban.self, Unban.self])
 
     struct Ls: AdminJob {
-        static let abstract = "List the bans in force."
+        static let abstract = "List the active bans."
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
@@ -16,12 +16,13 @@ struct AdminAddressCommand: ParsableCommand {
     }
 
     struct Ban: AdminJob {
-        static let abstract = "Refuse all requests and new connections from an address."
+        static let abstract = "Reject all requests and new connections from an address."
         @OptionGroup var options: AdminOptions
         @Argument(help: "An IP address, or a network such as 192.0.2.0/24.") var address: String
         @Option(help: "A note for other administrators.") var reason = ""
         @Option(
-            name: .customLong("for"), help: ArgumentHelp("How long, such as 2h. Default: for ever.", valueName: "time"))
+            name: .customLong("for"), help: ArgumentHelp("How long, such as 2h. Default: permanent.", valueName: "time")
+        )
         var time: TimeArgument?
 
         func run() async throws {
@@ -31,13 +32,13 @@ struct AdminAddressCommand: ParsableCommand {
     }
 
     struct Unban: AdminJob {
-        static let abstract = "Lift a ban."
+        static let abstract = "Remove a ban."
         @OptionGroup var options: AdminOptions
         @Argument(help: "An IP address, or a network such as 192.0.2.0/24.") var address: String
 
         func run() async throws {
             let answer = try await call(.DELETE, "address-bans", query: ["address": address])
-            show(answer, saying: "The ban of \(address) is lifted.")
+            show(answer, saying: "Unbanned \(address).")
         }
     }
 }

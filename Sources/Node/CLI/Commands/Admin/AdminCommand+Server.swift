@@ -5,34 +5,34 @@ import FluxCore
 /// The commands about the server as a whole.
 extension AdminCommand {
     struct Stats: AdminJob {
-        static let abstract = "Show the server's totals."
+        static let abstract = "Show server statistics."
         @OptionGroup var options: AdminOptions
 
         func run() async throws { show(try await call(.GET, "statistics")) }
     }
 
     struct Announce: AdminJob {
-        static let abstract = "Show a line to everybody in the web client."
+        static let abstract = "Show an announcement to everyone in the web client."
         @OptionGroup var options: AdminOptions
-        @Argument(help: "The new announcement. Without it, the present one is shown.") var text: String?
+        @Argument(help: "The new announcement. If omitted, the current one is shown.") var text: String?
         @Option(
             name: .customLong("for"),
             help: ArgumentHelp("How long, such as 2h. Default: until it is cleared.", valueName: "time")) var time:
             TimeArgument?
-        @Flag(help: "Take the announcement down.") var clear = false
+        @Flag(help: "Remove the announcement.") var clear = false
 
         func run() async throws { try await change("announcement", text, for: time, clears: clear) }
     }
 
     struct LogLevel: AdminJob {
-        static let abstract = "Change the log level of all nodes for a while."
+        static let abstract = "Temporarily change the log level of all nodes."
         @OptionGroup var options: AdminOptions
         @Argument(
-            help: "trace, debug, info, notice, warning, error or critical. Without it, the present change is shown.")
+            help: "trace, debug, info, notice, warning, error or critical. If omitted, the current override is shown.")
         var level: String?
         @Option(name: .customLong("for"), help: ArgumentHelp("How long, such as 2h. Default: 1h.", valueName: "time"))
         var time: TimeArgument?
-        @Flag(help: "Go back to each node's logging.level.") var clear = false
+        @Flag(help: "Reset to each node's logging.level.") var clear = false
 
         func run() async throws { try await change("log-level", level, for: time, clears: clear) }
     }

@@ -5,13 +5,13 @@ import FluxCore
 /// `flux admin file`.
 struct AdminFileCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "file", abstract: "See who stores how much, set quotas, and quarantine or remove files.",
+        commandName: "file", abstract: "Show storage usage, set quotas, and quarantine or remove files.",
         subcommands: [Usage.self, Find.self, Quota.self, Quarantine.self, Release.self, Clean.self])
 
     /// The conditions on files. All that are given must hold.
     struct Choice: ParsableArguments {
         @Option(help: "Only the file with this id.") var id: String?
-        @Option(help: "Only files of this username or id.") var user: String?
+        @Option(help: "Only files from this username or id.") var user: String?
         @Option(help: "Only files in the guild with this id.") var guild: String?
         @Option(help: ArgumentHelp("Only files older than this, such as 365d.", valueName: "time")) var olderThan:
             TimeArgument?
@@ -40,9 +40,9 @@ struct AdminFileCommand: ParsableCommand {
     }
 
     struct Usage: AdminJob {
-        static let abstract = "List the users who store most."
+        static let abstract = "List the users who use the most storage."
         @OptionGroup var options: AdminOptions
-        @Option(help: "The most rows, up to 200.") var limit = 50
+        @Option(help: "Maximum number of rows, up to 200.") var limit = 50
 
         func run() async throws { show(try await call(.GET, "files", "usage", query: ["limit": String(limit)])) }
     }
@@ -51,7 +51,7 @@ struct AdminFileCommand: ParsableCommand {
         static let abstract = "List files, the largest first."
         @OptionGroup var options: AdminOptions
         @OptionGroup var choice: Choice
-        @Option(help: "The most rows, up to 200.") var limit = 50
+        @Option(help: "Maximum number of rows, up to 200.") var limit = 50
 
         func run() async throws {
             var query = try choice.query()
@@ -65,7 +65,7 @@ struct AdminFileCommand: ParsableCommand {
     struct Quota: AdminJob {
         static let abstract = "Set the default quota, or one user's."
         @OptionGroup var options: AdminOptions
-        @Argument(help: "A size such as 2GiB, or none. A user with none has the default.") var size: String
+        @Argument(help: "A size such as 2GiB, or none. For a user, none means the default quota.") var size: String
         @Option(help: "A username or an id.") var user: String?
 
         func run() async throws {
@@ -82,7 +82,7 @@ struct AdminFileCommand: ParsableCommand {
         static let abstract = "Stop serving a file without deleting it."
         @OptionGroup var options: AdminOptions
         @OptionGroup var paging: Paging
-        @Argument(help: "The file's id or address. Without it, the files in quarantine are listed.") var file: String?
+        @Argument(help: "The file's id or URL. If omitted, the quarantined files are listed.") var file: String?
         @Option(help: "A note for other administrators.") var reason = ""
 
         func run() async throws {
@@ -91,22 +91,22 @@ struct AdminFileCommand: ParsableCommand {
                 return show(answer, list: "files", "id", "filename", "username", "created_at", "reason")
             }
             let answer = try await call(.PUT, "quarantine", id(of: file), body: ["reason": .string(reason)])
-            show(answer, saying: "The file is in quarantine.")
+            show(answer, saying: "Quarantined the file.")
         }
     }
 
     struct Release: AdminJob {
         static let abstract = "Serve a quarantined file again."
         @OptionGroup var options: AdminOptions
-        @Argument(help: "The file's id or address.") var file: String
+        @Argument(help: "The file's id or URL.") var file: String
 
         func run() async throws {
-            show(try await call(.DELETE, "quarantine", id(of: file)), saying: "The file is served again.")
+            show(try await call(.DELETE, "quarantine", id(of: file)), saying: "Released the file from quarantine.")
         }
     }
 
     struct Clean: AdminJob {
-        static let abstract = "Remove the chosen files from their messages and from the storage."
+        static let abstract = "Remove the matching files from their messages and from storage."
         @OptionGroup var options: AdminOptions
         @OptionGroup var consent: Consent
         @OptionGroup var choice: Choice
@@ -114,13 +114,13 @@ struct AdminFileCommand: ParsableCommand {
         func run() async throws {
             let query = try choice.query()
             guard query.values.contains(where: { $0 != nil }) else {
-                throw CommandFailure(.usage, "give at least one condition, such as --older-than 365d")
+                throw CommandFailure(.usage, "specify at least one filter, such as --older-than 365d")
             }
             let found = try await call(.GET, "files", query: query)
             var (removed, remaining) = (0, found["count"]?.intValue ?? 0)
             if remaining > 0 {
                 try consent.ask(
-                    "This removes \(remaining) files (\(AdminText.field("bytes", of: found))) for good. Their messages keep their text."
+                    "This permanently removes \(remaining) files (\(AdminText.field("bytes", of: found))). Their messages keep their text."
                 )
             }
             while remaining > 0 {
@@ -129,7 +129,7 @@ struct AdminFileCommand: ParsableCommand {
                 removed += step["removed"]?.intValue ?? 0
                 guard left < remaining else { throw CommandFailure(.failure, "\(left) files could not be removed") }
                 remaining = left
-                if left > 0 { AdminOptions.advise(["\(left) files to go"]) }
+                if left > 0 { AdminOptions.advise(["\(left) files remaining"]) }
             }
             show(["removed": JSON(removed)], saying: "Removed \(removed) files.")
         }

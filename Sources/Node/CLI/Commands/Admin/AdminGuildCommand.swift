@@ -53,7 +53,7 @@ struct AdminGuildCommand: ParsableCommand {
             let found = try await call(.GET, "guilds", guild)
             let field = { AdminText.field($0, of: found) }
             try consent.ask(
-                "This deletes \(field("name")) for good, with \(field("member_count")) memberships, "
+                "This permanently deletes \(field("name")), with \(field("member_count")) memberships, "
                     + "all its messages and \(field("file_bytes")) of files.")
             show(try await call(.DELETE, "guilds", guild), saying: "Deleted \(field("name")).")
         }

@@ -66,15 +66,15 @@ extension AccountJob {
 
 /// The question before a command that cannot be undone.
 struct Consent: ParsableArguments {
-    @Flag(help: "Do not ask. Without a terminal and without this flag, the command only says what it would do.")
+    @Flag(help: "Do not ask for confirmation. Without a terminal and without this flag, the command is a dry run.")
     var yes = false
 
     /// Says on standard error what will happen, and returns only if the operator agrees.
     func ask(_ effect: String) throws(CommandFailure) {
         AdminOptions.advise([effect])
         if yes { return }
-        guard isatty(STDIN_FILENO) == 1 else { throw CommandFailure(.usage, "nothing was done; add --yes to go on") }
-        FileHandle.standardError.write(Data("Go on? [y/N] ".utf8))
+        guard isatty(STDIN_FILENO) == 1 else { throw CommandFailure(.usage, "nothing was done; add --yes to continue") }
+        FileHandle.standardError.write(Data("Continue? [y/N] ".utf8))
         guard ["y", "yes"].contains(readLine()?.lowercased()) else {
             throw CommandFailure(.failure, "nothing was done")
         }
@@ -83,10 +83,10 @@ struct Consent: ParsableArguments {
 
 /// The part of a list that a command shows.
 struct Paging: ParsableArguments {
-    @Option(help: "The most rows, up to 200.")
+    @Option(help: "Maximum number of rows, up to 200.")
     var limit = 50
 
-    @Option(help: ArgumentHelp("Go on below this id, the last of the previous page.", valueName: "id"))
+    @Option(help: ArgumentHelp("List entries before this id, the last of the previous page.", valueName: "id"))
     var before: String?
 
     func query(_ more: [String: String?] = [:]) -> [String: String?] {

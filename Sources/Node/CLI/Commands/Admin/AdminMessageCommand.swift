@@ -11,7 +11,7 @@ struct AdminMessageCommand: ParsableCommand {
         @OptionGroup var options: AdminOptions
         @OptionGroup var consent: Consent
         @Option(help: ArgumentHelp("The age, such as 365d.", valueName: "time")) var olderThan: TimeArgument
-        @Option(help: "Only messages of this username or id.") var user: String?
+        @Option(help: "Only messages from this username or id.") var user: String?
         @Option(help: "Only messages in the guild with this id.") var guild: String?
         @Option(help: "Only messages in the channel or thread with this id.") var channel: String?
         @Flag(help: "Delete pinned messages too.") var includePinned = false
@@ -22,11 +22,11 @@ struct AdminMessageCommand: ParsableCommand {
                 "include_pinned": String(includePinned),
             ]
             let found = try await call(.GET, "messages", query: query)
-            guard found["count"] != 0 else { return show(["deleted": 0], saying: "There are no such messages.") }
+            guard found["count"] != 0 else { return show(["deleted": 0], saying: "No messages match.") }
             let count = { (found["exact"] == true ? "" : "at least ") + AdminText.field($0, of: found) }
             try consent.ask(
-                "This deletes \(count("count")) messages and their files for good, \(count("direct_count")) of them in DMs. "
-                    + (includePinned ? "Pinned messages go too." : "Pinned messages stay."))
+                "This permanently deletes \(count("count")) messages and their files, \(count("direct_count")) of them in DMs. "
+                    + (includePinned ? "Pinned messages are deleted too." : "Pinned messages are kept."))
             // Messages that come of age while the question waits were not counted, so they stay.
             query["before"] = found["before"]?.stringValue
             var deleted = 0

@@ -32,7 +32,7 @@ struct AdminReportCommand: ParsableCommand {
     }
 
     struct Resolve: AdminJob {
-        static let abstract = "Close a report that was right."
+        static let abstract = "Close a report as resolved."
         @OptionGroup var options: AdminOptions
         @OptionGroup var consent: Consent
         @Argument(help: "The report's id.") var report: String
@@ -45,7 +45,7 @@ struct AdminReportCommand: ParsableCommand {
                 guard let channel = found["channel_id"]?.stringValue, let message = found["message_id"]?.stringValue
                 else { throw CommandFailure(.usage, "this report is about a person, not a message") }
                 try consent.ask(
-                    "This deletes the message \(message) of \(AdminText.field("username", of: found)) for good.")
+                    "This permanently deletes the message \(message) from \(AdminText.field("username", of: found)).")
                 _ = try await call(.DELETE, "channels", channel, "messages", message)
             }
             let body: JSON = ["state": "resolved", "note": note.map(JSON.string) ?? .null]

@@ -5,7 +5,7 @@ import FluxCore
 /// `flux admin user`.
 struct AdminUserCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "user", abstract: "Find, make, edit, lock and delete accounts.",
+        commandName: "user", abstract: "Find, create, edit, lock and delete accounts.",
         subcommands: [
             Find.self, Online.self, Show.self, Create.self, Edit.self, Notice.self, Lock.self, Unlock.self,
             Promote.self, Demote.self, Password.self, Logout.self, Delete.self,
@@ -15,7 +15,7 @@ struct AdminUserCommand: ParsableCommand {
     struct PasswordSource: ParsableArguments {
         @Option(
             help: ArgumentHelp(
-                "A file whose first line is the password; - for standard input. Without it, one is drawn and shown.",
+                "A file whose first line is the password; - for standard input. If omitted, one is generated and printed.",
                 valueName: "file"), completion: .file())
         var passwordFile: String?
 
@@ -38,7 +38,7 @@ struct AdminUserCommand: ParsableCommand {
         static let abstract = "List accounts, the newest first."
         @OptionGroup var options: AdminOptions
         @OptionGroup var paging: Paging
-        @Argument(help: "Part of a name or e-mail address, an id, or the IP address of a login.") var text: String?
+        @Argument(help: "Part of a name or email address, an id, or the IP address of a device.") var text: String?
         @Option(help: "Only people, bots, administrators, locked or active (within a day).") var filter: String?
 
         func run() async throws {
@@ -56,25 +56,25 @@ struct AdminUserCommand: ParsableCommand {
             let answer = try await call(.GET, "online", query: paging.query())
             show(answer, list: "users", "id", "username", "bot", "nodes")
             if answer["silent_nodes"]?.arrayValue?.isEmpty == false {
-                AdminOptions.advise(["No answer from \(AdminText.field("silent_nodes", of: answer))."])
+                AdminOptions.advise(["No response from \(AdminText.field("silent_nodes", of: answer))."])
             }
         }
     }
 
     struct Show: AccountJob {
-        static let abstract = "Show an account with its logins, guilds and bots."
+        static let abstract = "Show an account with its devices, guilds and bots."
         @OptionGroup var target: AccountTarget
 
         func run() async throws { show(try await call(.GET, "users", user)) }
     }
 
     struct Create: AdminJob {
-        static let abstract = "Make an account, also while registration is closed."
+        static let abstract = "Create an account, even if registration is closed."
         @OptionGroup var options: AdminOptions
         @OptionGroup var source: PasswordSource
         @Argument(help: "2 to 32 of a-z, 0-9, . and _") var username: String
-        @Option(help: "Its e-mail address.") var email: String?
-        @Flag(help: "Let it administer the server.") var administrator = false
+        @Option(help: "Its email address.") var email: String?
+        @Flag(help: "Make it an administrator.") var administrator = false
 
         func run() async throws {
             let body: JSON = [
@@ -82,19 +82,19 @@ struct AdminUserCommand: ParsableCommand {
                 "administrator": .bool(administrator),
             ]
             options.show(try await call(.POST, "users", body: body)) {
-                ["Made \(username)."] + PasswordSource.drawn(in: $0)
+                ["Created \(username)."] + PasswordSource.drawn(in: $0)
             }
         }
     }
 
     struct Edit: AccountJob {
-        static let abstract = "Change a profile. An empty text clears its field."
+        static let abstract = "Change a profile. An empty value clears its field."
         @OptionGroup var target: AccountTarget
         @OptionGroup var consent: Consent
-        @Option(help: "The name for logging in.") var username: String?
-        @Option(help: "The name that others see.") var displayName: String?
-        @Option(help: "The e-mail address.") var email: String?
-        @Option(help: "The text about the person.") var bio: String?
+        @Option(help: "The username.") var username: String?
+        @Option(help: "The display name.") var displayName: String?
+        @Option(help: "The email address.") var email: String?
+        @Option(help: "The bio (About me).") var bio: String?
         @Option(help: "The pronouns.") var pronouns: String?
         @Flag(help: "Delete the avatar.") var removeAvatar = false
         @Flag(help: "Delete the banner.") var removeBanner = false
@@ -107,7 +107,7 @@ struct AdminUserCommand: ParsableCommand {
             let fields = given.compactMap { key, text in
                 text.map { JSONObject.Member(key: key, value: $0.isEmpty && key != "username" ? .null : .string($0)) }
             }
-            guard !fields.isEmpty else { throw CommandFailure(.usage, "give a change, such as --display-name Ada") }
+            guard !fields.isEmpty else { throw CommandFailure(.usage, "specify a change, such as --display-name Ada") }
             let (id, name, _) = try await find()
             try consent.ask("This overwrites \(fields.map(\.key).joined(separator: ", ")) of \(name) (\(id)).")
             let answer = try await call(.PATCH, "users", id, "profile", body: .object(JSONObject(fields)))
@@ -116,18 +116,18 @@ struct AdminUserCommand: ParsableCommand {
     }
 
     struct Notice: AccountJob {
-        static let abstract = "Show a line to one person in the web client, until they dismiss it."
+        static let abstract = "Show a notice to one person in the web client, until they dismiss it."
         @OptionGroup var target: AccountTarget
         @Argument(help: "Up to 1,000 characters.") var text: String
 
         func run() async throws {
             let answer = try await call(.POST, "users", user, "notices", body: ["text": .string(text)])
-            show(answer, saying: "The notice waits for \(user).")
+            show(answer, saying: "Sent the notice to \(user).")
         }
     }
 
     struct Lock: AccountJob {
-        static let abstract = "Log a person out and refuse their logins. Nothing is deleted."
+        static let abstract = "Log a person out and block new logins. Nothing is deleted."
         @OptionGroup var target: AccountTarget
         @Option(help: "A note for other administrators.") var reason = ""
 
@@ -144,31 +144,31 @@ struct AdminUserCommand: ParsableCommand {
     }
 
     struct Promote: AccountJob {
-        static let abstract = "Let a person administer the server."
+        static let abstract = "Make a person an administrator."
         @OptionGroup var target: AccountTarget
 
         func run() async throws { try await change(["administrator": true], saying: "is an administrator") }
     }
 
     struct Demote: AccountJob {
-        static let abstract = "Take the right to administer the server."
+        static let abstract = "Revoke a person's administrator rights."
         @OptionGroup var target: AccountTarget
 
-        func run() async throws { try await change(["administrator": false], saying: "is no administrator") }
+        func run() async throws { try await change(["administrator": false], saying: "is not an administrator") }
     }
 
     struct Password: AccountJob {
-        static let abstract = "Give a person a new password, and log them out."
+        static let abstract = "Reset a person's password, and log them out."
         @OptionGroup var target: AccountTarget
         @OptionGroup var consent: Consent
         @OptionGroup var source: PasswordSource
-        @Flag(help: "Also switch off their second factor.") var removeTotp = false
+        @Flag(help: "Also disable their two-factor authentication.") var removeTotp = false
 
         func run() async throws {
             let (id, name, _) = try await find()
             try consent.ask(
-                "This replaces the password of \(name) (\(id)) and ends their logins."
-                    + (removeTotp ? " It removes their second factor." : ""))
+                "This replaces the password of \(name) (\(id)) and logs them out."
+                    + (removeTotp ? " It disables their two-factor authentication." : ""))
             let answer = try await call(
                 .POST, "users", id, "password", body: ["password": source.read(), "remove_totp": .bool(removeTotp)])
             options.show(answer) { ["\(name) has a new password."] + PasswordSource.drawn(in: $0) }
@@ -176,7 +176,7 @@ struct AdminUserCommand: ParsableCommand {
     }
 
     struct Logout: AccountJob {
-        static let abstract = "End all logins of a person, or void a bot's token."
+        static let abstract = "Log a person out of all devices, or revoke a bot's token."
         @OptionGroup var target: AccountTarget
         @OptionGroup var consent: Consent
 
@@ -184,14 +184,14 @@ struct AdminUserCommand: ParsableCommand {
             let (id, name, account) = try await find()
             if account["bot"] == true {
                 try consent.ask(
-                    "This voids the token of the bot \(name) (\(id)) and removes its interactions endpoint.")
+                    "This revokes the token of the bot \(name) (\(id)) and removes its interactions endpoint.")
             }
             show(try await call(.POST, "users", id, "logout"), saying: "\(name) is logged out.")
         }
     }
 
     struct Delete: AccountJob {
-        static let abstract = "Delete an account or a bot for good."
+        static let abstract = "Permanently delete an account or a bot."
         @OptionGroup var target: AccountTarget
         @OptionGroup var consent: Consent
 
@@ -199,7 +199,7 @@ struct AdminUserCommand: ParsableCommand {
             let (id, name, account) = try await find()
             let (guilds, bots) = (account["guilds"]?.arrayValue?.count ?? 0, account["bots"]?.arrayValue?.count ?? 0)
             try consent.ask(
-                "This deletes \(name) (\(id)) for good, with \(bots) bots and \(guilds) memberships. Messages and files stay."
+                "This permanently deletes \(name) (\(id)), with \(bots) bots and \(guilds) memberships. Messages and files are kept."
             )
             show(try await call(.DELETE, "users", id), saying: "Deleted \(name).")
         }
