@@ -62,6 +62,11 @@ def listed(page: Page, name: str) -> Locator:
     return page.locator("nav.channels").get_by_role("link", name=name)
 
 
+def in_full_view(page: Page) -> None:
+    page.get_by_role("link", name="Open in full view").click()
+    expect(field(page)).to_have_count(1)
+
+
 def is_loaded(picture: Locator) -> None:
     expect(picture).not_to_have_js_property("naturalWidth", 0)
 
@@ -77,15 +82,17 @@ def test_a_thread_from_its_start_to_its_end(two):
     ada.page.get_by_label("Thread name").fill("Ropes")
     ada.page.keyboard.press("Enter")
     expect(ada.page.locator(".thread-starter")).to_contain_text("Who brings a rope?")
+    look(ada, "thread-beside")
+    in_full_view(ada.page)
     write(ada, "I have sixty metres")
 
     link = message(ben.page, "a rope").get_by_role("link", name="Ropes")
     expect(link).to_contain_text("1 message")
     expect(listed(ben.page, "Ropes")).to_have_count(0)
     link.click()
+    in_full_view(ben.page)
     write(ben, "That will do")
     expect(message(ada.page, "That will do")).to_be_visible()
-    look(ada, "thread")
     ben.page.get_by_role("link", name="Thread in #tour").click()
     write(ada, "See you there")
     expect(listed(ben.page, "Ropes")).to_contain_text("unread")
@@ -100,6 +107,7 @@ def test_a_thread_from_its_start_to_its_end(two):
     archived.click()
     ben.page.reload()
     expect(message(ben.page, "See you there")).to_be_visible()
+    in_full_view(ben.page)
     write(ben, "One more thing")
     expect(message(ada.page, "One more thing")).to_be_visible()
 

@@ -4,6 +4,7 @@ import re
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
+from support.people import Person
 from test_talk import club, field, log, message, say, story
 
 PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
@@ -64,6 +65,12 @@ def hold(page: Page, target: Locator) -> None:
     finger.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
 
 
+def is_sheet(person: Person, target: Locator) -> None:
+    """Waits until it stands at the bottom of a phone's screen, in its whole width."""
+    edges = "at => { const { width, bottom } = at.getBoundingClientRect(); return [width, Math.round(bottom)]; }"
+    person.until(lambda: target.evaluate(edges), [390, 844])
+
+
 @pytest.mark.gate
 def test_typing_and_pasting_reach_the_field_from_anywhere(scene):
     ada, _, _ = scene(permissions=["clipboard-read", "clipboard-write"])
@@ -105,6 +112,8 @@ def test_built_in_commands(scene):
     page.keyboard.type("he || dies\n")
     ada.until(lambda: last()["content"], r"||he \|\| dies||")
     expect(log(page).locator(".spoiler")).to_have_count(1)
+    send(page, "fine :) `:)`")
+    ada.until(lambda: last()["content"], "fine 🙂 `:)`")
     send(page, "/shrug")
     expect(message(page, "¯\\_(ツ)_/¯")).to_be_visible()
     send(page, "@silent teh hut")
@@ -112,6 +121,13 @@ def test_built_in_commands(scene):
     expect(message(page, "teh hut")).not_to_have_class(re.compile("waits"))
     send(page, "s/teh/the")
     ada.until(lambda: last()["content"], "the hut")
+
+    page.keyboard.press("Control+,")
+    page.get_by_role("link", name="Appearance").click()
+    page.get_by_role("switch", name="Convert emoticons").uncheck()
+    page.get_by_role("link", name="Close", exact=True).click()
+    send(page, "plain :)")
+    ada.until(lambda: last()["content"], "plain :)")
 
 
 def test_quick_reactions(scene):
@@ -280,8 +296,7 @@ def test_on_a_phone(scene):
     page.get_by_role("link", name="Back").tap()
     hold(page, link(page, "huts"))
     expect(item(page, "Mute")).to_be_visible()
-    sheet = page.get_by_role("menu").bounding_box()
-    assert (sheet["width"], round(sheet["y"] + sheet["height"])) == (390, 844)
+    is_sheet(ada, page.get_by_role("menu"))
     ada.check_access("sheet")
     # A tap beside the sheet closes it, and presses nothing behind it.
     behind = link(page, "tour").bounding_box()

@@ -57,6 +57,7 @@ def test_daily_life(two, server, people):
     keys.press_on(message(page, "a rope"), "More")
     press(page, "Create thread")
     write(page, "Thread name", "Ropes\n")
+    keys.press(page.get_by_role("link", name="Open in full view"))
     expect(page.get_by_role("heading", name="Ropes", level=1)).to_be_visible()
     keys.write(field(page), "I do\n")
 

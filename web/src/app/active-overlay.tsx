@@ -5,6 +5,7 @@ import { ChannelMenu } from "../features/channels/menu";
 import { NewChannel } from "../features/channels/new-channel";
 import { Topic } from "../features/channels/topic";
 import { ConversationMenu } from "../features/direct/menu";
+import { FolderChoice, FolderMenu } from "../features/guilds/folder-menu";
 import { GuildMenu } from "../features/guilds/menu";
 import { NewGuild } from "../features/guilds/new-guild";
 import { InvitePeople } from "../features/invites/invite-people";
@@ -24,6 +25,10 @@ export function ActiveOverlay() {
   switch (active?.type) {
     case "guild-menu":
       return <GuildMenu {...active} onClose={hideOverlay} />;
+    case "folder-menu":
+      return <FolderMenu {...active} onClose={hideOverlay} />;
+    case "folder-choice":
+      return <FolderChoice {...active} onClose={hideOverlay} />;
     case "channel-menu":
       if (isThread(client.store.channels.peek(active.id))) return <ThreadMenu {...active} onClose={hideOverlay} />;
       return <ChannelMenu {...active} onClose={hideOverlay} />;

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { useEffect } from "react";
 import { appStrings } from "strings/app";
+import { railStrings } from "strings/rail";
 import { type Channel, ChannelType, type Id } from "../core/model/types";
 import { showOverlay } from "../core/overlays";
 import { markFirstPaint } from "../core/page/first-paint";
@@ -10,6 +11,7 @@ import { iconOf } from "../features/channels/kind";
 import { ChannelView } from "../features/messages/channel-view";
 import { PinsButton } from "../features/pins/pins-button";
 import { Slot } from "../features/slots/slots";
+import { Badge } from "../ui/badge";
 import { Boundary, lazy } from "../ui/boundary";
 import { IconButton } from "../ui/button";
 import { Icon } from "../ui/icon";
@@ -51,9 +53,7 @@ export function ChannelPage({ guild, channel: id, message, members }: ChannelPag
   return (
     <>
       <header>
-        <Link className="tool only-phone" to={back} {...tooltip(t.back)}>
-          <Icon name="back" />
-        </Link>
+        <BackLink to={back} channel={id} />
         {guild ? (
           <GuildTitle channel={channel} />
         ) : (
@@ -87,6 +87,23 @@ export function ChannelPage({ guild, channel: id, message, members }: ChannelPag
       <Slot name="room" props={{ channel }} />
       <ChannelView channel={id} message={message} beginning={<EmptyChannel channel={channel} />} />
     </>
+  );
+}
+
+/** A phone hides the lists, so this counts the mentions that wait in other channels. */
+function BackLink({ to, channel }: { to: string; channel: Id }) {
+  const t = useStrings(appStrings);
+  const { mentions } = useStrings(railStrings);
+  const count = useValue(() => client.store.mentionCount() - client.store.unread({ channel }).mentions, [channel]);
+  return (
+    <Link
+      className="tool only-phone back-link"
+      to={to}
+      {...tooltip(count > 0 ? `${t.back}, ${mentions(count)}` : t.back)}
+    >
+      <Icon name="back" />
+      <Badge of={count} />
+    </Link>
   );
 }
 

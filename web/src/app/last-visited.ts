@@ -32,14 +32,17 @@ export function defaultChannel(guild: Id): Id | undefined {
   return (list.find(({ id }) => id === last) ?? list[0])?.id;
 }
 
+/** The channel of a guild, or with null the conversation, that was open last, if it is still there. */
+export function lastChannel(guild: Id | null): Id | undefined {
+  return client.store.channels.peek(visited.get()[guild ?? "@me"] ?? "")?.id;
+}
+
 /** The path at which the app opens. Undefined for a user without guilds, conversations or friends. */
 export function homePath(): string | undefined {
   const { store } = client;
-  const known = visited.get();
-  const guild = known.guild;
-  if (guild === "@me" && store.channels.peek(known["@me"] ?? "")) {
-    return routePath({ at: "channel", guild: null, ...(known["@me"] ? { channel: known["@me"] } : {}) });
-  }
+  const { guild } = visited.get();
+  const conversation = guild === "@me" && lastChannel(null);
+  if (conversation) return routePath({ at: "channel", guild: null, channel: conversation });
   const first = guild && store.guilds.peek(guild) ? guild : store.guildOrder.get()[0];
   if (!first)
     return store.directChannels().length + store.relationships.size > 0

@@ -14,7 +14,7 @@ import { panel, Slot } from "../features/slots/slots";
 import { useCloseOnBack } from "../ui/back";
 import { Boundary, lazy } from "../ui/boundary";
 import { Link } from "../ui/link";
-import { useMediaQuery, wideScreen } from "../ui/media";
+import { roomyScreen, useMediaQuery, wideScreen } from "../ui/media";
 import { navigate } from "../ui/router";
 import { useStrings } from "../ui/strings";
 import { useTitle } from "../ui/title";
@@ -27,6 +27,8 @@ const DirectList = lazy(() => import("./lazy").then((module) => module.DirectLis
 const Welcome = lazy(() => import("./lazy").then((module) => module.Welcome));
 const Friends = lazy(() => import("./lazy").then((module) => module.Friends));
 const UserPage = lazy(() => import("./lazy").then((module) => module.UserPage));
+const ThreadPanel = lazy(() => import("./lazy").then((module) => module.ThreadPanel));
+const Swipes = lazy(() => firstPaint.then(() => import("./swipes")).then((module) => module.Swipes));
 const MemberList = lazy(() =>
   firstPaint.then(() => import("../features/members/members")).then((module) => module.MemberList),
 );
@@ -41,14 +43,19 @@ const direct = routePath({ at: "channel", guild: null });
 export function Layout({ route }: { route: Route }) {
   const t = useStrings(appStrings);
   const guild = route.at === "channel" ? route.guild : route.at === "nowhere" ? undefined : null;
-  const channel = route.at === "channel" ? route.channel : undefined;
+  const hasRoom = useMediaQuery(roomyScreen);
+  const isCoarse = useMediaQuery("(any-pointer: coarse)");
+  const thread = route.at === "channel" ? route.thread : undefined;
+  // Without room for both, a thread takes its channel's place.
+  const channel = thread && !hasRoom ? thread : route.at === "channel" ? route.channel : undefined;
   const isMember = useValue(() => !guild || Boolean(client.store.guilds.get(guild)), [guild]);
   const isWide = useMediaQuery(wideScreen);
-  const hasRoom = useMediaQuery("(min-width: 1101px)");
   const isDocked = useValue(() => showMemberList.get(), []);
   const [isOverlaid, setOverlaid] = useState(false);
   const aside = useValue(() => panel.get(), []);
-  const showsMembers = !aside && Boolean(guild && channel && isMember) && (hasRoom ? isDocked : isOverlaid);
+  const showsThread = thread && hasRoom && isMember && !aside;
+  const showsMembers =
+    !aside && !showsThread && Boolean(guild && channel && isMember) && (hasRoom ? isDocked : isOverlaid);
   const isEmpty = useValue(
     () =>
       client.store.guilds.size === 0 &&
@@ -65,14 +72,18 @@ export function Layout({ route }: { route: Route }) {
     () => (guild && !channel && isWide ? defaultChannel(guild) : undefined),
     [guild, channel, isWide],
   );
+  const redirect = hasRoom ? first : (thread ?? first);
   useEffect(() => {
-    if (guild && first) navigate(routePath({ at: "channel", guild, channel: first }), true);
-  }, [guild, first]);
+    if (guild && redirect) navigate(routePath({ at: "channel", guild, channel: redirect }), true);
+  }, [guild, redirect]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: what lay over the page goes with it
   useEffect(() => setOverlaid(false), [channel]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a panel belongs to its guild
   useEffect(() => () => panel.set(null), [guild]);
+  useEffect(() => {
+    if (thread) panel.set(null);
+  }, [thread]);
 
   useEffect(() => subscribe({ MENTION_PRESSED: () => setOverlaid(false) }), []);
   useCloseOnBack(() => setOverlaid(false), showsMembers && !hasRoom);
@@ -80,6 +91,7 @@ export function Layout({ route }: { route: Route }) {
 
   const toggle = () => {
     panel.set(null);
+    if (thread && guild && channel) navigate(routePath({ at: "channel", guild, channel }));
     if (hasRoom) showMemberList.set(!showsMembers);
     else setOverlaid(!showsMembers);
   };
@@ -87,7 +99,7 @@ export function Layout({ route }: { route: Route }) {
     <div
       className="app"
       data-open={showsList ? "list" : "page"}
-      data-panel={aside ? "" : undefined}
+      data-panel={aside || showsThread ? "" : undefined}
       data-people={showsMembers ? "" : undefined}
     >
       <a className="skip" href="#page">
@@ -118,6 +130,16 @@ export function Layout({ route }: { route: Route }) {
         </Boundary>
       </main>
       {aside && <Boundary>{aside}</Boundary>}
+      {showsThread && guild && channel && (
+        <Boundary of={thread} fallback={<div className="thread-panel" />}>
+          <ThreadPanel key={thread} guild={guild} channel={channel} id={thread} />
+        </Boundary>
+      )}
+      {isCoarse && (
+        <Boundary onError={() => {}}>
+          <Swipes route={route} showsList={showsList} showsMembers={showsMembers} setMembers={setOverlaid} />
+        </Boundary>
+      )}
       {showsMembers && guild && (
         <Boundary of={guild}>
           <MemberList guild={guild} channel={channel} {...(hasRoom ? {} : { onClose: () => setOverlaid(false) })} />

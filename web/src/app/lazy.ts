@@ -12,3 +12,4 @@ export { GettingStarted } from "../features/start/getting-started";
 export { Welcome } from "../features/start/welcome";
 export { FindThread, ThreadNote } from "../features/threads/page";
 export { ActiveOverlay } from "./active-overlay";
+export { ThreadPanel } from "./thread-panel";

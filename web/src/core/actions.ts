@@ -57,9 +57,10 @@ export function saveChannelSettings(
   });
 }
 
-/** Marks channels as read, up to their last message. */
+/** Marks channels and the threads that the person follows there as read, up to their last message. */
 export async function markRead(channels: readonly Id[]): Promise<void> {
-  const read_states = channels.flatMap((id) => {
+  const threads = channels.flatMap((id) => client.store.followedThreads(id)).map(({ id }) => id);
+  const read_states = [...channels, ...threads].flatMap((id) => {
     const last = client.store.lastMessage(id);
     return last && client.store.unread({ channel: id }).unread
       ? [{ channel_id: id, message_id: last, read_state_type: 0 }]

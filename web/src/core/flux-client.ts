@@ -126,7 +126,7 @@ export class FluxClient implements Client {
     addEventListener("storage", ({ key }) => {
       if (key === loginKey) this.#onLoginChanged(readLogin());
     });
-    const mentions = new Computed(() => this.#mentionCount());
+    const mentions = new Computed(() => this.store.mentionCount());
     mentions.subscribe(() => this.notifications.setBadge(mentions.get()));
     if (!readLogin()) {
       try {
@@ -355,11 +355,6 @@ export class FluxClient implements Client {
         return;
       }
     }
-  }
-
-  #mentionCount(): number {
-    const guilds = this.store.guildOrder.get().map((guild) => this.store.unread({ guild }).mentions);
-    return guilds.reduce((sum, mentions) => sum + mentions, this.store.unread("direct").mentions);
   }
 }
 

@@ -10,6 +10,8 @@ export type Overlay =
   | { type: "person" | "person-menu"; user: Id; guild?: Id | undefined; at: OverlayAnchor }
   /** The menu of a community, a channel or a conversation. */
   | { type: "guild-menu" | "channel-menu" | "conversation-menu"; id: Id; at: OverlayAnchor; side?: "beside" | "end" }
+  /** The menu of a folder of communities, and the folders that a community can move to. */
+  | { type: "folder-menu" | "folder-choice"; id: string; at: OverlayAnchor }
   /** A link to invite people with. */
   | { type: "invite"; guild: Id; channel?: Id }
   /** Make a channel, or a category. */

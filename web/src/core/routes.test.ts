@@ -12,6 +12,7 @@ test("each place has an address that leads back to it", () => {
     { at: "channel", guild: null },
     { at: "channel", guild: null, channel: "12" },
     { at: "channel", guild: "1", channel: "2", message: "3" },
+    { at: "channel", guild: "1", channel: "2", thread: "3" },
     { at: "settings" },
     { at: "settings", page: "bots", item: "7" },
     { at: "guild-settings", guild: "1", page: "roles", item: "5" },
@@ -39,6 +40,8 @@ test("what is no address leads nowhere", () => {
     "/oauth2/authorize",
     "/oauth2/authorize?client_id=1&permissions=-1",
     "/guilds/1/settings",
+    "/channels/1/2/threads",
+    "/channels/@me/2/threads/3",
     "/people/%zz",
     "/login/1",
   ];

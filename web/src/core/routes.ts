@@ -4,8 +4,8 @@ import type { Id } from "./model/types";
 export type Route =
   | { at: "home" | "login" | "register" | "friends" | "nowhere" }
   | { at: "invite"; code: string }
-  /** `guild: null`: direct messages. Without a channel: the list of them. */
-  | { at: "channel"; guild: Id | null; channel?: Id; message?: Id }
+  /** `guild: null`: direct messages. Without a channel: the list of them. `thread` is open beside the channel. */
+  | { at: "channel"; guild: Id | null; channel?: Id; message?: Id; thread?: Id }
   | { at: "settings"; page?: string; item?: string }
   | { at: "guild-settings"; guild: Id; page?: string; item?: string }
   | { at: "person"; user: Id }
@@ -16,14 +16,17 @@ export type Route =
 export function parseRoute(url: string): Route {
   const [path = "", query = ""] = url.split(/[?#]/);
   const parts = path.split("/").filter(Boolean).map(safeDecode);
-  const [first, second, third, fourth] = parts;
+  const [first, second, third, fourth, fifth] = parts;
   const length = parts.length;
   if (length === 0) return { at: "home" };
   if ((first === "login" || first === "register") && length === 1) return { at: first };
   if (first === "invite" && second && length === 2) return { at: "invite", code: second };
   if (first === "channels" && second === "@me" && third === "friends" && length === 3) return { at: "friends" };
   if (first === "channels" && isId(second) && third === "settings" && length <= 5) {
-    return { at: "guild-settings", guild: second, ...omitUndefined({ page: fourth, item: parts[4] }) };
+    return { at: "guild-settings", guild: second, ...omitUndefined({ page: fourth, item: fifth }) };
+  }
+  if (first === "channels" && isId(second) && isId(third) && fourth === "threads" && isId(fifth) && length === 5) {
+    return { at: "channel", guild: second, channel: third, thread: fifth };
   }
   if (first === "channels" && (second === "@me" || isId(second)) && length <= 4) {
     if (!parts.slice(2).every(isId)) return { at: "nowhere" };
@@ -61,7 +64,13 @@ export function routePath(route: Route): string {
     case "invite":
       return joinPath("invite", route.code);
     case "channel":
-      return joinPath("channels", route.guild ?? "@me", route.channel, route.message);
+      return joinPath(
+        "channels",
+        route.guild ?? "@me",
+        route.channel,
+        route.thread ? "threads" : route.message,
+        route.thread,
+      );
     case "settings":
       return joinPath("settings", route.page, route.item);
     case "guild-settings":

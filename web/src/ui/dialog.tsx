@@ -3,6 +3,7 @@ import { uiStrings } from "strings/ui";
 import { useCloseOnBack } from "./back";
 import { Button, IconButton } from "./button";
 import { useRestoreFocus } from "./popover";
+import { usePullToClose } from "./sheet";
 import { useStrings } from "./strings";
 import { DialogToasts } from "./toast";
 
@@ -14,14 +15,25 @@ interface ModalProps {
   label?: string | undefined;
   labelledBy?: string | undefined;
   className: string;
+  /** On a phone it is a sheet from below. */
+  isSheet?: boolean;
   children: ReactNode;
 }
 
 /** Something that the page waits for. Render it to open it. The element with `data-autofocus` has the focus first; it goes back when it closes. */
-export function Modal({ onClose, ignoreBackdrop, label, labelledBy, className, children }: ModalProps) {
+export function Modal({
+  onClose,
+  ignoreBackdrop,
+  label,
+  labelledBy,
+  className,
+  isSheet = false,
+  children,
+}: ModalProps) {
   const element = useRef<HTMLDialogElement>(null);
   useRestoreFocus(element);
   useCloseOnBack(onClose);
+  usePullToClose(element, onClose, isSheet && !ignoreBackdrop);
   useLayoutEffect(() => {
     const dialog = element.current;
     dialog?.showModal();
@@ -33,7 +45,7 @@ export function Modal({ onClose, ignoreBackdrop, label, labelledBy, className, c
   return (
     <dialog
       ref={element}
-      className={className}
+      className={isSheet ? `${className} sheet` : className}
       aria-label={label}
       aria-labelledby={labelledBy}
       onCancel={(event) => {
@@ -87,6 +99,7 @@ export function Dialog({ title, onClose, wide, ignoreBackdrop, onSubmit, classNa
   return (
     <Modal
       className={`dialog ${wide ? "wide" : ""} ${className ?? ""}`}
+      isSheet
       labelledBy={heading}
       ignoreBackdrop={ignoreBackdrop}
       onClose={onClose}

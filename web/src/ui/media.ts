@@ -16,3 +16,6 @@ export const isTouch = (): boolean => matchMedia("(hover: none) and (pointer: co
 
 /** The media query for showing list and page side by side. */
 export const wideScreen = "(min-width: 721px)";
+
+/** The media query for showing members, a thread or a panel beside the page. */
+export const roomyScreen = "(min-width: 1101px)";

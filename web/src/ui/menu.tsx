@@ -5,6 +5,8 @@ import type { Placement } from "./placement";
 import { type Anchor, Popover } from "./popover";
 
 export interface MenuItem {
+  /** Tells items apart whose labels may be equal. */
+  id?: string;
   label: string;
   icon?: IconName;
   /** As people read it: "Ctrl+E". The menu shows it; whoever owns the thing listens for it. */
@@ -64,7 +66,7 @@ export function Menu({ label, at, side, head, items, onClose }: MenuProps) {
           ) : (
             // biome-ignore lint/a11y/useAriaPropsSupportedByRole: aria-checked comes with the role that has it
             <button
-              key={item.label}
+              key={item.id ?? item.label}
               type="button"
               role={item.checked === undefined ? "menuitem" : "menuitemcheckbox"}
               aria-checked={item.checked}

@@ -1,6 +1,7 @@
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef } from "react";
 import { useCloseOnBack } from "./back";
 import { type Placement, positionElement, type Rect } from "./placement";
+import { usePullToClose } from "./sheet";
 
 /** The anchor of a floating element: an element, or the point that was pressed. */
 export type Anchor = Element | { x: number; y: number };
@@ -15,7 +16,7 @@ interface PopoverProps {
   /** Its name for screen readers. */
   label: string;
   at: Anchor;
-  /** What it must not cover, if that is more than `at`. */
+  /** What it must not cover, if that is more than `at`. Without it, it is a sheet from below on a phone. */
   beside?: Element | undefined;
   side?: Placement;
   /** Called by Escape, by a press elsewhere, and when the focus goes away. */
@@ -39,6 +40,7 @@ export function Popover({
   const element = useRef<HTMLDivElement>(null);
   useRestoreFocus(element);
   useCloseOnBack(onClose);
+  usePullToClose(element, onClose, !beside);
   const close = useRef(onClose);
   close.current = onClose;
 
@@ -87,12 +89,12 @@ export function Popover({
     // biome-ignore-start lint/a11y: its role is given by whoever opens it, and is an interactive one
     <div
       ref={element}
-      className={`float ${className ?? ""}`}
+      className={`float ${beside ? "" : "sheet"} ${className ?? ""}`}
       popover="manual"
       role={role}
       aria-label={label}
       tabIndex={-1}
-      // Only a sheet has a backdrop to press (menu.css).
+      // Only a sheet has a backdrop to press (sheet.css).
       onClick={(event) =>
         event.target === event.currentTarget && event.clientY < event.currentTarget.offsetTop && onClose()
       }

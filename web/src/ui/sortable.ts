@@ -20,7 +20,8 @@ export function useSortable({ move, accepts, step }: SortableOptions) {
   const spotOf = (event: DragEvent<HTMLElement>, id: string): DropPosition => {
     const box = event.currentTarget.getBoundingClientRect();
     const share = (event.clientY - box.top) / box.height;
-    if (dragged.current && accepts?.(id, dragged.current)) return share < 0.3 ? "before" : "within";
+    if (dragged.current && accepts?.(id, dragged.current))
+      return share < 0.25 ? "before" : share > 0.75 ? "after" : "within";
     return share < 0.5 ? "before" : "after";
   };
 
@@ -61,6 +62,8 @@ export function useSortable({ move, accepts, step }: SortableOptions) {
     },
   });
 }
+
+export type SortableItem = ReturnType<typeof useSortable>;
 
 /** Returns the list with an item moved before or after another. */
 export function reorder<T>(list: readonly T[], item: T, spot: DropPosition, other: T): T[] {

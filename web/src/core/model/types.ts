@@ -311,6 +311,14 @@ export interface GuildSettings extends NotificationSettings {
   channel_overrides?: (NotificationSettings & { channel_id: Id })[];
 }
 
+/** An entry of the guild rail: a folder if it has an id, else a guild on its own. */
+export interface GuildFolder {
+  readonly id?: number | string | null;
+  readonly name?: string | null;
+  readonly color?: number | null;
+  readonly guild_ids: readonly Id[];
+}
+
 export interface Settings {
   /** The colours of this client; `theme` is that of others, and "dark" unless somebody chose. */
   client_theme?: "light" | "dark" | "system" | "contrast";
@@ -319,6 +327,8 @@ export interface Settings {
   right_to_left?: boolean;
   less_motion?: boolean;
   message_display_compact?: boolean;
+  /** Whether `:)` is sent as an emoji; on unless false. */
+  convert_emoticons?: boolean;
   /** Whether members of new guilds may not write to the person, and of which guilds they may not. */
   default_guilds_restricted?: boolean;
   restricted_guilds?: Id[];
@@ -327,6 +337,6 @@ export interface Settings {
   custom_status?: { text: string | null; emoji_name?: string | null; expires_at?: string | null } | null;
   read_receipts?: boolean;
   /** The order of the guild rail; guilds that are not named come first. */
-  guild_folders?: { guild_ids: Id[] }[];
+  guild_folders?: readonly GuildFolder[];
   [key: string]: unknown;
 }

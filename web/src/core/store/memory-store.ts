@@ -5,6 +5,7 @@ import {
   type Channel,
   ChannelType,
   type Guild,
+  type GuildFolder,
   type Id,
   isVoice,
   type Member,
@@ -21,6 +22,7 @@ import {
   type VoiceState,
 } from "../model/types";
 import { Cell, Computed, shallowEqual, type Value } from "../reactive";
+import { arrangeGuilds } from "./guild-folders";
 import { LiveTables } from "./live-tables";
 import { isMuteActive } from "./muting";
 import type { Store } from "./store";
@@ -89,7 +91,14 @@ export class MemoryStore extends LiveTables implements Store {
   readonly #unread = new Map<Id, Computed<UnreadState>>();
   readonly #direct = new Computed(() => this.#sortDirect(), shallowEqual);
 
-  readonly guildOrder: Value<readonly Id[]> = new Computed(() => this.#orderGuilds(), shallowEqual);
+  readonly #guildIds = new Computed(() => [...this.guilds.entries()].map(([id]) => id), shallowEqual);
+  readonly guildFolders: Value<readonly GuildFolder[]> = new Computed(() =>
+    arrangeGuilds(this.#guildIds.get(), this.settings.get().guild_folders),
+  );
+  readonly guildOrder: Value<readonly Id[]> = new Computed(
+    () => this.guildFolders.get().flatMap(({ guild_ids }) => guild_ids),
+    shallowEqual,
+  );
 
   roles(guild: Id): Table<Role> {
     return getOrCreate(this.#roles, guild, () => new Table());
@@ -170,6 +179,11 @@ export class MemoryStore extends LiveTables implements Store {
     if (place !== "direct" && "channel" in place) return this.#unreadInChannel(place.channel);
     const guild = place === "direct" ? "" : place.guild;
     return getOrCreate(this.#unread, guild, () => new Computed(() => this.#unreadInGuild(guild))).get();
+  }
+
+  mentionCount(): number {
+    const guilds = this.guildOrder.get().map((guild) => this.unread({ guild }).mentions);
+    return guilds.reduce((sum, mentions) => sum + mentions, this.unread("direct").mentions);
   }
 
   notificationSettings({
@@ -276,14 +290,6 @@ export class MemoryStore extends LiveTables implements Store {
     // One whose category cannot be seen stands with those that have none.
     const loose = seen.filter(({ type, parent_id: id }) => type !== ChannelType.category && !(id && known.has(id)));
     return [...loose, ...categories.flatMap((category) => [category, ...within(category.id)])];
-  }
-
-  #orderGuilds(): readonly Id[] {
-    const folders = this.settings.get().guild_folders ?? [];
-    const chosen = new Map(folders.flatMap(({ guild_ids: ids }) => ids).map((id, index) => [id, index]));
-    const place = (id: Id) => chosen.get(id) ?? -1;
-    // The newest, which nobody has put anywhere yet, come first.
-    return [...this.guilds.entries()].map(([id]) => id).sort((a, b) => place(a) - place(b));
   }
 }
 

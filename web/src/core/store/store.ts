@@ -1,6 +1,7 @@
 import type {
   Channel,
   Guild,
+  GuildFolder,
   Id,
   Member,
   NotificationSettings,
@@ -32,7 +33,8 @@ export interface Store extends LiveTables {
   readonly channels: Table<Channel>;
   /** The number of messages in each thread. Kept apart from the thread, because it changes often. */
   readonly threadSizes: Table<number>;
-  /** The order of the guild rail. */
+  /** The entries of the guild rail, and its guilds in that order. */
+  readonly guildFolders: Value<readonly GuildFolder[]>;
   readonly guildOrder: Value<readonly Id[]>;
   readonly relationships: Table<Relationship>;
   readonly presences: Table<Presence>;
@@ -75,6 +77,8 @@ export interface Store extends LiveTables {
   titleOf(channel: Channel): string;
   /** Returns the user with their nickname and avatar in a guild. */
   displayUser(user: User, guild?: Id): User;
+  /** The unread mentions in all guilds and direct messages. */
+  mentionCount(): number;
   /** The unread state and mention count. Only channels that the user can view count. */
   unread(place: { channel: Id } | { guild: Id } | "direct"): { unread: boolean; mentions: number };
 }

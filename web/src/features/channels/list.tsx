@@ -7,6 +7,7 @@ import { parseStringList, persisted } from "../../core/persisted";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { isMuteActive } from "../../core/store/muting";
+import { Badge } from "../../ui/badge";
 import { Button, IconButton } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
@@ -153,11 +154,7 @@ function ChannelLink({ channel, isOpen, isCollapsed }: ChannelLinkProps) {
         </span>
         {notes.length > 0 && <span className="hidden">, {notes.join(", ")}</span>}
         {hasDraft && !isOpen && <Icon name="edit" />}
-        {isMentioned && (
-          <span className="count" aria-hidden="true">
-            {mentions > 99 ? "99+" : mentions}
-          </span>
-        )}
+        <Badge of={mentions} />
       </Link>
       <Slot name="channel-link" props={{ channel }} />
     </>

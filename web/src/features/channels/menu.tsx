@@ -43,6 +43,8 @@ export function ChannelMenu({ id, at, onClose }: ChannelMenuProps) {
   const isCategory = channel.type === ChannelType.category;
   const move = (by: -1 | 1) => reorderChannels(guild, movesForStep(client.store.channelsOf(guild), id, by));
 
+  const children = () => client.store.channelsOf(guild).flatMap((one) => (one.parent_id === id ? one.id : []));
+  const read = () => markRead(isCategory ? children() : [id]);
   const mute = () => saveChannelSettings(channel, { muted: !isMuted, mute_config: null });
   return (
     <Menu
@@ -50,7 +52,7 @@ export function ChannelMenu({ id, at, onClose }: ChannelMenuProps) {
       at={at}
       onClose={onClose}
       items={[
-        !isCategory && { label: t.read, icon: "check", run: () => tryOrToast(t.notRead, () => markRead([id])) },
+        { label: t.read, icon: "check", run: () => tryOrToast(t.notRead, read) },
         { label: isMuted ? t.unmute : t.mute, icon: "bellOff", run: () => tryOrToast(t.notKept, mute) },
         ...contributed,
         "separator",

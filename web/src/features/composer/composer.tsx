@@ -1,5 +1,6 @@
 import { type KeyboardEvent, memo, type Ref, useEffect, useImperativeHandle, useMemo, useRef, useState } from "react";
 import { composerStrings } from "strings/composer";
+import { isActiveChannel } from "../../core/active-channel";
 import { subscribe } from "../../core/event-bus";
 import { isEphemeral } from "../../core/history/ephemeral";
 import { Permission } from "../../core/model/permissions";
@@ -17,6 +18,7 @@ import { whenEmojiLoaded } from "../emoji/load";
 import { EmojiPopover } from "../emoji/popover";
 import { formatBytes } from "../files/size";
 import { Slot } from "../slots/slots";
+import { convertEmoticons } from "./emoticons";
 import { useGlobalInput } from "./global-input";
 import { lengthOf } from "./keys";
 import { emojiMarkup, mentionablesIn } from "./mentionables";
@@ -45,12 +47,12 @@ const nearLimit = 200;
 /** Where one writes. What stands in it is the channel's draft: text, files and what it answers to. */
 export const Composer = memo(function Composer(props: ComposerProps) {
   const readOnly = useValue(() => readOnlyReason(props.channel), [props.channel]);
-  if (readOnly) return <ReadOnlyNotice why={readOnly} />;
+  if (readOnly) return <ReadOnlyNotice channel={props.channel} why={readOnly} />;
   return <ComposerForm {...props} />;
 });
 
-function ReadOnlyNotice({ why }: { why: string }) {
-  useGlobalInput({ onFiles: () => toast(why) });
+function ReadOnlyNotice({ channel, why }: { channel: Id; why: string }) {
+  useGlobalInput(channel, { onFiles: () => toast(why) });
   return <p className="barred">{why}</p>;
 }
 
@@ -64,6 +66,7 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
     () => (client.store.permissions({ channel }) & Permission.attachFiles) !== 0n,
     [channel],
   );
+  const convertsEmoticons = useValue(() => client.store.settings.get().convert_emoticons !== false, []);
   const typed = (from: Draft) => fromWire(from.content, mentionables.get().names);
   const [text, setText] = useState(() => typed(draft));
   const [known, setKnown] = useState(draft);
@@ -109,7 +112,7 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
     if (fitting.length > 0) change({ files: [...draft.files, ...fitting] });
     box.current?.focus();
   };
-  const isDropping = useGlobalInput({
+  const isDropping = useGlobalInput(channel, {
     onFiles: add,
     onText: (pasted) => {
       box.current?.focus();
@@ -120,6 +123,7 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
     () =>
       subscribe({
         MENTION_PRESSED: (user: Id) => {
+          if (!isActiveChannel(channel)) return;
           box.current?.focus();
           const gap = /\S$/.test(client.drafts.get(channel).content) ? " " : "";
           box.current?.insert(`${gap}${fromWire(`<@${user}>`, mentionables.get().names)} `);
@@ -130,7 +134,7 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
 
   /** Worked out again when sending: the names of emoji may have come since the last drawing. */
   const outgoing = () => {
-    const { text: expanded, silent } = expandBuiltIn(text);
+    const { text: expanded, silent } = expandBuiltIn(convertsEmoticons ? convertEmoticons(text) : text);
     const content = toWire(expanded, mentionables.get().names);
     return { content, silent, left: limits.text - lengthOf(content) };
   };

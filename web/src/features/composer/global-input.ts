@@ -1,4 +1,6 @@
 import { useEffect, useRef, useState } from "react";
+import { isActiveChannel } from "../../core/active-channel";
+import type { Id } from "../../core/model/types";
 import { filesPasted, isCharacter } from "./keys";
 
 /** What the message field takes, wherever on the page it happens. */
@@ -26,15 +28,22 @@ export function preventStrayDrops(): void {
   addEventListener("drop", refuse);
 }
 
-/** Handles typing, pasting and dropping anywhere, unless a dialog is open. Returns whether files are being dragged over the page. */
-export function useGlobalInput(input: Input): boolean {
+/**
+ * Handles typing, pasting and dropping anywhere, while the channel is active and no dialog is open. Returns whether files are being dragged
+ * over the page.
+ */
+export function useGlobalInput(channel: Id, input: Input): boolean {
   const [isOver, setOver] = useState(false);
   const latest = useRef(input);
   latest.current = input;
   useEffect(() => {
     const end = new AbortController();
     const on = <K extends keyof DocumentEventMap>(name: K, take: (event: DocumentEventMap[K]) => void) =>
-      document.addEventListener(name, (event) => document.querySelector("dialog:modal") || take(event), end);
+      document.addEventListener(
+        name,
+        (event) => (isActiveChannel(channel) && !document.querySelector("dialog:modal") ? take(event) : setOver(false)),
+        end,
+      );
     const takeFiles = (event: Event, { files, items }: DataTransfer) => {
       event.preventDefault();
       const entries = [...items].map((item) => item.webkitGetAsEntry());
@@ -70,6 +79,6 @@ export function useGlobalInput(input: Input): boolean {
       if (event.dataTransfer && hasFiles(event)) takeFiles(event, event.dataTransfer);
     });
     return () => end.abort();
-  }, []);
+  }, [channel]);
   return isOver;
 }

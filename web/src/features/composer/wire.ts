@@ -20,7 +20,8 @@ export function toWire(text: string, known: MentionNames): string {
   return outsideCode(text, (piece) => encodeMentions(piece, known));
 }
 
-function outsideCode(text: string, change: (piece: string) => string): string {
+/** Changes all pieces of a text that are not code. */
+export function outsideCode(text: string, change: (piece: string) => string): string {
   let changed = "";
   let end = 0;
   for (const { 0: found, index } of text.matchAll(code)) {

@@ -6,6 +6,7 @@ import { channelPath, routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { isMuteActive } from "../../core/store/muting";
 import { Avatar } from "../../ui/avatar";
+import { Badge } from "../../ui/badge";
 import { IconButton } from "../../ui/button";
 import { openDialog } from "../../ui/dialog-host";
 import { Icon } from "../../ui/icon";
@@ -42,11 +43,7 @@ export function DirectList({ open, isPage }: { open: Id | "friends" | undefined;
           <Icon name="members" />
           <span className="name">{t.friends}</span>
           {asked > 0 && <span className="hidden">, {t.asked(asked)}</span>}
-          {asked > 0 && (
-            <span className="count" aria-hidden="true">
-              {asked}
-            </span>
-          )}
+          <Badge of={asked} />
         </Link>
         {channels.length > 0 ? (
           <ul className="conversations">
@@ -101,11 +98,7 @@ function Conversation({ channel, isOpen }: { channel: Channel; isOpen: boolean }
       {isMuted && <Icon name="bellOff" />}
       {isMuted && <span className="hidden">, {t.muted}</span>}
       {unread && <span className="hidden">, {mentions > 0 ? t.mentions(mentions) : t.unread}</span>}
-      {mentions > 0 && (
-        <span className="count" aria-hidden="true">
-          {mentions > 99 ? "99+" : mentions}
-        </span>
-      )}
+      <Badge of={mentions} />
     </Link>
   );
 }

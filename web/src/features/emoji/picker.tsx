@@ -145,7 +145,7 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
       <div ref={grid} className="groups" id={`${id}panel`} role="tabpanel" aria-labelledby={`${id}tab${tab}`}>
         {sections.map(({ title, emoji }) => (
           <section key={title} aria-label={title}>
-            <h3>{title}</h3>
+            <h2>{title}</h2>
             <div className="grid">
               {emoji.map((shown) => (
                 <button

@@ -6,6 +6,7 @@ import { Permission } from "../../core/model/permissions";
 import type { Guild, Role } from "../../core/model/types";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
+import { ColorField } from "../../ui/color-field";
 import { ConfirmButton } from "../../ui/confirm-button";
 import { Field, Switch } from "../../ui/field";
 import { UnsavedBar, useFormEdits } from "../../ui/form-edits";
@@ -14,7 +15,6 @@ import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { ColorField } from "./color-field";
 import { useRank } from "./roles-page";
 import { save } from "./saving";
 
@@ -64,7 +64,12 @@ export function RoleForm({ guild, role }: { guild: Guild; role: Role }) {
               dir="auto"
             />
           </div>
-          <ColorField value={value.color} disabled={isLocked} onChange={(color) => edit.change({ color })} />
+          <ColorField
+            label={t.color}
+            value={value.color}
+            disabled={isLocked}
+            onChange={(color) => edit.change({ color })}
+          />
           <div className="options">
             <Switch
               label={t.hoist}

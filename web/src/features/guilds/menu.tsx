@@ -1,3 +1,4 @@
+import { folderStrings } from "strings/folder";
 import { guildStrings } from "strings/guild";
 import { markRead, saveGuildSettings } from "../../core/actions";
 import { Permission } from "../../core/model/permissions";
@@ -16,7 +17,9 @@ import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useContributions } from "../slots/slots";
-import { moveGuildAction } from "./order";
+import { isFolder, takeOut } from "./arrange";
+import { useStepItems } from "./folder-menu";
+import { changeRail } from "./order";
 
 /** Whoever has one of these finds something in the community's settings. */
 const settings =
@@ -38,24 +41,22 @@ interface GuildMenuProps {
 /** The menu of a community as a whole. */
 export function GuildMenu({ id, at, side = "beside", onClose }: GuildMenuProps) {
   const t = useStrings(guildStrings);
+  const folder = useStrings(folderStrings);
   const guild = useValue(() => client.store.guilds.get(id), [id]);
   const permissions = useValue(() => client.store.permissions({ guild: id }), [id]);
   const isMuted = useValue(() => isMuteActive(client.store.guildSettings.get(id)), [id]);
   const isOwner = useValue(() => client.store.me.get()?.id === guild?.owner_id, [guild?.owner_id]);
-  const order = useValue(() => client.store.guildOrder.get(), []);
+  const isInFolder = useValue(
+    () => client.store.guildFolders.get().some((entry) => isFolder(entry) && entry.guild_ids.includes(id)),
+    [id],
+  );
+  const steps = useStepItems(id);
   const contributed = useContributions("guild-menu", { guild: id });
   const pages = useContributions("guild-settings", { guild: id, item: undefined });
   if (!guild) return null;
-  const [up, down] = [moveGuildAction(order, id, -1), moveGuildAction(order, id, 1)];
 
   const manages = (any: bigint) => Boolean(permissions & any);
-  const read = () =>
-    markRead(
-      client.store
-        .channelsOf(id)
-        .flatMap((one) => [one, ...client.store.followedThreads(one.id)])
-        .map((channel) => channel.id),
-    );
+  const read = () => markRead(client.store.channelsOf(id).map((channel) => channel.id));
   return (
     <Menu
       label={guild.name}
@@ -92,8 +93,9 @@ export function GuildMenu({ id, at, side = "beside", onClose }: GuildMenuProps) 
         },
         ...contributed,
         "separator",
-        up && { label: t.up, icon: "up", shortcut: "Alt+↑", run: up },
-        down && { label: t.down, icon: "down", shortcut: "Alt+↓", run: down },
+        ...steps,
+        { label: folder.move, icon: "category", run: () => showOverlay({ type: "folder-choice", id, at }) },
+        isInFolder && { label: folder.takeOut, icon: "close", run: () => changeRail((rail) => takeOut(rail, id)) },
         "separator",
         !isOwner && { label: t.leave, icon: "leave", danger: true, run: () => leave(guild) },
       ]}

@@ -1,18 +1,22 @@
 import { railStrings } from "strings/rail";
 import { saveSettings } from "../../core/actions";
 import { getStrings } from "../../core/i18n/strings";
-import type { Id } from "../../core/model/types";
-import { reorder } from "../../ui/sortable";
+import { client } from "../../core/start";
+import type { DropPosition } from "../../ui/sortable";
 import { tryOrToast } from "../../ui/toast";
+import { drop, type Rail, step } from "./arrange";
 
-/** Returns the action that moves a guild one step, or undefined at the end of the list. */
-export function moveGuildAction(order: readonly Id[], guild: Id, by: -1 | 1): (() => void) | undefined {
-  const other = order[order.indexOf(guild) + by];
-  return other ? () => reorderGuilds(reorder(order, guild, by < 0 ? "before" : "after", other)) : undefined;
+/** Changes the rail, on all of the user's devices. */
+export function changeRail(change: (rail: Rail) => Rail): void {
+  tryOrToast(getStrings(railStrings).notMoved, () =>
+    saveSettings({ guild_folders: change(client.store.guildFolders.get()) }),
+  );
 }
 
-/** Saves the rail's order for all of the user's devices. */
-export function reorderGuilds(order: readonly Id[]): void {
-  const guild_folders = order.map((id) => ({ guild_ids: [id] }));
-  tryOrToast(getStrings(railStrings).notMoved, () => saveSettings({ guild_folders }));
+export function dropEntry(key: string, spot: DropPosition, other: string): void {
+  changeRail((rail) => drop(rail, key, spot, other));
+}
+
+export function stepEntry(key: string, by: -1 | 1): void {
+  changeRail((rail) => step(rail, key, by) ?? rail);
 }

@@ -3,36 +3,47 @@ import type { Id } from "../../core/model/types";
 import { showOverlay } from "../../core/overlays";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { GuildIcon } from "../../ui/avatar";
+import { entryKey } from "../../core/store/guild-folders";
+import { Badge } from "../../ui/badge";
+import { Boundary, lazy } from "../../ui/boundary";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
-import { contextMenu } from "../../ui/press";
-import { reorder, useSortable } from "../../ui/sortable";
+import { useSortable } from "../../ui/sortable";
 import { useStrings } from "../../ui/strings";
 import { tooltip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
+import { Slot } from "../slots/slots";
+import { GuildItem } from "./link";
+
+const Folder = lazy(() => import("./folder").then((view) => view.Folder));
 
 /** The communities one is in, and the way to direct messages. `open`: the guild on the page, null for direct messages. */
 export function GuildRail({ open }: { open: Id | null | undefined }) {
   const t = useStrings(railStrings);
-  const order = useValue(() => client.store.guildOrder.get(), []);
+  const entries = useValue(() => client.store.guildFolders.get(), []);
   const item = useSortable({
-    move: (id, spot, other) =>
-      import("./order").then(({ reorderGuilds }) => reorderGuilds(reorder(order, id, spot, other))),
-    step: (id, by) => import("./order").then(({ moveGuildAction }) => moveGuildAction(order, id, by)?.()),
+    move: (key, spot, other) => import("./order").then(({ dropEntry }) => dropEntry(key, spot, other)),
+    step: (key, by) => import("./order").then(({ stepEntry }) => stepEntry(key, by)),
+    accepts: (key, dragged) =>
+      Boolean(client.store.guilds.peek(dragged)) && entries.some((entry) => entryKey(entry) === key),
   });
-  const menuOf = (id: Id) => contextMenu((at) => showOverlay({ type: "guild-menu", id, at, side: "beside" }));
   return (
     <nav className="rail" aria-label={t.communities}>
       <DirectLink isOpen={open === null} />
+      <Slot name="rail" props={{}} />
       <hr />
-      {order.length > 0 && (
+      {entries.length > 0 && (
         <ul>
-          {order.map((id) => (
-            <li key={id} {...item(id)} {...menuOf(id)}>
-              <GuildLink id={id} isOpen={open === id} />
-            </li>
-          ))}
+          {entries.map((entry) => {
+            const key = entryKey(entry);
+            return entry.id == null ? (
+              <GuildItem key={key} id={key} isOpen={open === key} item={item} />
+            ) : (
+              <Boundary key={key} fallback={<li className="guild" />}>
+                <Folder folder={entry} open={open} item={item} />
+              </Boundary>
+            );
+          })}
         </ul>
       )}
       <button
@@ -63,35 +74,4 @@ function DirectLink({ isOpen }: { isOpen: boolean }) {
       <Badge of={count} />
     </Link>
   );
-}
-
-function GuildLink({ id, isOpen }: { id: Id; isOpen: boolean }) {
-  const t = useStrings(railStrings);
-  const guild = useValue(() => client.store.guilds.get(id), [id]);
-  const { unread, mentions } = useValue(() => client.store.unread({ guild: id }), [id]);
-  if (!guild) return null;
-  const state = [
-    guild.name,
-    guild.unavailable && t.unavailable,
-    mentions > 0 ? t.mentions(mentions) : unread && t.unread,
-  ];
-  return (
-    <Link
-      to={routePath({ at: "channel", guild: id })}
-      className={`guild ${unread ? "unread" : ""} ${guild.unavailable ? "away" : ""}`}
-      aria-current={isOpen ? "page" : undefined}
-      {...tooltip(state.filter(Boolean).join(", "))}
-    >
-      <GuildIcon guild={guild} />
-      <Badge of={mentions} />
-    </Link>
-  );
-}
-
-function Badge({ of: count }: { of: number }) {
-  return count > 0 ? (
-    <span className="count" aria-hidden="true">
-      {count > 99 ? "99+" : count}
-    </span>
-  ) : null;
 }

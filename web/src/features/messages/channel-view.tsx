@@ -1,5 +1,6 @@
 import { type KeyboardEvent, type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { messageStrings } from "strings/message";
+import { isActiveChannel } from "../../core/active-channel";
 import { subscribe } from "../../core/event-bus";
 import { isEphemeral } from "../../core/history/ephemeral";
 import { errorMessage } from "../../core/i18n/error-messages";
@@ -112,10 +113,11 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
   useEffect(
     () =>
       subscribe({
-        SHORTCUT: (action: string) =>
-          action === "markRead" && client.drafts.get(channel).reply
-            ? setReply(channel, undefined)
-            : session.shortcut(action),
+        SHORTCUT: (action: string) => {
+          if (!isActiveChannel(channel)) return;
+          if (action === "markRead" && client.drafts.get(channel).reply) setReply(channel, undefined);
+          else session.shortcut(action);
+        },
       }),
     [session, channel],
   );

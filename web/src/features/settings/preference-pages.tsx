@@ -43,6 +43,12 @@ export function AppearancePage() {
           onChange={(message_display_compact) => save({ message_display_compact })}
         />
         <Switch
+          label={t.emoticons}
+          hint={t.emoticonsHint}
+          checked={settings.convert_emoticons !== false}
+          onChange={(convert_emoticons) => save({ convert_emoticons })}
+        />
+        <Switch
           label={t.still}
           hint={t.stillHint}
           checked={settings.less_motion ?? false}

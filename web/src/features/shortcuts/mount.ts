@@ -37,8 +37,12 @@ function toGuild({ guild }: Here, by: -1 | 1): void {
   if (next !== undefined) navigate(routePath({ at: "channel", guild: next }));
 }
 
-/** Presses the button whose tip names these keys. */
-const button = (_: Here, keys: string) => document.querySelector<HTMLElement>(`main [data-keys="${keys}"]`)?.click();
+/** Presses the button whose tip names these keys. A thread beside the channel has buttons of its own. */
+function button(_: Here, keys: string): void {
+  const find = (place: string) => document.querySelector<HTMLElement>(`${place} [data-keys="${keys}"]`);
+  (find(".thread-panel:focus-within") ?? find("main"))?.click();
+}
+
 /** Forwards a shortcut to the open channel. */
 const forward = (action: string) => () => emit("SHORTCUT", action);
 

@@ -30,6 +30,8 @@ export interface Slots {
   room: { channel: Channel };
   /** Below a channel's link in the list. */
   "channel-link": { channel: Channel };
+  /** In the rail, below the link to direct messages. */
+  rail: object;
   /** Below the list of channels or conversations. */
   side: object;
   /** Over every screen of somebody who is logged in. */

@@ -3,7 +3,9 @@ import { optimistic } from "../../core/actions";
 import { getStrings } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id, isThread, type Message, MessageType } from "../../core/model/types";
+import { channelPath, routePath } from "../../core/routes";
 import { client } from "../../core/start";
+import { roomyScreen } from "../../ui/media";
 import { tryOrToast } from "../../ui/toast";
 
 /** The flag of a message at which a thread was started. The thread has the message's id. */
@@ -13,6 +15,13 @@ const hasThread = 32;
 export function threadIdOf(message: Message): Id | undefined {
   if (message.type === MessageType.thread) return message.message_reference?.channel_id;
   return message.flags & hasThread ? message.id : undefined;
+}
+
+/** The path that opens a thread beside its channel, or alone where there is no room for both. */
+export function threadPath(thread: Channel): string {
+  const { guild_id: guild, parent_id: channel, id } = thread;
+  const isBeside = guild && channel && matchMedia(roomyScreen).matches;
+  return isBeside ? routePath({ at: "channel", guild, channel, thread: id }) : channelPath(thread);
 }
 
 export function supportsThreads(channel: Id): boolean {

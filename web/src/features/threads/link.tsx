@@ -2,13 +2,12 @@ import { threadStrings } from "strings/thread";
 import { formatRelative } from "../../core/i18n/times";
 import { timeOf } from "../../core/model/ids";
 import { type Channel, ChannelType, type Message } from "../../core/model/types";
-import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { threadIdOf } from "./actions";
+import { threadIdOf, threadPath } from "./actions";
 
 /** A link to a thread, with its size and the time of its last message. */
 export function ThreadLink({ thread, onClick }: { thread: Channel; onClick?: () => void }) {
@@ -18,7 +17,7 @@ export function ThreadLink({ thread, onClick }: { thread: Channel; onClick?: () 
   const last = useValue(() => client.store.lastMessage(id), [id]) ?? thread.last_message_id;
   const when = useValue(() => last && formatRelative(timeOf(last)), [last]);
   return (
-    <Link className="thread-link" to={channelPath(thread)} onClick={() => onClick?.()}>
+    <Link className="thread-link" to={threadPath(thread)} onClick={() => onClick?.()}>
       <Icon name={thread.type === ChannelType.privateThread ? "lock" : "thread"} />
       <b dir="auto">{thread.name}</b>
       <small>{[t.messages(size), when].filter(Boolean).join(" · ")}</small>

@@ -3,7 +3,6 @@ import { threadStrings } from "strings/thread";
 import { errorMessage } from "../../core/i18n/error-messages";
 import { compareIds } from "../../core/model/ids";
 import { type Channel, ChannelType, type Id, type Message } from "../../core/model/types";
-import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
@@ -16,7 +15,7 @@ import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { excerpt } from "../markdown/excerpt";
 import { namesIn } from "../markdown/names";
-import { cacheThread, threadPermissions } from "./actions";
+import { cacheThread, threadPath, threadPermissions } from "./actions";
 import { ThreadLink } from "./link";
 
 interface InChannel {
@@ -123,7 +122,7 @@ export function NewThread({ channel, message, onClose }: InChannel & { message?:
       });
       cacheThread(thread);
       onClose();
-      navigate(channelPath(thread));
+      navigate(threadPath(thread));
     });
     setBusy(false);
   };

@@ -2,7 +2,7 @@ import { useState } from "react";
 import { threadStrings } from "strings/thread";
 import { formatDuration } from "../../core/i18n/times";
 import type { Channel, Id } from "../../core/model/types";
-import { channelPath } from "../../core/routes";
+import { channelPath, parseRoute } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { copyToClipboard } from "../../ui/copy";
@@ -33,7 +33,8 @@ export function ThreadMenu({ id, at, onClose }: { id: Id; at: Anchor; onClose():
   const remove = () =>
     tryOrToast(t.notChanged, async () => {
       await client.api.delete(`/channels/${id}`);
-      if (currentPath.get().startsWith(channelPath(thread))) navigate(parent, true);
+      const route = parseRoute(currentPath.get());
+      if (route.at === "channel" && [route.channel, route.thread].includes(id)) navigate(parent, true);
       client.applyOptimistic("THREAD_DELETE", thread);
     });
   return (

@@ -4,7 +4,6 @@ import { subscribe } from "../../core/event-bus";
 import { addErrorMessages } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
 import { type Channel, type Id, isThread } from "../../core/model/types";
-import { showOverlay } from "../../core/overlays";
 import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
 import { IconButton } from "../../ui/button";
@@ -13,6 +12,7 @@ import { useStrings } from "../../ui/strings";
 import { contribute, mount } from "../slots/slots";
 import { supportsThreads, threadIdOf, threadPermissions } from "./actions";
 import { ThreadBelow } from "./link";
+import { ThreadMenuButton } from "./menu-button";
 
 const NewThread = lazy(() => import("./list").then((list) => list.NewThread));
 const ThreadList = lazy(() => import("./list").then((list) => list.ThreadList));
@@ -31,20 +31,8 @@ function ListButton({ channel }: { channel: Id }) {
   );
 }
 
-function MenuButton({ channel }: { channel: Id }) {
-  const t = useStrings(threadStrings);
-  return (
-    <IconButton
-      icon="more"
-      label={t.menu}
-      aria-haspopup="menu"
-      onClick={(event) => showOverlay({ type: "channel-menu", id: channel, at: event.currentTarget })}
-    />
-  );
-}
-
 mount("header", ListButton, ({ channel }) => supportsThreads(channel));
-mount("header", MenuButton, inThread);
+mount("header", ThreadMenuButton, inThread);
 mount("beginning", Starter, inThread);
 mount("message", ThreadBelow, ({ message }) => threadIdOf(message));
 

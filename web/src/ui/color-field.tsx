@@ -1,22 +1,24 @@
 import type { CSSProperties } from "react";
-import { guildSettingsStrings } from "strings/guildSettings";
-import { useStrings } from "../../ui/strings";
-import { hexColor } from "../../ui/tint";
+import { colorStrings } from "strings/color";
+import { useStrings } from "./strings";
+import { hexColor } from "./tint";
 
 interface ColorFieldProps {
+  label: string;
+  /** 0 is no colour. */
   value: number;
   disabled?: boolean;
   onChange(color: number): void;
 }
 
-/** The colour of a role: one of a few that can be read well, or any. */
-export function ColorField({ value, disabled, onChange }: ColorFieldProps) {
-  const t = useStrings(guildSettingsStrings);
+/** A colour: one of a few that can be read well, or any. */
+export function ColorField({ label, value, disabled, onChange }: ColorFieldProps) {
+  const t = useStrings(colorStrings);
   const now = value ? hexColor(value) : "";
   const isOwn = now !== "" && !(now in t.colors);
   return (
     <fieldset className="field" disabled={disabled}>
-      <legend>{t.color}</legend>
+      <legend>{label}</legend>
       <div className="swatches">
         <button type="button" className="none" aria-label={t.noColor} aria-pressed={!now} onClick={() => onChange(0)} />
         {Object.entries(t.colors).map(([color, name]) => (
