@@ -55,7 +55,11 @@ public struct OutgoingHTTP: Sendable {
                 }
                 // A quick server has answered and closed by now, and the end of the request has no bytes.
                 try? await connection.send(.end(nil))
-                return try await Self.response(from: connection, limit: bodyLimit)
+                let response = try await Self.response(from: connection, limit: bodyLimit)
+                // A body without a length ends with its connection, also where this side has closed that.
+                try Task.checkCancellation()
+                guard NIODeadline.now() < deadline else { throw OutgoingError.timedOut }
+                return response
             } onCancel: {
                 connection.close()
             }
