@@ -1,0 +1,93 @@
+"""Link previews. Every link leads to this server, or to one that the test has started on loopback."""
+
+import os
+import sys
+
+import pytest
+from conftest import start
+from playwright.sync_api import expect
+from support.nodes import ORIGIN, ROOT
+
+sys.path.append(str(ROOT / "Tests/System/python/features"))
+
+from website import Website, png  # noqa: E402
+
+
+@pytest.fixture(scope="module")
+def server():
+    options = ["--set", "previews.enabled=on", "--set", "outgoing.allowed_networks=127.0.0.1", "--set", "rate_limits.enabled=off"]
+    yield from start(int(os.environ.get("FLUX_TEST_NODES", "1")), options)
+
+
+@pytest.fixture
+def site():
+    with Website() as started:
+        yield started
+
+
+def found_club(owner, name="Club"):
+    guild = owner.call("POST", "/guilds", {"name": name})["id"]
+    return guild, owner.call("GET", f"/guilds/{guild}/channels")[0]["id"]
+
+
+def send(person, channel, text):
+    return person.call("POST", f"/channels/{channel}/messages", {"content": text})["id"]
+
+
+@pytest.mark.gate
+def test_a_link_gets_a_card_that_its_author_can_remove(server, people, site):
+    ada = people("ada", server.nodes[0])
+    ada.make_account()
+    guild, general = found_club(ada)
+    page, hosts = ada.go(f"/channels/{guild}/{general}"), set()
+    page.on("request", lambda request: hosts.add(request.url.split("/")[2]))
+    text = "**Beds** [free](http://127.0.0.1/) <b>@everyone</b>"
+    link = site.page("/hut", title="Larch hut", description=text, image=site.serve("/hut.png", png(400, 300), "image/png"))
+    field = page.get_by_role("textbox", name="Message #general")
+    field.fill(link)
+    field.press("Enter")
+
+    card = page.locator(".preview")
+    expect(card.get_by_role("link")).to_have_text("Larch hut")
+    expect(card).to_contain_text(text)
+    assert site.url[7:] not in hosts
+    expect(page.get_by_text("(edited)")).to_have_count(0)
+    ada.check_access("a link preview")
+
+    card.hover()
+    page.get_by_role("button", name="Remove embeds").click()
+    page.get_by_role("dialog").get_by_role("button", name="Remove embeds").click()
+    expect(card).to_have_count(0)
+    ada.until(lambda: [(one["flags"], one["embeds"]) for one in ada.stored(general)], [(4, [])])
+
+
+def test_invites_and_messages_are_drawn_with_the_readers_rights(server, people):
+    ada, bob = people("ada", server.nodes[0]), people("bob", server.nodes[-1])
+    ada.make_account()
+    bob.make_account()
+    guild, general = found_club(ada)
+    bob.call("POST", f"/invites/{ada.call('POST', f'/channels/{general}/invites', {})['code']}", {})
+    hidden = [{"id": guild, "type": 0, "allow": "0", "deny": "1024"}]
+    staff = ada.call("POST", f"/guilds/{guild}/channels", {"name": "staff", "permission_overwrites": hidden})["id"]
+    secret = send(ada, staff, "The key is under the stone, ||number 7||")
+    choir, hall = found_club(ada, "Choir")
+    code = ada.call("POST", f"/channels/{hall}/invites", {})["code"]
+    send(ada, general, f"{ORIGIN}/channels/{guild}/{staff}/{secret} {ORIGIN}/invite/{code} {ORIGIN}/invite/gone")
+
+    page = ada.go(f"/channels/{guild}/{general}")
+    linked = page.get_by_role("link").filter(has_text="The key is under the stone")
+    expect(linked).to_have_attribute("href", f"/channels/{guild}/{staff}/{secret}")
+    expect(linked).not_to_contain_text("number 7")
+    expect(page.get_by_role("button", name="Joined")).to_be_visible()
+    expect(page.get_by_text("Invite invalid")).to_be_visible()
+    ada.check_access("cards of invites and messages")
+
+    other = bob.go(f"/channels/{guild}/{general}")
+    expect(other.get_by_text("Invite invalid")).to_be_visible()
+    assert "stone" not in other.content() + str(bob.stored(general)) and "staff" not in other.content()
+    expect(other.get_by_role("button", name="Remove embeds")).to_have_count(0)
+    other.get_by_role("button", name="Join", exact=True).click()
+    expect(other).to_have_url(f"{ORIGIN}/channels/{choir}/{hall}")
+
+    ada.call("DELETE", f"/channels/{staff}/messages/{secret}")
+    expect(linked).to_have_count(0)
