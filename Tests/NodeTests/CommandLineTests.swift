@@ -122,7 +122,7 @@ struct CommandLineTests {
         let taken = IOError(errnoCode: EADDRINUSE, reason: "bind(descriptor:ptr:bytes:)")
         let failure = CommandFailure(listeningOn: "listen 0.0.0.0:8080", taken)
         #expect(failure.status == .unavailable)
-        #expect(failure.message == "listen 0.0.0.0:8080: cannot be listened on: Address already in use")
+        #expect(failure.message == "listen 0.0.0.0:8080: cannot listen: Address already in use")
     }
 
     @Test("Every refused join has its own status and says what to do")

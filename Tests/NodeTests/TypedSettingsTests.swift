@@ -79,7 +79,7 @@ struct TypedSettingsTests {
         let alone = try loading.load("data_dir: ~\npublic_url: ~\n")
         #expect(alone.configuration == NodeConfiguration())
         #expect(alone.warnings.count == 1)
-        #expect(alone.warnings.first?.contains("data_dir: ~ alone means nothing") == true)
+        #expect(alone.warnings.first?.contains("data_dir: ~ alone means null") == true)
     }
 
     @Test("An empty variable is not set; quotes and line ends that programs leave in one do not count")
