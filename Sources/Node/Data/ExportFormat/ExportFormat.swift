@@ -51,7 +51,33 @@ enum ExportFormat {
         for (key, value) in defaults where result[key] == .none { result[key] = value }
         result["images"] = .array([embed["image"]].compactMap(\.self))
         result["color"] = embed["color"].map { hex($0.intValue) }
+        if previewKind(of: embed) != nil { result["flux"] = .object(embed.keeping("type", "provider")) }
         return .object(result)
+    }
+
+    /// Makes a checked embed the link preview that it was. As a sender's embed, another site's text would be read as Markdown.
+    static func restoringPreview(_ checked: JSON, from exported: JSON) -> JSON {
+        guard let own = exported["flux"], let kind = previewKind(of: own), var result = checked.objectValue else {
+            return checked
+        }
+        result["type"] = .string(kind.rawValue)
+        if let name = own["provider"]?.label("name", limit: 256), !name.utf8.contains(0) {
+            result["provider"] = JSON.present(["name": .string(name)])
+        }
+        if var picture = checked["thumbnail"]?.objectValue {
+            for side in ["width", "height"] {
+                guard let pixels = exported["thumbnail"]?[side]?.intValue, (1...0xFFFF).contains(pixels) else {
+                    continue
+                }
+                picture[side] = JSON(pixels)
+            }
+            result["thumbnail"] = .object(picture)
+        }
+        return .object(result)
+    }
+
+    private static func previewKind(of json: JSON) -> PreviewKind? {
+        json["type"]?.stringValue.flatMap(PreviewKind.init)
     }
 }
 

@@ -167,6 +167,7 @@ final class MessageImport {
                 ["image": $0] as JSON
             }
             embeds += try await checked("embeds", [ExportFormat.importedEmbed(embed)] + gallery, \.embeds)
+                .map { ExportFormat.restoringPreview($0, from: embed) }
         }
         if message.kind == .pollResult, let fields = embeds.first?["fields"] {
             return [["type": "poll_result", "fields": fields]]
