@@ -6,9 +6,9 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).parents[3] / "scripts"))
 
-from nodes import ROOT, Cluster, Node, free_port  # noqa: E402
+from nodes import ROOT, Cluster, Node, free_port, wait_for  # noqa: E402
 
-__all__ = ["ORIGIN", "ROOT", "Cluster", "Node", "free_port", "serve"]
+__all__ = ["ORIGIN", "ROOT", "Cluster", "Node", "free_port", "serve", "wait_for"]
 # All nodes are one server to a browser, however many there are: as behind a load balancer.
 ORIGIN = "http://flux.localhost"
 
