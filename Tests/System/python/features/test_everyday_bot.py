@@ -22,6 +22,7 @@ def world(request, standalone):
     guild = owner.post("/guilds", {"name": "Club"})
     world = SimpleNamespace(
         owner=owner, guest=guest, guild=int(guild["id"]), channel=int(guild["system_channel_id"]), token=owner.make_bot(guild["id"]).token,
+        powerless_token=owner.make_bot(guild["id"], permissions=0).token,
         make=lambda token: Blocking(module.Bot, library, url, token.removeprefix("Bot ")), restarts=request.param == "restarts")
     world.bot = world.make(world.token)
     yield world
@@ -134,7 +135,7 @@ def test_after_a_cut_each_message_comes_once_and_in_order(world, bot):
 def test_a_refusal_is_the_librarys_own_error(world):
     world.owner.put(f"/channels/{world.channel}/permissions/{world.guild}", {
         "type": 0, "allow": "0", "deny": str(1 << 11)})
-    other = world.make(world.owner.make_bot(str(world.guild), permissions=0).token)
+    other = world.make(world.powerless_token)
     assert other.is_forbidden(world.channel), "sending was allowed"
     world.owner.delete(f"/channels/{world.channel}/permissions/{world.guild}")
 
