@@ -15,6 +15,7 @@ from selenium import webdriver
 from selenium.common import WebDriverException
 from selenium.webdriver.common.utils import is_connectable
 from selenium.webdriver.remote.client_config import ClientConfig
+from selenium.webdriver.remote.file_detector import UselessFileDetector
 from selenium.webdriver.webkitgtk.options import Options
 
 from .line import Line
@@ -120,7 +121,9 @@ class WebKit(Engine):
         options.add_argument("--automation")
         options.add_argument(f"--proxy=socks5://127.0.0.1:{self.proxy}")
         address = f"http://127.0.0.1:{port}"
-        self._driver = webdriver.Remote(address, options=options, client_config=ClientConfig(address, timeout=2 * SECONDS))
+        config = ClientConfig(address, timeout=2 * SECONDS)
+        # Selenium would upload files to a remote driver first. This one reads them from the same disk.
+        self._driver = webdriver.Remote(address, options=options, client_config=config, file_detector=UselessFileDetector())
         self._driver.set_window_size(1280, 900)
 
     def reopen(self) -> None:
