@@ -45,7 +45,7 @@ let package = Package(
     targets: [
         // System libraries, each with one job: libpq speaks to Postgres, OpenSSL does TLS, signatures and digests,
         // libargon2 hashes passwords, libnghttp2 speaks HTTP/2, zlib and libzstd compress gateway streams,
-        // libjpeg-turbo, libpng and libwebp decode pictures.
+        // libpng writes the demo's pictures.
         .systemLibrary(
             name: "CPostgres", path: "Sources/CPostgres", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
         .systemLibrary(
@@ -56,11 +56,7 @@ let package = Package(
             name: "CNghttp2", path: "Sources/CNghttp2", pkgConfig: "libnghttp2", providers: [.apt(["libnghttp2-dev"])]),
         .systemLibrary(name: "CZstd", path: "Sources/CZstd", pkgConfig: "libzstd", providers: [.apt(["libzstd-dev"])]),
         .systemLibrary(name: "CZlib", path: "Sources/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
-        .systemLibrary(
-            name: "CTurboJPEG", path: "Sources/CTurboJPEG", pkgConfig: "libturbojpeg",
-            providers: [.apt(["libturbojpeg0-dev"])]),
         .systemLibrary(name: "CPNG", path: "Sources/CPNG", pkgConfig: "libpng", providers: [.apt(["libpng-dev"])]),
-        .systemLibrary(name: "CWebP", path: "Sources/CWebP", pkgConfig: "libwebp", providers: [.apt(["libwebp-dev"])]),
 
         // SRTP encrypts voice and video.
         .systemLibrary(
@@ -77,10 +73,13 @@ let package = Package(
         // The crash reporter. It is C because it runs in a signal handler, where Swift's runtime may not.
         .target(name: "CCrash", path: "Sources/CCrash"),
 
+        // The process that converts pictures with libvips. It is C because it forks, which Swift's runtime does not survive.
+        .target(name: "CImageWorker", path: "Sources/CImageWorker"),
+
         // The engine.
         .target(name: "FluxCore", dependencies: [], path: "Sources/Engine/Core", swiftSettings: strict),
         .target(
-            name: "FluxPictures", dependencies: ["CTurboJPEG", "CPNG", "CWebP"], path: "Sources/Engine/Pictures",
+            name: "FluxPictures", dependencies: ["CImageWorker", concurrencyHelpers], path: "Sources/Engine/Pictures",
             swiftSettings: strict),
         .target(
             name: "FluxSecurity",
@@ -172,8 +171,8 @@ let package = Package(
         .target(
             name: "FluxCLI",
             dependencies: [
-                "FluxCore", "FluxSecurity", "FluxStore", "FluxMedia", "FluxAPI", "FluxConfiguration", "FluxData",
-                "FluxRuntime", nioCore, nioPosix, nioHTTP1, logging, metrics,
+                "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxMedia", "FluxAPI", "FluxConfiguration",
+                "FluxData", "FluxRuntime", nioCore, nioPosix, nioHTTP1, logging, metrics,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ],
             path: "Sources/Node/CLI", swiftSettings: strict),

@@ -66,6 +66,9 @@ storage:
   # Disk space that uploads leave for Postgres. Default: a tenth of the disk, at most 1 GiB. Allowed: a size
   # from 0 B to 1048576 GiB (B, KiB, MiB or GiB), or unset.
   keep_free:
+  # Disk space in data_dir for resized and outside pictures. Allowed: a size from 64 MiB to 64 GiB (B, KiB, MiB
+  # or GiB).
+  image_cache: 1 GiB
   s3:
     # The endpoint URL, for example https://s3.eu-central-1.amazonaws.com. Allowed: an http:// or https:// URL,
     # or unset.
@@ -216,6 +219,8 @@ mail:
 
 # Requests that the node makes to other servers.
 outgoing:
+  # Fetch the outside pictures of embeds for their readers. Off: they are links. Allowed: on or off.
+  image_proxy: on
   # Private networks that URLs from users (links, bot endpoints, push services) may point to. Allowed: a list,
   # each an IP address or a range such as 10.0.0.0/8.
   allowed_networks: []

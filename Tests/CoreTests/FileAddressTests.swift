@@ -23,7 +23,7 @@ import Testing
         message.write(
             to: &writer, author: User(id: Snowflake(3), username: "u", createdAt: Timestamp(microseconds: 0)),
             mentions: [],
-            mediaBase: base)
+            mediaBase: MediaBase(base) { "/proxy/\($0.utf8.count)" })
         return try JSON.parse(writer.bytes)
     }
 
@@ -38,6 +38,29 @@ import Testing
         #expect(embed["title"] == "attachment://chart.png")
         // A file that an embed shows is not listed once more.
         #expect(message["attachments"]?.arrayValue?.compactMap { $0["id"] } == ["6"])
+    }
+
+    @Test func eachPictureIsWrittenWithItsProxyAndStoredWithout() throws {
+        let (outside, proxy): (JSON, JSON) = ("https://chat.example.org/x.png", "https://chat.example/proxy/30")
+        let own: JSON = "https://chat.example/attachments/2/6/chart.png"
+        let stored: JSON = [
+            [
+                "url": outside, "image": ["url": outside], "thumbnail": ["url": "attachment:///2/6/chart.png"],
+                "author": ["url": outside, "icon_url": outside],
+            ]
+        ]
+        let embeds = try #require(try written(stored, base: base)["embeds"])
+        let expected: JSON = [
+            [
+                "url": outside, "image": ["url": outside, "proxy_url": proxy],
+                "thumbnail": ["url": own, "proxy_url": own],
+                "author": ["url": outside, "icon_url": outside, "proxy_icon_url": proxy],
+            ]
+        ]
+        #expect(embeds == expected)
+        // As a forward stores it.
+        #expect(FileAddress.resolve(embeds, among: [], of: Snowflake(2), mediaBase: base) == stored)
+        #expect(MediaBase(base).proxyURL(of: "https://chat.example.org/x.png") == nil)
     }
 
     @Test func aFileThatIsNotThereIsNotShown() {

@@ -8,8 +8,8 @@ import Testing
 @Suite struct CleanPictureTests {
     private static func cleaned(_ bytes: [UInt8]) -> [UInt8]? { CleanPicture(bytes)?.bytes(from: bytes) }
 
-    private static func grid(_ bytes: [UInt8]) -> PixelGrid? {
-        ImageHeader(bytes).flatMap { Decoding.grid(of: bytes, header: $0) }
+    private static func grid(_ bytes: [UInt8]) -> [UInt8]? {
+        try? ImageConverter.shared.convert(bytes, ImageConversion(width: 48, height: 48, format: .png))
     }
 
     private static func holdsSecrets(_ bytes: [UInt8]) -> Bool { Data(bytes).range(of: Data("Secret".utf8)) != nil }
@@ -30,7 +30,7 @@ import Testing
         for sample in [Samples.jpeg, Samples.png] {
             #expect(Self.holdsSecrets(sample))
             #expect(CleanPicture(sample)?.orientation == .quarterTurn)
-            let seen = try #require(UploadedPicture(sample))
+            let seen = try #require(PictureInfo(sample))
             #expect((seen.width, seen.height) == (32, 48))
         }
         // Browsers do not turn WebP.

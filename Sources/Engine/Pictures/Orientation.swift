@@ -14,6 +14,22 @@ public enum Orientation: Int, Sendable, Hashable, CaseIterable {
     /// Whether width and height change places.
     var swapsSides: Bool { rawValue >= 5 }
 
+    /// Reads the Exif block at the start of a JPEG or PNG file. Browsers turn no other format by it.
+    init?(picture bytes: [UInt8], format: ImageHeader.Format) {
+        var exif: Range<Int>?
+        if format == .jpeg {
+            let found = JPEGSegments(bytes).first {
+                $0.isScan || $0.marker == 0xE1 && $0.begins(with: "Exif\0\0", in: bytes)
+            }
+            exif = found?.isScan == false ? found?.content.dropFirst(6) : nil
+        } else if format == .png {
+            let found = PNGChunks(bytes).first { $0.kind == PNGChunks.exif || $0.kind == PNGChunks.data }
+            exif = found?.kind == PNGChunks.exif ? found?.content : nil
+        }
+        guard let exif else { return nil }
+        self.init(tiff: Array(bytes[exif]))
+    }
+
     /// Reads the tag of a TIFF block, which is what Exif is (TIFF 6.0, 2); nil if it says none.
     init?(tiff bytes: [UInt8]) {
         let isBig = bytes.has("MM", at: 0)
@@ -37,20 +53,5 @@ public enum Orientation: Int, Sendable, Hashable, CaseIterable {
     var tiff: [UInt8] {
         // Byte order and 42, the directory at 8; one entry: tag, type SHORT, one value, the value; no further directory.
         Array("MM".utf8) + [0, 42, 0, 0, 0, 8, 0, 1, 1, 0x12, 0, 3, 0, 0, 0, 1, 0, UInt8(rawValue), 0, 0, 0, 0, 0, 0]
-    }
-
-    /// Where the pixel that is seen at (x, y) is stored in a picture of width × height stored pixels.
-    func stored(_ x: Int, _ y: Int, width: Int, height: Int) -> (x: Int, y: Int) {
-        let (right, bottom) = (width - 1, height - 1)
-        return switch self {
-        case .upright: (x, y)
-        case .mirror: (right - x, y)
-        case .halfTurn: (right - x, bottom - y)
-        case .flip: (x, bottom - y)
-        case .transpose: (y, x)
-        case .quarterTurn: (y, bottom - x)
-        case .transverse: (right - y, bottom - x)
-        case .quarterTurnBack: (right - y, x)
-        }
     }
 }

@@ -3,8 +3,8 @@ import FluxCore
 
 /// The part of the node's configuration that the engine needs.
 public struct RealtimeSettings: Sendable {
-    /// The origin before `/attachments/…`, without a slash at its end; `public_url` of the configuration.
-    public var mediaBase: String
+    /// Makes the addresses of files and pictures, below `public_url` of the configuration.
+    public var mediaBase: MediaBase
     /// Where clients connect and resume: `ws://` or `wss://`, without query (protocol 2).
     public var gatewayURL: String
     /// The rules in force; asked for at each use.
@@ -17,7 +17,8 @@ public struct RealtimeSettings: Sendable {
     /// Takes the messages whose links get previews; nil where previews are off.
     public var previews: PreviewQueue?
 
-    public init(mediaBase: String, gatewayURL: String, rules: @escaping @Sendable () -> ChatRules = { ChatRules() }) {
+    public init(mediaBase: MediaBase, gatewayURL: String, rules: @escaping @Sendable () -> ChatRules = { ChatRules() })
+    {
         self.mediaBase = mediaBase
         self.gatewayURL = gatewayURL
         self.rules = rules

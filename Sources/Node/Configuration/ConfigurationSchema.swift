@@ -105,6 +105,9 @@ public enum ConfigurationSchema {
             "storage.keep_free", optional: .size(0...(1 << 50)), \.storage.keepFreeBytes,
             "Disk space that uploads leave for Postgres. Default: a tenth of the disk, at most 1 GiB."),
         ConfigurationKey(
+            "storage.image_cache", .size((64 << 20)...(64 << 30)), \.storage.imageCacheBytes,
+            "Disk space in data_dir for resized and outside pictures."),
+        ConfigurationKey(
             "storage.s3.endpoint", optional: .serviceURL, \.storage.s3.endpoint,
             "The endpoint URL, for example https://s3.eu-central-1.amazonaws.com."),
         ConfigurationKey("storage.s3.bucket", optional: .text("a bucket's name"), \.storage.s3.bucket, "The bucket."),
@@ -211,8 +214,11 @@ public enum ConfigurationSchema {
 
     private static let outgoing: [ConfigurationKey] = [
         ConfigurationKey(
+            "outgoing.image_proxy", .flag, \.proxiesImages,
+            "Fetch the outside pictures of embeds for their readers. Off: they are links."),
+        ConfigurationKey(
             "outgoing.allowed_networks", list: .addressRange, \.outgoingAllowedNetworks,
-            "Private networks that URLs from users (links, bot endpoints, push services) may point to.")
+            "Private networks that URLs from users (links, bot endpoints, push services) may point to."),
     ]
 
     private static let previews: [ConfigurationKey] = [

@@ -26,6 +26,8 @@ public struct NodeConfiguration: Sendable, Equatable {
     public var trustedProxies: [String] = []
     /// Private networks that addresses given by users may lead to.
     public var outgoingAllowedNetworks: [String] = []
+    /// Whether the node fetches the outside pictures of embeds for their readers.
+    public var proxiesImages = true
     /// Event loops; nil stands for one per core.
     public var loops: Int?
 
@@ -107,6 +109,8 @@ extension NodeConfiguration {
         public var directory: String?
         /// Disk space that uploads leave for Postgres; nil stands for a share of the disk.
         public var keepFreeBytes: Int?
+        /// Disk space for resized and outside pictures.
+        public var imageCacheBytes = 1 << 30
         /// The object store.
         public var s3 = S3()
 

@@ -71,7 +71,7 @@ final class TestNode: Sendable {
         let system = ClusterActorSystem(
             identity: identity, mesh: mesh, transport: try transport(identity, group),
             limits: calls)
-        var settings = RealtimeSettings(mediaBase: "http://flux.test", gatewayURL: "ws://flux.test/")
+        var settings = RealtimeSettings(mediaBase: MediaBase("http://flux.test"), gatewayURL: "ws://flux.test/")
         // A loaded machine must not look like a lender that is not there.
         settings.lenderTimeout = 30_000
         let realtime = try Realtime(

@@ -1,5 +1,6 @@
 import { type ReactNode, useRef, useState } from "react";
 import { pictureStrings } from "strings/picture";
+import { isAnimated } from "./animated";
 import { Button } from "./button";
 import { Cropper } from "./crop";
 import { useStrings } from "./strings";
@@ -27,10 +28,15 @@ export function PictureField({ label, hint, hasPicture, onChange, children, ...s
   const t = useStrings(pictureStrings);
   const input = useRef<HTMLInputElement>(null);
   const [file, setFile] = useState<File>();
-  const choose = (chosen: File | undefined) => {
+  const choose = async (chosen: File | undefined) => {
     if (!chosen) return;
+    // The cropper explains a file that cannot be read.
+    const start = await chosen
+      .slice(0, 1 << 20)
+      .arrayBuffer()
+      .catch(() => new ArrayBuffer(0));
     // Cropping would freeze an animation, so it is sent as it is.
-    if (chosen.type !== "image/gif") setFile(chosen);
+    if (!isAnimated(new Uint8Array(start))) setFile(chosen);
     else if (chosen.size > maxBytes) toast(t.large);
     else readAsDataUrl(chosen).then(onChange);
   };
@@ -42,7 +48,7 @@ export function PictureField({ label, hint, hasPicture, onChange, children, ...s
         <input
           ref={input}
           type="file"
-          accept="image/png,image/jpeg,image/webp,image/gif,image/avif"
+          accept="image/png,image/apng,image/jpeg,image/webp,image/gif,image/avif"
           hidden
           onChange={(event) => {
             choose(event.target.files?.[0]);

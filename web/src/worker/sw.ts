@@ -14,7 +14,8 @@ const maxPictures = 300;
 const maxPictureBytes = 3 << 20;
 const hashed = "/assets/";
 /** Files that people have uploaded; their addresses change with their content. */
-const uploads = /^\/(attachments|avatars|banners|icons|emojis|guilds|embed|role-icons|app-icons|channel-icons)\//;
+const uploads =
+  /^\/(attachments|external|avatars|banners|icons|emojis|guilds|embed|role-icons|app-icons|channel-icons)\//;
 const servers = /^\/(api|gateway|metrics|livez|readyz)(\/|$)/;
 
 self.addEventListener("install", (event) => event.waitUntil(install()));
@@ -36,7 +37,7 @@ self.addEventListener("push", (event) => event.waitUntil(notify(event.data?.json
 
 /** Shows a push (docs/api/push.md). Each one shows something, because browsers end the subscriptions of silent workers. */
 function notify(push: Readonly<Record<string, string | null>>): Promise<void> {
-  const icon = push.author_avatar ? `/avatars/${push.author_id}/${push.author_avatar}.png` : "/icon-192.png";
+  const icon = push.author_avatar ? `/avatars/${push.author_id}/${push.author_avatar}.png?size=256` : "/icon-192.png";
   if (push.type !== "message") return self.registration.showNotification("Flux", { body: "✓", icon, data: "/" });
   const place = push.channel_name ? ` · ${push.guild_id ? "#" : ""}${push.channel_name}` : "";
   const options = {
@@ -94,7 +95,9 @@ async function fromPictures(request: Request): Promise<Response> {
   const known = await cache.match(request);
   if (known) return known;
   const response = await fetch(request);
-  if (response.status === 200 && Number(response.headers.get("Content-Length")) <= maxPictureBytes) {
+  // A busy server sends the original in the place of a copy.
+  const isFinal = response.status === 200 && response.headers.get("Cache-Control") !== "no-store";
+  if (isFinal && Number(response.headers.get("Content-Length")) <= maxPictureBytes) {
     const copy = response.clone();
     // The picture does not wait for its place.
     void cache

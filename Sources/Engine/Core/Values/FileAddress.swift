@@ -2,6 +2,7 @@
 ///
 /// A sender names such a file `attachment://NAME`. It is stored as `attachment:///CHANNEL/ID/NAME`, without the origin, which the
 /// operator may change, and written in full. No sender can write the stored form: theirs is resolved first.
+/// The `proxy_url` of a picture is not stored either. It is added whenever a message is written.
 public enum FileAddress {
     private static let named = "attachment://"
     private static let stored = "attachment:///"
@@ -9,6 +10,14 @@ public enum FileAddress {
     /// The members that hold addresses.
     static func isAddress(_ key: String) -> Bool {
         key == "url" || key == "icon_url" || key == "proxy_url" || key == "proxy_icon_url"
+    }
+
+    /// The members that hold a picture or a video by its `url`.
+    static let mediaKeys: Set<String> = ["image", "thumbnail", "video", "media", "file"]
+
+    /// The names of an object's address and of its proxy's, by the key that the object stands under.
+    static func pictureKeys(under key: String) -> (url: String, proxy: String) {
+        mediaKeys.contains(key) ? ("url", "proxy_url") : ("icon_url", "proxy_icon_url")
     }
 
     /// The address that clients load.
@@ -80,8 +89,8 @@ public enum FileAddress {
 }
 
 extension JSON {
-    /// The value with its addresses changed. A member whose object has lost its `url` goes with it.
-    fileprivate func mappingAddresses(_ change: (String) -> String?) -> JSON {
+    /// The value with its addresses changed, and without those of the proxy. A member whose object has lost its `url` goes with it.
+    fileprivate func mappingAddresses(under key: String = "", _ change: (String) -> String?) -> JSON {
         switch self {
         case .array(let elements):
             return .array(elements.map { $0.mappingAddresses(change) })
@@ -91,12 +100,13 @@ extension JSON {
                 if case .string(let text) = member.value {
                     if FileAddress.isAddress(member.key) { changed[member.key] = change(text).map(JSON.string) }
                 } else {
-                    let value = member.value.mappingAddresses(change)
+                    let value = member.value.mappingAddresses(under: member.key, change)
                     let isLost = member.value["url"] != nil && value["url"] == nil
                     // Not `nil`, which a literal makes JSON's null of.
                     changed[member.key] = isLost ? JSON?.none : value
                 }
             }
+            changed[FileAddress.pictureKeys(under: key).proxy] = JSON?.none
             return .object(changed)
         default:
             return self
@@ -121,28 +131,31 @@ extension JSON {
 }
 
 extension JSONWriter {
-    /// A member with stored JSON, the addresses in it in full.
-    mutating func field(_ name: StaticString, _ value: JSON, mediaBase: String) {
+    /// A member with stored JSON, the addresses in it in full, and each picture with its proxy's.
+    mutating func field(_ name: StaticString, _ value: JSON, mediaBase: MediaBase) {
         key(name)
-        stored(value, mediaBase)
+        stored(value, under: "", mediaBase)
     }
 
-    private mutating func stored(_ value: JSON, _ mediaBase: String) {
+    private mutating func stored(_ value: JSON, under name: String, _ mediaBase: MediaBase) {
         switch value {
         case .array(let elements):
             beginArray()
-            for element in elements { stored(element, mediaBase) }
+            for element in elements { stored(element, under: "", mediaBase) }
             endArray()
         case .object(let object):
+            let picture = FileAddress.pictureKeys(under: name)
             beginObject()
-            for member in object.members {
+            for member in object.members where member.key != picture.proxy {
                 key(escaping: member.key)
-                if case .string(let text) = member.value, FileAddress.isAddress(member.key),
-                    let address = FileAddress.full(text, mediaBase: mediaBase)
-                {
-                    string(address)
-                } else {
-                    stored(member.value, mediaBase)
+                guard case .string(let text) = member.value, FileAddress.isAddress(member.key) else {
+                    stored(member.value, under: member.key, mediaBase)
+                    continue
+                }
+                string(FileAddress.full(text, mediaBase: mediaBase.origin) ?? text)
+                if member.key == picture.url, let proxy = mediaBase.proxyURL(of: text) {
+                    key(escaping: picture.proxy)
+                    string(proxy)
                 }
             }
             endObject()

@@ -24,7 +24,7 @@ extension Message {
     }
 
     /// The members whose address a client loads and shows.
-    private static let mediaKeys: Set<String> = ["image", "thumbnail", "video", "media", "file", "icon_url"]
+    private static let mediaKeys = FileAddress.mediaKeys.union(["icon_url"])
     /// The members whose address a reader can follow.
     private static let linkKeys: Set<String> = ["", "embeds", "author", "components", "accessory"]
 

@@ -21,6 +21,16 @@ extension Message {
         }
     }
 
+    /// Writes the message object without a proxy. `mediaBase` is the origin before `/attachments/…`.
+    public func write(
+        to writer: inout JSONWriter, author: User, mentions: [User], reactions: [ReactionCount] = [],
+        referenced: Referenced = .absent, guildEvent: GuildContext? = nil, mediaBase: String
+    ) {
+        write(
+            to: &writer, author: author, mentions: mentions, reactions: reactions, referenced: referenced,
+            guildEvent: guildEvent, mediaBase: MediaBase(mediaBase))
+    }
+
     /// Writes the message object.
     ///
     /// - Parameters:
@@ -30,10 +40,10 @@ extension Message {
     ///   - referenced: what stands for the message answered.
     ///   - guildEvent: in events of a guild's channel its id and the author's member; nil over REST and in a direct
     ///     conversation.
-    ///   - mediaBase: the origin before `/attachments/…`.
+    ///   - mediaBase: makes the addresses of files and pictures.
     public func write(
         to writer: inout JSONWriter, author: User, mentions: [User], reactions: [ReactionCount] = [],
-        referenced: Referenced = .absent, guildEvent: GuildContext? = nil, mediaBase: String
+        referenced: Referenced = .absent, guildEvent: GuildContext? = nil, mediaBase: MediaBase
     ) {
         writer.beginObject()
         writer.field("id", id)
@@ -55,7 +65,7 @@ extension Message {
         writer.beginArray()
         let inside = filesInside
         for attachment in attachments where !inside.contains(attachment.id) {
-            attachment.write(to: &writer, base: mediaBase, channelID: channelID)
+            attachment.write(to: &writer, base: mediaBase.origin, channelID: channelID)
         }
         writer.endArray()
         writer.field("embeds", embeds, mediaBase: mediaBase)

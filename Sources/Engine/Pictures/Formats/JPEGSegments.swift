@@ -55,33 +55,3 @@ struct JPEGSegments: Sequence, IteratorProtocol {
         return nil
     }
 }
-
-/// The fields of a JPEG's frame header (ITU T.81 B.2.2).
-struct JPEGFrame {
-    let width: Int
-    let height: Int
-    /// Samples of all components, in whole blocks.
-    let samples: Int
-    /// Whether it comes in several passes over the picture by its kind.
-    let isProgressive: Bool
-
-    /// Nil for a header that is cut short.
-    init?(_ segment: JPEGSegments.Segment, of bytes: [UInt8]) {
-        let start = segment.content.lowerBound
-        guard segment.content.count >= 5, let height = bytes.big(start + 1, 2), let width = bytes.big(start + 3, 2)
-        else {
-            return nil
-        }
-        (self.width, self.height) = (width, height)
-        isProgressive = segment.marker & 3 == 2
-        let sampling = (0..<(bytes.big(start + 5, 1) ?? 0)).compactMap { component in
-            bytes.big(start + 7 + 3 * component, 1).map { (Swift.max(1, $0 >> 4), Swift.max(1, $0 & 15)) }
-        }
-        let (across, down) = sampling.reduce((1, 1)) { (Swift.max($0.0, $1.0), Swift.max($0.1, $1.1)) }
-        samples = sampling.reduce(0) { sum, factors in
-            let columns = (width * factors.0 / across + 15) / 8 * 8
-            let rows = (height * factors.1 / down + 15) / 8 * 8
-            return sum + columns * rows
-        }
-    }
-}

@@ -31,6 +31,7 @@ struct PNGChunks: Sequence, IteratorProtocol {
     static let header = name("IHDR")
     static let data = name("IDAT")
     static let end = name("IEND")
+    static let animation = name("acTL")
     static let exif = name("eXIf")
 
     /// A name of four letters as a number.

@@ -195,7 +195,7 @@ extension ChannelActor {
 
     /// Embeds or components as they are stored, with the addresses of the files that they show.
     func stored(_ json: JSON, among files: [Attachment]) -> JSON {
-        FileAddress.resolve(json, among: files, of: channelID, mediaBase: services.settings.mediaBase)
+        FileAddress.resolve(json, among: files, of: channelID, mediaBase: services.settings.mediaBase.origin)
     }
 
     /// Gives a message components. One that shows a file which is not there could not be read by anybody.

@@ -6,7 +6,7 @@ import FluxStore
 struct LoadedLog: Sendable {
     private let entries: [ChannelEvent]
     private let guildID: GuildID?
-    private let mediaBase: String
+    private let mediaBase: MediaBase
     /// The parsed bodies of updates and added reactions.
     private let stored: [SequenceNumber: JSON]
     /// The messages of the updates; deleted ones are missing.

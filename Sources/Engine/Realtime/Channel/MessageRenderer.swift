@@ -7,7 +7,7 @@ struct MessageRenderer: Sendable {
     let users: UserCache
     let messages: Messages
     let reactions: MessageReactions
-    let mediaBase: String
+    let mediaBase: MediaBase
 
     /// The bodies of `page`, in its order.
     /// - Parameter withoutReactions: those of which it is known that they have no reactions.
@@ -73,7 +73,7 @@ extension Message {
     /// The message object, with every user in it taken from `people`.
     func encoded(
         with people: [UserID: User], reactions: [ReactionCount] = [], referenced: Referenced = .absent,
-        guildEvent: GuildContext? = nil, mediaBase: String
+        guildEvent: GuildContext? = nil, mediaBase: MediaBase
     ) -> [UInt8] {
         var writer = JSONWriter()
         renewingUsers(from: people).write(

@@ -18,6 +18,8 @@ public struct Services: Sendable {
     public let multipart: @Sendable () -> MultipartLimits
     /// Characters of a message, for clients that ask.
     public var messageLength: @Sendable () -> Int = { MessageLimits.content }
+    /// Gives the `proxy_url` of an outside picture. Messages get theirs without it.
+    public var mediaBase: MediaBase
     /// Passwords and logins.
     let accounts: AccountService?
     /// Where gateways connect, such as `ws://127.0.0.1:8080/`; without query, because nextcord appends one.
@@ -38,6 +40,7 @@ public struct Services: Sendable {
         attachments = AttachmentStore(storage: storage, files: files)
         self.spool = spool
         self.multipart = multipart
+        mediaBase = MediaBase(publicOrigin)
         gatewayURL = publicOrigin.replacing(/^http/, with: "ws") + "/"
     }
 

@@ -1,6 +1,7 @@
 import FluxAPI
 import FluxConfiguration
 import FluxCore
+import FluxPictures
 import FluxRuntime
 import FluxSecurity
 import FluxStore
@@ -16,6 +17,7 @@ struct Doctor {
     func examine() async throws(CommandFailure) -> [Finding] {
         let identity = try installation.identity()
         var findings = [await node()] + disks() + descriptors() + certificate() + adminPort()
+        findings.append(images())
         findings += await bucket()
         findings += await database(identity)
         findings += timeService()
@@ -71,6 +73,15 @@ struct Doctor {
             let open = try? FileManager.default.contentsOfDirectory(atPath: "/proc/\(process)/fd")
         else { return [] }
         return [.descriptors(open: open.count, limit: limit)]
+    }
+
+    private func images() -> Finding {
+        do {
+            try ImageConverter().check()
+            return Finding("images", .ok, "libvips resizes them")
+        } catch {
+            return Finding("images", .warning, "not resized: \(error)", remedy: ImageResizer.remedy)
+        }
     }
 
     /// A private Postgres shares the node's clock, so comparing the two shows nothing.

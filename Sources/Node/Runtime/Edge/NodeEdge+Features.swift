@@ -20,6 +20,7 @@ extension NodeEdge {
                 services: services, queue: queue, outgoing: outgoing, userAgent: configuration.previews.userAgent,
                 publicOrigin: origin, logger: logger)
         }
+        let resizer = ImageResizer(cache: copier.storage.images, logger: logger)
         let features: [any Feature] = [
             ServerFeature(services: services),
             UserFeature(services: services),
@@ -46,9 +47,9 @@ extension NodeEdge {
                 services: services, queue: engine.realtime.pushQueue,
                 client: WebPushClient(database, http: outgoing, contact: origin), logger: logger),
             FileFeature(
-                copier: copier, adminState: administration.adminState, database: database, node: node,
-                readiness: readiness,
-                logger: logger),
+                copier: copier, resizer: resizer, adminState: administration.adminState, database: database, node: node,
+                readiness: readiness, logger: logger),
+            ImageProxyFeature(signer: engine.proxySigner, resizer: resizer, outgoing: outgoing),
             HealthFeature(readiness: readiness, cluster: store.identity.cluster),
             administration,
         ]

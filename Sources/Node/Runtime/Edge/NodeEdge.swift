@@ -46,17 +46,21 @@ package struct NodeEdge: Sendable {
             database: store.database, hasher: PasswordHasher(), publicURL: address.origin,
             revoker: RealtimeRevoker(realtime: realtime), logger: logger, mintID: { try identifiers.next() })
 
-        let storage = ClusterStorage(
-            try configuration.storage.open(dataDirectory: directory.path, group: group), database: store.database,
-            system: engine.system)
         let shared = store.settings
+        let reserve = DiskReserve(bytes: configuration.storage.keepFreeBytes)
         let spool: UploadSpool
+        let images: ImageCache
         do {
-            spool = try UploadSpool(
-                directory: directory.file("uploads"), reserve: DiskReserve(bytes: configuration.storage.keepFreeBytes))
+            spool = try UploadSpool(directory: directory.file("uploads"), reserve: reserve)
+            images = ImageCache(
+                try DirectoryStorage(root: directory.file("image-cache"), reserve: reserve),
+                bytes: configuration.storage.imageCacheBytes)
         } catch {
-            throw CommandFailure(.cannotCreate, "\(directory.file("uploads")): \(error)")
+            throw CommandFailure(.cannotCreate, "\(directory.path): \(error)")
         }
+        let storage = ClusterStorage(
+            try configuration.storage.open(dataDirectory: directory.path, group: group), images: images,
+            database: store.database, system: engine.system)
         copier = FileCopier(
             storage: storage, spool: spool, place: configuration.storage.place(dataDirectory: directory.path))
         var services = Services(
@@ -64,6 +68,7 @@ package struct NodeEdge: Sendable {
             files: StoredFiles(store.database), spool: spool, multipart: shared.current(\.uploads),
             publicOrigin: address.origin)
         services.messageLength = { shared.current(\.chat.messageLength) }
+        services.mediaBase = MediaBase(address.origin, signer: engine.proxySigner)
 
         let adminState = AdminStateCache(store.database) { name, value in
             switch name {

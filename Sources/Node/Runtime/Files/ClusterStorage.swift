@@ -1,7 +1,6 @@
 import FluxAPI
 import FluxCluster
 import FluxStore
-import NIOConcurrencyHelpers
 
 /// The files of the whole cluster: the node's own storage, and behind it those of its peers.
 ///
@@ -11,23 +10,20 @@ final class ClusterStorage: ObjectStorage {
     let own: any ObjectStorage
     let copies: FileCopies
     let peerFiles: PeerFiles
-    private let hasPeers = NIOLockedValueBox(true)
+    let images: ImageCache
+    /// Also with a common bucket each node has to see to a deleted file, because each has its own resized copies.
+    let isShared = false
 
-    init(_ own: any ObjectStorage, database: Database, system: ClusterActorSystem) {
+    init(_ own: any ObjectStorage, images: ImageCache, database: Database, system: ClusterActorSystem) {
         self.own = own
+        self.images = images
         copies = FileCopies(database, node: system.identity.id.rawValue)
         peerFiles = PeerFiles(system)
         PeerFileServer.register(own, in: system)
     }
 
-    var isShared: Bool { own.isShared && !hasPeers.withLockedValue(\.self) }
-
     /// The members whose files may differ from this node's.
-    func peers() async throws(StoreError) -> [FileCopies.Peer] {
-        let peers = try await copies.peers()
-        hasPeers.withLockedValue { $0 = !peers.isEmpty }
-        return peers
-    }
+    func peers() async throws(StoreError) -> [FileCopies.Peer] { try await copies.peers() }
 
     func put(_ content: UploadedContent, at key: ObjectKey, contentType: String) async throws(StorageError) {
         try await own.put(content, at: key, contentType: contentType)
@@ -56,6 +52,10 @@ final class ClusterStorage: ObjectStorage {
         return nil
     }
 
-    /// Removes this node's copy. Each node removes its own (`DeletionJob`).
-    func delete(_ key: ObjectKey) async throws(StorageError) { try await own.delete(key) }
+    /// Removes this node's copies. Each node removes its own (`DeletionJob`).
+    func delete(_ key: ObjectKey) async throws(StorageError) {
+        // In this order, so that no new copy can be made of it.
+        try await own.delete(key)
+        try await images.removeCopies(of: key)
+    }
 }

@@ -11,17 +11,18 @@ struct FileFeature: Feature {
 
     let tag = "Files"
     let copier: FileCopier
+    let resizer: ImageResizer
     let adminState: AdminStateCache
     let database: Database
     let node: UInt16
     let readiness: Readiness
     let logger: Logger
 
-    var routes: [Route] { FileRoutes(storage: copier.storage, adminState: adminState).routes }
+    var routes: [Route] { FileRoutes(storage: copier.storage, adminState: adminState, resizer: resizer).routes }
 
     var jobs: [Job] {
         let own = copier.storage.own
-        return [
+        return resizer.jobs + [
             copier.job,
             DeletionJob(database, storage: copier.storage, node: node).job,
             StorageProbe(own, node: node, readiness: readiness, logger: logger).job,

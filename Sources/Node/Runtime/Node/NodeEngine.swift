@@ -1,9 +1,11 @@
+import FluxAPI
 import FluxCluster
 import FluxCommands
 import FluxConfiguration
 import FluxCore
 import FluxMedia
 import FluxRealtime
+import FluxSecurity
 import FluxStore
 import Logging
 import NIOCore
@@ -19,6 +21,8 @@ struct NodeEngine: Sendable {
     let cluster: ClusterNode
     /// How clients reach the node; links and the gateway's address carry it.
     let address: PublicAddress
+    /// Nil if the image proxy is off.
+    let proxySigner: ProxySigner?
     /// Nil if voice is off.
     let media: MediaServer?
 
@@ -44,8 +48,9 @@ struct NodeEngine: Sendable {
             identity: identity, mesh: mesh, transport: transport,
             limits: CallLimits(idleTime: TimeAmount(configuration.limits.passivation)))
         let media = try await MediaServer.open(configuration, identity: store.identity, logger: logger)
+        let signer = configuration.proxiesImages ? store.identity.proxySigner : nil
         var settings = RealtimeSettings(
-            mediaBase: address.origin, gatewayURL: address.gatewayURL,
+            mediaBase: MediaBase(address.origin, signer: signer), gatewayURL: address.gatewayURL,
             rules: { [shared = store.settings] in shared.current(\.chat) })
         settings.media = media
         if configuration.previews.isEnabled { settings.previews = PreviewQueue() }
@@ -67,7 +72,7 @@ struct NodeEngine: Sendable {
         foundations.events.reserved = { identifiers.raiseHighWater(to: $0) }
         let engine = NodeEngine(
             system: system, identifiers: identifiers, realtime: realtime, transport: transport,
-            cluster: ClusterNode(foundations), address: address, media: media)
+            cluster: ClusterNode(foundations), address: address, proxySigner: signer, media: media)
         try await realtime.start()
         do {
             try await transport.start()
@@ -93,5 +98,12 @@ struct NodeEngine: Sendable {
         result.replayBytes = limits.replayBytes
         result.heldEventBytes = limits.replayMemory.bytes(ofMemory: ProcessMetrics.memoryOfMachine())
         return result
+    }
+}
+
+extension MemberIdentity {
+    /// Derived from the authority's key, which every node has and a backup keeps.
+    fileprivate var proxySigner: ProxySigner {
+        ProxySigner(key: HMAC.sha256(key: authority.privateKeyPEM, message: "image proxy".utf8))
     }
 }

@@ -169,7 +169,7 @@ def test_a_custom_emoji_is_made_used_and_deleted(ada, ben, guild):
     ben.hear("GUILD_EMOJIS_UPDATE", lambda d: d["emojis"][0]["id"] == emoji["id"])
     assert [e["name"] for e in ben.get(path)] == ["cat"]
     answer = ben.http.get(f"/emojis/{emoji['id']}.webp?size=48")
-    assert (answer.status_code, answer.headers["Content-Type"]) == (200, "image/png")
+    assert (answer.status_code, answer.headers["Content-Type"]) == (200, "image/webp")
     message = ada.post(f"/channels/{guild.channel}/messages", {"content": f"<:cat:{emoji['id']}>"})
     ben.put(f"/channels/{guild.channel}/messages/{message['id']}/reactions/cat%3A{emoji['id']}/@me")
     assert ada.patch(f"{path}/{emoji['id']}", {"name": "lion"})["name"] == "lion"

@@ -199,7 +199,7 @@ def comparable(value):
         return value
     if "username" in value:
         return value["id"], value["global_name"] or value["username"], value["avatar"], value.get("bot")
-    local = {"seq", "epoch", "last_seq", "me", "me_voted", "member", "member_count"}
+    local = {"seq", "epoch", "last_seq", "me", "me_voted", "member", "member_count", "proxy_url", "proxy_icon_url"}
     local |= {"id"} if "filename" in value else {"owner_id"} if "emojis" in value else set()
     return {key: comparable(one) for key, one in value.items() if key not in local}
 

@@ -2,13 +2,11 @@ import { type ReactNode, useEffect, useState } from "react";
 import { commandStrings } from "strings/command";
 import { serverNow } from "../../core/clock";
 import { timeOf } from "../../core/model/ids";
-import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { hexColor } from "../../ui/tint";
-import { useValue } from "../../ui/value";
-import { pathOf } from "../files/path";
+import { pathOf, resized } from "../files/path";
 import { Markdown } from "../markdown/markdown";
 import type { Slots } from "../slots/slots";
 import { OptionEmoji } from "./combobox";
@@ -173,20 +171,24 @@ function ComponentMenu(props: BotComponentProps) {
   );
 }
 
-/** A picture from another server is only a link, because loading it would tell its owner who reads here. */
+/** Only `proxy_url` is loaded, because `url` would tell its owner who reads here. A picture that the server cannot get is a link. */
 function Media({ media, description, spoiler }: Picture) {
   const t = useStrings(commandStrings);
-  const own = useValue(() => client.store.origin.get(), []);
+  const [broken, setBroken] = useState<string>();
   if (!media || !URL.canParse(media.url)) return null;
-  const { origin, host, href, pathname } = new URL(media.url);
-  const isOwn = origin === own && pathname.startsWith("/attachments/");
+  const proxy = media.proxy_url === broken ? undefined : media.proxy_url;
   return (
     <Spoiler isOn={spoiler}>
-      <a href={isOwn ? pathname : href} target="_blank" rel="noopener noreferrer">
-        {isOwn ? (
-          <img className="component-picture" src={pathname} alt={description || t.picture} />
+      <a href={proxy ? pathOf(proxy) : media.url} target="_blank" rel="noopener noreferrer">
+        {proxy ? (
+          <img
+            className="component-picture"
+            src={resized(proxy, { width: 800, height: 600 })}
+            alt={description || t.picture}
+            onError={() => setBroken(proxy)}
+          />
         ) : (
-          t.pictureOn(host)
+          t.pictureOn(new URL(media.url).host)
         )}
       </a>
     </Spoiler>

@@ -76,7 +76,7 @@ export interface Index {
 }
 
 export interface Picture {
-  media?: { url: string };
+  media?: { url: string; proxy_url?: string };
   description?: string;
   spoiler?: boolean;
 }

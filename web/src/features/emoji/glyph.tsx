@@ -2,5 +2,5 @@
 export function EmojiGlyph({ emoji }: { emoji: string }) {
   const [, name, id] = /^(.+):(\d+)$/.exec(emoji) ?? [];
   if (!id) return <span className="glyph">{emoji}</span>;
-  return <img className="glyph" src={`/emojis/${id}.webp`} alt={`:${name}:`} draggable={false} />;
+  return <img className="glyph" src={`/emojis/${id}.webp?size=96`} alt={`:${name}:`} draggable={false} />;
 }

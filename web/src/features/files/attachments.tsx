@@ -6,8 +6,8 @@ import { openDialog } from "../../ui/dialog-host";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { tooltip } from "../../ui/tooltip";
-import { fitWithin, isSpoiler, kindOf } from "./kind";
-import { pathOf } from "./path";
+import { fitWithin, isSpoiler, kindOf, needsCopy } from "./kind";
+import { pathOf, sources } from "./path";
 import { formatBytes } from "./size";
 
 const Blur = lazy(() => import("./blur").then((view) => view.Blur));
@@ -15,6 +15,11 @@ const Lightbox = lazy(() => import("./viewer").then((view) => view.Lightbox));
 
 /** One picture may have this much room; several share it. */
 const maxSize = { width: 380, height: 320 };
+/** A picture that is cropped to a square of a gallery needs this box, lying or standing. */
+const wide = { width: 520, height: 260 };
+const tall = { width: 260, height: 520 };
+/** A copy of a smaller file would save little. */
+const smallBytes = 20_000;
 
 /** The files of a message: pictures first, side by side when there are several. */
 export function Attachments({ files: named }: { files: readonly Attachment[] }) {
@@ -53,11 +58,15 @@ function Picture({ file, isAlone, onOpen }: PictureProps) {
   const t = useStrings(fileStrings);
   const [state, setState] = useState<"loading" | "there" | "missing">("loading");
   const [isHidden, setHidden] = useState(isSpoiler(file.filename));
-  const { width, height } = fitWithin(file.width ?? 1, file.height ?? 1, maxSize);
+  const { width: fullWidth = 1, height: fullHeight = 1 } = file;
+  const box = isAlone ? maxSize : fullWidth > fullHeight ? wide : tall;
+  const { width, height } = fitWithin(fullWidth, fullHeight, box);
+  const isSmall = width === fullWidth && file.size < smallBytes && !needsCopy(file);
   // Its place is kept from the beginning, so that nothing moves when it comes, or when it does not.
   const style = isAlone ? { width, aspectRatio: `${width} / ${height}` } : undefined;
   const name = file.description || t.openPicture(file.filename);
   if (state === "missing") {
+    if (needsCopy(file)) return <Other file={{ ...file, width: 0 }} />;
     return (
       <div className="picture missing" style={style}>
         <Icon name="image" />
@@ -79,7 +88,8 @@ function Picture({ file, isAlone, onOpen }: PictureProps) {
         </Boundary>
       )}
       <img
-        src={file.url}
+        loading="lazy"
+        {...(isSmall ? { src: file.url } : sources(file.url, box))}
         alt=""
         decoding="async"
         draggable={false}

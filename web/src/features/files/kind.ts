@@ -3,7 +3,7 @@ import type { Attachment } from "../../core/model/types";
 export type Kind = "picture" | "video" | "sound" | "file";
 
 const extensions: readonly (readonly [RegExp, Kind])[] = [
-  [/\.(?:png|jpe?g|gif|webp|avif)$/i, "picture"],
+  [/\.(?:png|jpe?g|gif|webp|avif|heic)$/i, "picture"],
   [/\.(?:mp4|webm|mov|m4v)$/i, "video"],
   [/\.(?:mp3|ogg|oga|opus|wav|m4a|flac|aac)$/i, "sound"],
 ];
@@ -18,6 +18,9 @@ export function kindOf({
   const kind = type ? byType(type) : (extensions.find(([ending]) => ending.test(filename))?.[1] ?? "file");
   return kind === "picture" && !(width && height) ? "file" : kind;
 }
+
+/** Most browsers cannot show HEIC, so only the server's copies of it are shown. */
+export const needsCopy = (file: Attachment): boolean => file.content_type === "image/heic";
 
 export function byType(type: string): Kind {
   if (/^image\/(?!svg)/.test(type)) return "picture";

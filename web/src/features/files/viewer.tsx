@@ -8,7 +8,8 @@ import { useRestoreFocus } from "../../ui/popover";
 import { useStrings } from "../../ui/strings";
 import { tooltip } from "../../ui/tooltip";
 import { Blur } from "./blur";
-import { fitWithin } from "./kind";
+import { fitWithin, needsCopy } from "./kind";
+import { resized } from "./path";
 import { noZoom, pan, type Zoom, zoomAt } from "./zoom";
 
 interface LightboxProps {
@@ -18,6 +19,12 @@ interface LightboxProps {
 }
 
 const step = 1.5;
+
+/** A large file is shown as a copy that fills a screen, until somebody zooms in. */
+function sourceOf(picture: Attachment, isZoomed: boolean): string {
+  if (!needsCopy(picture) && (isZoomed || picture.size < 1_000_000)) return picture.url;
+  return resized(picture.url, { width: 2048, height: 2048 }, isZoomed ? 2 : 1);
+}
 
 /** A full-page image viewer. Arrow keys switch images; plus, minus, the wheel and pinching zoom. */
 export function Lightbox({ pictures, start, onClose }: LightboxProps) {
@@ -120,7 +127,7 @@ export function Lightbox({ pictures, start, onClose }: LightboxProps) {
         onDoubleClick={(event) => (zoom.scale > 1 ? setZoom(noZoom) : resize(3, fromMiddle(event)))}
       >
         <Blur hash={picture.placeholder} />
-        <img src={picture.url} alt={picture.description || picture.filename} draggable={false} />
+        <img src={sourceOf(picture, zoom.scale > 1)} alt={picture.description || picture.filename} draggable={false} />
       </div>
       <header>
         <p dir="auto">{picture.description || picture.filename}</p>

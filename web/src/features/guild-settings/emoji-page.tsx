@@ -54,7 +54,7 @@ export function EmojiPage({ guild }: { guild: Guild }) {
       <ul className="own-emoji">
         {guild.emojis.map((emoji) => (
           <li key={emoji.id}>
-            <img src={`/emojis/${emoji.id}.webp`} alt="" />
+            <img src={`/emojis/${emoji.id}.webp?size=96`} alt="" />
             <NameField emoji={emoji} onRename={(name) => rename(emoji, name)} />
             <IconButton icon="delete" label={t.removeEmoji(emoji.name)} onClick={() => remove(emoji)} />
           </li>

@@ -227,7 +227,15 @@ function ChannelLink({ id, message }: { id: Id; message?: Id | undefined }) {
 }
 
 export function CustomEmoji({ id, name }: { id: Id; name: string }) {
-  return <img className="custom" src={`/emojis/${id}.webp`} alt={`:${name}:`} title={`:${name}:`} draggable={false} />;
+  return (
+    <img
+      className="custom"
+      src={`/emojis/${id}.webp?size=96`}
+      alt={`:${name}:`}
+      title={`:${name}:`}
+      draggable={false}
+    />
+  );
 }
 
 function Timestamp({ seconds, style }: { seconds: number; style: string }) {

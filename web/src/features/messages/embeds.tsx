@@ -1,11 +1,10 @@
+import { useState } from "react";
 import { messageStrings } from "strings/message";
 import { formatDateTime } from "../../core/i18n/times";
 import { type Embed, isPreview } from "../../core/model/types";
-import { client } from "../../core/start";
 import { useStrings } from "../../ui/strings";
 import { hexColor } from "../../ui/tint";
-import { useValue } from "../../ui/value";
-import { pathOf } from "../files/path";
+import { resized } from "../files/path";
 import { Markdown } from "../markdown/markdown";
 import { useChannelContext } from "./channel-context";
 
@@ -62,17 +61,18 @@ function To({ url, children }: { url: string | undefined; children: string }) {
   );
 }
 
-/** A picture of this server shows; one from elsewhere is a link, because to load it would tell its owner who reads here. */
-function EmbedPicture({ url, width, height }: { url: string; width?: number; height?: number }) {
+/** Only `proxy_url` is loaded, because `url` would tell its owner who reads here. A picture that the server cannot get is a link. */
+function EmbedPicture({ url, proxy_url: proxy, width, height }: NonNullable<Embed["image"]>) {
   const t = useStrings(messageStrings);
-  const own = useValue(() => client.store.origin.get(), []);
+  const [broken, setBroken] = useState<string>();
   if (!URL.canParse(url)) return null;
-  const { origin, host } = new URL(url);
-  if (origin !== own && origin !== location.origin)
+  if (!proxy || broken === proxy)
     return (
       <p>
-        <To url={url}>{t.picture(host)}</To>
+        <To url={url}>{t.picture(new URL(url).host)}</To>
       </p>
     );
-  return <img src={pathOf(url)} alt="" width={width} height={height} />;
+  // One size, because a copy of a small picture is not enlarged, and `srcset` would show it at half its size.
+  const source = resized(proxy, { width: 800, height: 600 });
+  return <img src={source} alt="" width={width} height={height} onError={() => setBroken(proxy)} />;
 }

@@ -94,16 +94,14 @@ public struct AttachmentStore: Sendable {
     ) async throws -> KeptFile {
         let filename = FileName.clean(Self.name(of: file, described))
         let start = Array(buffer: try await file.content.read(0..<min(file.content.size, 128 << 10)))
-        let header = ImageHeader(start)
         let claimed = file.contentType.flatMap { $0 != MediaType.unknown && MediaType.isValid($0) ? $0 : nil }
-        let type = header?.format.contentType ?? MediaType.of(filename) ?? claimed
-        let picture = header == nil ? nil : try await pictures.read(file.content)
-        var content = picture.map { UploadedContent($0.clean, of: file.content) } ?? file.content
-        if CleanMedia.recognises(start) { content = try await pictures.cleanMedia(file.content) }
+        let type = PictureInfo.contentType(of: start) ?? MediaType.of(filename) ?? claimed
+        let upload = try await pictures.read(file.content, start: start, isVideo: type?.hasPrefix("video/") == true)
+        let content = upload.content
         let attachment = Attachment(
             id: mint(), filename: filename, size: Int64(content.size), contentType: type,
-            width: picture?.width ?? header?.width, height: picture?.height ?? header?.height,
-            placeholder: picture?.thumbHash.map { Data($0).base64EncodedString() },
+            width: upload.size?.width, height: upload.size?.height,
+            placeholder: upload.thumbHash.map { Data($0).base64EncodedString() },
             description: described?["description"]?.stringValue.map { text in
                 String(String.UnicodeScalarView(text.unicodeScalars.filter { $0 != "\0" }.prefix(1_024)))
             })

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxPictures
 
 /// A file's media type, as far as browsers may be told.
 ///
@@ -11,6 +12,13 @@ enum MediaType {
     /// The type that a file name stands for; nil if its extension is not known.
     static func of(_ filename: String) -> String? {
         FileName.extension(of: filename).flatMap { byExtension[$0.lowercased()] }
+    }
+
+    /// The type of a picture, or of an MP4, QuickTime or WebM video, by its first 64 bytes.
+    static func of(start: [UInt8]) -> String? {
+        if let picture = PictureInfo.contentType(of: start) { return picture }
+        if start.dropFirst(4).starts(with: "ftyp".utf8) { return "video/mp4" }
+        return start.starts(with: [0x1A, 0x45, 0xDF, 0xA3]) ? "video/webm" : nil
     }
 
     /// Whether a browser may show it inside a page: pictures, sound and film, but not SVG, which can hold scripts.
@@ -39,7 +47,8 @@ enum MediaType {
 
     private static let byExtension: [String: String] = [
         "png": "image/png", "apng": "image/apng", "jpg": "image/jpeg", "jpeg": "image/jpeg", "gif": "image/gif",
-        "webp": "image/webp", "avif": "image/avif", "bmp": "image/bmp", "svg": "image/svg+xml",
+        "webp": "image/webp", "avif": "image/avif", "heic": "image/heic", "heif": "image/heif", "bmp": "image/bmp",
+        "svg": "image/svg+xml",
         "mp3": "audio/mpeg", "ogg": "audio/ogg", "opus": "audio/ogg", "wav": "audio/wav", "flac": "audio/flac",
         "m4a": "audio/mp4", "mp4": "video/mp4", "webm": "video/webm", "mov": "video/quicktime",
         "txt": "text/plain", "md": "text/markdown", "csv": "text/csv", "html": "text/html", "css": "text/css",

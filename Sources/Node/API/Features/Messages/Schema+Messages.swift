@@ -12,9 +12,10 @@ extension Schema {
         "Embed",
         [
             "type?": .text, "title?": .string(0, 256), "description?": .string(0, 4096), "url?": .text,
-            "timestamp?": .time, "color?": .colour, "footer?": ["text": .string(0, 2048), "icon_url?": .text],
-            "image?": ["url": .text], "thumbnail?": ["url": .text],
-            "author?": ["name": .string(0, 256), "url?": .text, "icon_url?": .text],
+            "timestamp?": .time, "color?": .colour,
+            "footer?": ["text": .string(0, 2048), "icon_url?": .text, "proxy_icon_url?": .text],
+            "image?": ["url": .text, "proxy_url?": .text], "thumbnail?": ["url": .text, "proxy_url?": .text],
+            "author?": ["name": .string(0, 256), "url?": .text, "icon_url?": .text, "proxy_icon_url?": .text],
             "fields?": .list(["name": .string(0, 256), "value": .string(0, 1024), "inline?": .bool], 0, 25),
         ])
     static let component = named(
@@ -25,8 +26,9 @@ extension Schema {
             "max_values?": .range(1, 25),
             "options?": .list(
                 ["label": .text, "value": .text, "description?": .text, "emoji?": .emoji, "default?": .bool], 0, 25),
-            "content?": .text, "media?": ["url": .text], "file?": ["url": .text],
-            "items?": .list(["media": ["url": .text]]), "accessory?": .reference("Component"),
+            "content?": .text, "media?": ["url": .text, "proxy_url?": .text],
+            "file?": ["url": .text, "proxy_url?": .text],
+            "items?": .list(["media": ["url": .text, "proxy_url?": .text]]), "accessory?": .reference("Component"),
             "components?": .list(.reference("Component")),
         ])
     static let pollAnswer = named(

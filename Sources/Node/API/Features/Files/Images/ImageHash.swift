@@ -1,7 +1,7 @@
 import FluxPictures
 import FluxSecurity
 
-/// The name of an avatar, icon or banner: 32 hex digits of its content's SHA-256, `a_` in front if it is an animated GIF
+/// The name of an avatar, icon or banner: 32 hex digits of its content's SHA-256, `a_` in front if it is animated
 /// (protocol 5.12).
 ///
 /// The name is made from the content, so the same picture is kept once, whoever uses it, and never changes.
@@ -11,8 +11,10 @@ struct ImageHash: Hashable, Sendable {
 
     /// The name of an image's bytes.
     init(of bytes: [UInt8], header: ImageHeader) {
-        let digits = Hexadecimal.encode(Digest.sha256(bytes)).prefix(32)
-        text = header.format == .gif && header.isAnimated ? "a_\(digits)" : String(digits)
+        // Earlier versions named animated PNG and WebP without `a_`. Two names must not share a file, or deleting one takes both.
+        let salt = header.isAnimated && header.format != .gif ? Array("a_".utf8) : []
+        let digits = Hexadecimal.encode(Digest.sha256(salt + bytes)).prefix(32)
+        text = header.isAnimated ? "a_\(digits)" : String(digits)
     }
 
     /// Reads a name; nil if it is none.

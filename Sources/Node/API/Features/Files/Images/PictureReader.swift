@@ -6,8 +6,15 @@ import NIOPosix
 /// Looks at uploaded pictures, one a thread, on a few threads of its own: not even a picture that was made to be slow holds up
 /// anything else, and how much memory they take together has a bound.
 public final class PictureReader: Sendable {
-    /// The largest file that is looked at. A larger one is kept as it came.
-    static let byteLimit = 64 << 20
+    /// What an upload gives its message.
+    struct Upload: Sendable {
+        /// The file without what its camera wrote.
+        var content: UploadedContent
+        /// As it is seen.
+        var size: (width: Int, height: Int)?
+        var thumbHash: [UInt8]?
+    }
+
     /// So many pictures may wait; while there are more, they get no ThumbHash, which is what takes the time.
     static let unhurriedPictures = 32
 
@@ -22,22 +29,33 @@ public final class PictureReader: Sendable {
 
     deinit { threads.shutdownGracefully { _ in } }
 
-    /// Reads a picture's properties; nil for a file that is none of the four formats, too large, or broken.
-    func read(_ content: UploadedContent) async throws -> UploadedPicture? {
-        guard content.size <= Self.byteLimit else { return nil }
+    /// Reads a picture or a video. Any other file comes back as it is, and so does a JPEG, PNG, GIF or WebP of over 64 MiB.
+    /// - Parameter start: the file's first bytes.
+    func read(_ content: UploadedContent, start: [UInt8], isVideo: Bool) async throws -> Upload {
+        let isPicture = PictureInfo.contentType(of: start) != nil
+        guard isPicture || isVideo || CleanMedia.recognises(start) else { return Upload(content: content) }
         let isUnhurried = waiting.withLockedValue { waiting in
             waiting += 1
             return waiting <= Self.unhurriedPictures
         }
         defer { waiting.withLockedValue { $0 -= 1 } }
         return try await threads.runIfActive {
-            UploadedPicture(try content.readBlocking(0..<content.size), hashing: isUnhurried)
+            var upload = Upload(content: content, size: ImageHeader(start).map { ($0.width, $0.height) })
+            if let clean = try CleanMedia(size: content.size, read: content.readBlocking) {
+                upload.content = UploadedContent(clean, of: content)
+            }
+            if isPicture || isVideo, let size = try DisplaySize(size: content.size, read: content.readBlocking) {
+                upload.size = (size.width, size.height)
+            }
+            guard isPicture, content.size <= ImageConverter.byteLimit else { return upload }
+            var bytes = try content.readBlocking(0..<content.size)
+            if let clean = CleanPicture(bytes) {
+                upload.content = UploadedContent(clean, of: content)
+                bytes = clean.bytes(from: bytes)
+            }
+            upload.size = PictureInfo(bytes).map { ($0.width, $0.height) } ?? upload.size
+            if isUnhurried { upload.thumbHash = try? ImageConverter.shared.thumbHash(of: bytes) }
+            return upload
         }
-    }
-
-    /// An MP4, QuickTime, HEIF or AVIF file without what its camera wrote. Any other file comes back as it is.
-    func cleanMedia(_ content: UploadedContent) async throws -> UploadedContent {
-        let clean = try await threads.runIfActive { try CleanMedia(size: content.size, read: content.readBlocking) }
-        return clean.map { UploadedContent($0, of: content) } ?? content
     }
 }

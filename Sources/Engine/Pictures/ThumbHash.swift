@@ -6,6 +6,9 @@ import Foundation
 /// there is transparency, alpha, each as the lowest frequencies of its cosine transform. The constant parts and the largest
 /// amplitudes stand in front, the other terms follow in four bits each.
 enum ThumbHash {
+    /// The longest side of a picture that is hashed.
+    static let side = 100
+
     /// The lowest frequencies of one quantity.
     private struct Channel {
         /// Its mean.
@@ -45,11 +48,10 @@ enum ThumbHash {
         }
     }
 
-    /// The hash of a picture of at most 100 × 100 pixels.
-    static func encode(_ grid: PixelGrid) -> [UInt8] {
-        let (width, height) = (grid.width, grid.height)
+    /// - Parameter bytes: four for each pixel (red, green, blue, alpha), row by row from the top.
+    static func encode(_ bytes: [UInt8], width: Int, height: Int) -> [UInt8] {
         let pixels = (0..<width * height).map { index in
-            (0..<4).map { Double(grid.bytes[index * 4 + $0]) / 255 }
+            (0..<4).map { Double(bytes[index * 4 + $0]) / 255 }
         }
         // Where the picture is transparent its mean colour is seen.
         let opacity = pixels.reduce(0) { $0 + $1[3] }

@@ -1,0 +1,70 @@
+import FluxCore
+import FluxPictures
+import HTTPTypes
+
+/// Serves the outside pictures and videos of embeds (`proxy_url`), so that their hosts learn nothing about the readers.
+///
+/// It fetches only signed URLs, passes on nothing of the reader's request, and serves only what is a picture or a video by its bytes.
+public struct ImageProxyFeature: Feature {
+    private static let sizeLimit = 16 << 20
+    private static let timeLimit = Duration.seconds(15)
+    private static let lifetime = Duration.seconds(86_400)
+
+    public let tag = "Files"
+    private let signer: ProxySigner?
+    private let resizer: ImageResizer
+    private let outgoing: OutgoingHTTP
+    /// By host, so that a slow one holds up only its own pictures.
+    private let downloads = FairQueue<String>(.init(running: 16, runningPerOwner: 4))
+
+    /// - Parameter signer: nil if the proxy is off.
+    public init(signer: ProxySigner?, resizer: ImageResizer, outgoing: OutgoingHTTP) {
+        self.signer = signer
+        self.resizer = resizer
+        self.outgoing = outgoing
+    }
+
+    public var routes: [Route] {
+        for method in [HTTPRequest.Method.get, .head] {
+            Route(method, atRoot: "/external/{signature}/{url}") { try await answer($0) }
+        }
+    }
+
+    private func answer(_ request: APIRequest) async throws -> APIResponse {
+        guard let url = signer?.url(try request.text("url"), signedWith: try request.text("signature")),
+            let address = WebAddress(url.replacing(" ", with: "%20"))
+        else { throw APIError.notFound }
+        let variant = try ImageVariant(request.query)
+        let source = ImageResizer.Source(name: url, lifetime: Self.lifetime) { range in
+            do {
+                return try await resizer.cache.open(
+                    .init(url, variant: "original"), range: range, lifetime: Self.lifetime
+                ) { try await download(address) }
+            } catch is ImageCache.Failure {
+                return nil
+            } catch StorageError.full {
+                throw APIError.serviceUnavailable
+            }
+        }
+        // Without a tag, because the other server may change the picture.
+        var response = FileResponse(tag: nil, cache: "private, max-age=\(Self.lifetime.components.seconds)")
+        if let variant, let copy = try await resizer.answer(request, with: variant, of: source, as: &response) {
+            return copy
+        }
+        guard let type = MediaType.of(start: try await source.start().bytes) else { throw APIError.notFound }
+        return try await response.file(ofType: type, to: request, open: source.open)
+    }
+
+    private func download(_ address: WebAddress) async throws -> [UInt8] {
+        try await downloads.run(for: address.host) {
+            let accepted = ("Accept", "image/webp,image/png,image/jpeg,image/gif,video/*;q=0.8,*/*;q=0.5")
+            let download = try? await outgoing.download(address, headers: [accepted], timeLimit: Self.timeLimit) { _ in
+                .whole(atMost: Self.sizeLimit)
+            }
+            guard let bytes = download?.body, MediaType.of(start: bytes) != nil else {
+                throw ImageCache.Failure(retryAfter: .seconds(60))
+            }
+            return bytes
+        }
+    }
+}
