@@ -27,6 +27,7 @@ public final class RealtimeServices: Sendable {
     let channelReads: Channels
     let userReads: Users
     let memberships: Memberships
+    let stickers: Stickers
     let directMessages: DirectMessages
     let relationships: Relationships
     let readStates: ReadStates
@@ -81,6 +82,7 @@ public final class RealtimeServices: Sendable {
         channelReads = Channels(database)
         userReads = Users(database)
         memberships = Memberships(database)
+        stickers = Stickers(database)
         directMessages = DirectMessages(database)
         relationships = Relationships(database)
         readStates = ReadStates(database)

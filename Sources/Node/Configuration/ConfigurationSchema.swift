@@ -32,6 +32,7 @@ public enum ConfigurationSchema {
             name: "auth", summary: "Accounts. Access tokens expire after 15 minutes, logins after 30 days without use.",
             keys: authentication + provider),
         Section(name: "mail", summary: "Mail that verifies addresses and resets passwords.", keys: mail),
+        Section(name: "gifs", summary: "The search of the GIF picker.", keys: gifs),
         Section(name: "outgoing", summary: "Requests that the node makes to other servers.", keys: outgoing),
         Section(name: "previews", summary: "Link previews.", keys: previews),
         Section(name: "logging", summary: "What is written to standard error.", keys: logging),

@@ -51,6 +51,8 @@ public struct NodeConfiguration: Sendable, Equatable {
     public var voice = VoiceSettings()
     /// Link previews.
     public var previews = Previews()
+    /// The GIF provider.
+    public var gifs = GIFSettings()
     /// Log output.
     public var logging = LogSettings()
 

@@ -22,7 +22,7 @@ import Testing
     }
 
     private static let open = [
-        "/guilds/3/stickers", "/guilds/3/scheduled-events?with_user_count=true",
+        "/guilds/3/scheduled-events?with_user_count=true",
         "/guilds/3/regions",
         "/voice/regions",
     ]
@@ -48,8 +48,8 @@ import Testing
             }
         }
         try await TestNode.run(owners: FakeOwners { _ in throw APIError.unknownGuild }) { node in
-            let unknown = try await node.client.send("GET", "/api/v10/guilds/3/stickers")
-            let nobody = try await node.client.send("GET", "/api/v10/guilds/3/stickers", as: nil)
+            let unknown = try await node.client.send("GET", "/api/v10/guilds/3/regions")
+            let nobody = try await node.client.send("GET", "/api/v10/guilds/3/regions", as: nil)
             #expect(unknown.status == 404 && nobody.status == 401)
         }
     }

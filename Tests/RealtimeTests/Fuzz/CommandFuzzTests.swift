@@ -58,6 +58,7 @@ import Testing
             ["permissions": [["id": "3001", "type": 1, "permission": true]]]
         ),
         (.createEmoji(EmojiID(77), isAnimated: false), ["name": "cat"]),
+        (.sticker(.create(Snowflake(78), .png)), ["name": "cat", "tags": "🐈", "description": "A cat"]),
         (.reorderRoles, [["id": "3001", "position": 2], ["id": "3002", "position": 1]]),
         (
             .createInvite(GuildWorld.general, code: "abc"),

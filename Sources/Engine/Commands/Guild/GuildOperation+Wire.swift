@@ -20,6 +20,8 @@ extension GuildOperation: WireCodable {
         case voice
         // Since version 5.
         case integration
+        // Since version 6.
+        case sticker
     }
 
     public func encode(to writer: inout WireWriter) {
@@ -80,6 +82,8 @@ extension GuildOperation: WireCodable {
             writer.byte(operation.rawValue)
             writer.value(id)
         case .integration(let operation):
+            writer.value(operation)
+        case .sticker(let operation):
             writer.value(operation)
         case .access(let scope):
             writer.value(scope)
@@ -144,6 +148,7 @@ extension GuildOperation: WireCodable {
         case .safety: self = .safety(try Self.numbered(&reader), rule: try reader.optional())
         case .voice: self = .voice(try Self.numbered(&reader), try reader.value())
         case .integration: self = .integration(try reader.value())
+        case .sticker: self = .sticker(try reader.value())
         case .publish:
             self = .publish(
                 try Self.numbered(&reader), to: Permissions(rawValue: try reader.unsigned()), in: try reader.optional())
@@ -207,6 +212,7 @@ extension GuildOperation: WireCodable {
         case .safety: .safety
         case .voice: .voice
         case .integration: .integration
+        case .sticker: .sticker
         }
     }
 }

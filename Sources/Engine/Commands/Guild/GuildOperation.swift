@@ -1,3 +1,4 @@
+import FluxCluster
 import FluxCore
 
 /// An operation on a guild: protocol 5.4, the changes of channels in 5.5, and adding a bot (5.8).
@@ -85,6 +86,7 @@ public enum GuildOperation: Sendable, Equatable {
     case safety(SafetyOperation, rule: Snowflake? = nil)
     case voice(VoiceOperation, Snowflake)
     case integration(IntegrationOperation)
+    case sticker(StickerOperation)
 }
 
 /// One request to a guild.
@@ -105,12 +107,13 @@ extension GuildOperation: CommandOperation {
     /// The key is stored with the change (`PerformedCommand`), and a repeat gets the answer of the first try.
     public var needsKeyToRepeat: Bool { !isRead }
 
-    /// Whether it stores something that a node of wire version 2 could not load, or would not enforce.
-    package var needsUpgradedCluster: Bool {
+    /// The wire version that every owner needs, because an older one could not load what this stores, or would not enforce it.
+    package var versionOfCluster: WireVersion? {
         switch self {
         case .thread(.start, _, _), .safety(.createRule, _), .safety(.updateSettings, _), .safety(.beginLockdown, _):
-            true
-        default: false
+            WireVersion(rawValue: 3)
+        case .sticker(.create): StickerOperation.since
+        default: nil
         }
     }
 
@@ -120,6 +123,7 @@ extension GuildOperation: CommandOperation {
         case .thread(let operation, _, _): operation.isRead
         case .safety(let operation, _): operation.isRead
         case .voice(let operation, _): operation.isRead
+        case .sticker(let operation): operation.isRead
         case .get, .summary, .listChannels, .channel, .member, .listMembers, .searchMembers, .listBans, .getBan,
             .listRoles, .listEmojis, .emoji, .invite, .listInvites, .access, .publish:
             true

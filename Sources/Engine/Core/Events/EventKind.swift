@@ -78,6 +78,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case recentMentionDelete = 75
     case savedMessageCreate = 76
     case savedMessageDelete = 77
+    case guildStickersUpdate = 78
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
     public var name: String {
@@ -172,6 +173,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
         case .recentMentionDelete: "RECENT_MENTION_DELETE"
         case .savedMessageCreate: "SAVED_MESSAGE_CREATE"
         case .savedMessageDelete: "SAVED_MESSAGE_DELETE"
+        case .guildStickersUpdate: "GUILD_STICKERS_UPDATE"
         }
     }
 }
@@ -187,7 +189,7 @@ extension EventKind {
             .guilds
         case .guildMemberAdd, .guildMemberUpdate, .guildMemberRemove: .guildMembers
         case .guildBanAdd, .guildBanRemove, .guildAuditLogEntryCreate: .guildModeration
-        case .guildEmojisUpdate: .guildExpressions
+        case .guildEmojisUpdate, .guildStickersUpdate: .guildExpressions
         case .webhooksUpdate: .guildWebhooks
         case .inviteCreate, .inviteDelete: .guildInvites
         case .voiceStateUpdate: .guildVoiceStates

@@ -63,12 +63,13 @@ public struct Permissions: OptionSet, Hashable, Sendable {
         .createInstantInvite, .addReactions, .viewChannel, .sendMessages, .embedLinks, .attachFiles,
         .readMessageHistory, .useExternalEmojis, .connect, .speak, .useVAD, .changeNickname, .useApplicationCommands,
         .sendMessagesInThreads, .createPublicThreads, .createPrivateThreads, .sendPolls, .stream, .requestToSpeak,
+        .useExternalStickers, .sendVoiceMessages,
     ]
 
     /// The permissions of the recipients in a direct conversation.
     public static let directMessage: Permissions = [
         .addReactions, .viewChannel, .sendMessages, .embedLinks, .attachFiles, .readMessageHistory, .useExternalEmojis,
-        .connect, .speak, .useVAD, .useApplicationCommands, .sendPolls,
+        .connect, .speak, .useVAD, .useApplicationCommands, .sendPolls, .useExternalStickers, .sendVoiceMessages,
     ]
 
     /// The permissions that a timed-out member keeps.

@@ -41,6 +41,8 @@ public struct MessageDraft: Sendable, Equatable {
     public var attachments: [AttachmentPlaceholder]
     /// Those of `MessageLimits.senderFlags` that were asked for.
     public var flags: Int
+    /// Of a voice message: what its first attachment says.
+    public var recording: VoiceRecording?
 
     public init(
         content: String, nonce: JSON? = nil, enforceNonce: Bool = false, tts: Bool = false, embeds: JSON = .array([]),
@@ -77,6 +79,9 @@ public struct MessageDraft: Sendable, Equatable {
         poll = PollForm.read(from: &reader)
         stickerIDs = reader.snowflakes("sticker_ids", count: 0...MessageLimits.stickers).value ?? []
         attachments = AttachmentPlaceholder.list(from: &reader) ?? []
+        if flags & MessageLimits.voiceFlag != 0 {
+            recording = json.elements("attachments").first.flatMap(VoiceRecording.init)
+        }
         try reader.finish()
     }
 

@@ -29,10 +29,12 @@ public enum MessageLimits {
     public static let ephemeralFlag = 1 << 6
     /// The message stands in for a bot's deferred answer.
     public static let loadingFlag = 1 << 7
+    /// The message is one recording (`IS_VOICE_MESSAGE`).
+    public static let voiceFlag = 1 << 13
     /// The message is a forward (`HAS_SNAPSHOT`). The server alone sets it.
     public static let snapshotFlag = 1 << 14
     /// The message consists of components alone (`IS_COMPONENTS_V2`). Once set it stays.
     public static let componentsFlag = 1 << 15
     /// The flags that a sender may set; besides these 4096, silent.
-    public static let senderFlags = suppressEmbedsFlag | 4096 | componentsFlag
+    public static let senderFlags = suppressEmbedsFlag | 4096 | voiceFlag | componentsFlag
 }

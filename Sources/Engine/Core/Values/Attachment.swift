@@ -13,6 +13,8 @@ public struct Attachment: Sendable, Equatable {
     /// A picture's ThumbHash in base64: what clients show until the picture is there.
     public var placeholder: String?
     public var description: String?
+    /// Of the file of a voice message.
+    public var recording: VoiceRecording?
 
     public init(
         id: AttachmentID, filename: String, size: Int64, contentType: String? = nil, width: Int? = nil,
@@ -50,6 +52,11 @@ public struct Attachment: Sendable, Equatable {
             writer.field("placeholder_version", 1)
         }
         if let description { writer.field("description", description) }
+        if let recording {
+            writer.key("duration_secs")
+            writer.double(recording.seconds)
+            writer.field("waveform", recording.waveform)
+        }
         writer.endObject()
     }
 }

@@ -21,6 +21,8 @@ public struct AuditEntry: Sendable, Equatable {
         case messageBulkDelete, messagePin, messageUnpin
         case stageCreate = 83
         case stageUpdate, stageDelete
+        case stickerCreate = 90
+        case stickerUpdate, stickerDelete
         case threadCreate = 110
         case threadUpdate, threadDelete
         case commandPermissionUpdate = 121

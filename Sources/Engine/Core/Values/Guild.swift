@@ -62,14 +62,18 @@ public struct Guild: Sendable, Equatable {
     public static let maximumMembers = 500_000
 
     /// Writes the guild object.
-    public func write(to writer: inout JSONWriter, roles: some Sequence<Role>, emojis: [GuildEmoji] = []) {
+    public func write(
+        to writer: inout JSONWriter, roles: some Sequence<Role>, emojis: [GuildEmoji] = [], stickers: [Sticker] = []
+    ) {
         writer.beginObject()
-        writeFields(to: &writer, roles: roles, emojis: emojis)
+        writeFields(to: &writer, roles: roles, emojis: emojis, stickers: stickers)
         writer.endObject()
     }
 
     /// Writes the members of the guild object without its braces, so that a place can add its own (GUILD_CREATE).
-    public func writeFields(to writer: inout JSONWriter, roles: some Sequence<Role>, emojis: [GuildEmoji] = []) {
+    public func writeFields(
+        to writer: inout JSONWriter, roles: some Sequence<Role>, emojis: [GuildEmoji] = [], stickers: [Sticker] = []
+    ) {
         writer.field("id", id)
         writer.field("name", name)
         writer.field("icon", icon)
@@ -89,7 +93,10 @@ public struct Guild: Sendable, Equatable {
         writer.beginArray()
         for emoji in emojis { emoji.write(to: &writer) }
         writer.endArray()
-        writer.emptyListField("stickers")
+        writer.key("stickers")
+        writer.beginArray()
+        for sticker in stickers { sticker.write(to: &writer) }
+        writer.endArray()
         writer.field("features", features)
         writer.field("mfa_level", 0)
         writer.nullField("application_id")

@@ -97,6 +97,7 @@ extension Message {
             if let metadata = interaction["interaction_metadata"] { writer.field("interaction_metadata", metadata) }
         }
         if !stickerIDs.isEmpty { writer.field("sticker_ids", stickerIDs) }
+        if !stickers.isEmpty { writer.field("sticker_items", JSON.array(stickers.map(\.json))) }
         if let guildEvent {
             writer.field("guild_id", guildEvent.guildID)
             if let member = guildEvent.member { writer.field("member", raw: member) }

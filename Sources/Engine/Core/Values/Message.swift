@@ -23,6 +23,8 @@ public struct Message: Sendable, Equatable {
     /// Of a forward: what was forwarded, as it was then. An array; the addresses in it as `FileAddress` stores them.
     public var snapshots: JSON
     public var stickerIDs: [Snowflake]
+    /// Those of `stickerIDs` as they were when it was sent. Versions without stickers stored ids that name nothing.
+    public var stickers: [Sticker.Item] = []
     public var flags: Int
     /// A string or a whole number, as the sender gave it.
     public var nonce: JSON?

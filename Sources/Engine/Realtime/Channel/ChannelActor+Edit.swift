@@ -74,6 +74,7 @@ extension ChannelActor {
     ) async throws -> Message {
         let changesContent = !edit.onlyTogglesEmbeds(of: message, addsFiles: !new.isEmpty)
         guard message.poll == nil || !changesContent else { throw APIError.pollCannotBeEdited }
+        guard !message.isVoiceMessage || !changesContent else { throw APIError.voiceMessageCannotBeEdited }
         let repliedTo = edit.changesText(of: message.flags) ? try await personAnswered(by: message) : nil
         // It may have been changed meanwhile.
         let former = entry.message ?? message

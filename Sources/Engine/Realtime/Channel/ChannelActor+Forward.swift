@@ -26,6 +26,15 @@ extension ChannelActor {
         return .forwarded(stored(try Self.snapshot(of: message), among: []), reference)
     }
 
+    /// Stickers and voice messages need the same permissions in a forward as in a new message.
+    func requirePermissions(toForward snapshot: JSON, _ permissions: Permissions) throws(APIError) {
+        guard let message = snapshot["message"] else { return }
+        let stickers = message.elements("sticker_items").compactMap { $0["id"]?.snowflakeValue }
+        try requirePermission(forStickers: stickers, permissions)
+        let isVoice = (message["flags"]?.intValue ?? 0) & MessageLimits.voiceFlag != 0
+        if isVoice, !permissions.contains(.sendVoiceMessages) { throw .voiceMessageNotAllowed }
+    }
+
     /// Returns the snapshot of a message that a forward shows. For a message that is itself a forward, that is the snapshot it carries.
     private static func snapshot(of message: MessageReply) throws(APIError) -> JSON {
         if let inner = message.json.elements("message_snapshots").first { return inner }
@@ -35,7 +44,7 @@ extension ChannelActor {
         return [
             "message": message.json.keeping([
                 "type", "content", "embeds", "attachments", "timestamp", "edited_timestamp", "flags", "mentions",
-                "mention_roles", "components",
+                "mention_roles", "components", "sticker_items",
             ])
         ]
     }

@@ -20,6 +20,8 @@ struct PendingSend: Sendable {
     var hasBeenCounted = false
     /// The webhook or interaction that sends; nil for a member.
     var admitted: AdmittedSender?
+    /// Its stickers, if they had to be looked up.
+    var stickers: [Sticker.Item]?
     /// Gets the message when it is durable; or an `APIError`, or `SlotLoss` where the new owner has to be asked.
     let answer: @Sendable (Result<Message, any Error>) -> Void
 }
@@ -108,8 +110,7 @@ extension ChannelActor {
                 ?? send.admitted.map({ ChatPerson(stranger: $0.author) })
         else { throw APIError.missingAccess }
         guard var composed = try compose(draft, send, permissions, reference) else {
-            if let wanted = draft.reference { lookUp(wanted, for: counted) }
-            return
+            return lookUp(for: counted, draft)
         }
         let pause = caller.isBot || permissions.contains(.bypassSlowmode) ? 0 : slowmodeSeconds
         try slowmode.check(caller.userID, seconds: pause, at: services.clock.milliseconds)
@@ -146,10 +147,16 @@ extension ChannelActor {
         if !send.attachments.isEmpty, !permissions.contains(.attachFiles) { throw APIError.missingPermissions }
         if draft.poll != nil, !permissions.contains(.sendPolls) { throw APIError.missingPermissions }
         if draft.tts, !isDirect, !permissions.contains(.sendTTSMessages) { throw APIError.missingPermissions }
+        if draft.flags & MessageLimits.voiceFlag != 0, !permissions.contains(.sendVoiceMessages) {
+            throw APIError.voiceMessageNotAllowed
+        }
+        try requirePermission(forStickers: draft.stickerIDs, permissions)
+        guard let stickers = send.stickers ?? stickersAtHand(draft.stickerIDs) else { return nil }
         var message = Message(
             id: Snowflake(0), channelID: channelID, guildID: state.guildID, authorID: send.caller.userID,
             content: draft.content, tts: draft.tts, attachments: send.attachments, stickerIDs: draft.stickerIDs,
             flags: draft.flags, nonce: draft.nonce, seq: 0, epoch: state.epoch)
+        message.stickers = stickers
         send.admitted?.sender.sign(&message)
         try show(draft.components, in: &message, among: send.attachments)
         // Text goes through without its embeds; where nothing is left, the sender is told why.
@@ -171,6 +178,7 @@ extension ChannelActor {
                 composed.referenced = .message(encodeReferenced(answered, author: user))
                 if answered.face == nil { repliedTo = user }
             case .forwarded(let snapshot, let origin):
+                try requirePermissions(toForward: snapshot, permissions)
                 composed.message.snapshots = [snapshot]
                 composed.message.flags |= MessageLimits.snapshotFlag
                 composed.message.reference = origin
@@ -184,6 +192,7 @@ extension ChannelActor {
         if composed.message.isEmpty, draft.poll == nil, send.admitted?.sender.isLoading != true {
             throw losesEmbeds ? APIError.missingPermissions : APIError.emptyMessage
         }
+        if composed.message.isVoiceMessage { try composed.message.attach(draft.recording, withPoll: draft.poll != nil) }
         try composed.message.checkComponentsAreAlone(withPoll: draft.poll != nil)
         let mentions = resolveMentions(
             in: composed.message.mentioningText, allowed: draft.allowedMentions, permissions: permissions,
@@ -259,16 +268,24 @@ extension ChannelActor {
         return .found(people.isEmpty ? message : message.renewingUsers(from: people), author: author)
     }
 
-    private func lookUp(_ wanted: MessageDraft.Reference, for send: PendingSend) {
+    private func lookUp(for send: PendingSend, _ draft: MessageDraft) {
         waitingSends[send.caller.userID] = []
-        Task { await self.resolve(wanted, for: send) }
+        Task { await self.resolve(draft, for: send) }
     }
 
-    private func resolve(_ wanted: MessageDraft.Reference, for send: PendingSend) async {
+    /// Looks up all that a send refers to, so that it waits only once.
+    private func resolve(_ draft: MessageDraft, for send: PendingSend) async {
         do {
-            let reference =
-                wanted.kind == .forward
-                ? try await forwarded(wanted, by: send.caller) : try await answered(wanted.messageID)
+            var (send, reference) = (send, ResolvedReference?.none)
+            send.stickers = stickersAtHand(draft.stickerIDs)
+            if send.stickers == nil {
+                send.stickers = try await lookUpStickers(draft.stickerIDs, of: send.caller.userID)
+            }
+            if let wanted = draft.reference {
+                reference =
+                    wanted.kind == .forward
+                    ? try await forwarded(wanted, by: send.caller) : try await answered(wanted.messageID)
+            }
             try decide(send, reference: reference)
         } catch {
             send.answer(.failure(error is APIError || error is SlotLoss ? error : APIError.notCommitted))

@@ -55,7 +55,9 @@ extension ChannelActor {
     func permissions(of sender: WebhookSender, _ caller: Caller) -> Permissions {
         let loud: Permissions = [.mentionEveryone, .sendTTSMessages]
         let granted = sender.face == nil ? loud.intersection((try? permissions(of: caller)) ?? []) : loud
-        return granted.union([.sendMessages, .embedLinks, .attachFiles, .sendPolls, .readMessageHistory])
+        return granted.union([
+            .sendMessages, .embedLinks, .attachFiles, .sendPolls, .sendVoiceMessages, .readMessageHistory,
+        ])
     }
 
     private func admit(_ sender: WebhookSender, _ authorID: UserID) async throws(APIError) -> AdmittedSender {

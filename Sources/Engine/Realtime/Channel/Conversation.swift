@@ -21,6 +21,9 @@ protocol Conversation: AnyObject {
     /// A custom emoji of the conversation's own; nil if there is none.
     func emoji(_ id: EmojiID) -> GuildEmoji?
 
+    /// A sticker of the conversation's own; nil if there is none.
+    func sticker(_ id: Snowflake) -> Sticker?
+
     /// Whether the author may reach the others now (time-outs in a guild; blocks in a DM, protocol 9.1).
     func checkMaySend(_ userID: UserID) throws(APIError)
 

@@ -94,6 +94,8 @@ final class DirectConversation: Conversation {
 
     func emoji(_ id: EmojiID) -> GuildEmoji? { nil }
 
+    func sticker(_ id: Snowflake) -> Sticker? { nil }
+
     func checkMaySend(_ userID: UserID) throws(APIError) {
         if isBlocked || admissions[userID] == false { throw .cannotMessageUser }
     }

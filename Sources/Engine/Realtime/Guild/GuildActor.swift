@@ -230,7 +230,7 @@ distributed actor GuildActor: KeyedActor {
             return try GuildState.found(home.guildID, command, planning)
         }
         guard var plan = try home.state?.plan(command, planning) else { throw .unknownGuild }
-        if command.operation.needsUpgradedCluster, services.system.hasOwner(olderThan: WireVersion(rawValue: 3)) {
+        if let version = command.operation.versionOfCluster, services.system.hasOwner(olderThan: version) {
             throw APIError(status: 503, code: 0, message: "This needs an upgrade of every node of the cluster.")
         }
         let entries = try home.state?.auditEntries(for: plan.changes, GuildRequest(command, planning)) ?? []

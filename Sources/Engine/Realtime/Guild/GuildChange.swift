@@ -22,6 +22,8 @@ package enum GuildChange: Sendable, Equatable {
     /// Made, or named anew.
     case emojiChanged(GuildEmoji)
     case emojiDeleted(EmojiID)
+    case stickerChanged(Sticker)
+    case stickerDeleted(Snowflake)
 
     case memberAdded(Member, User)
     case memberUpdated(Member)

@@ -121,6 +121,8 @@ final class GuildHome: Conversation, @unchecked Sendable {
 
     func emoji(_ id: EmojiID) -> GuildEmoji? { state?.emojis[id] }
 
+    func sticker(_ id: Snowflake) -> Sticker? { state?.stickers[id] }
+
     func checkMaySend(_ userID: UserID) throws(APIError) {
         // An edit and joining a reaction need no permission that a time-out takes away.
         if let refusal = state?.silence(of: userID, at: .now()) { throw refusal }

@@ -46,12 +46,10 @@ extension GuildState {
         case .rolesMoved(let positions): return move(positions)
         case .roleDeleted(let id): return delete(role: id, listens)
 
-        case .emojiChanged(let emoji):
-            setEmoji(emoji)
-            return [emojisEvent()]
-        case .emojiDeleted(let id):
-            removeEmoji(id)
-            return [emojisEvent()]
+        case .emojiChanged(let emoji): return [setEmoji(emoji.id, to: emoji)]
+        case .emojiDeleted(let id): return [setEmoji(id, to: nil)]
+        case .stickerChanged(let sticker): return [setSticker(sticker.id, to: sticker)]
+        case .stickerDeleted(let id): return [setSticker(id, to: nil)]
 
         case .memberAdded(let member, let user):
             insert(member, user)
@@ -232,20 +230,6 @@ extension GuildState {
             writer.field("guild_id", guild.id)
             writer.key("role")
             role.write(to: &writer)
-            writer.endObject()
-        }
-    }
-
-    // MARK: Emoji
-
-    private func emojisEvent() -> GuildEvent {
-        GuildEvent(.guildEmojisUpdate) { writer in
-            writer.beginObject()
-            writer.field("guild_id", guild.id)
-            writer.key("emojis")
-            writer.beginArray()
-            for emoji in orderedEmojis { emoji.write(to: &writer) }
-            writer.endArray()
             writer.endObject()
         }
     }

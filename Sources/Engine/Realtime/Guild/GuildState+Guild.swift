@@ -77,7 +77,8 @@ extension GuildState {
     /// The guild object of REST and GUILD_UPDATE.
     func writeGuild(_ shown: Guild? = nil, to writer: inout JSONWriter, withCounts: Bool) {
         writer.beginObject()
-        (shown ?? guild).writeFields(to: &writer, roles: orderedRoles, emojis: orderedEmojis)
+        (shown ?? guild).writeFields(
+            to: &writer, roles: orderedRoles, emojis: ordered(GuildEmoji.self), stickers: ordered(Sticker.self))
         if withCounts { writeCounts(to: &writer) }
         writer.endObject()
     }

@@ -84,7 +84,8 @@ extension GuildState {
     private mutating func guildBody() -> [UInt8] {
         if let known = bodies.guild { return known }
         var writer = JSONWriter(capacity: 2048)
-        guild.writeFields(to: &writer, roles: orderedRoles, emojis: orderedEmojis)
+        guild.writeFields(
+            to: &writer, roles: orderedRoles, emojis: ordered(GuildEmoji.self), stickers: ordered(Sticker.self))
         return bodies.keepGuild(writer.bytes)
     }
 

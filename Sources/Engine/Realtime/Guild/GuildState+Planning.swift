@@ -87,11 +87,14 @@ extension GuildState {
         case .reorderRoles: return try reorderRoles(request, actor)
         case .deleteRole(let id): return try deleteRole(id, actor)
 
-        case .listEmojis: return listEmojis()
-        case .emoji(let id): return try showEmoji(id)
-        case .createEmoji(let id, let isAnimated): return try createEmoji(id, isAnimated: isAnimated, request, actor)
-        case .updateEmoji(let id): return try updateEmoji(id, request, actor)
-        case .deleteEmoji(let id): return try deleteEmoji(id, actor)
+        case .listEmojis: return listExpressions(GuildEmoji.self)
+        case .emoji(let id): return try showExpression(GuildEmoji.self, id)
+        case .createEmoji(let id, let isAnimated):
+            let emoji = GuildEmoji(id: id, guildID: guild.id, name: "", animated: isAnimated, creatorID: actor.userID)
+            return try createExpression(emoji, request, actor)
+        case .updateEmoji(let id): return try updateExpression(GuildEmoji.self, id, request, actor)
+        case .deleteEmoji(let id): return try deleteExpression(GuildEmoji.self, id, actor)
+        case .sticker(let operation): return try plan(operation, request, actor)
 
         case .createInvite(let channelID, let code): return try createInvite(code, to: channelID, request, actor)
         case .deleteInvite(let code): return try deleteInvite(code, request, actor)

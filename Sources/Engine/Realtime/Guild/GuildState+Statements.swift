@@ -25,6 +25,8 @@ extension GuildState {
 
         case .emojiChanged(let emoji): [.putEmoji(emoji)]
         case .emojiDeleted(let id): [.deleteEmoji(id, guildID: guild.id)]
+        case .stickerChanged(let sticker): [.putSticker(sticker)]
+        case .stickerDeleted(let id): [.deleteSticker(id)]
 
         case .memberAdded(let member, _): [.insertMember(member)]
         case .memberUpdated(let member): [.updateMember(member)]

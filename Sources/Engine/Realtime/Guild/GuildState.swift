@@ -19,6 +19,7 @@ package struct GuildState {
     private(set) var memberIDs: [UserID] = []
     private(set) var botIDs: Set<UserID> = []
     private(set) var emojis: [EmojiID: GuildEmoji] = [:]
+    private(set) var stickers: [Snowflake: Sticker] = [:]
     private(set) var invites: [String: Invite] = [:]
     private(set) var bans: [UserID: Ban] = [:]
     /// When the time-outs end of people who have left: who comes back is met by theirs.
@@ -63,6 +64,7 @@ package struct GuildState {
         for role in loaded.roles { roles[role.id] = role.isEveryone ? Self.everyone(of: role) : role }
         for channel in loaded.channels { insert(channel) }
         for emoji in loaded.emojis { emojis[emoji.id] = emoji }
+        for sticker in loaded.stickers { stickers[sticker.id] = sticker }
         for entry in loaded.members {
             // A role whose deletion is committed may still stand in a member that was read just before.
             var member = entry.member
@@ -107,9 +109,6 @@ package struct GuildState {
     var orderedRoles: [Role] {
         roles.values.sorted { ($0.position, $1.id) < ($1.position, $0.id) }
     }
-
-    /// The emoji, older first.
-    var orderedEmojis: [GuildEmoji] { emojis.values.sorted { $0.id < $1.id } }
 
     /// The channels by position, older first.
     var orderedChannels: [Channel] {
@@ -249,14 +248,16 @@ extension GuildState {
         bodies.forgetChannel(id)
     }
 
-    mutating func setEmoji(_ emoji: GuildEmoji) {
-        emojis[emoji.id] = emoji
+    mutating func setEmoji(_ id: EmojiID, to emoji: GuildEmoji?) -> GuildEvent {
+        emojis[id] = emoji
         bodies.forgetGuild()
+        return expressionsEvent(GuildEmoji.self)
     }
 
-    mutating func removeEmoji(_ id: EmojiID) {
-        emojis[id] = nil
+    mutating func setSticker(_ id: Snowflake, to sticker: Sticker?) -> GuildEvent {
+        stickers[id] = sticker
         bodies.forgetGuild()
+        return expressionsEvent(Sticker.self)
     }
 
     mutating func setInvite(_ invite: Invite) { invites[invite.code] = invite }

@@ -53,5 +53,6 @@ public struct Migration: Sendable {
         Migration(30, "quotas", PackageResources._030_quotas_sql, oldestReader: 11),
         Migration(31, "word_forms", PackageResources._031_word_forms_sql, oldestReader: 11),
         Migration(32, "inbox", PackageResources._032_inbox_sql, oldestReader: 11),
+        Migration(33, "stickers_and_gifs", PackageResources._033_stickers_and_gifs_sql, oldestReader: 11),
     ]
 }

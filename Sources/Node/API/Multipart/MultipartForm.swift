@@ -24,14 +24,15 @@ public struct MultipartForm: Sendable {
 
     /// Reads a request's whole body. Parts may come in any order; the one named `payload_json` is JSON whatever type it
     /// claims. Throws 413/40005 beyond a limit, 400/50109 for JSON that is none, 400/50035 for a body that is no form.
+    /// - Parameter fields: the text fields that are read besides those of a message.
     public static func read(
-        _ request: Request, limits: MultipartLimits, spool: UploadSpool
+        _ request: Request, limits: MultipartLimits, spool: UploadSpool, fields: Set<String> = []
     ) async throws -> MultipartForm {
         guard let boundary = request.headers[.contentType].flatMap(MultipartParser.boundary(ofContentType:)) else {
             throw malformed
         }
         try BodyCollector.refuseAnnounced(beyond: limits.totalBytes, request)
-        var assembly = MultipartAssembly(spool: spool, fieldRoom: limits.fieldBytes)
+        var assembly = MultipartAssembly(spool: spool, fieldRoom: limits.fieldBytes, moreFields: fields)
         do {
             var parser = MultipartParser(boundary: boundary, limits: limits)
             for try await piece in request.body {
@@ -68,6 +69,7 @@ private struct MultipartAssembly: ~Copyable {
     private let spool: UploadSpool
     /// How many bytes of fields may still come.
     private var fieldRoom: Int
+    private let moreFields: Set<String>
     private var part: MultipartPart?
     private var field = ByteBuffer()
     private var upload: UploadWriter?
@@ -77,7 +79,8 @@ private struct MultipartAssembly: ~Copyable {
     /// Those whose number was taken, or who asked for none, in their order.
     private var unnumbered: [(part: MultipartPart, content: UploadedContent)] = []
 
-    init(spool: UploadSpool, fieldRoom: Int) {
+    init(spool: UploadSpool, fieldRoom: Int, moreFields: Set<String>) {
+        self.moreFields = moreFields
         self.spool = spool
         self.fieldRoom = fieldRoom
     }
@@ -102,7 +105,7 @@ private struct MultipartAssembly: ~Copyable {
         case .content(var bytes):
             if upload != nil {
                 try await upload?.append(bytes)
-            } else if part.map({ FormFields.isField($0.name) }) ?? false {
+            } else if let part, isField(part) {
                 fieldRoom -= bytes.readableBytes
                 guard fieldRoom >= 0 else { throw MultipartError.tooLarge }
                 field.writeBuffer(&bytes)
@@ -114,6 +117,10 @@ private struct MultipartAssembly: ~Copyable {
         }
     }
 
+    private func isField(_ part: MultipartPart) -> Bool {
+        FormFields.isField(part.name) || moreFields.contains(part.name)
+    }
+
     private mutating func end() async throws {
         guard let part else { return }
         self.part = nil
@@ -121,7 +128,7 @@ private struct MultipartAssembly: ~Copyable {
             try keep(part, try await upload.finish())
         } else if part.name == "payload_json" {
             payload = try JSON.parse(input: field.readableBytesView, limits: .request)
-        } else if FormFields.isField(part.name) {
+        } else if isField(part) {
             guard let text = String(validating: field.readableBytesView, as: UTF8.self) else {
                 throw APIError.form([part.name], code: "STRING_TYPE_CONVERT", message: "The text is not UTF-8.")
             }

@@ -43,9 +43,7 @@ struct OpenAPIDocument {
         if let body = description.body {
             var content = JSONObject()
             content["application/json"] = ["schema": use(body)]
-            if description.takesFiles {
-                content["multipart/form-data"] = ["schema": use(["payload_json?": body, "files[0]?": .bytes])]
-            }
+            if let form = description.form { content["multipart/form-data"] = ["schema": use(form)] }
             operation["requestBody"] = ["required": true, "content": .object(content)]
         }
         var responses = JSONObject()

@@ -15,7 +15,7 @@ public struct Route: Sendable {
         let query: Schema
         let headers: Schema
         let body: Schema?
-        let takesFiles: Bool
+        let form: Schema?
         let responses: [Int: Schema?]
         let mediaType: String
     }
@@ -32,13 +32,15 @@ public struct Route: Sendable {
     /// - Parameters:
     ///   - summary: becomes the `operationId`, so keep it once it is released.
     ///   - segments: the captured segments that are no ids.
-    ///   - takesFiles: whether the body may also be a form with files.
+    ///   - takesFiles: whether the body may also be a message's form with files.
+    ///   - form: the parts of another form that the body may be.
     ///   - responses: the successful responses by status; nil for one without a body.
     @inline(never)  // It has hundreds of callers, and each runs once.
     init(
         _ method: HTTPRequest.Method, _ path: String, _ summary: String, access: Access, limit: RateLimitBucket? = nil,
         segments: [String: Schema]? = nil, query: Schema? = nil, headers: Schema? = nil, body: Schema? = nil,
-        takesFiles: Bool = false, response: Schema? = nil, responses: [Int: Schema?]? = nil, mediaType: String? = nil,
+        takesFiles: Bool = false, form: Schema? = nil, response: Schema? = nil, responses: [Int: Schema?]? = nil,
+        mediaType: String? = nil,
         handler: @escaping Handler
     ) {
         self.init(method, atRoot: path, handler: handler)
@@ -46,7 +48,8 @@ public struct Route: Sendable {
         self.limit = limit
         description = Description(
             summary: summary, segments: segments ?? [:], query: query ?? [:], headers: headers ?? [:], body: body,
-            takesFiles: takesFiles, responses: responses ?? [response == nil ? 204 : 200: response],
+            form: takesFiles ? body.map { ["payload_json?": $0, "files[0]?": .bytes] } : form,
+            responses: responses ?? [response == nil ? 204 : 200: response],
             mediaType: mediaType ?? "application/json")
     }
 

@@ -121,6 +121,8 @@ struct ConfigurationDraft {
         let voice = configuration.voice
         configuration.voice.turnSecret = secret(
             "voice.turn_secret", given: voice.turnSecret, file: voice.turnSecretFile)
+        let gifs = configuration.gifs
+        configuration.gifs.key = secret("gifs.api_key", given: gifs.key, file: gifs.keyFile)
     }
 
     /// The secret of a key, or the content of the file that its `_file` twin names. Where both are set, the source
@@ -171,7 +173,8 @@ struct ConfigurationDraft {
             report("cluster_advertise: needs a port", at: "cluster_advertise")
         }
         checkStorage()
-        for (key, message) in configuration.signIn.problems + configuration.voice.problems {
+        let gifs = configuration.gifs.problems(hasImageProxy: configuration.proxiesImages)
+        for (key, message) in configuration.signIn.problems + configuration.voice.problems + gifs {
             report(message, at: key)
         }
     }

@@ -19,6 +19,11 @@ struct ExportedMedia {
         try await copy(.ofEmoji(emoji.id), to: "emojis", as: "\(emoji.id).\(emoji.animated ? "gif" : "png")")
     }
 
+    func sticker(_ sticker: Sticker) async throws -> String {
+        try await copy(
+            .ofEmoji(sticker.id), to: "stickers", as: "\(sticker.id).\(sticker.format == .gif ? "gif" : "png")")
+    }
+
     func file(_ id: AttachmentID, named name: String, in channel: ChannelID) async throws -> String {
         try await copy(.ofAttachment(id, named: name, in: channel), to: "\(id)", as: Self.safe(name, bytes: 200))
     }

@@ -16,12 +16,12 @@ extension GuildExport {
         json["author"] = try await author(of: message)
         json["attachments"] = try await files(of: message)
         json["embeds"] = Self.embeds(try await media.addressing(message.embeds))
-        json["stickers"] = []
+        json["stickers"] = .array(message.stickers.map(exported))
         json["reactions"] = .array(past.reactions.map(exported))
         json["mentions"] = .array(message.mentions.compactMap { people[$0] })
         json["reference"] = message.reference.map(Self.exported)
         if let snapshot = message.snapshots.arrayValue?.first?["message"] {
-            json["forwardedMessage"] = Self.forwarded(try await media.addressing(snapshot))
+            json["forwardedMessage"] = forwarded(try await media.addressing(snapshot))
         }
         json["inlineEmojis"] = .array(Self.customEmojis(in: message.content).map(exported))
         json["flux"] = try await ownFields(of: past)
@@ -32,6 +32,15 @@ extension GuildExport {
         [
             "id": .string(emoji.id?.description ?? ""), "name": .string(emoji.name), "code": .string(emoji.name),
             "isAnimated": .bool(emoji.animated), "imageUrl": .string(emoji.id.flatMap { emojiPictures[$0] } ?? ""),
+        ]
+    }
+
+    /// The sticker of another guild, or a deleted one, has no picture.
+    func exported(_ sticker: Sticker.Item) -> JSON {
+        [
+            "id": JSON(sticker.id), "name": .string(sticker.name),
+            "format": ExportFormat.word(for: sticker.format.rawValue, in: ExportFormat.stickerFormats),
+            "sourceUrl": .string(stickerPictures[sticker.id] ?? ""),
         ]
     }
 
@@ -68,6 +77,8 @@ extension GuildExport {
                 .present([
                     "id": JSON(file.id), "url": .string(address), "fileName": .string(file.filename),
                     "fileSizeBytes": JSON(Int(file.size)), "description": file.description.map(JSON.string),
+                    "duration_secs": file.recording.map { .number(.double($0.seconds)) },
+                    "waveform": file.recording.map { .string($0.waveform) },
                 ]))
         }
         return .array(files)
@@ -90,17 +101,19 @@ extension GuildExport {
         .array((stored?.arrayValue ?? []).map(ExportFormat.exportedEmbed))
     }
 
-    private static func forwarded(_ snapshot: JSON) -> JSON {
+    private func forwarded(_ snapshot: JSON) -> JSON {
         let files = snapshot.elements("attachments").map { file in
             JSON.present([
                 "id": file["id"], "url": file["url"], "fileName": file["filename"], "fileSizeBytes": file["size"],
-                "description": file["description"],
+                "description": file["description"], "duration_secs": file["duration_secs"],
+                "waveform": file["waveform"],
             ])
         }
         return .present([
             "timestamp": snapshot["timestamp"], "timestampEdited": snapshot["edited_timestamp"],
             "content": snapshot["content"],
-            "attachments": .array(files), "embeds": embeds(snapshot["embeds"]), "stickers": [],
+            "attachments": .array(files), "embeds": Self.embeds(snapshot["embeds"]),
+            "stickers": .array(snapshot.elements("sticker_items").compactMap(Sticker.Item.init(json:)).map(exported)),
         ])
     }
 

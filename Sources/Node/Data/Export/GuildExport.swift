@@ -10,6 +10,7 @@ final class GuildExport {
     /// In their exported form.
     private(set) var people: [UserID: JSON] = [:]
     private(set) var emojiPictures: [EmojiID: String] = [:]
+    private(set) var stickerPictures: [Snowflake: String] = [:]
     private var count = 0
 
     init(_ loaded: LoadedGuild, database: Database, media: ExportedMedia) {
@@ -23,6 +24,7 @@ final class GuildExport {
     /// Returns the number of messages.
     func run() async throws -> Int {
         for emoji in loaded.emojis { emojiPictures[emoji.id] = try await media.emoji(emoji) }
+        for sticker in loaded.stickers { stickerPictures[sticker.id] = try await media.sticker(sticker) }
         var listed = loaded.members.map(\.user.id)
         for (author, isClaimed) in try await ImportedAuthors(of: loaded.guild.id, in: database).all() {
             people[author.user.id] = try await person(
@@ -71,6 +73,10 @@ final class GuildExport {
         layout["channels"] = .array(channels.map { channel in JSON.written { channel.write(to: &$0) } })
         layout["emojis"] = .array(
             loaded.emojis.map { exported(Emoji(id: $0.id, name: $0.name, animated: $0.animated)) })
+        layout["stickers"] = .array(
+            loaded.stickers.map {
+                exported($0.item).overlaid(with: ["tags": .string($0.tags), "description": Self.text($0.description)])
+            })
         layout["people"] = .array(people)
         let file = try media.create(ExportFormat.layoutFile)
         try file.write(contentsOf: JSON.object(layout).encoded())

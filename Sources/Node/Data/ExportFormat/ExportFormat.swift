@@ -17,6 +17,8 @@ enum ExportFormat {
         "GuildNews": 5, "GuildNewsThread": 10, "GuildPublicThread": 11, "GuildPrivateThread": 12, "GuildStageVoice": 13,
     ]
 
+    static let stickerFormats = ["Png": 1, "Apng": 2, "Gif": 4]
+
     static func number(of word: JSON?, in kinds: [String: Int]) -> Int? {
         word?.stringValue.flatMap { kinds[$0] ?? Int($0) } ?? word?.intValue
     }

@@ -101,6 +101,7 @@ struct ExportSummary {
         survey.layoutFile = file
         for person in json.elements("people") { survey.add(person: person, in: file) }
         for emoji in json.elements("emojis") { survey.add(emoji: emoji, in: file) }
+        survey.stickers = json.elements("stickers")
     }
 
     /// Tells by a file's first bytes how to get one that can be read.

@@ -29,6 +29,8 @@ final class ExportedGuild {
     var layout: GuildLayout
     /// The file that the layout's pictures are relative to.
     var layoutFile = ""
+    /// The guild's own, as its layout file lists them.
+    var stickers: [JSON] = []
     private(set) var people: [UserID: (author: ImportedAuthor, avatar: Picture?, hasRoles: Bool)] = [:]
     private(set) var emojis: [EmojiID: (emoji: Emoji, picture: Picture?, uses: Int)] = [:]
     private(set) var stretches: [ChannelID: [Stretch]] = [:]

@@ -54,7 +54,7 @@ final class GuildImport {
         let authors = try await writePeople()
         // The first reservation may have expired meanwhile.
         try await reserveMembership()
-        try await writer.finish(guildRows() + channelRows(channels) + emojiRows(), authors: authors)
+        try await writer.finish(guildRows() + channelRows(channels) + emojiRows() + stickerRows(), authors: authors)
         report.say(
             """
             \(title): imported \(channels.reduce(0) { $0 + $1.lastSeq }) messages, \(channels.count { $0.kind.holdsMessages }) \
@@ -172,6 +172,23 @@ final class GuildImport {
                     rows.append(ImportRun.keepWebhookPicture(hash, in: channel.id))
                 }
             }
+        }
+        return rows
+    }
+
+    private func stickerRows() async throws -> [Statement] {
+        var taken = try await writer.existing(emojis: survey.stickers.compactMap { $0["id"]?.snowflakeValue })
+        taken.formUnion(survey.emojis.keys)
+        var rows: [Statement] = []
+        for json in survey.stickers {
+            guard let id = json["id"]?.snowflakeValue, taken.insert(id).inserted else { continue }
+            guard rows.count < Sticker.limit else {
+                report.problem(
+                    media.folder.name(of: survey.layoutFile), "stickers left out: a guild has at most \(rows.count)")
+                break
+            }
+            let sticker = try await media.sticker(json, id: id, in: survey.layoutFile, of: guildID, creator: owner.id)
+            if let sticker { rows.append(.putSticker(sticker)) }
         }
         return rows
     }

@@ -41,6 +41,21 @@ final class ImportedMedia {
         }
     }
 
+    /// Stores the picture of a layout file's sticker, and checks the rest like an upload.
+    func sticker(_ json: JSON, id: Snowflake, in file: String, of guild: GuildID, creator: UserID) async throws
+        -> Sticker?
+    {
+        try await attempt("sticker \(json.label("name") ?? "\(id)")", at: folder.name(of: file)) {
+            let bytes = try folder.media(json["sourceUrl"]?.stringValue ?? "", from: file, limit: ImageStore.limit)
+            var sticker = Sticker(
+                id: id, guildID: guild, format: try await images.keepSticker(bytes, as: id), creatorID: creator)
+            var reader = BodyReader(json)
+            sticker.read(from: &reader)
+            try reader.finish()
+            return sticker
+        }
+    }
+
     func file(
         _ address: String, named name: String, description: String? = nil, of message: ExportedMessage,
         in channel: ChannelID

@@ -40,6 +40,9 @@ final class MessageImport {
         message.embeds = try await embeds(of: json)
         let shown = FileAddress.files(inner.map(\.file), shownIn: message.embeds, message.components)
         message.attachments = files + inner.map(\.file).filter { shown.contains($0.id) }
+        message.stickers = stickers(of: json)
+        message.stickerIDs = message.stickers.map(\.id)
+        if files.first?.recording == nil { message.flags &= ~MessageLimits.voiceFlag }
         if let forwarded = json["forwardedMessage"], !forwarded.isNull { try await read(forwarded: forwarded) }
         if layout.channels[message.id]?.parentID == message.channelID { message.flags |= Self.threadFlag }
         if source.isOfWebhook { try await readWebhook() }
@@ -130,25 +133,46 @@ final class MessageImport {
             "embeds": try await embeds(of: json),
             "attachments": stored(.array(listed)),
             "timestamp": .string((json.moment("timestamp") ?? message.createdAt).iso8601),
-            "edited_timestamp": json.moment("timestampEdited").map { .string($0.iso8601) } ?? .null, "flags": 0,
+            "edited_timestamp": json.moment("timestampEdited").map { .string($0.iso8601) } ?? .null,
+            "flags": JSON(files.first?.recording == nil ? 0 : MessageLimits.voiceFlag),
             "mentions": [], "mention_roles": [], "components": [],
         ]
-        message.snapshots = [["message": snapshot]]
+        let items = stickers(of: json).map(\.json)
+        message.snapshots = [
+            ["message": items.isEmpty ? snapshot : snapshot.overlaid(with: ["sticker_items": .array(items)])]
+        ]
         message.flags |= MessageLimits.snapshotFlag
         let kept = files + inner.map(\.file)
         if !kept.isEmpty { statements.append(ImportRun.leaveToForwards(kept.map(\.id))) }
     }
 
-    /// Stores attachments and stickers. One that is missing leaves its address or its name for the text.
+    /// Only an export of Flux says which stickers are the guild's. Those of Discord become files.
+    private func stickers(of json: JSON) -> [Sticker.Item] {
+        guard source.own != .none else { return [] }
+        return json.elements("stickers").prefix(MessageLimits.stickers).compactMap { entry in
+            let format = ExportFormat.number(of: entry["format"], in: ExportFormat.stickerFormats)
+            guard let id = entry["id"]?.snowflakeValue, let name = entry.label("name", limit: 30) else { return nil }
+            return Sticker.Item(id: id, name: name, format: format.flatMap(Sticker.Format.init) ?? .png)
+        }
+    }
+
+    /// Stores attachments and Discord's stickers. One that is missing leaves its address or its name for the text.
     private func files(of json: JSON) async throws -> (files: [Attachment], links: [String]) {
         var (files, links) = ([Attachment](), [String]())
-        for entry in (json.elements("attachments") + json.elements("stickers")).prefix(200) {
+        let stickers = source.own == .none ? json.elements("stickers") : []
+        for entry in (json.elements("attachments") + stickers).prefix(200) {
+            // The client cannot play Lottie.
+            if entry["format"] == "Lottie" {
+                links.append(entry.label("name") ?? "")
+                continue
+            }
             let address = (entry["url"] ?? entry["sourceUrl"])?.stringValue ?? ""
             let name = FileName.clean(entry["fileName"]?.stringValue ?? address)
             let description = (entry["description"] ?? entry["name"])?.stringValue
-            if let file = try await media.file(
+            if var file = try await media.file(
                 address, named: name, description: description, of: source, in: message.channelID)
             {
+                file.recording = VoiceRecording(json: entry)
                 files.append(file)
             } else {
                 links.append(

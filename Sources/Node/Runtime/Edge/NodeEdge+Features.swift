@@ -25,12 +25,16 @@ extension NodeEdge {
             ServerFeature(services: services),
             UserFeature(services: services),
             GuildFeature(services: services),
+            StickerFeature(services: services, database: database),
             MemberFeature(services: services),
             ChannelFeature(services: services),
             ThreadFeature(services: services),
             VoiceFeature(services: services),
             MessageFeature(services: services),
             PollFeature(services: services, database: database),
+            GIFFeature(
+                services: services, database: store.search,
+                provider: configuration.gifs.provider(http: outgoing, logger: logger)),
             ModerationFeature(services: services, database: database),
             ReportFeature(services: services, database: database),
             SearchFeature(services: services, database: store.search, node: node),
@@ -54,5 +58,13 @@ extension NodeEdge {
             administration,
         ]
         return features + (previews.map { [$0] } ?? [])
+    }
+}
+
+extension GIFSettings {
+    /// Nil without a key.
+    fileprivate func provider(http: OutgoingHTTP, logger: Logger) -> KlipyClient? {
+        guard let key, let address else { return nil }
+        return KlipyClient(at: address, key: key.exposed, filter: contentFilter, http: http, logger: logger)
     }
 }

@@ -12,6 +12,7 @@ from datetime import datetime, timedelta, timezone
 
 from access_table import DM, GROUP, GUILD, HISTORY, LOSSES, PRIVATE_THREAD, STAFF, STAGE, TEXT, THREAD, VIEW, VOICE
 from client import TIMEOUT, Client, Gateway, until
+from klipy import gif
 from machine import sql
 from test_groups import befriend
 from websockets.exceptions import ConnectionClosed
@@ -166,6 +167,17 @@ class Names:
     @per()
     def emoji(self):
         return self.create("/guilds/{guild}/emojis", {"name": self.scene.secret(GUILD, VIEW), "image": self.picture})
+
+    @per()
+    def sticker(self):
+        return self.create("/guilds/{guild}/stickers", {"name": self.scene.secret(GUILD, VIEW), "tags": "a", "file": self.picture})
+
+    @per("place")
+    def gif(self):
+        """The name of a GIF in the place."""
+        name = self.scene.secret(self.place, HISTORY)
+        self.boss.post(f"/channels/{self.channel}/messages", files={"files[0]": (f"{name}.gif", gif())})
+        return name
 
     @per()
     def rule(self):

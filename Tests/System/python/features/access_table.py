@@ -77,6 +77,7 @@ ENTRIES = [
         entry(f"POST {C}/call/stop-ringing", WRITE, {"recipients": ["{owner}"]})),
     *at([GROUP, STAGE, VOICE], entry(4, WRITE, JOIN, answer="VOICE_SERVER_UPDATE.*{channel}")),
     *at(CHANNELS, entry(f"GET {C}", VIEW)),
+    *at(GUILD_CHATS, entry(f"GET {G}/gifs", HISTORY, query="q={gif}", filters=True)),
     *at(CHATS,
         entry(f"GET {C}/messages", HISTORY),
         entry(f"GET {C}/messages/search", HISTORY, query="content=old"),
@@ -174,7 +175,8 @@ ENTRIES = [
     *at(GUILD,
         *(entry(f"GET {G}{path}", VIEW) for path in (
             "", "/channels", "/roles", "/members/{user}", "/emojis", "/emojis/{emoji}", "/threads/active",
-            "/application-command-index", "/imported-authors", "/author-claims", "/stickers", "/soundboard-sounds", "/scheduled-events",
+            "/application-command-index", "/imported-authors", "/author-claims", "/stickers", "/stickers/{sticker}",
+            "/soundboard-sounds", "/scheduled-events",
             "/regions")),
         *(entry(f"GET {G}{path}", STAFF) for path in (
             "/bans", "/safety", "/webhooks", "/reports", "/auto-moderation/rules", "/auto-moderation/rules/{rule}", "/templates",
@@ -204,6 +206,11 @@ ENTRIES = [
         entry(f"POST {G}/emojis", STAFF, {"name": "{secret}2", "image": "{picture}"}),
         entry(f"PATCH {G}/emojis/{{emoji}}", STAFF, {"name": "renamed"}),
         entry(f"DELETE {G}/emojis/{{emoji}}", STAFF),
+        entry("GET /stickers/{sticker}", VIEW),
+        entry(f"POST {C}/messages", VIEW, {"sticker_ids": ["{sticker}"]}, channel="own_channel"),
+        entry(f"POST {G}/stickers", STAFF, {"name": "{secret}2", "tags": "a", "file": "{picture}"}),
+        entry(f"PATCH {G}/stickers/{{sticker}}", STAFF, {"tags": "b"}),
+        entry(f"DELETE {G}/stickers/{{sticker}}", STAFF),
         entry(f"POST {G}/auto-moderation/rules", STAFF, RULE),
         entry(f"PATCH {G}/auto-moderation/rules/{{rule}}", STAFF, {"enabled": False}),
         entry(f"DELETE {G}/auto-moderation/rules/{{rule}}", STAFF),
@@ -243,7 +250,8 @@ LAST_ENTRIES = [
 # What each event needs in the places whose ids it holds. One of the entries, or Scene.cause_events, must cause it.
 EVENTS = [
     ([GUILD], VIEW, """GUILD_CREATE GUILD_UPDATE GUILD_DELETE GUILD_ROLE_CREATE GUILD_ROLE_UPDATE GUILD_ROLE_DELETE GUILD_MEMBER_ADD
-        GUILD_MEMBER_UPDATE GUILD_MEMBER_REMOVE GUILD_MEMBERS_CHUNK GUILD_BAN_ADD GUILD_BAN_REMOVE GUILD_EMOJIS_UPDATE PRESENCE_UPDATE"""),
+        GUILD_MEMBER_UPDATE GUILD_MEMBER_REMOVE GUILD_MEMBERS_CHUNK GUILD_BAN_ADD GUILD_BAN_REMOVE GUILD_EMOJIS_UPDATE PRESENCE_UPDATE
+        GUILD_STICKERS_UPDATE"""),
     ([GUILD], STAFF, """GUILD_AUDIT_LOG_ENTRY_CREATE AUTO_MODERATION_RULE_CREATE AUTO_MODERATION_RULE_UPDATE
         AUTO_MODERATION_RULE_DELETE AUTO_MODERATION_ACTION_EXECUTION REPORT_UPDATE"""),
     ([GUILD, *CHANNELS], VIEW, """CHANNEL_CREATE CHANNEL_UPDATE CHANNEL_DELETE CHANNEL_PINS_UPDATE CHANNEL_RECIPIENT_ADD
@@ -270,7 +278,7 @@ EXEMPT = {
         /applications /applications/@me /applications/{application} /applications/{application}/bot /applications/{application}/bot/reset
         /applications/{application}/commands /applications/{application}/commands/{command} /oauth2/applications/@me
         APPLICATION_COMMAND_PERMISSIONS_UPDATE""",
-    "It is the same for everybody.": "/gateway /gateway/bot /openapi.json /users/{user} ANNOUNCEMENT_UPDATE",
+    "It is the same for everybody.": "/gateway /gateway/bot /gifs/provider /gifs/search /openapi.json /users/{user} ANNOUNCEMENT_UPDATE",
     "Its token or code is the permission, and no member owns that.": """
         GET:/invites/{code} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/github /webhooks/{webhook}/{token}/slack
         /webhooks/{webhook}/{token}/messages/{message} /interactions/{interaction}/{token}/callback""",

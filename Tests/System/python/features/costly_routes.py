@@ -81,6 +81,10 @@ class World:
         return self.owner.post(f"/guilds/{self.guild}/emojis", {"name": "wave", "image": self.image})["id"]
 
     @functools.cached_property
+    def sticker(self):
+        return self.owner.post(f"/guilds/{self.guild}/stickers", {"name": "wave", "tags": "wave", "file": self.image})["id"]
+
+    @functools.cached_property
     def file(self):
         return self.owner.post(self.fill(MESSAGES), files={"files[0]": ("a.txt", b"a")})["attachments"][0]["id"]
 
@@ -223,6 +227,8 @@ BODIES = {
     "PATCH /guilds/{guild}": lambda w: {"name": "Club", "features": ["COMMUNITY"]},
     "POST /guilds/{guild}/emojis": lambda w: {"name": fresh(), "image": w.image},
     "PATCH /guilds/{guild}/emojis/{emoji}": lambda w: {"name": fresh()},
+    "POST /guilds/{guild}/stickers": lambda w: {"name": fresh(), "tags": "wave", "description": "Text", "file": w.image},
+    "PATCH /guilds/{guild}/stickers/{sticker}": lambda w: {"name": fresh(), "tags": "wave", "description": "Text"},
     "POST /channels/{channel}/invites": lambda w: {"max_age": 60},
     "PUT /applications/{application}/commands": lambda w: [COMMAND],
     "POST /applications/{application}/commands": lambda w: COMMAND,
@@ -299,6 +305,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /guilds/{guild}/integrations /guilds/{guild}/invites /guilds/{guild}/members /guilds/{guild}/members/search
         /guilds/{guild}/members/{user} /guilds/{guild}/messages/search /guilds/{guild}/regions /guilds/{guild}/reports /guilds/{guild}/roles
         /guilds/{guild}/safety /guilds/{guild}/scheduled-events /guilds/{guild}/soundboard-sounds /guilds/{guild}/stickers
+        /guilds/{guild}/stickers/{sticker} /stickers/{sticker} /guilds/{guild}/gifs /gifs/provider /gifs/search
         /guilds/{guild}/templates /guilds/{guild}/threads/active /guilds/{guild}/vanity-url /guilds/{guild}/voice-states/{user}
         /guilds/{guild}/webhooks /invites/{code} /oauth2/applications/@me /oauth2/authorize /openapi.json /soundboard-default-sounds
         /stage-instances/{channel} /sticker-packs /users/@me /users/@me/archive/{code} /users/@me/channels /users/@me/connections
@@ -321,6 +328,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /channels/{channel}/permissions/{overwrite} /channels/{channel}/pins/{message} /channels/{channel}/recipients/{user}
         /channels/{channel}/thread-members/{user} /guilds/{guild} /guilds/{guild}/auto-moderation/rules/{rule} /guilds/{guild}/bans/{user}
         /guilds/{guild}/emojis/{emoji} /guilds/{guild}/imported-authors/{author}/claims/{user} /guilds/{guild}/lockdown
+        /guilds/{guild}/stickers/{sticker}
         /guilds/{guild}/members/{user} /guilds/{guild}/members/{user}/roles/{role} /guilds/{guild}/roles/{role} /invites/{code}
         /stage-instances/{channel} /users/@me/guilds/{guild} /users/@me/notices/{notice} /users/@me/push /users/@me/relationships/{user}
         /users/@me/mentions/{message} /users/@me/saved-messages/{channel}/{message}

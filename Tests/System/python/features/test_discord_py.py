@@ -14,11 +14,13 @@ from contextlib import ExitStack, contextmanager, nullcontext
 from pathlib import Path
 
 import discord
+import httpx
 import pytest
 import yarl
 from client import TIMEOUT, Client, Gateway, WaitingClient
 from everyday_bots import LOOP, EventLog, call, postgres_restart
 from nodes import NO_PREVIEWS, ROOT, Cluster
+from test_voice_messages import form as voice_form
 
 pytestmark = pytest.mark.standalone
 # What each session gets at its own time, and what may be dropped.
@@ -165,6 +167,26 @@ def test_messages_of_many_senders_come_once_and_in_the_order_of_their_ids(world,
     assert ids == sorted(set(ids))
     assert call(history, channel, limit=100, oldest_first=True) == ids
     assert len(bot.dispatches()) > 40, "the second session would be compared with nothing"
+
+
+def test_a_sticker_is_created_listed_and_sent(world, bot, channel):
+    picture = httpx.get(f"{world.owner.url}/embed/avatars/0.png", trust_env=False).content
+    sticker = call(channel.guild.create_sticker, name="wave", description="Hello", emoji="wave", file=discord.File(io.BytesIO(picture), "a.png"))
+    bot.hear("guild_stickers_update", lambda guild, before, after: sticker in after)
+    assert call(channel.guild.fetch_stickers) == [sticker] == [call(bot.fetch_sticker, sticker.id)]
+    [item] = call(channel.send, stickers=[sticker]).stickers
+    assert (item.name, item.format, call(item.read)) == ("wave", discord.StickerFormatType.png, picture)
+    assert call(sticker.edit, name="bye").name == "bye"
+    call(sticker.delete)
+    [entry] = bot.hear("audit_log_entry_create", lambda entry: entry.action is discord.AuditLogAction.sticker_delete)
+    assert (entry.before.name, entry.before.emoji) == ("bye", "wave")
+
+
+def test_a_voice_message_is_read(world, bot, channel):
+    world.owner.post(f"/channels/{channel.id}/messages", **voice_form())
+    [message] = bot.hear("message", lambda m: m.channel.id == channel.id)
+    [file] = message.attachments
+    assert (message.flags.voice, file.is_voice_message(), file.duration, file.waveform) == (True, True, 2.5, bytes([0, 128, 255, 0]))
 
 
 def test_a_nonce_makes_one_message_even_at_the_same_time(world, bot, channel):

@@ -10,6 +10,7 @@ import pytest
 from client import Client, until
 from discord_export import author, channel, message, snowflake, write
 from test_search import found, search, sql
+from test_voice_messages import form as voice_form
 
 PICTURE = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg=="
 PNG = base64.b64decode(PICTURE)
@@ -225,6 +226,9 @@ def test_an_exported_guild_is_the_same_on_a_fresh_server(cluster, own_cluster, p
     owner.post(f"/channels/{board}/polls/{poll}/expire")
     thread = owner.post(f"/channels/{board}/messages/{sent}/threads", {"name": "more"})["id"]
     member.send(thread, "inside")
+    sticker = owner.post(f"{place}/stickers", {"name": "Dot", "tags": "dot", "file": f"data:image/png;base64,{PICTURE}"})["id"]
+    for one in member.send(thread, "", sticker_ids=[sticker]), member.post(f"/channels/{thread}/messages", **voice_form()):
+        member.send(thread, "", message_reference={"type": 1, "channel_id": thread, "message_id": one["id"]})
 
     flux(cluster, "export", "guild", old.guild, "--out", tmp_path / "out")
     assert "already exists" in flux(cluster, "export", "guild", old.guild, "--out", tmp_path / "out", status=73)
@@ -234,6 +238,7 @@ def test_an_exported_guild_is_the_same_on_a_fresh_server(cluster, own_cluster, p
     talks = [old.talk, board, thread, history(owner, old.talk)[0]["id"]]
     for path in [place, f"{place}/channels", *(f"/channels/{one}{part}" for one in talks for part in ("", "/messages", "/messages/pins"))]:
         assert comparable(heir.get(path)) == comparable(owner.get(path)), path
+    assert download(f"{heir.url}/stickers/{sticker}.png") == PNG
 
     heir.invite(returned, old.talk)
     assert returned.refusal("GET", f"/channels/{board}")[0] == 403

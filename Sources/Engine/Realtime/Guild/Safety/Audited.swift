@@ -48,6 +48,11 @@ extension GuildEmoji: Audited {
     var auditedObject: JSON { .written { write(to: &$0) } }
 }
 
+extension Sticker: Audited {
+    static let auditedKeys = ["name", "description", "tags", "format_type"]
+    var auditedObject: JSON { .written { write(to: &$0) } }
+}
+
 extension Member: Audited {
     static let auditedKeys = ["nick", "mute", "deaf", "communication_disabled_until", "bypasses_verification"]
     var auditedObject: JSON {

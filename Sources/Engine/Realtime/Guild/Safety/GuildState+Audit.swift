@@ -51,6 +51,9 @@ extension GuildState {
         case .emojiChanged(let new):
             difference(emojis[new.id] == nil ? .emojiCreate : .emojiUpdate, new.id, emojis[new.id], new)
         case .emojiDeleted(let id): difference(.emojiDelete, id, emojis[id], nil)
+        case .stickerChanged(let new):
+            difference(stickers[new.id] == nil ? .stickerCreate : .stickerUpdate, new.id, stickers[new.id], new)
+        case .stickerDeleted(let id): difference(.stickerDelete, id, stickers[id], nil)
         case .memberAdded(_, let user): user.isBot ? [Deed(action: .botAdd, target: user.id)] : []
         case .memberUpdated(let new):
             difference(.memberUpdate, new.userID, members[new.userID]?.member, new) + roleDeeds(new)

@@ -1,4 +1,4 @@
-/// The storage keys of the files that the database names: attachments, pictures and emoji.
+/// The storage keys of the files that the database names: attachments, pictures, emoji and stickers.
 public struct FilesInUse: Sendable {
     /// The first schema that lists attachments.
     public static let firstSchema = 26
@@ -22,6 +22,10 @@ public struct FilesInUse: Sendable {
         }
         for row in try await database.run(Statement(Queries.others), timeout: .seconds(300)) {
             keys.insert(try row.text(0))
+        }
+        // A backup also reads databases that have not been upgraded.
+        if try await database.run(Statement(Queries.hasStickers)).first?.bool(0) == true {
+            for row in try await database.run(Statement(Queries.stickers)) { keys.insert(try row.text(0)) }
         }
         return keys
     }
@@ -61,6 +65,9 @@ public struct FilesInUse: Sendable {
             """, [.int8, .int8, .int8])
 
         static let others = PreparedQuery("filesInUse.others", otherKeys)
+
+        static let hasStickers = PreparedQuery("filesInUse.hasStickers", "SELECT to_regclass('stickers') IS NOT NULL")
+        static let stickers = PreparedQuery("filesInUse.stickers", "SELECT format('emojis/%s', id) FROM stickers")
 
         static let sample = PreparedQuery(
             "filesInUse.sample",

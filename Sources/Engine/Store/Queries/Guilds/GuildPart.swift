@@ -3,7 +3,7 @@ import FluxCore
 /// One of the queries that load a guild. Each is asked for many guilds at once.
 enum GuildPart: String, CaseIterable {
     case guild, roles, channels, overwrites, members, emojis, timeOuts, mentions, threads, threadMembers
-    case rules, safety, stages, voiceStates, voids, absentMutes
+    case rules, safety, stages, voiceStates, voids, absentMutes, stickers
 
     /// Returns a statement for each of `allCases`, with at most `limit` rows for each guild.
     static func statements(of ids: [GuildID], limit: Int) -> [Statement] {
@@ -18,7 +18,7 @@ enum GuildPart: String, CaseIterable {
     /// The most rows that are read for one guild. Its actor keeps a guild well below that.
     private var limit: Int {
         switch self {
-        case .roles, .emojis: 1_000
+        case .roles, .emojis, .stickers: 1_000
         case .channels: 2_000
         case .threads, .timeOuts, .absentMutes: 100_000
         case .overwrites: 200_000
@@ -55,6 +55,7 @@ enum GuildPart: String, CaseIterable {
             WHERE m.guild_id = wanted.id ORDER BY m.user_id
             """
         case .emojis: "SELECT \(EmojiRow.columns) FROM emojis e WHERE e.guild_id = wanted.id ORDER BY e.id"
+        case .stickers: "SELECT \(Stickers.columns) FROM stickers s WHERE s.guild_id = wanted.id ORDER BY s.id"
         case .timeOuts:
             "SELECT user_id, ends_at FROM time_outs WHERE guild_id = wanted.id AND ends_at > now() ORDER BY user_id"
         case .absentMutes: "SELECT user_id, mute, deaf, left_at FROM absent_mutes WHERE guild_id = wanted.id"

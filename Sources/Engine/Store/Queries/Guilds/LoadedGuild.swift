@@ -9,6 +9,8 @@ public struct LoadedGuild: Sendable, Equatable {
     public var channels: [Channel]
     /// By id.
     public var emojis: [GuildEmoji]
+    /// By id.
+    public var stickers: [Sticker] = []
     /// By user id.
     public var members: [GuildMember]
     /// When the time-outs end of people who have left.

@@ -56,7 +56,7 @@ public struct ImportRun: Sendable {
         }
     }
 
-    /// Those of the emoji that a guild of this server has already.
+    /// Those of the ids that an emoji or a sticker of this server has already. Their pictures share one folder.
     public func existing(emojis: [EmojiID]) async throws(StoreError) -> Set<EmojiID> {
         Set(try await database.run(Statement(Queries.emojis, [.ids(emojis)])).first?.ids(0) ?? [])
     }
@@ -120,7 +120,9 @@ public struct ImportRun: Sendable {
             """, [.int8Array])
 
         static let emojis = PreparedQuery(
-            "imports.emojis", "SELECT ARRAY(SELECT id FROM emojis WHERE id = ANY ($1))", [.int8Array])
+            "imports.emojis",
+            "SELECT ARRAY(SELECT id FROM emojis WHERE id = ANY ($1) UNION SELECT id FROM stickers WHERE id = ANY ($1))",
+            [.int8Array])
 
         static let leave = PreparedQuery(
             "imports.leave", "UPDATE files SET holds = holds - 1, is_left = true WHERE name = ANY ($1)", [.textArray])

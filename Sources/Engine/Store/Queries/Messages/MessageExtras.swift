@@ -27,6 +27,7 @@ enum MessageExtras {
         object["poll"] = message.poll
         if !message.attachments.isEmpty { object["attachments"] = .array(message.attachments.map(encode)) }
         if !message.stickerIDs.isEmpty { object["stickers"] = .array(message.stickerIDs.map { JSON($0) }) }
+        if !message.stickers.isEmpty { object["sticker_items"] = .array(message.stickers.map(\.json)) }
         if let reference = message.reference { object["reference"] = encode(reference) }
         if let webhookID = message.webhookID { object["webhook"] = JSON(webhookID) }
         if let applicationID = message.applicationID { object["application"] = JSON(applicationID) }
@@ -51,6 +52,7 @@ enum MessageExtras {
         }
         message.attachments = json["attachments"]?.arrayValue?.compactMap(attachment) ?? []
         message.stickerIDs = json["stickers"]?.arrayValue?.compactMap(\.snowflakeValue) ?? []
+        message.stickers = json.elements("sticker_items").compactMap(Sticker.Item.init(json:))
         message.reference = json["reference"].flatMap(reference)
         message.webhookID = json["webhook"]?.snowflakeValue
         message.applicationID = json["application"]?.snowflakeValue
@@ -82,6 +84,7 @@ enum MessageExtras {
         if let height = attachment.height { object["height"] = JSON(height) }
         if let placeholder = attachment.placeholder { object["placeholder"] = .string(placeholder) }
         if let description = attachment.description { object["description"] = .string(description) }
+        attachment.recording?.write(to: &object)
         return .object(object)
     }
 
@@ -89,11 +92,13 @@ enum MessageExtras {
         guard let id = json["id"]?.snowflakeValue, let filename = json["filename"]?.stringValue,
             let size = json["size"]?.intValue
         else { return nil }
-        return Attachment(
+        var attachment = Attachment(
             id: id, filename: filename, size: Int64(size), contentType: json["content_type"]?.stringValue,
             width: json["width"]?.intValue, height: json["height"]?.intValue,
             placeholder: json["placeholder"]?.stringValue,
             description: json["description"]?.stringValue)
+        attachment.recording = VoiceRecording(json: json)
+        return attachment
     }
 
     private static func encode(_ reference: MessageReference) -> JSON {

@@ -24,8 +24,10 @@ public struct FileRoutes: Sendable {
             for kind in ["avatars", "icons", "banners", "role-icons", "app-icons", "channel-icons"] {
                 Route(method, atRoot: "/\(kind)/{owner}/{file}") { try await image($0) }
             }
-            Route(method, atRoot: "/emojis/{file}") { request in
-                try await image(request) { Snowflake(String($0)).flatMap(ImageStore.emojiKey) }
+            for kind in ["emojis", "stickers"] {
+                Route(method, atRoot: "/\(kind)/{file}") { request in
+                    try await image(request) { Snowflake(String($0)).flatMap(ImageStore.emojiKey) }
+                }
             }
             Route(method, atRoot: "/guilds/{guild}/users/{user}/avatars/{file}") { try await image($0) }
         }

@@ -50,7 +50,7 @@ enum MediaType {
         "webp": "image/webp", "avif": "image/avif", "heic": "image/heic", "heif": "image/heif", "bmp": "image/bmp",
         "svg": "image/svg+xml",
         "mp3": "audio/mpeg", "ogg": "audio/ogg", "opus": "audio/ogg", "wav": "audio/wav", "flac": "audio/flac",
-        "m4a": "audio/mp4", "mp4": "video/mp4", "webm": "video/webm", "mov": "video/quicktime",
+        "m4a": "audio/mp4", "weba": "audio/webm", "mp4": "video/mp4", "webm": "video/webm", "mov": "video/quicktime",
         "txt": "text/plain", "md": "text/markdown", "csv": "text/csv", "html": "text/html", "css": "text/css",
         "js": "text/javascript", "json": "application/json", "xml": "application/xml", "pdf": "application/pdf",
         "zip": "application/zip", "gz": "application/gzip", "tar": "application/x-tar",

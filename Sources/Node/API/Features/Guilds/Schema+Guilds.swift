@@ -22,7 +22,7 @@ extension Schema {
             .guildBrief, .guildOptions,
             [
                 "owner_id": .id, "splash": .imageHash, "roles": .list(.role), "emojis": .list(.guildEmoji),
-                "max_members": .integer,
+                "stickers": .list(.sticker), "max_members": .integer,
             ]))
     static let guildEmoji = named(
         "GuildEmoji", ["id": .id, "name": .text, "animated": .bool, "available": .bool, "user?": .user])

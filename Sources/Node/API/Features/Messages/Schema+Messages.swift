@@ -7,6 +7,7 @@ extension Schema {
         [
             "id": .id, "filename": .text, "size": .integer, "url": .text, "proxy_url": .text, "content_type?": .text,
             "width?": .integer, "height?": .integer, "placeholder?": .text, "description?": .text,
+            "duration_secs?": .number, "waveform?": .text,
         ])
     static let embed = named(
         "Embed",
@@ -57,7 +58,7 @@ extension Schema {
         [
             "type": .integer, "content": .text, "timestamp": .time, "edited_timestamp": .nullable(.time),
             "flags": .integer, "mentions": .list(.user), "mention_roles": .list(.id), "attachments": .list(.attachment),
-            "embeds": .list(.embed), "components": .list(.component),
+            "embeds": .list(.embed), "components": .list(.component), "sticker_items?": .list(.stickerItem),
         ])
     static let message = named(
         "Message",
@@ -89,6 +90,7 @@ extension Schema {
                 [
                     "id": .id, "filename?": .string(1, MessageLimits.filename),
                     "description?": .string(0, MessageLimits.attachmentDescription),
+                    "duration_secs?": .number, "waveform?": .string(4, VoiceRecording.waveformLimit),
                 ], 0, MessageLimits.attachments),
         ])
     static let newMessage = named(

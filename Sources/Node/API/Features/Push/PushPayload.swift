@@ -17,8 +17,10 @@ enum PushPayload {
             index.isMultiple(of: 2) ? String(part) : index == parts.count - 1 ? "||\(part)" : "▮▮▮"
         }.joined()
         if text.isEmpty {
-            let file = message["attachments"]?.arrayValue?.first?["filename"]
-            text = (file ?? message["embeds"]?.arrayValue?.first?["title"])?.stringValue ?? ""
+            let names = [("sticker_items", "name"), ("attachments", "filename"), ("embeds", "title")]
+            text = names.compactMap { message.elements($0).first?[$1]?.stringValue }.first ?? ""
+            // The server does not know the device's language.
+            if message.elements("attachments").first?["waveform"] != nil { text = "🎤" }
         }
         let author = message["author"] ?? .null
         let fields: [(String, JSON?)] = [

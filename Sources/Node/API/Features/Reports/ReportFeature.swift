@@ -10,7 +10,7 @@ public struct ReportFeature: Feature {
 
     /// The fields of a message that a report keeps.
     private static let copied = [
-        "content", "timestamp", "attachments", "embeds", "components", "message_snapshots", "poll",
+        "content", "timestamp", "attachments", "embeds", "components", "message_snapshots", "poll", "sticker_items",
     ]
 
     public let tag = "Moderation"

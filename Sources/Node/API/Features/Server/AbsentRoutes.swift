@@ -1,7 +1,7 @@
 import FluxCommands
 import FluxCore
 
-/// Routes for features that this server lacks but libraries request unprompted: stickers, scheduled events and sounds. They
+/// Routes for features that this server lacks but libraries request unprompted: sticker packs, scheduled events and sounds. They
 /// answer an empty list to those who may see it; a 404 makes a library give up.
 struct AbsentRoutes {
     let services: Services
@@ -11,7 +11,6 @@ struct AbsentRoutes {
         fixed("/sticker-packs", "List sticker packs", ["sticker_packs": []], ["sticker_packs": .emptyList])
         fixed("/soundboard-default-sounds", "List default sounds")
         fixed("/users/@me/connections", "List connected accounts", access: .person)
-        ofGuild("stickers", "List stickers")
         ofGuild("soundboard-sounds", "List sounds", ["items": []], ["items": .emptyList])
         ofGuild("scheduled-events", "List scheduled events")
         ofGuild("regions", "List a guild's voice regions")

@@ -9,6 +9,8 @@ public struct ImageStore: Sendable {
     public static let limit = 10 << 20
     /// The most bytes of the picture of an emoji.
     static let emojiLimit = 256 << 10
+    /// The most bytes of the picture of a sticker.
+    static let stickerLimit = 512 << 10
     /// The most that a body with images in it may have: two of them in base64, and room for the rest.
     static let bodyLimit = 2 * (limit / 3 * 4) + (1 << 20)
     /// The most pixels in either direction.
@@ -40,24 +42,38 @@ public struct ImageStore: Sendable {
     /// Keeps the picture of a custom emoji, a data URI, under the emoji's id.
     /// - Returns: whether it moves.
     public func keepEmoji(_ image: JSON?, as id: EmojiID) async throws -> Bool {
-        guard let key = Self.emojiKey(id) else { throw APIError.internalFailure }
         let picture = try Self.check(
             try Self.bytes(of: image ?? .null, field: "image"), atMost: Self.emojiLimit, field: "image")
-        try await beginUpload(of: "\(id)", at: key)
-        try await storage.put(
-            UploadedContent(ByteBuffer(bytes: picture.bytes)), at: key, contentType: picture.header.format.contentType)
+        try await keep(picture, ofExpression: id)
         return picture.header.isAnimated
     }
 
-    /// Forgets the picture of an emoji that is gone. One that cannot be reached now goes later.
+    /// Keeps the picture of a sticker under the sticker's id. Discord's libraries know only PNG and GIF here.
+    public func keepSticker(_ bytes: [UInt8], as id: Snowflake) async throws -> Sticker.Format {
+        let picture = try Self.check(bytes, atMost: Self.stickerLimit, field: "file")
+        guard [.png, .gif].contains(picture.header.format) else {
+            throw APIError.form(["file"], code: "IMAGE_INVALID", message: "Must be a PNG, APNG or GIF image.")
+        }
+        try await keep(picture, ofExpression: id)
+        return picture.header.format == .gif ? .gif : picture.header.isAnimated ? .apng : .png
+    }
+
+    private func keep(_ picture: (bytes: [UInt8], header: ImageHeader), ofExpression id: Snowflake) async throws {
+        guard let key = Self.emojiKey(id) else { throw APIError.internalFailure }
+        try await beginUpload(of: "\(id)", at: key)
+        try await storage.put(
+            UploadedContent(ByteBuffer(bytes: picture.bytes)), at: key, contentType: picture.header.format.contentType)
+    }
+
+    /// Forgets the picture of an emoji or a sticker that is gone. One that cannot be reached now goes later.
     func forgetEmoji(_ id: EmojiID) async {
         if let key = Self.emojiKey(id) { try? await storage.delete(key) }
     }
 
-    /// Where the picture of an emoji is kept.
+    /// Where the picture of an emoji or a sticker is kept.
     static func emojiKey(_ id: EmojiID) -> ObjectKey? { ObjectKey(["emojis", "\(id)"]) }
 
-    private static func bytes(of value: JSON, field: String) throws(APIError) -> [UInt8] {
+    static func bytes(of value: JSON, field: String) throws(APIError) -> [UInt8] {
         guard let text = value.stringValue, let bytes = DataURI.decode(text) else {
             throw .form([field], code: "IMAGE_INVALID", message: "Must be an image as a base64 data URI.")
         }

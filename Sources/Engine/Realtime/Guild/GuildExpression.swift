@@ -1,0 +1,49 @@
+import FluxCore
+
+/// A custom emoji or a sticker: a named picture of a guild. Discord calls both expressions, and one permission manages them.
+protocol GuildExpression: Equatable, Audited {
+    static var limit: Int { get }
+    static var unknown: APIError { get }
+    static var tooMany: APIError { get }
+    /// The event that carries a guild's whole list, and the list's key in it.
+    static var event: (kind: EventKind, key: StaticString) { get }
+    static func all(in state: GuildState) -> [Snowflake: Self]
+
+    var id: Snowflake { get }
+    var creatorID: UserID? { get }
+    var changed: GuildChange { get }
+    var deleted: GuildChange { get }
+    /// Takes the fields that a body may set. A new expression has an empty name, and needs one.
+    mutating func read(from reader: inout BodyReader)
+    func write(to writer: inout JSONWriter, creator: User?)
+}
+
+extension GuildEmoji: GuildExpression {
+    static var limit: Int { GuildLimits.emojis }
+    static var unknown: APIError { .unknownEmoji }
+    static var tooMany: APIError { .tooManyEmojis }
+    static var event: (kind: EventKind, key: StaticString) { (.guildEmojisUpdate, "emojis") }
+    static func all(in state: GuildState) -> [Snowflake: Self] { state.emojis }
+
+    var changed: GuildChange { .emojiChanged(self) }
+    var deleted: GuildChange { .emojiDeleted(id) }
+
+    mutating func read(from reader: inout BodyReader) {
+        let field = reader.string("name", length: 2...32)
+        guard let new = name.isEmpty ? reader.require("name", field) : field.value else { return }
+        if !Emoji.isName(new) {
+            reader.refuse("name", code: "BASE_TYPE_INVALID", message: "Use letters, digits and underscores.")
+        }
+        name = new
+    }
+}
+
+extension Sticker: GuildExpression {
+    static var unknown: APIError { .unknownSticker }
+    static var tooMany: APIError { .tooManyStickers }
+    static var event: (kind: EventKind, key: StaticString) { (.guildStickersUpdate, "stickers") }
+    static func all(in state: GuildState) -> [Snowflake: Self] { state.stickers }
+
+    var changed: GuildChange { .stickerChanged(self) }
+    var deleted: GuildChange { .stickerDeleted(id) }
+}

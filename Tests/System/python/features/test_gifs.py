@@ -1,0 +1,86 @@
+"""What a GIF picker shows: a guild's own GIFs, and those of a provider on loopback."""
+import json
+
+import httpx
+import pytest
+from client import Client
+from klipy import Klipy, gif
+
+VIEW_CHANNEL, READ_HISTORY = 1 << 10, 1 << 16
+
+
+def upload(who, channel, name, content=None):
+    return who.post(f"/channels/{channel}/messages", files={"files[0]": (name, content or gif())})
+
+
+def titles(who, guild, **query):
+    return [one["title"] for one in who.get(f"/guilds/{guild}/gifs", params=query)["gifs"]]
+
+
+def test_a_guilds_gifs_come_from_the_channels_that_one_may_read(club):
+    owner, member, guild = club.owner, club.member, club.guild
+    for name, denied in [("hidden", VIEW_CHANNEL), ("past", READ_HISTORY)]:
+        closed = {"name": name, "permission_overwrites": [{"id": guild, "type": 0, "deny": str(denied)}]}
+        upload(owner, owner.post(f"/guilds/{guild}/channels", closed)["id"], f"{name}.gif")
+    for name in "Happy_cat.gif", "dog.GIF", "SPOILER_end.gif", "still.png":
+        upload(member, club.channel, name)
+    upload(member, club.channel, "text.gif", b"no picture")
+    again = upload(member, club.channel, "Happy_cat.gif")
+    assert titles(owner, guild) == ["Happy_cat", "dog", "past", "hidden"]
+    assert titles(member, guild) == ["Happy_cat", "dog"]
+    assert titles(member, guild, q="%") == titles(member, guild, q="hidden") == []
+    url = again["attachments"][0]["url"]
+    assert member.get(f"/guilds/{guild}/gifs?q=CAT+happy") == {
+        "gifs": [{"title": "Happy_cat", "url": url, "proxy_url": url, "width": 4, "height": 3}], "has_more": False}
+    member.delete(f"/channels/{club.channel}/messages/{again['id']}")
+    assert titles(member, guild) == ["dog", "Happy_cat"]
+    for query in "q=" + "x" * 101, "q=%00", "page=0", "page=101":
+        assert member.refusal("GET", f"/guilds/{guild}/gifs?{query}") == (400, 50035)
+    assert member.get("/gifs/provider") == {"name": None} and member.get("/gifs/search?q=cat") == {"gifs": [], "has_more": False}
+
+
+@pytest.mark.long
+def test_a_guilds_gifs_come_in_pages(club):
+    for number in range(25):
+        upload(club.member, club.channel, f"{number}.gif")
+    assert club.member.get(f"/guilds/{club.guild}/gifs")["has_more"]
+    assert titles(club.member, club.guild) + titles(club.member, club.guild, page=2) == [str(n) for n in range(24, -1, -1)]
+
+
+@pytest.fixture
+def klipy():
+    provider = Klipy()
+    yield provider
+    provider.stop()
+
+
+@pytest.mark.long
+def test_the_node_relays_a_provider_and_keeps_its_key(klipy, own_cluster):
+    [node] = own_cluster(1, *klipy.options, "--set", "logging.level=trace").nodes
+    ada, answers = Client(node.url).register(), []
+
+    def search(**query):
+        answers.append(ada.request("GET", "/gifs/search", params=query))
+        return answers[-1]
+
+    assert ada.get("/gifs/provider") == {"name": "KLIPY"}
+    page = search(q=" cats  & dogs?").json()
+    assert search(q="cats & dogs?").json() == page, "from the cache"
+    assert [query for _, query in klipy.requests] == [{"q": "cats & dogs?", "page": "1", "per_page": "24", "content_filter": "medium"}]
+    first = page["gifs"][0]
+    assert (len(page["gifs"]), page["has_more"], first["title"], first["url"]) == (24, True, "cats & dogs? 0", f"{klipy.url}/md/0.gif")
+    assert first["proxy_url"].startswith(f"{node.url}/external/")
+    assert httpx.get(first["proxy_url"], trust_env=False).headers["content-type"].startswith("image/")
+    trending = search(page=2).json()
+    assert (trending["gifs"][0]["title"], trending["has_more"]) == ("trending 24", False)
+
+    script = {"file": {"md": {"gif": {"url": "javascript:alert(1)", "width": 1, "height": 1}}}}
+    klipy.answer = 200, json.dumps({"data": {"data": [klipy.item(klipy.key), script, {"type": "ad"}, 7, klipy.item("good")]}}).encode()
+    assert [one["title"] for one in search(q="odd").json()["gifs"]] == ["good"]
+    for klipy.answer in [(401, f"{klipy.key} is wrong".encode()), (200, klipy.key.encode()), (200, b"{}"), (200, b" " * (2 << 20))]:
+        assert search(q="broken").status_code == 502
+    klipy.stop()
+    assert search(q="away").status_code == 502
+    log = node.log.read_text()
+    assert "GIF search failed" in log
+    assert not any(klipy.key in text for text in [log, *(f"{one.headers} {one.text}" for one in answers)])
