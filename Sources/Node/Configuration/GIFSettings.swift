@@ -25,10 +25,10 @@ extension ConfigurationSchema {
     static let gifs: [ConfigurationKey] = [
         ConfigurationKey(
             "gifs.api_key", optional: .secret("an API key"), \.gifs.key, secret: true,
-            "Your key at KLIPY. Nothing: the picker has only favourites and a guild's own GIFs."),
+            "Your key at KLIPY. If unset, the picker has only favourites and a guild's own GIFs."),
         ConfigurationKey(
-            "gifs.api_key_file", optional: .path, \.gifs.keyFile, "A file that holds it, instead of api_key."),
-        ConfigurationKey("gifs.api_url", .text("an https:// URL"), \.gifs.url, "Where KLIPY's API is."),
+            "gifs.api_key_file", optional: .path, \.gifs.keyFile, "A file that contains it, instead of api_key."),
+        ConfigurationKey("gifs.api_url", .text("an https:// URL"), \.gifs.url, "The URL of KLIPY's API."),
         ConfigurationKey(
             "gifs.content_filter", .choice(), \.gifs.contentFilter, "How strictly KLIPY filters its results."),
     ]

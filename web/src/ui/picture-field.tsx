@@ -80,7 +80,7 @@ export function PictureField({ label, hint, hasPicture, onChange, children, ...s
   );
 }
 
-function readAsDataUrl(file: File): Promise<string> {
+export function readAsDataUrl(file: Blob): Promise<string> {
   return new Promise((done, failed) => {
     const reader = new FileReader();
     reader.onload = () => done(String(reader.result));

@@ -37,8 +37,10 @@ export const Permission = {
   manageThreads: bit(34),
   createThreads: bit(35),
   createPrivateThreads: bit(36),
+  useOtherStickers: bit(37),
   sendInThreads: bit(38),
   timeOutMembers: bit(40),
+  sendVoiceMessages: bit(46),
   sendPolls: bit(49),
   pinMessages: bit(51),
   bypassSlowMode: bit(52),
@@ -46,12 +48,15 @@ export const Permission = {
 
 const named = [...Array(39).keys(), 40, 46, 49, 50, 51, 52];
 export const allPermissions = named.reduce((all, index) => all | bit(index), 0n);
-export const defaultPermissions = [0, 6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 35, 36, 38, 49].reduce(
+export const defaultPermissions = [0, 6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 35, 36, 37, 38, 46, 49].reduce(
   (a, b) => a | bit(b),
   0n,
 );
 /** The permissions of the people in a direct message. */
-export const directPermissions = [6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 31, 49].reduce((a, b) => a | bit(b), 0n);
+export const directPermissions = [6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 31, 37, 46, 49].reduce(
+  (a, b) => a | bit(b),
+  0n,
+);
 
 const whileTimedOut = Permission.viewChannel | Permission.readHistory;
 const needSending = Permission.sendSpoken | Permission.attachFiles | Permission.embedLinks | Permission.mentionEveryone;

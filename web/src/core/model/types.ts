@@ -110,6 +110,19 @@ export interface Emoji {
   animated?: boolean;
 }
 
+/** What a message keeps of a sticker. */
+export interface StickerItem {
+  id: Id;
+  name: string;
+  /** 1: PNG, 2: APNG, 4: GIF. */
+  format_type: number;
+}
+
+export interface Sticker extends StickerItem {
+  description: string | null;
+  tags: string;
+}
+
 export interface Guild {
   id: Id;
   name: string;
@@ -120,13 +133,22 @@ export interface Guild {
   system_channel_id: Id | null;
   features: string[];
   emojis: (Emoji & { id: Id })[];
+  /** A snapshot of an older version lacks them. */
+  stickers?: Sticker[];
   member_count?: number;
   large?: boolean;
   /** Its owner cannot be reached for the moment. */
   unavailable?: boolean;
 }
 
-export interface Attachment {
+/** What the file of a voice message says about its sound. */
+export interface Recording {
+  duration_secs: number;
+  /** Loudness over time, a byte a sample, in base64. */
+  waveform: string;
+}
+
+export interface Attachment extends Partial<Recording> {
   id: Id;
   filename: string;
   size: number;
@@ -169,6 +191,7 @@ export const suppressEmbedsFlag = 4;
 
 /** The flag of a message that notifies nobody. */
 export const silentFlag = 4096;
+export const voiceFlag = 8192;
 
 export const MessageType = {
   plain: 0,
@@ -198,6 +221,7 @@ export interface Message {
   mention_roles: Id[];
   attachments: Attachment[];
   embeds: Embed[];
+  sticker_items?: StickerItem[];
   reactions?: Reaction[];
   type: number;
   flags: number;
@@ -207,7 +231,9 @@ export interface Message {
   message_reference?: { type?: number; channel_id: Id; message_id?: Id; guild_id?: Id };
   referenced_message?: Message | null;
   /** The content of a forwarded message. */
-  message_snapshots?: { message: Pick<Message, "content" | "attachments" | "embeds" | "timestamp" | "flags"> }[];
+  message_snapshots?: {
+    message: Pick<Message, "content" | "attachments" | "embeds" | "sticker_items" | "timestamp" | "flags">;
+  }[];
   /** The command that a bot answers. */
   interaction?: { name: string; user: User };
   seq?: number;
@@ -224,7 +250,7 @@ export function isUserMessage({ type }: Message): boolean {
   return type === MessageType.plain || type === MessageType.reply || (type >= 20 && type !== MessageType.pollResult);
 }
 
-/** The text that stands for a message in a reply or a notification: its content, or its poll's question. */
+/** A message's text: its content, or its poll's question. */
 export function textOf(message: { content: string; poll?: { question: { text?: string | null } } }): string {
   return message.content || message.poll?.question.text || "";
 }

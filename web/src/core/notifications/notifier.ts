@@ -1,8 +1,8 @@
 import { noticeStrings } from "strings/notice";
 import { serverNow } from "../clock";
 import { getStrings } from "../i18n/strings";
+import { summaryOf } from "../model/summary";
 import type { Id, Message } from "../model/types";
-import { textOf } from "../model/types";
 import type { MemoryStore } from "../store/memory-store";
 import type { LocalNotifications } from "./local-notifications";
 import { recentUnread, shouldNotify } from "./should-notify";
@@ -70,7 +70,7 @@ export class Notifier {
       body:
         messages.length > 1
           ? getStrings(noticeStrings).more(messages.length)
-          : this.#notifications.describe(textOf(last), guild) || getStrings(noticeStrings).file,
+          : this.#notifications.describe(summaryOf(last), guild) || getStrings(noticeStrings).file,
       // A later one of the same channel takes the place of this one.
       tag: last.channel_id,
       data: path,

@@ -2,7 +2,7 @@ import type { Api } from "../api/api";
 import type { Upload } from "../api/upload";
 import type { SendAck } from "../gateway/gateway";
 import { type LogResponse, logPageSize } from "../history/log";
-import { type Emoji, type Message, type OwnUser, silentFlag } from "../model/types";
+import { type Emoji, type Message, type OwnUser, silentFlag, voiceFlag } from "../model/types";
 import type { Job } from "./queue";
 
 /** A finished job's result, in the form of its gateway event. */
@@ -95,12 +95,19 @@ export class JobSender {
       enforce_nonce: true,
       ...reply,
       ...(job.silent && { flags: silentFlag }),
+      ...(job.files[0]?.recording && { flags: voiceFlag }),
+      ...(job.sticker && { sticker_ids: [job.sticker.id] }),
     };
     if (files.length === 0) {
       return this.#stored(job, await this.#deps.send({ ...body, channel_id: job.channel }));
     }
     const form = new FormData();
-    const attachments = job.files.map(({ name, description }, id) => ({ id, filename: name, description }));
+    const attachments = job.files.map(({ name, description, recording }, id) => ({
+      id,
+      filename: name,
+      description,
+      ...recording,
+    }));
     form.append("payload_json", JSON.stringify({ ...body, attachments }));
     for (const [index, file] of files.entries()) form.append(`files[${index}]`, file, job.files[index]?.name);
     return this.#deps.upload<Message>(`/channels/${job.channel}/messages`, form, onProgress, signal);
@@ -121,6 +128,7 @@ export class JobSender {
       mention_roles: [],
       attachments: [],
       embeds: [],
+      ...(job.sticker && { sticker_items: [job.sticker] }),
       type: job.reply ? 19 : 0,
       flags: job.silent ? silentFlag : 0,
       nonce: job.key,

@@ -1,6 +1,7 @@
 import { ApiError, unreadableFileCode } from "../api/api";
 import { isSameEmoji } from "../history/block";
 import type { LogPosition } from "../history/log";
+import { summaryOf } from "../model/summary";
 import type { Emoji, Id, Message } from "../model/types";
 import { batch, Cell } from "../reactive";
 import { applyPending } from "./apply-pending";
@@ -90,16 +91,17 @@ export class LocalOutbox implements Outbox {
   }
 
   send(channel: Id, draft: Draft, silent = false): void {
-    const files = draft.files.map(({ file, description }) => {
+    const files = draft.files.map(({ file, ...about }) => {
       const key = newKey();
       this.#blobs.set(key, file);
-      return { key, name: file.name, size: file.size, type: file.type, ...(description && { description }) };
+      return { key, name: file.name, size: file.size, type: file.type, ...about };
     });
     this.#add(channel, {
       deed: "send",
       content: draft.content,
       reply: draft.reply ?? null,
       files,
+      ...(draft.sticker && { sticker: draft.sticker }),
       ...(silent && { silent }),
     });
   }
@@ -449,12 +451,13 @@ export class LocalOutbox implements Outbox {
         ? {
             message: repliedTo.id,
             author: repliedTo.author.global_name || repliedTo.author.username,
-            content: repliedTo.content,
+            content: summaryOf(repliedTo),
             mention: job.reply?.mention ?? false,
           }
         : null,
       files,
       ...(job.forward && { forward: job.forward }),
+      ...(job.sticker && { sticker: job.sticker }),
       ...(job.silent && { silent: true }),
       writtenAt: job.writtenAt,
       state: job.refusal ? "failed" : inFlight ? "sending" : "waits",

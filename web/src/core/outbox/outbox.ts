@@ -1,4 +1,4 @@
-import type { Id, Message } from "../model/types";
+import type { Id, Message, Recording, StickerItem } from "../model/types";
 
 /** A file that goes with a message. `progress`: the share that has been sent, 0 to 1. */
 export interface OutgoingFile {
@@ -22,6 +22,7 @@ export interface PendingMessage {
   readonly files: readonly OutgoingFile[];
   /** The message that this one passes on; then it has nothing of its own. */
   readonly forward?: Message;
+  readonly sticker?: StickerItem;
   readonly silent?: boolean;
   readonly writtenAt: number;
   /** `waits`: queued or offline. `failed`: rejected by the server; it stays until it is retried or cancelled. */
@@ -35,12 +36,15 @@ export interface DraftFile {
   readonly file: File;
   /** A description of the file, for those who cannot see it. */
   readonly description?: string;
+  /** Makes the message a voice message, which has nothing but this file. */
+  readonly recording?: Recording;
 }
 
 export interface Draft {
   readonly content: string;
   readonly files: readonly DraftFile[];
   readonly reply?: { message: Message; mention: boolean };
+  readonly sticker?: StickerItem;
 }
 
 /** A rejected edit, deletion or reaction. `text` is the edit's content, so that it is not lost. */

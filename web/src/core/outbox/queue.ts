@@ -1,6 +1,6 @@
 import { ApiError } from "../api/api";
 import type { LogPosition } from "../history/log";
-import type { Emoji, Id, Message } from "../model/types";
+import type { Emoji, Id, Message, Recording, StickerItem } from "../model/types";
 
 /** A file's metadata. Its bytes are stored separately, under `key`. */
 export interface StoredFile {
@@ -9,6 +9,7 @@ export interface StoredFile {
   readonly size: number;
   readonly type: string;
   readonly description?: string;
+  readonly recording?: Recording;
 }
 
 /** An action that the server has not confirmed. It is stored in IndexedDB and read by other versions, so the field names must stay. */
@@ -33,6 +34,7 @@ export type JobAction =
       readonly files: readonly StoredFile[];
       /** The message that this one passes on. */
       readonly forward?: Message;
+      readonly sticker?: StickerItem;
       readonly silent?: boolean;
     }
   | { readonly deed: "edit"; readonly message: Id; readonly content: string }

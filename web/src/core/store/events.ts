@@ -60,6 +60,9 @@ const reducers: Record<string, (store: MemoryStore, d: never) => void> = {
     if (d.unavailable) store.guilds.update(d.id, (guild) => ({ ...guild, unavailable: true }));
     else dropGuild(store, d.id);
   },
+  GUILD_STICKERS_UPDATE(store, d: OfGuild<Required<Pick<Guild, "stickers">>>) {
+    store.guilds.update(d.guild_id, (guild) => ({ ...guild, stickers: d.stickers }));
+  },
   GUILD_EMOJIS_UPDATE(store, d: OfGuild<Pick<Guild, "emojis">>) {
     store.guilds.update(d.guild_id, (guild) => ({ ...guild, emojis: d.emojis }));
   },

@@ -237,7 +237,7 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
             <span className="hidden">{leftLabel}</span>
           </span>
         )}
-        <Slot name="composer-tool" props={{ channel, guild }} />
+        <Slot name="composer-tool" props={{ channel, guild, onSent }} />
         <IconButton
           icon="emoji"
           label={t.emoji}

@@ -11,6 +11,7 @@ import { pathOf, sources } from "./path";
 import { formatBytes } from "./size";
 
 const Blur = lazy(() => import("./blur").then((view) => view.Blur));
+const VoicePlayer = lazy(() => import("./voice-player").then((view) => view.VoicePlayer));
 const Lightbox = lazy(() => import("./viewer").then((view) => view.Lightbox));
 
 /** One picture may have this much room; several share it. */
@@ -118,6 +119,15 @@ function Other({ file }: { file: Attachment }) {
         <Icon name="eye" />
         {t.covered}
       </button>
+    );
+  }
+  if (file.waveform) {
+    return (
+      <div className="voice-player">
+        <Boundary>
+          <VoicePlayer file={file} />
+        </Boundary>
+      </div>
     );
   }
   if (kind === "video") {

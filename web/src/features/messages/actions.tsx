@@ -18,7 +18,7 @@ import { EmojiPopover } from "../emoji/popover";
 import { useContributions } from "../slots/slots";
 import { type ChannelContextValue, useChannelContext } from "./channel-context";
 import { JumpToDate } from "./jump-to-date";
-import { isText, useMessagePermissions } from "./permissions";
+import { isEditable, isText, useMessagePermissions } from "./permissions";
 import { QuickReactions } from "./quick-reactions";
 import { useHasToolbar, useShiftHeld } from "./toolbar";
 
@@ -60,7 +60,9 @@ export function Actions({ message, isOwn, isOver, hasFocus, at, onClose }: Actio
             onClick={(event) => react(event.currentTarget)}
           />
         )}
-        {isOwn && isText(message) && <IconButton icon="edit" label={t.edit} onClick={() => context.edit(message)} />}
+        {isOwn && isEditable(message) && (
+          <IconButton icon="edit" label={t.edit} onClick={() => context.edit(message)} />
+        )}
         {permissions.write && !isOwn && (
           <IconButton icon="answer" label={t.answer} shortcut="R" onClick={() => context.reply(message)} />
         )}
@@ -122,7 +124,7 @@ function MessageMenu({
       shortcut: "F",
       run: () => showOverlay({ type: "forward", message }),
     },
-    isOwn && isText(message) && { label: t.edit, icon: "edit", shortcut: "↑", run: () => context.edit(message) },
+    isOwn && isEditable(message) && { label: t.edit, icon: "edit", shortcut: "↑", run: () => context.edit(message) },
     permissions.pin &&
       (message.pinned || isUserMessage(message)) && {
         label: message.pinned ? t.unpin : t.pin,

@@ -2,8 +2,8 @@ import { useEffect, useRef, useState } from "react";
 import { messageStrings } from "strings/message";
 import { serverNow } from "../../core/clock";
 import { getStrings } from "../../core/i18n/strings";
+import { summaryOf } from "../../core/model/summary";
 import type { Id, Message } from "../../core/model/types";
-import { textOf } from "../../core/model/types";
 import { excerpt } from "../markdown/excerpt";
 import { namesIn } from "../markdown/names";
 import { authorName, isBlocked } from "./author";
@@ -28,7 +28,7 @@ export function Announcer({ messages, guild, me }: { messages: readonly Message[
     setTimeout(() => {
       const message = waiting.current ?? last;
       waiting.current = undefined;
-      const text = excerpt(textOf(message), namesIn(guild)) || getStrings(messageStrings).filesOnly;
+      const text = excerpt(summaryOf(message), namesIn(guild)) || getStrings(messageStrings).filesOnly;
       setAnnouncement(getStrings(messageStrings).said({ name: authorName(message, guild), text }));
     }, throttleMs);
   }, [last, isNews, guild]);

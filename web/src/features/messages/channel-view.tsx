@@ -27,7 +27,7 @@ import { ChannelSession } from "./channel-session";
 import { DateDivider } from "./day";
 import { MessageView } from "./message";
 import { cancelToDraft, PendingView } from "./pending";
-import { isText, useMessagePermissions } from "./permissions";
+import { isEditable, isText, useMessagePermissions } from "./permissions";
 import { firstAfter } from "./read-tracker";
 import { receiptsAt } from "./receipts";
 import { grouping, type Row } from "./rows";
@@ -147,8 +147,8 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
   const editLast = useCallback(() => {
     const last = shown.current.findLast(
       (row) =>
-        ("pending" in row && !row.pending.forward) ||
-        ("message" in row && isText(row.message) && isOwn(row.message, me)),
+        ("pending" in row && !row.pending.forward && !row.pending.sticker) ||
+        ("message" in row && isEditable(row.message) && isOwn(row.message, me)),
     );
     if (!last) return;
     if ("pending" in last && cancelToDraft(last.pending)) return;

@@ -20,6 +20,7 @@ import { roleColorProps } from "../../ui/tint";
 import { useValue } from "../../ui/value";
 import { userButtonProps } from "../avatars/user-handlers";
 import { Attachments } from "../files/attachments";
+import { Stickers } from "../files/stickers";
 import { Markdown } from "../markdown/markdown";
 import { Slot } from "../slots/slots";
 import { authorName, displayAuthor, isBlocked } from "./author";
@@ -154,6 +155,7 @@ function UserMessage({ message, id, isContinued, isEdited, editText }: MessageVi
           )}
           {message.message_snapshots && <Forwarded message={message} />}
           {message.attachments.length > 0 && <Attachments files={message.attachments} />}
+          <Stickers items={message.sticker_items} />
           {!(message.flags & suppressEmbedsFlag) && <Embeds embeds={message.embeds} />}
         </div>
         <Slot name="message" props={{ message, guild: context.guild }} />

@@ -11,6 +11,7 @@ import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { MemberAvatar } from "../avatars/member-avatar";
+import { Stickers } from "../files/stickers";
 import { excerpt } from "../markdown/excerpt";
 import { Markdown } from "../markdown/markdown";
 import { namesIn } from "../markdown/names";
@@ -54,6 +55,7 @@ export const PendingView = memo(function PendingView({
         <div id={`${id}text`}>
           {pending.content && <Markdown text={pending.content} guild={context.guild} />}
           {pending.forward && <Forwarded message={pending.forward} />}
+          {pending.sticker && <Stickers items={[pending.sticker]} />}
           {pending.files.length > 0 && (
             <Boundary>
               <UploadProgress files={pending.files} isSending={pending.state === "sending"} />

@@ -1,11 +1,16 @@
 import { Permission } from "../../core/model/permissions";
-import { ChannelType, type Id, isUserMessage, type Message } from "../../core/model/types";
+import { ChannelType, type Id, isUserMessage, type Message, voiceFlag } from "../../core/model/types";
 import { client } from "../../core/start";
 import { useValue } from "../../ui/value";
 
-/** Whether a message can be forwarded, and edited by its author. A poll cannot: its votes belong to its question. */
+/** Whether a message can be forwarded. A poll cannot: its votes belong to its question. */
 export function isText(message: Message): boolean {
   return isUserMessage(message) && !("poll" in message);
+}
+
+/** Whether its author can edit a message. */
+export function isEditable(message: Message): boolean {
+  return isText(message) && !(message.flags & voiceFlag);
 }
 
 export function useMessagePermissions(channel: Id) {

@@ -1,6 +1,6 @@
 import { messageStrings } from "strings/message";
+import { summaryOf } from "../../core/model/summary";
 import type { Message } from "../../core/model/types";
-import { textOf } from "../../core/model/types";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { excerpt } from "../markdown/excerpt";
@@ -14,7 +14,7 @@ export function ReplyPreview({ message }: { message: Message }) {
   const repliedTo = message.referenced_message;
   const name = useValue(() => repliedTo && authorName(repliedTo, context.guild), [repliedTo, context.guild]);
   const text = useValue(
-    () => repliedTo && excerpt(textOf(repliedTo), namesIn(context.guild)),
+    () => repliedTo && excerpt(summaryOf(repliedTo), namesIn(context.guild)),
     [repliedTo, context.guild],
   );
   const isHidden = useValue(() => repliedTo && isBlocked(repliedTo.author.id), [repliedTo]);

@@ -12,6 +12,7 @@ import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { Attachments } from "../files/attachments";
+import { Stickers } from "../files/stickers";
 import { Markdown } from "../markdown/markdown";
 import { authorName, displayAuthor } from "../messages/author";
 
@@ -70,6 +71,7 @@ function Pin({ message, guild }: { message: Message; guild: Id | undefined }) {
       </p>
       {textOf(message) && <Markdown text={textOf(message)} guild={guild} />}
       <Attachments files={message.attachments} />
+      <Stickers items={message.sticker_items} />
     </>
   );
 }

@@ -20,8 +20,8 @@ export interface Slots {
   notice: Slots["message"];
   /** Above the field. A `keydown` listener on `field`, or a `submit` listener on its form, takes the event with `preventDefault`. */
   composer: InChannel & { text: string; setText(text: string): void; field: HTMLTextAreaElement; onSent(): void };
-  /** Beside the emoji button. */
-  "composer-tool": InChannel;
+  /** Beside the emoji button. A tool that sends a message calls `onSent`. */
+  "composer-tool": InChannel & { onSent(): void };
   /** Among the buttons above a channel. */
   header: InChannel;
   /** At the end of those buttons. */

@@ -10,6 +10,7 @@ import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { Attachments } from "../files/attachments";
+import { Stickers } from "../files/stickers";
 import { Markdown } from "../markdown/markdown";
 import { cacheThread } from "./actions";
 
@@ -60,6 +61,7 @@ export function Starter({ channel, guild }: { channel: Id; guild: Id | undefined
       </p>
       <Markdown text={data.content} guild={guild} />
       <Attachments files={data.attachments} />
+      <Stickers items={data.sticker_items} />
     </blockquote>
   );
 }

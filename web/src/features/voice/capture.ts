@@ -8,6 +8,11 @@ const errorsByName: Record<string, CaptureError> = {
   NotFoundError: "missing",
 };
 
+/** Why `openDevice` failed. */
+export function captureError(error: unknown): CaptureError {
+  return isSecureContext ? (errorsByName[(error as Error).name] ?? "busy") : "insecure";
+}
+
 /** A microphone or a camera. It lives apart from the connection, so reconnecting never asks the browser for it again. */
 export class Capture {
   readonly track = new Cell<MediaStreamTrack | undefined>(undefined);
@@ -38,14 +43,13 @@ export class Capture {
       track?.addEventListener("ended", () => this.reopen());
       this.track.set(track);
     } catch (error) {
-      if (generation === this.#generation)
-        this.error.set(isSecureContext ? (errorsByName[(error as Error).name] ?? "busy") : "insecure");
+      if (generation === this.#generation) this.error.set(captureError(error));
     }
   }
 }
 
 /** Falls back to the system's device when the chosen one is gone. */
-async function openDevice(wanted: MediaStreamConstraints): Promise<MediaStream> {
+export async function openDevice(wanted: MediaStreamConstraints): Promise<MediaStream> {
   try {
     return await navigator.mediaDevices.getUserMedia(wanted);
   } catch (error) {

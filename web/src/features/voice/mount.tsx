@@ -1,6 +1,7 @@
 import { voiceEntryStrings } from "strings/voiceEntry";
 import { subscribe } from "../../core/event-bus";
 import { getStrings } from "../../core/i18n/strings";
+import { Permission } from "../../core/model/permissions";
 import { type Channel, type Id, isVoice } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Boundary, lazy } from "../../ui/boundary";
@@ -9,6 +10,7 @@ import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { contribute, mount } from "../slots/slots";
 import { icons } from "./icons";
+import { RecordButton } from "./record-button";
 import { incomingCall, voiceSession, voiceStatesIn } from "./state";
 
 const load = () => import("./lazy");
@@ -23,6 +25,11 @@ const join = (channel: Channel | undefined) =>
   channel && tryOrToast(getStrings(voiceEntryStrings).notJoined, async () => (await load()).join(channel));
 const isLive = (channel: Id) => voiceStatesIn(channel).length > 0 || voiceSession.get()?.channel === channel;
 
+function mayRecord({ channel }: { channel: Id }): boolean {
+  const needed = Permission.sendVoiceMessages | Permission.attachFiles;
+  return "MediaRecorder" in window && (client.store.permissions({ channel }) & needed) === needed;
+}
+
 function StartCall({ channel }: { channel: Id }) {
   return (
     <IconButton
@@ -35,6 +42,7 @@ function StartCall({ channel }: { channel: Id }) {
 
 subscribe({ CHANNEL_PRESSED: (channel: Channel) => isVoice(channel) && join(channel) });
 mount("header", StartCall, ({ channel, guild }) => !guild && !isLive(channel));
+mount("composer-tool", RecordButton, mayRecord);
 mount("room", Room, ({ channel }) => isVoice(channel) || isLive(channel.id));
 mount("channel-link", VoiceMembers, ({ channel }) => isVoice(channel) && voiceStatesIn(channel.id).length);
 mount("side", Panel, () => voiceSession.get());

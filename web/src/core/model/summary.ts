@@ -1,0 +1,10 @@
+import { noticeStrings } from "strings/notice";
+import { getStrings } from "../i18n/strings";
+import { type Message, textOf, voiceFlag } from "./types";
+
+/** What stands for a message in a reply or a notification. Empty for one of files or embeds alone. */
+export function summaryOf(message: Message): string {
+  const t = getStrings(noticeStrings);
+  const sticker = message.sticker_items?.[0];
+  return textOf(message) || (sticker ? t.sticker(sticker.name) : message.flags & voiceFlag ? t.voice : "");
+}

@@ -1,0 +1,58 @@
+import { stickerSettingsStrings } from "strings/stickerSettings";
+import type { Id, Sticker } from "../../core/model/types";
+import { client } from "../../core/start";
+import { Button, IconButton } from "../../ui/button";
+import { ConfirmDialog } from "../../ui/dialog";
+import { openDialog } from "../../ui/dialog-host";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
+import { useValue } from "../../ui/value";
+import { stickerPath } from "../files/stickers";
+import { StickerForm } from "./sticker-form";
+
+/** A community's stickers. The list follows GUILD_STICKERS_UPDATE. */
+export function StickersPage({ guild }: { guild: Id }) {
+  const t = useStrings(stickerSettingsStrings);
+  const stickers = useValue(() => client.store.guilds.get(guild)?.stickers, [guild]) ?? [];
+  const edit = (sticker?: Sticker) =>
+    openDialog((close) => <StickerForm guild={guild} sticker={sticker} onClose={close} />);
+  const remove = ({ id, name }: Sticker) =>
+    openDialog((close) => (
+      <ConfirmDialog
+        title={t.remove(name)}
+        confirmLabel={t.removeAnswer}
+        danger
+        onClose={close}
+        onConfirm={() => tryOrToast(t.notRemoved, () => client.api.delete(`/guilds/${guild}/stickers/${id}`))}
+      >
+        <p>{t.removeText}</p>
+      </ConfirmDialog>
+    ));
+  return (
+    <div className="sheet">
+      <p>{t.about}</p>
+      <div className="start-line">
+        <Button icon="add" onClick={() => edit()}>
+          {t.upload}
+        </Button>
+      </div>
+      {stickers.length === 0 ? (
+        <p>{t.none}</p>
+      ) : (
+        <ul className="options">
+          {stickers.map((sticker) => (
+            <li key={sticker.id} className="option">
+              <img className="sticker-sample" src={stickerPath(sticker)} alt="" loading="lazy" />
+              <span dir="auto">
+                <b>{sticker.name}</b>
+                <small>{sticker.description || sticker.tags}</small>
+              </span>
+              <IconButton icon="edit" label={t.edit(sticker.name)} onClick={() => edit(sticker)} />
+              <IconButton icon="delete" label={t.remove(sticker.name)} onClick={() => remove(sticker)} />
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}

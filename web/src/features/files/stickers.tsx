@@ -1,0 +1,24 @@
+import { useState } from "react";
+import { noticeStrings } from "strings/notice";
+import type { StickerItem } from "../../core/model/types";
+import { useStrings } from "../../ui/strings";
+
+const gifFormat = 4;
+
+export const stickerPath = ({ id, format_type }: StickerItem): string =>
+  `/stickers/${id}.${format_type === gifFormat ? "gif" : "png"}`;
+
+export function Stickers({ items }: { items: readonly StickerItem[] | undefined }) {
+  // biome-ignore lint/suspicious/noArrayIndexKey: a message may show one sticker twice
+  return items?.map((item, index) => <StickerPicture key={index} item={item} />);
+}
+
+/** A deleted sticker leaves its name, in a box of the same size. */
+function StickerPicture({ item }: { item: StickerItem }) {
+  const name = useStrings(noticeStrings).sticker(item.name);
+  const [isMissing, setMissing] = useState(false);
+  if (isMissing) return <span className="sticker missing">{name}</span>;
+  return (
+    <img className="sticker" src={stickerPath(item)} alt={name} title={item.name} onError={() => setMissing(true)} />
+  );
+}
