@@ -90,7 +90,7 @@ def test_a_picture_obeys_size_and_format(club):
     tag = get(url + "?width=100").headers["ETag"]
     assert [get(f"{url}?width={width}", headers={"If-None-Match": tag}).status_code for width in (100, 50)] == [304, 200]
     for query in "width=0", "height=x", "size=-1", "format=svg":
-        assert get(f"{url}?{query}").json()["code"] == 50035
+        assert get(f"{url}?{query}").content == png(400, 200)
     face = avatar(club.member, png(400, 200))
     assert seen(face + ".jpg?size=64") == ("image/jpeg", 64, 32, RED, BLUE)
     assert seen(face + ".gif")[:3] == ("image/gif", 400, 200)

@@ -42,7 +42,7 @@ public struct FileRoutes: Sendable {
         if try await adminState?.isQuarantined(attachmentID) == true { throw APIError.notFound }
         let filename = try request.text("file")
         let type = MediaType.of(filename) ?? MediaType.unknown
-        let variant = try ImageVariant(request.query)
+        let variant = ImageVariant(request.query)
         var response = FileResponse(
             tag: Self.tag(of: key.description, variant), cache: "private, max-age=31536000, immutable")
         if !MediaType.isShownInline(type) {
@@ -74,7 +74,7 @@ public struct FileRoutes: Sendable {
 
     private func image(_ source: ImageResizer.Source, to request: APIRequest, cache: String) async throws -> APIResponse
     {
-        let variant = try ImageVariant(request.query, format: Self.name(in: request).format)
+        let variant = ImageVariant(request.query, format: try Self.name(in: request).format)
         var response = FileResponse(tag: Self.tag(of: source.name, variant), cache: cache)
         if let answer = try await cached(request, variant, of: source, &response) { return answer }
         return try await response.picture(source.open(nil), to: request)

@@ -34,7 +34,7 @@ public struct ImageProxyFeature: Feature {
         guard let url = signer?.url(try request.text("url"), signedWith: try request.text("signature")),
             let address = WebAddress(url.replacing(" ", with: "%20"))
         else { throw APIError.notFound }
-        let variant = try ImageVariant(request.query)
+        let variant = ImageVariant(request.query)
         let source = ImageResizer.Source(name: url, lifetime: Self.lifetime) { range in
             do {
                 return try await resizer.cache.open(

@@ -124,18 +124,13 @@ extension ImageResizer.Source {
 
 extension ImageVariant {
     /// Reads `width`, `height`, `size`, `format` and `animated`. Nil if the request asks for none of them, and has no `format` by its path.
-    init?(_ query: QueryParameters, format implied: ImageHeader.Format? = nil) throws(APIError) {
-        let size = try query.integer("size", in: 1...Int.max)
-        let width = try query.integer("width", in: 1...Int.max) ?? size
-        let height = try query.integer("height", in: 1...Int.max) ?? size
-        let isAnimated = try query.flag("animated")
-        var format = implied
-        if let name = query["format"] {
-            format = ImageHeader.Format(extension: name)
-            guard format != nil else {
-                throw .form(["format"], code: "BASE_TYPE_CHOICES", message: "Must be one of png, jpeg, webp and gif.")
-            }
-        }
+    ///
+    /// A value that cannot be used is ignored, because programs have always got the file for it.
+    init?(_ query: QueryParameters, format implied: ImageHeader.Format? = nil) {
+        func pixels(_ name: String) -> Int? { try? query.integer(name, in: 1...Int.max) }
+        let (width, height) = (pixels("width") ?? pixels("size"), pixels("height") ?? pixels("size"))
+        let isAnimated = try? query.flag("animated")
+        let format = query["format"].flatMap { ImageHeader.Format(extension: $0) } ?? implied
         guard width != nil || height != nil || format != nil || isAnimated == false else { return nil }
         self.init(width: width, height: height, format: format, keepsAnimation: isAnimated != false)
     }
