@@ -16,6 +16,8 @@ public struct ImageProxyFeature: Feature {
     private let outgoing: OutgoingHTTP
     /// By host, so that a slow one holds up only its own pictures.
     private let downloads = FairQueue<String>(.init(running: 16, runningPerOwner: 4))
+    /// By client address first, because one member can name many hosts.
+    private let clients = FairQueue<[UInt8]>(.init(running: 32, runningPerOwner: 8))
 
     /// - Parameter signer: nil if the proxy is off.
     public init(signer: ProxySigner?, resizer: ImageResizer, outgoing: OutgoingHTTP) {
@@ -35,11 +37,12 @@ public struct ImageProxyFeature: Feature {
             let address = WebAddress(url.replacing(" ", with: "%20"))
         else { throw APIError.notFound }
         let variant = ImageVariant(request.query)
+        let client = request.context.clientAddress.limitingPrefix
         let source = ImageResizer.Source(name: url, lifetime: Self.lifetime) { range in
             do {
                 return try await resizer.cache.open(
                     .init(url, variant: "original"), range: range, lifetime: Self.lifetime
-                ) { try await download(address) }
+                ) { try await clients.run(for: client) { try await download(address) } }
             } catch is ImageCache.Failure {
                 return nil
             } catch StorageError.full {
