@@ -34,6 +34,11 @@ def send(person, channel, text):
     return person.call("POST", f"/channels/{channel}/messages", {"content": text})["id"]
 
 
+def has_loaded(picture):
+    expect(picture).to_have_js_property("complete", True)
+    return picture.evaluate("(picture) => picture.naturalWidth") > 0
+
+
 @pytest.mark.gate
 def test_a_link_gets_a_card_that_its_author_can_remove(server, people, site):
     ada = people("ada", server.nodes[0])
@@ -50,7 +55,7 @@ def test_a_link_gets_a_card_that_its_author_can_remove(server, people, site):
     card = page.locator(".preview")
     expect(card.get_by_role("link")).to_have_text("Larch hut")
     expect(card).to_contain_text(text)
-    assert site.url[7:] not in hosts
+    assert has_loaded(card.locator("img")) and site.url[7:] not in hosts
     expect(page.get_by_text("(edited)")).to_have_count(0)
     ada.check_access("a link preview")
 
@@ -59,6 +64,29 @@ def test_a_link_gets_a_card_that_its_author_can_remove(server, people, site):
     page.get_by_role("dialog").get_by_role("button", name="Remove embeds").click()
     expect(card).to_have_count(0)
     ada.until(lambda: [(one["flags"], one["embeds"]) for one in ada.stored(general)], [(4, [])])
+
+
+def test_pictures_and_videos(server, people, site):
+    ada = people("ada", server.nodes[0])
+    ada.make_account()
+    guild, general = found_club(ada)
+    wide = site.serve("/ridge.png", png(1200, 630), "image/png")
+    send(ada, general, site.page("/news", '<meta name="twitter:card" content="summary_large_image"><meta name="theme-color" content="#c60">',
+                                 site_name="Alpine News", title="The ridge path is open again", image=wide,
+                                 description="After three weeks of work, the cables below the summit have been replaced."))
+    send(ada, general, site.page("/watch", title="Crossing the glacier", site_name="Clips", image=wide, video="/player"))
+    send(ada, general, site.serve("/walk.mp4", bytes(64), "video/mp4"))
+    send(ada, general, wide)
+    page = ada.go(f"/channels/{guild}/{general}")
+
+    expect(page.get_by_role("link", name=f"Play on {site.url[7:]}")).to_have_attribute("href", f"{site.url}/watch")
+    assert page.locator("video").get_attribute("src").startswith("/external/")
+    pictures = page.get_by_role("button", name="ridge.png")
+    expect(pictures).to_have_count(2)
+    expect(page.get_by_role("link", name=wide)).to_have_count(0)
+    ada.check_access("previews of pictures and videos")
+    pictures.last.click()
+    assert has_loaded(page.get_by_role("dialog").locator("img"))
 
 
 def test_invites_and_messages_are_drawn_with_the_readers_rights(server, people):

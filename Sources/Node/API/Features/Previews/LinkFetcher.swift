@@ -88,7 +88,7 @@ final class LinkFetcher: Sendable {
     }
 
     private static func picture(_ start: [UInt8], at address: WebAddress) -> LinkPreview.Media? {
-        ImageHeader(start).map { LinkPreview.Media(address: address, width: $0.width, height: $0.height) }
+        PictureInfo(start).map { LinkPreview.Media(address: address, width: $0.width, height: $0.height) }
     }
 
     private func addOEmbed(
