@@ -217,6 +217,18 @@ mail:
   # A file that contains it, instead of password. Allowed: a path, or unset.
   password_file:
 
+# The search of the GIF picker.
+gifs:
+  # Your key at KLIPY. If unset, the picker has only favourites and a guild's own GIFs. Allowed: an API key, or
+  # unset.
+  api_key:
+  # A file that contains it, instead of api_key. Allowed: a path, or unset.
+  api_key_file:
+  # The URL of KLIPY's API. Allowed: an https:// URL.
+  api_url: https://api.klipy.com
+  # How strictly KLIPY filters its results. Allowed: one of off, low, medium, high.
+  content_filter: medium
+
 # Requests that the node makes to other servers.
 outgoing:
   # Fetch the outside pictures of embeds for their readers. Off: they are links. Allowed: on or off.
