@@ -75,7 +75,7 @@ def test_the_communitys_gifs_and_favorites(server, people):
     page.locator(".composer [type=file]").set_input_files({"name": "dance.gif", "mimeType": "image/gif", "buffer": gif(160, 120)})
     page.get_by_role("button", name="Send", exact=True).click()
     ada.until(lambda: len(ada.stored(channel)), 1)
-    page.locator(".message .picture").click(button="right")
+    page.locator(".message:has(.picture) time").click(button="right")
     page.get_by_role("menuitem", name="Add GIF to favorites").click()
     page.get_by_role("button", name="GIFs", exact=True).click()
     expect(picker(page).get_by_role("tab")).to_have_text(["Community", "Favorites", "Stickers"])
@@ -89,7 +89,7 @@ def test_the_communitys_gifs_and_favorites(server, people):
 @pytest.fixture(scope="module")
 def provided():
     provider = Klipy()
-    nodes = serve(os.environ["FLUX"], 1, [*provider.options, "--set", "outgoing.allowed_networks=127.0.0.1"])
+    nodes = serve(os.environ["FLUX"], 1, [*provider.options, "--set", "outgoing.allowed_networks=127.0.0.1", "--set", "previews.enabled=on"])
     yield provider, nodes.nodes[0]
     nodes.stop()
     provider.stop()

@@ -34,7 +34,8 @@ def test_a_guilds_gifs_come_from_the_channels_that_one_may_read(club):
         "gifs": [{"title": "Happy_cat", "url": url, "proxy_url": url, "width": 4, "height": 3}], "has_more": False}
     member.delete(f"/channels/{club.channel}/messages/{again['id']}")
     assert titles(member, guild) == ["dog", "Happy_cat"]
-    for query in "q=" + "x" * 101, "q=%00", "page=0", "page=101":
+    assert titles(member, guild, q="\0") == ["dog", "Happy_cat"], "every route ignores a parameter with NUL"
+    for query in "q=" + "x" * 101, "page=0", "page=101":
         assert member.refusal("GET", f"/guilds/{guild}/gifs?{query}") == (400, 50035)
     assert member.get("/gifs/provider") == {"name": None} and member.get("/gifs/search?q=cat") == {"gifs": [], "has_more": False}
 
