@@ -3,8 +3,8 @@ export function WaveformBars({ levels, played = 0 }: { levels: readonly number[]
   return (
     <span className="waveform" aria-hidden="true">
       {levels.map((level, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: a bar is its position
         <i
+          // biome-ignore lint/suspicious/noArrayIndexKey: a bar is its position
           key={index}
           className={index < played * levels.length ? "played" : undefined}
           style={{ height: `${level * 100}%` }}

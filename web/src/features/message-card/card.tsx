@@ -6,6 +6,7 @@ import { Avatar } from "../../ui/avatar";
 import { Icon } from "../../ui/icon";
 import { useValue } from "../../ui/value";
 import { Attachments } from "../files/attachments";
+import { Stickers } from "../files/stickers";
 import { Markdown } from "../markdown/markdown";
 
 interface CardProps {
@@ -46,6 +47,7 @@ export function MessageCard({ message, guild, title, bodyRef }: CardProps) {
         )}
         <Markdown text={shown.filter(Boolean).join("\n")} guild={guild} everyone={message.mention_everyone} />
         <Attachments files={message.attachments} />
+        <Stickers items={message.sticker_items} />
       </div>
     </div>
   );
