@@ -194,7 +194,7 @@ def test_friends_receipts_and_profiles(ada, ben, guild):
         "global_name": "Ada", "bio": "counts", "avatar": data_uri(picture()), "banner": data_uri(picture(4, 1))})
     for kind in ("avatar", "banner"):
         answer = ben.http.get(f"/{kind}s/{ada.id}/{me[kind]}.webp")
-        assert (answer.status_code, answer.headers["Content-Type"]) == (200, "image/png")
+        assert (answer.status_code, answer.headers["Content-Type"]) == (200, "image/webp")
     profile = ben.get(f"/users/{ada.id}/profile?with_mutual_guilds=true&with_mutual_friends=true")
     assert profile["user_profile"]["bio"] == "counts" and profile["mutual_guilds"], profile
 
