@@ -28,13 +28,14 @@ public struct GIFFeature: Feature {
         ) { request in
             let query = try GIFPage.Query(request.query)
             let page = try await provider?.search(query) ?? GIFPage()
-            return .json(page.json(mediaBase: services.mediaBase))
+            return .json(page.json { services.mediaBase.proxyURL(of: $0) })
         }
         Route(
             .get, "/guilds/{guild}/gifs", "List a guild's GIFs", access: .person, limit: .search, query: .gifQuery,
             response: .gifPage
         ) { request in
-            .json(try await uploaded(in: request.id("guild"), request).json(mediaBase: services.mediaBase))
+            // An upload needs no proxy, also when another node has named it by its own origin.
+            .json(try await uploaded(in: request.id("guild"), request).json { $0 })
         }
     }
 

@@ -38,11 +38,11 @@ struct GIFPage: Sendable {
     var hasMore = false
 
     /// The response. Clients load only `proxy_url`, which is on this server.
-    func json(mediaBase: MediaBase) -> JSON {
+    func json(proxyURL: (String) -> String?) -> JSON {
         let listed = gifs.map { gif -> JSON in
             [
                 "title": .string(gif.title), "url": .string(gif.url),
-                "proxy_url": mediaBase.proxyURL(of: gif.preview).map(JSON.string) ?? .null, "width": JSON(gif.width),
+                "proxy_url": proxyURL(gif.preview).map(JSON.string) ?? .null, "width": JSON(gif.width),
                 "height": JSON(gif.height),
             ]
         }
