@@ -145,7 +145,7 @@ extension LoadLoop {
             let now = Clock.now
             guard Clock.elapsed(records[index].due, now) < UInt64(LoadSettings.timeoutSeconds * 1e9) else {
                 violations.note(
-                    .neverAcknowledged, "\(nonce.text(index)), tried \(records[index].attempts) times:  \(words())")
+                    .neverAcknowledged, "\(nonce.text(index)), tried \(records[index].attempts) times: \(words())")
                 return settle(index, .unknown)
             }
             retries.append((now + UInt64(max(0.2, retryAfter) * 1e9), index))

@@ -103,8 +103,14 @@ struct LoadRun: Sendable {
         return end
     }
 
-    /// No further send will be due.
-    func endLoad() async throws { _ = try await onEach { loop, _ in loop.schedule = nil } }
+    /// No further send will be due. A loop that is late first sends what is due already.
+    func endLoad() async throws {
+        _ = try await onEach { loop, _ in
+            loop.sendDue(at: Clock.now)
+            loop.flushDirty()
+            loop.schedule = nil
+        }
+    }
 
     /// Puts the load on and returns when the last send was due.
     private func load(rate: Double, seconds: Double, senders: [Sender]) async throws {
