@@ -229,7 +229,7 @@ function AddToGuild({ application: { id, name } }: { application: Application })
 /** The lines with which common libraries find this server. */
 function Code() {
   const t = useStrings(botStrings);
-  const [library, setLibrary] = useState<Library>("discord.py");
+  const [library, setLibrary] = useState<Library>("flux bot run");
   const code = codeFor(library, location.origin);
   return (
     <section className="bot-code">

@@ -2,8 +2,12 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { codeFor, libraries } from "./code";
 
+test("the command comes first", () => {
+  assert.equal(codeFor(libraries[0], "https://a.example"), "flux bot run --server https://a.example -- python bot.py");
+});
+
 test("each library is led to this server in three lines at most", () => {
-  for (const library of libraries) {
+  for (const library of libraries.slice(1)) {
     const code = codeFor(library, "https://chat.example.org");
     assert.ok(code.split("\n").length <= 3);
     assert.ok(code.includes('"https://chat.example.org/api/v10"'), library);

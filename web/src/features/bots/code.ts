@@ -1,11 +1,13 @@
-/** The lines that lead a library to this server (docs/api/bots.md), and start the bot. */
-export const libraries = ["discord.py", "hikari", "disnake", "nextcord"] as const;
+/** The command, or the lines of a library, that lead a bot to this server (docs/api/bots.md). */
+export const libraries = ["flux bot run", "discord.py", "hikari", "disnake", "nextcord"] as const;
 export type Library = (typeof libraries)[number];
 
 /** `origin`: as people open this page, such as `https://chat.example.org`. */
 export function codeFor(library: Library, origin: string): string {
   const gateway = `${origin.replace(/^http/, "ws")}/`;
   switch (library) {
+    case "flux bot run":
+      return `flux bot run --server ${origin} -- python bot.py`;
     case "discord.py":
       return [
         `discord.http.Route.BASE = "${origin}/api/v10"`,
