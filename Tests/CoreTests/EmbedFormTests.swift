@@ -43,9 +43,9 @@ import Testing
     @Test(
         arguments: [
             ("title", ["title": ["x"]]), ("timestamp", ["timestamp": "yesterday"]), ("color", ["color": "red"]),
-            ("color", ["color": 0x100_0000]), ("footer", ["footer": "text"]), ("footer.text", ["footer": [:]]),
-            ("author.name", ["author": ["name": nil]]), ("author.url", ["author": ["name": "a", "url": "x"]]),
-            ("image.url", ["image": [:]]), ("image.url", ["image": ["url": ""]]), ("thumbnail", ["thumbnail": [1]]),
+            ("color", ["color": 0x100_0000]), ("footer", ["footer": "text"]), ("footer.text", ["footer": ["text": []]]),
+            ("author.name", ["author": ["name": true]]), ("author.url", ["author": ["name": "a", "url": "x"]]),
+            ("image.url", ["image": ["url": 5]]), ("thumbnail", ["thumbnail": [1]]),
             ("url", ["url": "javascript:alert(1)"]), ("url", ["url": "http:x"]), ("url", ["url": "attachment://a"]),
             ("timestamp", ["timestamp": "0000-01-01T00:00:00Z"]),
             ("timestamp", ["timestamp": "0001-01-01T00:00:00+01:00"]),

@@ -57,7 +57,7 @@ import Testing
         #expect(state.admit(opcode: opcode, at: start) == .close(.unknownOpcode))
     }
 
-    @Test(arguments: [14, 31, 43]) func someOpcodesAreIgnored(opcode: Int) {
+    @Test(arguments: [14]) func someOpcodesAreIgnored(opcode: Int) {
         var state = opened()
         #expect(state.admit(opcode: opcode, at: start) == .ignore)
         state = attached()

@@ -88,7 +88,7 @@ import Testing
     // MARK: Refusals
 
     @Test(arguments: [
-        ("/?v=8", 4012), ("/?v=10&encoding=etf", 4002),
+        ("/?v=5", 4012), ("/?v=10&encoding=etf", 4002),
     ])
     func wrongQueriesAreClosed(uri: String, code: Int) async throws {
         try await RunningPort.run { port in

@@ -28,10 +28,10 @@ import Testing
     }
 
     @Test func wrongQueries() {
-        #expect(GatewayQuery(uri: "/?v=8").refusal == .invalidVersion)
+        #expect(GatewayQuery(uri: "/?v=5").refusal == .invalidVersion)
         #expect(GatewayQuery(uri: "/?v=").refusal == .invalidVersion)
         #expect(GatewayQuery(uri: "/?encoding=etf&v=10").refusal == .undecodable)
-        #expect(GatewayQuery(uri: "/?encoding=etf&v=6").refusal == .invalidVersion)
+        #expect(GatewayQuery(uri: "/?encoding=etf&v=11").refusal == .invalidVersion)
     }
 
     // MARK: The handshake

@@ -9,7 +9,7 @@ import Testing
 
 /// The conventions that every answer follows (protocol 3.3 to 3.5), seen from a socket.
 @Suite struct ConventionTests {
-    @Test(arguments: ["/api/v10", "/api/v9", "/api"]) func prefixesMeanTheSame(prefix: String) async throws {
+    @Test(arguments: ["/api/v10", "/api/v9", "/api/v8", "/api"]) func prefixesMeanTheSame(prefix: String) async throws {
         try await TestNode.run { node in
             let answer = try await node.client.send("GET", prefix + "/gateway", as: nil)
             #expect(answer.status == 200)
@@ -23,7 +23,7 @@ import Testing
 
     @Test func aPrefixIsAWholeSegment() async throws {
         try await TestNode.run { node in
-            for path in ["/api/v100/gateway", "/api/v8/gateway", "/gateway/x", "/", "/api", "/api/v10"] {
+            for path in ["/api/v100/gateway", "/api/v06/gateway", "/gateway/x", "/", "/api", "/api/v10"] {
                 let answer = try await node.client.send("GET", path)
                 #expect(answer.status == 404)
                 #expect(answer.text == #"{"message":"404: Not Found","code":0}"#)

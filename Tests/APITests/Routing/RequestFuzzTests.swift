@@ -34,7 +34,7 @@ import Testing
         var generator = FuzzGenerator(seed: 72)
         for _ in 0..<FuzzBudget.inputs {
             let path = generator.mutate("/api/v10/users/%40me/guilds?before=1", alphabet: "/v109%40me?.api")
-            let canonical = RequestPath.canonical(path)
+            let canonical = RequestPath(path).canonical
             #expect(canonical.utf8.count <= path.utf8.count)
             #expect(!canonical.hasPrefix("/api/v10/") || path.hasPrefix("/api/v"))
         }

@@ -7,15 +7,15 @@ import Testing
 /// The small readers of paths, queries and addresses.
 @Suite struct RequestReadingTests {
     @Test func pathsHaveOneForm() {
-        #expect(RequestPath.canonical("/api/v10/users/@me?a=%40me") == "/api/users/@me?a=%40me")
-        #expect(RequestPath.canonical("/api/v9/users/%40me/guilds?x") == "/api/users/@me/guilds?x")
-        #expect(RequestPath.canonical("/api/v10") == "/api")
-        #expect(RequestPath.canonical("/api/v10?x") == "/api?x")
-        #expect(RequestPath.canonical("/api/v101/a") == "/api/v101/a")
-        #expect(RequestPath.canonical("/avatars/1/x.png") == "/avatars/1/x.png")
-        #expect(RequestPath.canonical("") == "")
-        #expect(RequestPath.canonical("//api//v10///users/@me?a=//b") == "/api/users/@me?a=//b")
-        #expect(RequestPath.canonical("//") == "/")
+        #expect(RequestPath("/api/v10/users/@me?a=%40me").canonical == "/api/users/@me?a=%40me")
+        #expect(RequestPath("/api/v9/users/%40me/guilds?x").canonical == "/api/users/@me/guilds?x")
+        #expect(RequestPath("/api/v10").canonical == "/api")
+        #expect(RequestPath("/api/v10?x").canonical == "/api?x")
+        #expect(RequestPath("/api/v101/a").canonical == "/api/v101/a")
+        #expect(RequestPath("/avatars/1/x.png").canonical == "/avatars/1/x.png")
+        #expect(RequestPath("").canonical == "")
+        #expect(RequestPath("//api//v10///users/@me?a=//b").canonical == "/api/users/@me?a=//b")
+        #expect(RequestPath("//").canonical == "/")
     }
 
     @Test func booleansAreWrittenInSixWays() throws {

@@ -133,6 +133,10 @@ final class FakeSession: SessionHandle {
 
     func updateVoiceState(_ body: JSON) -> Bool { true }
 
+    func requestSounds(_ body: JSON) -> Bool { true }
+
+    func requestChannelInfo(_ body: JSON) -> Bool { true }
+
     func requestMembers(_ body: JSON) -> Bool {
         service.record("members")
         return true

@@ -78,7 +78,7 @@ extension GuildOperation: WireCodable {
             writer.byte(operation.rawValue)
             writer.optional(rule)
         case .voice(let operation, let id):
-            writer.require(.voice)
+            writer.require(operation.since)
             writer.byte(operation.rawValue)
             writer.value(id)
         case .integration(let operation):

@@ -8,8 +8,13 @@ public enum VoiceOperation: UInt8, Sendable, CaseIterable {
     case updateState
     /// Of a channel. Body: `topic`.
     case stage, openStage, updateStage, closeStage
+    /// Of the guild: the `channels` of CHANNEL_INFO.
+    case channelInfo
 
-    package var isRead: Bool { self == .state || self == .stage }
+    package var isRead: Bool { self == .state || self == .stage || self == .channelInfo }
+
+    /// The first wire version that knows it.
+    var since: WireVersion { self == .channelInfo ? WireVersion(rawValue: 7) : .voice }
 }
 
 extension WireVersion {

@@ -79,6 +79,8 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case savedMessageCreate = 76
     case savedMessageDelete = 77
     case guildStickersUpdate = 78
+    case soundboardSounds = 79
+    case channelInfo = 80
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
     public var name: String {
@@ -174,6 +176,8 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
         case .savedMessageCreate: "SAVED_MESSAGE_CREATE"
         case .savedMessageDelete: "SAVED_MESSAGE_DELETE"
         case .guildStickersUpdate: "GUILD_STICKERS_UPDATE"
+        case .soundboardSounds: "SOUNDBOARD_SOUNDS"
+        case .channelInfo: "CHANNEL_INFO"
         }
     }
 }

@@ -34,6 +34,9 @@ public struct Intents: OptionSet, Hashable, Sendable {
         .directMessages, .directMessageReactions, .directMessageTyping, .directMessagePolls,
     ]
 
-    /// Every bit that may be asked for; others close the connection with 4013.
+    /// Every bit that Discord documents.
     public static let all = Intents(rawValue: 0x0331_FFFF)
+
+    /// Every bit that may be asked for; others close the connection with 4013. Libraries set undocumented ones, which bring no events.
+    package static let accepted = Intents(rawValue: 0x7FFF_FFFF)
 }

@@ -18,18 +18,27 @@ struct EmbedForm {
         embed["title"] = text("title", 256, &reader)
         embed["description"] = text("description", 4096, &reader)
         embed["url"] = reader.optionalLink("url").json
-        embed["timestamp"] = reader.timestamp("timestamp").value.map { .string($0.iso8601) }
-        embed["footer"] = part("footer", &reader) { form, footer in
-            ["text": form.requiredText("text", 2048, &footer), "icon_url": footer.optionalMedia("icon_url").json]
+        if !reader.isBlank("timestamp") {
+            embed["timestamp"] = reader.timestamp("timestamp").value.map { .string($0.iso8601) }
+        }
+        embed["footer"] = part("footer", showing: "text", &reader) { form, footer in
+            [
+                "text": form.counted(footer.text("text", length: 0...2048).value),
+                "icon_url": footer.optionalMedia("icon_url").json,
+            ]
         }
         for key in ["image", "thumbnail"] {
-            embed[key] = part(key, &reader) { _, picture in
-                ["url": picture.require("url", picture.media("url")).map(JSON.string)]
+            embed[key] = part(key, showing: "url", &reader) { _, picture in
+                [
+                    "url": picture.optionalMedia("url").json,
+                    "description": picture.text("description", length: 0...4096).json,
+                ]
             }
         }
-        embed["author"] = part("author", &reader) { form, author in
+        embed["author"] = part("author", showing: "name", &reader) { form, author in
             [
-                "name": form.requiredText("name", 256, &author), "url": author.optionalLink("url").json,
+                "name": form.counted(author.text("name", length: 0...256).value),
+                "url": author.optionalLink("url").json,
                 "icon_url": author.optionalMedia("icon_url").json,
             ]
         }
@@ -53,11 +62,15 @@ struct EmbedForm {
         return .object(embed)
     }
 
+    /// Nil where its main member is missing or null, or it shows nothing. Senders write such parts when they have no picture.
     private mutating func part(
-        _ key: String, _ reader: inout BodyReader,
+        _ key: String, showing main: String, _ reader: inout BodyReader,
         _ read: (inout EmbedForm, inout BodyReader) -> KeyValuePairs<String, JSON?>
     ) -> JSON? {
-        reader.part(key) { JSON(members: read(&self, &$0)) }.value
+        guard let part = reader.part(key, { JSON(members: read(&self, &$0)) }).value, let shown = part[main],
+            shown != "" || part["icon_url"] != nil
+        else { return .none }
+        return part
     }
 
     /// Nil where there is none, or an empty one.

@@ -60,6 +60,12 @@ public struct Guild: Sendable, Equatable {
 
     /// The most members a guild is told to hold.
     public static let maximumMembers = 500_000
+    /// People in one room, with or without video.
+    package static let maximumInVoiceChannel = 99
+    package static let maximumOnStage = 10_000
+
+    /// The levels "explicit" and "age restricted".
+    private var isAgeRestricted: Bool { nsfwLevel == 1 || nsfwLevel == 3 }
 
     /// Writes the guild object.
     public func write(
@@ -115,6 +121,13 @@ public struct Guild: Sendable, Equatable {
         writer.field("nsfw_level", nsfwLevel)
         writer.nullField("max_presences")
         writer.field("max_members", Self.maximumMembers)
+        writer.field("max_video_channel_users", Self.maximumInVoiceChannel)
+        writer.field("max_stage_video_channel_users", Self.maximumOnStage)
+        writer.field("nsfw", isAgeRestricted)
+        writer.field("region", "deprecated")
+        writer.nullField("home_header")
+        writer.field("widget_enabled", false)
+        writer.nullField("widget_channel_id")
     }
 
     /// Writes the short form that stands in an invite.
@@ -130,6 +143,8 @@ public struct Guild: Sendable, Equatable {
         writer.field("verification_level", verificationLevel)
         writer.nullField("vanity_url_code")
         writer.field("nsfw_level", nsfwLevel)
+        writer.field("nsfw", isAgeRestricted)
+        writer.field("premium_subscription_count", 0)
         writer.endObject()
     }
 }

@@ -57,7 +57,6 @@ public struct User: Sendable, Equatable {
         writer.beginObject()
         writePublicFields(to: &writer)
         writer.field("mfa_enabled", hasSecondFactor)
-        writer.field("flags", publicFlags)
         writer.field("locale", locale)
         writer.field("verified", true)
         writer.field("email", email)
@@ -75,8 +74,10 @@ public struct User: Sendable, Equatable {
         writer.field("avatar", avatar)
         if isBot { writer.field("bot", true) }
         writer.field("public_flags", publicFlags)
+        writer.field("flags", publicFlags)
         writer.field("banner", banner)
         writer.field("accent_color", accentColor)
         writer.nullField("avatar_decoration_data")
+        writer.nullField("primary_guild")
     }
 }

@@ -100,7 +100,7 @@ extension GuildState {
 }
 
 extension BodyReader {
-    /// `type` of an overwrite: 0 or `"role"`, 1 or `"member"`.
+    /// `type` of an overwrite: 0 for a role, 1 for a member.
     var overwriteKind: Overwrite.Kind? {
         mutating get { choice("type", of: [0, 1]).value.flatMap(Overwrite.Kind.init(rawValue:)) }
     }

@@ -37,6 +37,7 @@ package struct GuildState {
     var stages: [ChannelID: StageInstance] = [:]
     /// The voice states that were announced. The guild's `VoiceCoordinator` decides them.
     var voiceStates: [UserID: VoiceState] = [:]
+    var voiceStartTimes = VoiceStartTimes()
     /// When new members last wrote. Not stored.
     var lastSends: [UserID: Timestamp] = [:]
 
@@ -82,6 +83,7 @@ package struct GuildState {
         for state in loaded.voiceStates.compactMap(VoiceState.init(stored:))
         where state.channelID != nil && isMember(state.userID) {
             voiceStates[state.userID] = state
+            voiceStartTimes.move(from: nil, to: state.channelID, at: state.wishedAt)
         }
     }
 

@@ -40,6 +40,15 @@ final class AttachedSession: SessionHandle {
         return true
     }
 
+    func requestSounds(_ body: JSON) -> Bool { answer(InfoRequest(sounds: body)) }
+
+    func requestChannelInfo(_ body: JSON) -> Bool { answer(InfoRequest(channels: body)) }
+
+    private func answer(_ request: InfoRequest?) -> Bool {
+        if let request { held?.answer(request) }
+        return request != nil
+    }
+
     func send(_ body: JSON) -> Bool {
         guard let fields = body.objectValue, let channel = fields["channel_id"]?.snowflakeValue,
             let nonce = fields["nonce"]?.stringValue, (1...25).contains(nonce.unicodeScalars.count)

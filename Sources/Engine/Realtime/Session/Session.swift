@@ -42,6 +42,8 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     /// The client's unanswered member requests.
     var members = MemberRequestQueue()
     var lazyMembers = LazyMembers()
+    /// Ops 31 and 43 that came before READY.
+    var earlyRequests: [InfoRequest] = []
     /// Where the session lives, once it has left the node that its id names.
     var home: SessionHome?
     /// When it was offered to another node last, in milliseconds of the engine's clock.

@@ -103,6 +103,7 @@ distributed actor SessionActor: KeyedActor {
             sendReady(opening, guilds: guilds)
             loop.registry.becomeLive(ownEvents, at: opening.position, visibility: nil)
             for guild in guilds { takeIn(guild.answer, of: guild.id, sinceReady: false) }
+            for request in exchange(&session.earlyRequests, with: []) { session.answer(request) }
         } catch let error as APIError where error.code == APIError.unknownUser.code {
             loop.sessions.end(session, with: .authenticationFailed)
         } catch {

@@ -3,8 +3,8 @@ import FluxCore
 
 /// Bounds of voice channels, stages and calls (protocol 9.6).
 enum VoiceLimits {
-    static let people = 99
-    static let peopleOnStage = 10_000
+    static let people = Guild.maximumInVoiceChannel
+    static let peopleOnStage = Guild.maximumOnStage
     static let speakersOnStage = 50
     /// People of one room who show a camera or a screen.
     static let streams = 25

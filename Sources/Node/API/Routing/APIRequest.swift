@@ -24,7 +24,7 @@ public struct APIRequest: Sendable {
         self.context = context
         self.credential = credential
         self.limits = limits
-        query = QueryParameters(http.uri.query)
+        query = QueryParameters(http.uri.query).upgraded(from: context.version)
     }
 
     /// Who calls. On a route for anyone, which has no caller, this throws 401.
@@ -80,9 +80,14 @@ public struct APIRequest: Sendable {
     }
 
     /// The reason for the audit log: percent-decoded, without NUL, at most 512 characters, nil if absent or empty.
-    public var auditLogReason: String? {
-        guard let raw = http.headers[.auditLogReason] else { return nil }
-        let text = (PercentEncoding.decode(raw) ?? raw).unicodeScalars.lazy.filter { $0 != "\0" }
+    public var auditLogReason: String? { auditLogReason(or: .null) }
+
+    /// The same. Before version 10 it may also stand in the query or in the body.
+    func auditLogReason(or body: JSON) -> String? {
+        let header = http.headers[.auditLogReason].map { PercentEncoding.decode($0) ?? $0 }
+        let parameter = context.version.takesReasonParameter ? query["reason"] ?? body["reason"]?.stringValue : nil
+        guard let given = header ?? parameter else { return nil }
+        let text = given.unicodeScalars.lazy.filter { $0 != "\0" }
         let reason = String(String.UnicodeScalarView(text.prefix(512)))
         return reason.isEmpty ? nil : reason
     }
@@ -117,10 +122,10 @@ public struct APIRequest: Sendable {
         try await recheckAccess()
         guard bytes.readableBytes > 0 else { return nil }
         do throws(APIError) {
-            return try JSON.parse(input: bytes.readableBytesView, limits: limits)
+            return context.version.upgraded(body: try JSON.parse(input: bytes.readableBytesView, limits: limits))
         } catch {
             guard error == .notJSON, contentType == "application/x-www-form-urlencoded" else { throw error }
-            return try FormFields.body(ofQuery: Array(buffer: bytes), limits: limits)
+            return context.version.upgraded(body: try FormFields.body(ofQuery: Array(buffer: bytes), limits: limits))
         }
     }
 

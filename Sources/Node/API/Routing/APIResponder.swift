@@ -71,17 +71,21 @@ public struct APIResponder: Sendable {
     /// Answers a request whose connection comes from `peer`.
     public func answer(_ request: Request, peer: ClientAddress) async throws -> Response {
         var head = request.head
-        head.path = RequestPath.canonical(head.path ?? "/")
+        let path = RequestPath(head.path ?? "/")
+        head.path = path.canonical
         let address = configuration.trustedProxies.client(
             of: peer, forwardedFor: head.headerFields[values: .forwardedFor])
         var response: Response
         if configuration.isBanned(address) {
             response = APIResponse.refusal(.addressBanned).response()
+        } else if path.isDiscontinued {
+            response = APIResponse.refusal(.discontinuedVersion).response()
         } else if head.method == .options {
             response = Response(status: .noContent, headers: [.allow: Self.methods.joined(separator: ", ")])
             response.headers[.contentLength] = nil
         } else {
-            let context = FluxRequestContext(source: .init(logger: configuration.logger, clientAddress: address))
+            var context = FluxRequestContext(source: .init(logger: configuration.logger, clientAddress: address))
+            context.version = path.version ?? .unnamed
             if let answer = await answerOfWebClient(to: head) {
                 response = answer.response()
                 Self.measure(context, route: "web client", head.method, response.status.code)
@@ -90,6 +94,7 @@ public struct APIResponder: Sendable {
                 Self.measure(context, route: context.endpointPath ?? "none", head.method, response.status.code)
             }
         }
+        if let version = path.version { response.downgrade(to: version, for: head) }
         if head.method == .head { response = response.createHeadResponse() }
         response.headers[.via] = "1.1 flux"
         response.headers[.date] = date.text(at: Int(Date().timeIntervalSince1970))

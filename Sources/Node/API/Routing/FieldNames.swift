@@ -19,6 +19,7 @@ extension HTTPField.Name {
     static let rateLimitBucket = known("X-RateLimit-Bucket")
     static let rateLimitScope = known("X-RateLimit-Scope")
     static let rateLimitGlobal = known("X-RateLimit-Global")
+    static let rateLimitPrecision = known("X-RateLimit-Precision")
     static let retryAfter = known("Retry-After")
     static let via = known("Via")
 }

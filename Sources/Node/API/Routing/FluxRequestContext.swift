@@ -1,3 +1,4 @@
+import FluxCore
 import FluxSecurity
 import Hummingbird
 import Logging
@@ -25,6 +26,8 @@ public struct FluxRequestContext: RequestContext {
     public let clientAddress: ClientAddress
     /// When the head of the request had been read.
     public let start: NIODeadline
+    /// The version by which the request is read.
+    var version = APIVersion.v10
 
     /// Makes the context of a request that has just been read.
     public init(source: Source) {

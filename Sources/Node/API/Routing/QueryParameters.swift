@@ -2,7 +2,7 @@ import FluxCore
 
 /// The parameters of a URL's query, read the way protocol 3.3 says. A malformed value is 400/50035 under its name.
 public struct QueryParameters: Sendable {
-    let pairs: [(name: String, value: String)]
+    private(set) var pairs: [(name: String, value: String)]
 
     /// Splits a query (without its `?`). A pair that is no valid percent-coding is left out, further ones than 64 as well.
     public init(_ query: String?) {
@@ -19,6 +19,13 @@ public struct QueryParameters: Sendable {
             }
         }
         self.pairs = pairs
+    }
+
+    /// The parameters under today's names.
+    func upgraded(from version: APIVersion) -> QueryParameters {
+        var query = self
+        query.pairs = pairs.map { (version.upgraded(parameter: $0.name), $0.value) }
+        return query
     }
 
     /// In queries a plus sign is a blank (application/x-www-form-urlencoded). NUL is in no text that we know.

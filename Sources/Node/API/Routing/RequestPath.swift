@@ -1,27 +1,38 @@
-/// The path of a request in the one form that routes are written in.
-enum RequestPath {
-    /// `/api/v10/…` and `/api/v9/…` become `/api/…`, `%40me` becomes `@me`, and several slashes become one: libraries put one before
-    /// each part of an address. The query stays.
-    static func canonical(_ path: String) -> String {
-        let path = withoutEmptySegments(path)
-        var canonical = path
-        for prefix in ["/api/v10", "/api/v9"] where path.hasPrefix(prefix) {
-            let rest = path.dropFirst(prefix.count)
-            if rest.isEmpty || rest.first == "/" || rest.first == "?" {
-                canonical = "/api" + rest
-                break
-            }
-        }
-        guard canonical.contains("%40me") else { return canonical }
-        let parts = canonical.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
-        let segments = parts[0].split(separator: "/", omittingEmptySubsequences: false)
-        let head = segments.map { $0 == "%40me" ? "@me" : $0 }.joined(separator: "/")
-        return parts.count == 2 ? "\(head)?\(parts[1])" : head
-    }
+import FluxCore
 
-    private static func withoutEmptySegments(_ path: String) -> String {
-        let end = path.firstIndex(of: "?") ?? path.endIndex
-        guard path[..<end].contains("//") else { return path }
-        return "/" + path[..<end].split(separator: "/").joined(separator: "/") + path[end...]
+/// The path of a request in the one form that routes are written in, and the version that it named.
+struct RequestPath {
+    /// `/api/v10/…` becomes `/api/…`, `%40me` becomes `@me`, and several slashes become one: libraries put one before each part of an
+    /// address. The query stays.
+    let canonical: String
+    private(set) var version: APIVersion?
+    /// Whether it names a version that Discord has discontinued.
+    private(set) var isDiscontinued = false
+
+    init(_ target: String) {
+        let end = target.firstIndex(of: "?") ?? target.endIndex
+        var path = target[..<end]
+        if path.contains("//") { path = "/" + path.split(separator: "/").joined(separator: "/")[...] }
+        if path.contains("%40me") {
+            let segments = path.split(separator: "/", omittingEmptySubsequences: false)
+            path = segments.map { $0 == "%40me" ? "@me" : $0 }.joined(separator: "/")[...]
+        }
+        if path.hasPrefix("/api/") {
+            var rest = path.dropFirst("/api".count)
+            if rest.hasPrefix("/v") {
+                let number = rest.dropFirst(2).prefix { $0 != "/" }
+                version = APIVersion(number)
+                isDiscontinued = ["3", "4", "5"].contains(number)
+                if version != nil { rest = rest[number.endIndex...] }
+            }
+            // Deprecated, but in every version.
+            if rest.hasSuffix("/members/@me/nick") { rest = rest.dropLast("/nick".count) }
+            path = "/api" + (version ?? .unnamed).upgraded(path: rest)
+        }
+        canonical = String(path + target[end...])
     }
+}
+
+extension APIError {
+    static let discontinuedVersion = APIError(status: 400, code: 50041, message: "Invalid API version provided")
 }

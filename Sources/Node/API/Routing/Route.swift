@@ -28,7 +28,7 @@ public struct Route: Sendable {
     var description: Description?
     var handler: Handler
 
-    /// A route below `/api`, `/api/v9` and `/api/v10`. Without `response` and `responses` it answers 204.
+    /// A route below `/api`, with or without a version. Without `response` and `responses` it answers 204.
     /// - Parameters:
     ///   - summary: becomes the `operationId`, so keep it once it is released.
     ///   - segments: the captured segments that are no ids.

@@ -17,7 +17,7 @@ extension Services {
         if let author = author ?? request.credential?.userID {
             try await attachments.checkQuota(of: author, adding: form.files)
         }
-        let body = form.payload ?? .object(JSONObject())
+        let body = request.context.version.upgraded(body: form.payload ?? .object(JSONObject()))
         let files = try await attachments.keep(form.files, describedBy: message(body), in: channel).map(\.attachment)
         do {
             try await request.recheckAccess()

@@ -100,7 +100,8 @@ extension APIRequest {
     /// The request as a command to an owner. Each draws its own idempotency key, so that repeats between nodes are one change.
     fileprivate func command<Operation>(_ operation: Operation, body: JSON) -> Command<Operation> {
         Command(
-            caller: credential.map { Caller(userID: $0.userID, isBot: $0.isBot) } ?? .nobody, reason: auditLogReason,
+            caller: credential.map { Caller(userID: $0.userID, isBot: $0.isBot) } ?? .nobody,
+            reason: auditLogReason(or: body),
             idempotencyKey: .random(in: 1 ... .max), operation: operation, body: body)
     }
 }

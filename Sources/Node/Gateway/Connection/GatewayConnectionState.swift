@@ -72,9 +72,10 @@ struct GatewayConnectionState: Sendable {
             guard case .opened = phase else { return .close(.alreadyIdentified) }
             phase = .establishing(held: 0)
             return .perform(opcode)
-        case .presenceUpdate, .voiceStateUpdate, .requestGuildMembers, .messageSend:
+        case .presenceUpdate, .voiceStateUpdate, .requestGuildMembers, .soundboardRequest, .channelInfoRequest,
+            .messageSend:
             return admitToSession(opcode)
-        case .lazyRequest, .soundboardRequest, .channelInfoRequest:
+        case .lazyRequest:
             return .ignore
         case .dispatch, .reconnect, .invalidSession, .hello, .heartbeatAcknowledgement, .messageSendAcknowledgement:
             return .close(.unknownOpcode)

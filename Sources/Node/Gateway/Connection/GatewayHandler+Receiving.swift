@@ -122,6 +122,8 @@ extension GatewayHandler {
         case .presenceUpdate: isDecodable = session?.updatePresence(body) ?? true
         case .voiceStateUpdate: isDecodable = session?.updateVoiceState(body) ?? true
         case .requestGuildMembers: isDecodable = session?.requestMembers(body) ?? true
+        case .soundboardRequest: isDecodable = session?.requestSounds(body) ?? true
+        case .channelInfoRequest: isDecodable = session?.requestChannelInfo(body) ?? true
         case .messageSend: isDecodable = session?.send(body) ?? true
         default: return
         }
@@ -132,7 +134,7 @@ extension GatewayHandler {
 
     private func identify(_ body: JSON) {
         do throws(SessionRefusal) {
-            let payload = try IdentifyPayload(body)
+            let payload = try IdentifyPayload(body, version: upgrade?.query.version ?? .unnamed)
             authenticate(payload.token) { identity in
                 do throws(SessionRefusal) {
                     let request = try payload.request(as: identity)

@@ -79,7 +79,8 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
         limits.identifyTimeout = gateway.configuration.identifyTimeout
         limits.payloads = gateway.configuration.payloadLimit()
         state = GatewayConnectionState(limits: limits, openedAt: .now())
-        frames = OutboundFrames(compression: upgrade.query.compression.makeStream(), isBatched: isBatched)
+        frames = OutboundFrames(
+            compression: upgrade.query.compression.makeStream(), isBatched: isBatched, version: upgrade.query.version)
         batchWindow = BatchWindow(length: gateway.configuration.batchWindow)
         backlog = Backlog(limit: gateway.configuration.unsentByteLimit)
     }

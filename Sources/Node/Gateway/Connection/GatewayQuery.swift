@@ -1,3 +1,4 @@
+import FluxCore
 import FluxRealtime
 
 /// The options that a client asks for in the URL of its upgrade (protocol 7.1 and 10.4): `?v=10&encoding=json&compress=…&batch=1`.
@@ -12,6 +13,7 @@ struct GatewayQuery: Equatable, Sendable {
         case zstdStream
     }
 
+    var version: APIVersion?
     var compression = Compression.none
     var isBatched = false
     /// Set when the connection has to be closed at once.
@@ -32,7 +34,8 @@ struct GatewayQuery: Equatable, Sendable {
     private mutating func apply(key: Substring, value: Substring) {
         switch key {
         case "v":
-            if value != "10", value != "9" { refusal = .invalidVersion }
+            version = APIVersion(value)
+            if version == nil { refusal = .invalidVersion }
         case "encoding":
             if value != "json" { refusal = refusal ?? .undecodable }
         case "compress":

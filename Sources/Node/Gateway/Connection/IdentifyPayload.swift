@@ -6,18 +6,25 @@ import FluxRealtime
 struct IdentifyPayload {
     /// Without a `Bot ` or `Bearer ` in front; nil: the cookie of the upgrade request counts (protocol 10.1).
     var token: String?
-    /// Nil when absent: then a bot is refused, a person needs none.
+    /// Nil when absent: then a bot is refused from version 8 on. A person needs none.
     var intents: Intents?
     var largeThreshold: Int
     var shard: (index: Int, count: Int)?
     var presence: JSON?
     var hasLazyMembers: Bool
+    /// The intents of a bot that names none, in a version that allows that.
+    private var defaultIntents: Intents?
 
     private static let thresholds = 50...250
 
     /// - Throws: the code to close with.
-    init(_ body: JSON) throws(SessionRefusal) {
+    init(_ body: JSON, version: APIVersion = .v10) throws(SessionRefusal) {
         guard let fields = body.objectValue else { throw .close(.undecodable) }
+        if !version.needsIntents {
+            let unwanted: Intents =
+                fields["guild_subscriptions"] == false ? [.guildPresences, .guildMessageTyping] : []
+            defaultIntents = .all.subtracting(unwanted)
+        }
         token = try GatewayToken.read(fields["token"])
         intents = try Self.intents(fields["intents"])
         shard = try Self.shard(fields["shard"])
@@ -44,10 +51,10 @@ struct IdentifyPayload {
     /// Builds the request to the session layer.
     /// - Throws: the code to close a bot with that gave no intents.
     func request(as identity: GatewayIdentity) throws(SessionRefusal) -> IdentifyRequest {
-        guard let intents = intents ?? (identity.isBot ? nil : .all) else { throw .close(.invalidIntents) }
-        guard !identity.isBot || intents.isSubset(of: .all) else { throw .close(.invalidIntents) }
+        guard let intents = intents ?? (identity.isBot ? defaultIntents : .all) else { throw .close(.invalidIntents) }
+        guard !identity.isBot || intents.isSubset(of: .accepted) else { throw .close(.invalidIntents) }
         var request = IdentifyRequest(
-            intents: intents, largeThreshold: largeThreshold, shard: shard, presence: presence)
+            intents: intents.intersection(.all), largeThreshold: largeThreshold, shard: shard, presence: presence)
         request.hasLazyMembers = hasLazyMembers
         return request
     }

@@ -19,11 +19,14 @@ struct OutboundFrames {
 
     private let compression: (any CompressionStream)?
     private let isBatched: Bool
+    /// Nil for the newest version, whose events are copied as they are.
+    private let olderVersion: APIVersion?
     /// The batched frame that payloads are being added to.
     private var open: (start: Int, payloads: Int, bytes: Int)?
 
     /// - Parameter compression: the connection's stream, when it is compressed.
-    init(compression: (any CompressionStream)?, isBatched: Bool) {
+    init(compression: (any CompressionStream)?, isBatched: Bool, version: APIVersion? = nil) {
+        olderVersion = version == .v10 ? nil : version
         self.compression = compression
         self.isBatched = isBatched
     }
@@ -38,9 +41,18 @@ struct OutboundFrames {
 
     /// Puts a dispatch at the end.
     mutating func append(_ event: StreamEvent, sequence: UInt64) {
+        if let body = olderVersion?.downgraded(event.body, of: event.kind) {
+            append(event.kind, body: body, sequence: sequence)
+        } else {
+            append(event.kind, body: event.body, sequence: sequence)
+        }
+    }
+
+    @inline(__always)
+    private mutating func append(_ kind: EventKind, body: [UInt8], sequence: UInt64) {
         withUnsafeTemporaryAllocation(byteCount: DispatchHead.maximumByteCount, alignment: 1) { head in
-            let count = DispatchHead.write(event.kind, sequence: sequence, to: head)
-            event.body.withUnsafeBytes { body in
+            let count = DispatchHead.write(kind, sequence: sequence, to: head)
+            body.withUnsafeBytes { body in
                 append(head: UnsafeRawBufferPointer(rebasing: head[..<count]), body: body)
             }
         }

@@ -77,6 +77,7 @@ ENTRIES = [
         entry(f"POST {C}/call/stop-ringing", WRITE, {"recipients": ["{owner}"]})),
     *at([GROUP, STAGE, VOICE], entry(4, WRITE, JOIN, answer="VOICE_SERVER_UPDATE.*{channel}")),
     *at(CHANNELS, entry(f"GET {C}", VIEW)),
+    *at(TEXT, entry(f"GET {C}/threads/active", VIEW)),
     *at(GUILD_CHATS, entry(f"GET {G}/gifs", HISTORY, query="q={gif}", filters=True)),
     *at(CHATS,
         entry(f"GET {C}/messages", HISTORY),
@@ -191,6 +192,8 @@ ENTRIES = [
         entry("GET /users/{user}/profile", VIEW, query="guild_id={guild}"),
         entry("POST /users/{user}/reports", VIEW, {"category": "spam", "guild_id": "{guild}"}),
         entry(8, VIEW, {"guild_id": "{guild}", "query": "", "limit": 0}, answer="GUILD_MEMBERS_CHUNK.*{user}"),
+        entry(31, VIEW, {"guild_ids": ["{guild}"]}, answer="SOUNDBOARD_SOUNDS.*{guild}"),
+        entry(43, VIEW, {"guild_id": "{guild}", "fields": ["status"]}, answer="CHANNEL_INFO.*{guild}"),
         entry(f"PATCH {G}", STAFF, {"description": "{secret}"}),
         entry(f"POST {G}/channels", STAFF, {"name": "{secret}"}),
         entry(f"POST {G}/roles", STAFF, {"name": "{secret}", "permissions": "0"}),
@@ -251,7 +254,7 @@ LAST_ENTRIES = [
 EVENTS = [
     ([GUILD], VIEW, """GUILD_CREATE GUILD_UPDATE GUILD_DELETE GUILD_ROLE_CREATE GUILD_ROLE_UPDATE GUILD_ROLE_DELETE GUILD_MEMBER_ADD
         GUILD_MEMBER_UPDATE GUILD_MEMBER_REMOVE GUILD_MEMBERS_CHUNK GUILD_BAN_ADD GUILD_BAN_REMOVE GUILD_EMOJIS_UPDATE PRESENCE_UPDATE
-        GUILD_STICKERS_UPDATE"""),
+        GUILD_STICKERS_UPDATE SOUNDBOARD_SOUNDS"""),
     ([GUILD], STAFF, """GUILD_AUDIT_LOG_ENTRY_CREATE AUTO_MODERATION_RULE_CREATE AUTO_MODERATION_RULE_UPDATE
         AUTO_MODERATION_RULE_DELETE AUTO_MODERATION_ACTION_EXECUTION REPORT_UPDATE"""),
     ([GUILD, *CHANNELS], VIEW, """CHANNEL_CREATE CHANNEL_UPDATE CHANNEL_DELETE CHANNEL_PINS_UPDATE CHANNEL_RECIPIENT_ADD
@@ -259,7 +262,7 @@ EVENTS = [
         MESSAGE_REACTION_REMOVE MESSAGE_REACTION_REMOVE_ALL MESSAGE_REACTION_REMOVE_EMOJI MESSAGE_POLL_VOTE_ADD MESSAGE_POLL_VOTE_REMOVE
         TYPING_START THREAD_CREATE THREAD_UPDATE THREAD_DELETE THREAD_LIST_SYNC THREAD_MEMBER_UPDATE THREAD_MEMBERS_UPDATE WEBHOOKS_UPDATE
         VOICE_STATE_UPDATE VOICE_SERVER_UPDATE CALL_CREATE CALL_UPDATE CALL_DELETE STAGE_INSTANCE_CREATE STAGE_INSTANCE_UPDATE
-        STAGE_INSTANCE_DELETE"""),
+        STAGE_INSTANCE_DELETE CHANNEL_INFO"""),
     ([GUILD, *CHANNELS], {"block"}, "READ_RECEIPT"),
     ([GUILD, *CHANNELS], STAFF, "INVITE_CREATE INVITE_DELETE"),
 ]
@@ -285,7 +288,7 @@ EXEMPT = {
     "It is for the server's administrators; test_access.py tries every such route without that right.": "/admin/*",
     "Flux lacks the feature, so the response is always empty.": """
         /applications/{application}/emojis /applications/{application}/entitlements /applications/{application}/skus
-        /applications/{application}/role-connections/metadata /soundboard-default-sounds /sticker-packs /voice/regions op:14 op:31 op:43""",
+        /applications/{application}/role-connections/metadata /soundboard-default-sounds /sticker-packs /voice/regions op:14""",
     "It answers the caller's own request, which has an entry.": """
         INTERACTION_CREATE INTERACTION_SUCCESS INTERACTION_FAILURE INTERACTION_MODAL_CREATE APPLICATION_COMMAND_AUTOCOMPLETE_RESPONSE
         VOICE_REFUSAL op:101""",

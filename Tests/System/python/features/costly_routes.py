@@ -306,7 +306,8 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /guilds/{guild}/members/{user} /guilds/{guild}/messages/search /guilds/{guild}/regions /guilds/{guild}/reports /guilds/{guild}/roles
         /guilds/{guild}/safety /guilds/{guild}/scheduled-events /guilds/{guild}/soundboard-sounds /guilds/{guild}/stickers
         /guilds/{guild}/stickers/{sticker} /stickers/{sticker} /guilds/{guild}/gifs /gifs/provider /gifs/search
-        /guilds/{guild}/templates /guilds/{guild}/threads/active /guilds/{guild}/vanity-url /guilds/{guild}/voice-states/{user}
+        /guilds/{guild}/templates /guilds/{guild}/threads/active /channels/{channel}/threads/active
+        /guilds/{guild}/vanity-url /guilds/{guild}/voice-states/{user}
         /guilds/{guild}/webhooks /invites/{code} /oauth2/applications/@me /oauth2/authorize /openapi.json /soundboard-default-sounds
         /stage-instances/{channel} /sticker-packs /users/@me /users/@me/archive/{code} /users/@me/channels /users/@me/connections
         /users/@me/guilds /users/@me/guilds/{guild}/member /users/@me/mentions /users/@me/notes/{user} /users/@me/push
@@ -350,7 +351,9 @@ GATEWAY = {
     "voiceStateUpdate": (4, lambda w: {"guild_id": w.guild, "channel_id": w.room}),
     "requestGuildMembers": (8, lambda w: {"guild_id": w.guild, "query": "p", "limit": 1, "user_ids": [w.user]}),
     "messageSend": (100, lambda w: {"channel_id": w.channel, "nonce": fresh(), **MESSAGE}),
-    "heartbeat": (1, None), "lazyRequest": (14, None), "soundboardRequest": (31, None), "channelInfoRequest": (43, None),
+    "heartbeat": (1, None), "lazyRequest": (14, None),
+    "soundboardRequest": (31, lambda w: {"guild_ids": [w.guild]}),
+    "channelInfoRequest": (43, lambda w: {"guild_id": w.guild, "fields": ["status"]}),
 }
 GATEWAY_DOWN = {"dispatch", "reconnect", "invalidSession", "hello", "heartbeatAcknowledgement", "messageSendAcknowledgement"}
 

@@ -5,7 +5,7 @@ import FluxCore
 extension GuildState {
     mutating func listActiveThreads(_ request: GuildRequest) throws(APIError) -> GuildPlan {
         guard isMember(request.callerID) else { throw .missingAccess }
-        return Self.list(activeThreads(seenBy: request.callerID), hasMore: nil, request)
+        return Self.list(activeThreads(seenBy: request.callerID), hasMore: false, request)
     }
 
     mutating func listArchived(_ list: ThreadOperation, in parentID: ChannelID, _ request: GuildRequest)
@@ -36,12 +36,12 @@ extension GuildState {
         return Self.list(page, hasMore: found.count > limit, request)
     }
 
-    private static func list(_ threads: [Channel], hasMore: Bool?, _ request: GuildRequest) -> GuildPlan {
+    private static func list(_ threads: [Channel], hasMore: Bool, _ request: GuildRequest) -> GuildPlan {
         GuildPlan(
             reply: .ok { writer in
                 writer.beginObject()
                 writeList(threads, for: request.callerID, to: &writer)
-                if let hasMore { writer.field("has_more", hasMore) }
+                writer.field("has_more", hasMore)
                 writer.endObject()
             })
     }

@@ -11,7 +11,7 @@ extension GuildHome: VoiceHostContext {
     }
 
     func show(_ states: [VoiceState]) {
-        for event in states.flatMap({ state?.show($0) ?? [] }) { publish(event) }
+        for event in states.flatMap({ state?.show($0, at: .now()) ?? [] }) { publish(event) }
     }
 
     func invite(_ userID: UserID, body: [UInt8]) {

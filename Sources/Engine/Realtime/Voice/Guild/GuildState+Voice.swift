@@ -19,6 +19,9 @@ extension GuildState {
     mutating func plan(_ operation: VoiceOperation, _ id: Snowflake, _ request: GuildRequest) throws(APIError)
         -> GuildPlan
     {
+        if operation == .channelInfo {
+            return GuildPlan(reply: CommandReply(status: 200, body: channelInfo(for: request.callerID).encoded()))
+        }
         guard operation == .state || operation == .updateState else { return try planStage(operation, in: id, request) }
         guard let state = voiceStates[id], let channelID = state.channelID,
             let held = try? checkedPermissions(of: request.callerID, in: channelID, at: request.now)

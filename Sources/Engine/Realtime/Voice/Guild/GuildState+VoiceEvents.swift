@@ -6,8 +6,9 @@ extension GuildState {
     mutating func body(of state: VoiceState) -> [UInt8] { state.encoded(in: id, member: fullBody(of: state.userID)) }
 
     /// Takes over a committed state and returns its events.
-    mutating func show(_ state: VoiceState) -> [GuildEvent] {
+    mutating func show(_ state: VoiceState, at now: Timestamp) -> [GuildEvent] {
         guard !isDeleted, isMember(state.userID) else { return [] }
+        voiceStartTimes.move(from: voiceStates[state.userID]?.channelID, to: state.channelID, at: now)
         voiceStates[state.userID] = state.channelID == nil ? nil : state
         guard let channelID = state.channelID ?? state.formerChannelID else { return [] }
         var events = [event(state, for: .viewers(of: channelID))]
@@ -24,6 +25,7 @@ extension GuildState {
     /// Shows a member leaving voice before they leave the guild, because libraries need the member in the event.
     mutating func endVoiceState(of userID: UserID) -> [GuildEvent] {
         guard let state = voiceStates.removeValue(forKey: userID), let channelID = state.channelID else { return [] }
+        voiceStartTimes.move(from: channelID, to: nil, at: state.wishedAt)
         return [event(state.ended, for: .viewers(of: channelID))]
     }
 
@@ -50,6 +52,16 @@ extension GuildState {
 
     func voiceStates(in visibility: ChannelVisibility) -> [VoiceState] {
         voiceStates.values.filter { $0.channelID.map(visibility.contains) ?? false }
+    }
+
+    /// The `channels` of CHANNEL_INFO. Flux has no status of voice channels.
+    mutating func channelInfo(for userID: UserID) -> JSON {
+        let visibility = visibility(of: userID)
+        return .array(
+            orderedChannels.filter { $0.kind.hasVoice && visibility?.contains($0.id) == true }.map { channel in
+                let start = voiceStartTimes[channel.id].map { JSON(Int($0.microseconds / 1_000_000)) }
+                return ["id": JSON(channel.id), "status": .null, "voice_start_time": start ?? .null]
+            })
     }
 
     /// Writes `voice_states` and `stage_instances` of GUILD_CREATE.

@@ -9,7 +9,7 @@ extension Schema {
     static let threadMember = named(
         "ThreadMember", ["id": .id, "user_id": .id, "join_timestamp": .time, "flags": .integer, "member?": .member])
     static let threadList = named(
-        "ThreadList", ["threads": .list(.channel), "members": .list(.threadMember), "has_more?": .bool])
+        "ThreadList", ["threads": .list(.channel), "members": .list(.threadMember), "has_more": .bool])
     static let newThread = named(
         "NewThread",
         [

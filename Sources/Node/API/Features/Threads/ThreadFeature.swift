@@ -30,6 +30,10 @@ public struct ThreadFeature: Feature {
             try await services.perform(.thread(.listActive, $0.id("guild")), on: $0.id("guild"), $0)
         }
         Route(
+            .get, "/channels/{channel}/threads/active", "List a channel's active threads", access: .user,
+            response: .threadList
+        ) { try await listActive(in: $0.id("channel"), $0) }
+        Route(
             .get, "/channels/{channel}/threads/archived/public", "List archived public threads", access: .user,
             query: ["before?": .time, "limit?": .range(1, 100)], response: .threadList
         ) { try await perform(.listPublic, $0, body: options($0)) }
@@ -74,6 +78,17 @@ public struct ThreadFeature: Feature {
         let channel = try request.id("channel")
         return try await services.performInGuild(
             of: channel, request, body: body, .thread(operation, channel, target: target))
+    }
+
+    /// Discord has this route in version 9 only.
+    private func listActive(in channel: ChannelID, _ request: APIRequest) async throws -> APIResponse {
+        _ = try await services.channelReply(.get, on: channel, request)
+        guard let guild = try await services.owners.guild(of: channel) else { throw APIError.notInDirectMessage }
+        let all = try JSON.parse(await services.guildReply(.thread(.listActive, guild), on: guild, request).body)
+        let threads = all.elements("threads").filter { $0["parent_id"] == JSON(channel) }
+        let ids = Set(threads.map { $0["id"]?.snowflakeValue })
+        let members = all.elements("members").filter { ids.contains($0["id"]?.snowflakeValue) }
+        return .json(["threads": .array(threads), "members": .array(members), "has_more": false])
     }
 
     private func options(_ request: APIRequest) throws -> JSON {

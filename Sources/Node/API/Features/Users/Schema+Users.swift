@@ -4,14 +4,15 @@ extension Schema {
         "User",
         [
             "id": .id, "username": .text, "discriminator": .text, "global_name": .nullable(.text), "avatar": .imageHash,
-            "bot?": .bool, "public_flags": .integer, "banner": .imageHash, "accent_color": .nullable(.colour),
+            "bot?": .bool, "public_flags": .integer, "flags": .integer, "banner": .imageHash,
+            "accent_color": .nullable(.colour),
         ])
     static let ownUser = named(
         "OwnUser",
         .all(
             .user,
             [
-                "mfa_enabled": .bool, "flags": .integer, "locale": .text, "verified": .bool, "email": .nullable(.text),
+                "mfa_enabled": .bool, "locale": .text, "verified": .bool, "email": .nullable(.text),
                 "bio": .text, "pronouns": .text,
             ]))
     static let profile = named(
