@@ -18,7 +18,7 @@ extension NodeEdge {
         let previews = engine.realtime.previewQueue.map { queue in
             PreviewFeature(
                 services: services, queue: queue, outgoing: outgoing, userAgent: configuration.previews.userAgent,
-                publicOrigin: origin, logger: logger)
+                logger: logger)
         }
         let resizer = ImageResizer(cache: copier.storage.images, logger: logger)
         let features: [any Feature] = [
@@ -53,7 +53,7 @@ extension NodeEdge {
             FileFeature(
                 copier: copier, resizer: resizer, adminState: administration.adminState, database: database, node: node,
                 readiness: readiness, logger: logger),
-            ImageProxyFeature(signer: engine.proxySigner, resizer: resizer, outgoing: outgoing),
+            ImageProxyFeature(services: services, signer: engine.proxySigner, resizer: resizer, outgoing: outgoing),
             HealthFeature(readiness: readiness, cluster: store.identity.cluster),
             administration,
         ]

@@ -213,6 +213,20 @@ def test_an_outside_picture_is_fetched_once_and_tells_nothing_of_its_readers(clu
         assert (part.status_code, part.headers["Content-Type"], part.content) == (206, "video/webm", video[4:10])
 
 
+def test_a_picture_at_discords_host_is_this_servers_if_it_has_it(club):
+    avatar = club.owner.patch("/users/@me", {"avatar": "data:image/png;base64," + base64.b64encode(png(128, 64)).decode()})["avatar"]
+    path = f"/avatars/{club.owner.id}/{avatar}.png"
+    proxy = proxied(club.owner, club.channel, f"https://cdn.discordapp.com{path}?size=64")
+    assert get(proxy).headers["Location"] == f"{path}?size=64"
+    assert seen(str(httpx.URL(proxy).join(get(f"{proxy}?width=32&format=webp").headers["Location"]))) == ("image/webp", 32, 16, RED, BLUE)
+    for path in ["/embed/avatars/3.png", httpx.URL(attach(club, "flag.png", png(4, 2))["url"]).path]:
+        assert get(proxied(club.owner, club.channel, f"https://media.discordapp.net{path}")).headers["Location"] == path
+
+    hook = club.owner.post(f"/channels/{club.channel}/webhooks", {"name": "Quotes"})
+    body = {"content": "As they said", "avatar_url": f"https://cdn.discordapp.com/avatars/{club.owner.id}/{avatar}.webp?size=1024"}
+    assert club.owner.post(f"/webhooks/{hook['id']}/{hook['token']}?wait=true", body)["author"]["avatar"] == avatar
+
+
 def test_the_proxy_fetches_only_what_is_signed_allowed_and_a_picture(club):
     # The nodes' outgoing.allowed_networks has 127.0.0.1 alone.
     with site("127.0.0.2", {"/": png(2, 2)}) as (private, intrusions):

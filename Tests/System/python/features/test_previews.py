@@ -107,6 +107,18 @@ def test_kinds_of_links(club, site, previews):
     assert (own["type"], own["url"], own["thumbnail"]["url"], own["thumbnail"]["height"]) == ("image", upload, upload, 9)
 
 
+def test_discord_learns_no_link_of_this_server(cluster, club, previews):
+    upload = club.owner.post(f"/channels/{club.channel}/messages", files={"files[0]": ("map.png", png(8, 9))})["attachments"][0]["url"]
+    link = f"https://cdn.discordapp.com{httpx.URL(upload).path}?ex=1"
+    [own] = previews(link)
+    assert (own["url"], own["thumbnail"]["url"], own["thumbnail"]["height"]) == (link, upload, 9)
+    code, before = club.owner.post(f"/channels/{club.channel}/invites", {})["code"], counted(cluster, "links", "empty")
+    links = [f"discord.gg/{code}", f"discord.com/invite/{code}", f"ptb.discord.com/channels/{club.guild}/{club.channel}",
+             "discordapp.com/api/webhooks/1/token", "discord.com/oauth2/authorize?client_id=1"]
+    assert previews(" ".join(f"https://{link}" for link in links)) == []
+    assert counted(cluster, "links", "empty") == before + len(links)
+
+
 def test_what_is_not_fetched(club, site, previews):
     link = site.page("/hidden", title="Hidden")
     club.member.send(club.channel, f"<{link}> `{link}` ||{link}|| [here](<{link}>)")

@@ -15,16 +15,14 @@ final class LinkFetcher: Sendable {
 
     private let outgoing: OutgoingHTTP
     private let userAgent: String
-    private let storage: any ObjectStorage
-    private let origin: String?
+    private let services: Services
     /// Pages are parsed one at a time, and not on Swift's shared threads.
     private let parser = NIOThreadPool(numberOfThreads: 1)
 
-    init(outgoing: OutgoingHTTP, userAgent: String, storage: any ObjectStorage, publicOrigin: String) {
+    init(outgoing: OutgoingHTTP, userAgent: String, services: Services) {
         self.outgoing = outgoing
         self.userAgent = userAgent
-        self.storage = storage
-        origin = WebAddress(publicOrigin)?.origin
+        self.services = services
         parser.start()
     }
 
@@ -33,7 +31,14 @@ final class LinkFetcher: Sendable {
     /// Nil if the link leads to nothing that can be shown. Throws if it does not answer; a failed picture or oEmbed request only
     /// leaves its part out.
     func preview(of link: WebAddress) async throws -> LinkPreview? {
-        guard link.origin != origin else { return try await preview(ofOwn: link) }
+        if let own = try await OwnFile(link, services) {
+            let start = try await own.start(beyond: Self.pictureLimit)
+            let file = Download(address: own.address, mediaType: MediaType.of(own.name) ?? "", body: start)
+            return Self.preview(ofFile: file, at: own.address)
+        }
+        // Clients draw this server's invites and messages, with their reader's rights.
+        if link.origin == WebAddress(services.mediaBase.origin)?.origin { return nil }
+        if try await isPrivate(atDiscord: link) { return nil }
         let deadline = ContinuousClock.now + Self.timeLimit
         var preview = LinkPreview()
         if let endpoint = OEmbed.address(for: link) {
@@ -59,20 +64,15 @@ final class LinkFetcher: Sendable {
         return preview.hasNoText && preview.picture == nil ? nil : preview
     }
 
-    /// Of this server's own addresses only an upload gets a preview. Clients draw invites and messages, with their reader's rights.
-    private func preview(ofOwn link: WebAddress) async throws -> LinkPreview? {
-        let path = link.target.prefix { $0 != "?" }
-        guard let (_, channel, attachment, name) = path.wholeMatch(of: #//attachments/(\d+)/(\d+)/([^/]+)/#)?.output,
-            let channelID = Snowflake(String(channel)), let attachmentID = Snowflake(String(attachment)),
-            let filename = PercentEncoding.decode(name), let address = link.resolving(String(path)),
-            let key = AttachmentStore.key(channelID: channelID, attachmentID: attachmentID, filename: filename),
-            let object = try await storage.open(key, range: nil)
-        else { return nil }
-        var file = Download(address: address, mediaType: MediaType.of(filename) ?? "", body: [])
-        while file.body.count < Self.pictureLimit, let piece = try await object.reader.next() {
-            file.body += piece.readableBytesView
+    /// Whether fetching a link would tell Discord an id, a webhook's token or an invite's code of this server.
+    private func isPrivate(atDiscord link: WebAddress) async throws -> Bool {
+        let isApp = link.host.wholeMatch(of: #/(?:(?:www|ptb|canary)\.)?discord(?:app)?\.com/#) != nil
+        guard isApp || link.host == "discord.gg" else { return false }
+        if isApp, link.target.prefixMatch(of: #//(?:api|channels|oauth2|users)//#) != nil { return true }
+        guard let (_, code) = link.target.prefixMatch(of: #/(?:/invite)?/([A-Za-z0-9]{1,32})/#)?.output else {
+            return false
         }
-        return Self.preview(ofFile: file, at: address)
+        return try await services.directory.guild(ofInvite: String(code)) != nil
     }
 
     private static func preview(ofFile file: Download, at link: WebAddress) -> LinkPreview? {

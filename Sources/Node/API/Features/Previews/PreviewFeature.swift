@@ -14,14 +14,11 @@ public struct PreviewFeature: Feature {
     private let cache: PreviewCache
 
     public init(
-        services: Services, queue: PreviewQueue, outgoing: OutgoingHTTP, userAgent: String,
-        publicOrigin: String, logger: Logger
+        services: Services, queue: PreviewQueue, outgoing: OutgoingHTTP, userAgent: String, logger: Logger
     ) {
         self.services = services
         self.queue = queue
-        let fetcher = LinkFetcher(
-            outgoing: outgoing, userAgent: userAgent, storage: services.attachments.storage, publicOrigin: publicOrigin)
-        cache = PreviewCache(fetcher, logger: logger)
+        cache = PreviewCache(LinkFetcher(outgoing: outgoing, userAgent: userAgent, services: services), logger: logger)
     }
 
     public var jobs: [Job] { [Job("previews.fetch") { await run() }] }

@@ -24,14 +24,14 @@ actor WebhookAvatars {
     private static let sizeLimit = 2 << 20
 
     private let outgoing: OutgoingHTTP
-    private let images: ImageStore
+    private let services: Services
     private let webhooks: Webhooks
     private var cache = GenerationCache<Key, (hash: String?, until: ContinuousClock.Instant)>(generationLimit: 2_048)
     private var downloads: [Key: Task<[UInt8]?, Never>] = [:]
 
-    init(outgoing: OutgoingHTTP, images: ImageStore, webhooks: Webhooks) {
+    init(outgoing: OutgoingHTTP, services: Services, webhooks: Webhooks) {
         self.outgoing = outgoing
-        self.images = images
+        self.services = services
         self.webhooks = webhooks
     }
 
@@ -45,7 +45,7 @@ actor WebhookAvatars {
         switch await copy(key) {
         case .known(let hash): return try await send(hash)
         case .downloaded(let bytes):
-            guard let hash = try? await images.keep(bytes, field: "avatar_url") else {
+            guard let hash = try? await services.images.keep(bytes, field: "avatar_url") else {
                 await remember(nil, for: key)
                 return try await send(nil)
             }
@@ -83,6 +83,10 @@ actor WebhookAvatars {
 
     private func download(_ url: String) async throws -> [UInt8]? {
         guard let address = WebAddress(url) else { return nil }
+        if let own = try await OwnFile(address, services), !own.isAttachment {
+            let bytes = try await own.start(beyond: Self.sizeLimit)
+            return bytes.count <= Self.sizeLimit ? bytes : nil
+        }
         return try await outgoing.download(address, timeLimit: Self.timeLimit) { _ in .whole(atMost: Self.sizeLimit) }
             .body
     }

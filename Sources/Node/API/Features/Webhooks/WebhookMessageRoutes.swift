@@ -25,7 +25,7 @@ struct WebhookMessageRoutes: Sendable {
         self.services = services
         followUps = InteractionResponses(database: database, services: services)
         webhooks = Webhooks(database)
-        avatars = WebhookAvatars(outgoing: outgoing, images: services.images, webhooks: webhooks)
+        avatars = WebhookAvatars(outgoing: outgoing, services: services, webhooks: webhooks)
     }
 
     @RouteBuilder var routes: [Route] {

@@ -9,8 +9,10 @@ public struct ImageProxyFeature: Feature {
     private static let sizeLimit = 16 << 20
     private static let timeLimit = Duration.seconds(15)
     private static let lifetime = Duration.seconds(86_400)
+    private static let cacheControl = "private, max-age=\(lifetime.components.seconds)"
 
     public let tag = "Files"
+    private let services: Services
     private let signer: ProxySigner?
     private let resizer: ImageResizer
     private let outgoing: OutgoingHTTP
@@ -20,7 +22,8 @@ public struct ImageProxyFeature: Feature {
     private let clients = FairQueue<[UInt8]>(.init(running: 32, runningPerOwner: 8))
 
     /// - Parameter signer: nil if the proxy is off.
-    public init(signer: ProxySigner?, resizer: ImageResizer, outgoing: OutgoingHTTP) {
+    public init(services: Services, signer: ProxySigner?, resizer: ImageResizer, outgoing: OutgoingHTTP) {
+        self.services = services
         self.signer = signer
         self.resizer = resizer
         self.outgoing = outgoing
@@ -36,6 +39,7 @@ public struct ImageProxyFeature: Feature {
         guard let url = signer?.url(try request.text("url"), signedWith: try request.text("signature")),
             let address = WebAddress(url.replacing(" ", with: "%20"))
         else { throw APIError.notFound }
+        if let own = try await OwnFile(address, services) { return Self.redirect(to: own, of: address, request) }
         let variant = ImageVariant(request.query)
         let client = request.context.clientAddress.limitingPrefix
         let source = ImageResizer.Source(name: url, lifetime: Self.lifetime) { range in
@@ -50,12 +54,22 @@ public struct ImageProxyFeature: Feature {
             }
         }
         // Without a tag, because the other server may change the picture.
-        var response = FileResponse(tag: nil, cache: "private, max-age=\(Self.lifetime.components.seconds)")
+        var response = FileResponse(tag: nil, cache: Self.cacheControl)
         if let variant, let copy = try await resizer.answer(request, with: variant, of: source, as: &response) {
             return copy
         }
         guard let type = MediaType.of(start: try await source.start().bytes) else { throw APIError.notFound }
         return try await response.file(ofType: type, to: request, open: source.open)
+    }
+
+    /// The size that the reader asks for counts before the one in the address.
+    private static func redirect(to file: OwnFile, of address: WebAddress, _ request: APIRequest) -> APIResponse {
+        let written = QueryParameters(String(address.target.drop { $0 != "?" }.dropFirst()))
+        let query = ["width", "height", "size", "format", "animated"].compactMap { name in
+            (request.query[name] ?? written[name]).map { "\(name)=\(PercentEncoding.encode($0))" }
+        }
+        let location = file.address.target + (query.isEmpty ? "" : "?" + query.joined(separator: "&"))
+        return APIResponse(status: 307, headers: [.location: location, .cacheControl: cacheControl])
     }
 
     private func download(_ address: WebAddress) async throws -> [UInt8] {
