@@ -86,6 +86,7 @@ def test_a_webhook(club, server):
     page.get_by_role("button", name="Save").click()
     page.get_by_role("button", name="Edit Weather").click()
     address = page.get_by_label("Webhook URL", exact=True).input_value()
+    expect(page.get_by_label("only accept discord.com")).to_have_value("https://discord.com/api/webhooks/" + address.split("/webhooks/")[1])
     inspect(ada, "webhook")
     page.get_by_label("Name", exact=True).fill("Forecast")
     page.keyboard.press("Enter")

@@ -10,7 +10,7 @@ import { Dialog } from "../../ui/dialog";
 import { Field, Select } from "../../ui/field";
 import { PictureField } from "../../ui/picture-field";
 import { useStrings } from "../../ui/strings";
-import { type Webhook, webhookAuthor } from "./webhook";
+import { discordAddress, type Webhook, webhookAuthor } from "./webhook";
 
 const homes: readonly number[] = [ChannelType.text, ChannelType.news, ChannelType.voice];
 
@@ -21,6 +21,10 @@ function channelChoices(guild: Id) {
       ({ id, type }) => homes.includes(type) && client.store.permissions({ channel: id }) & Permission.manageWebhooks,
     )
     .map(({ id, name }) => ({ value: id, label: `#${name}` }));
+}
+
+function Address(props: { label: string; hint: string; value: string }) {
+  return <Field {...props} readOnly onFocus={(event) => event.target.select()} />;
 }
 
 /** Makes a webhook, or changes one. */
@@ -71,13 +75,10 @@ export function WebhookForm({ guild, webhook, onClose }: { guild: Id; webhook: W
         {keepsPicture && <Avatar user={webhookAuthor(webhook)} />}
       </PictureField>
       {webhook && (
-        <Field
-          label={t.address}
-          hint={t.addressHint}
-          value={webhook.url}
-          readOnly
-          onFocus={(event) => event.target.select()}
-        />
+        <>
+          <Address label={t.address} hint={t.addressHint} value={webhook.url} />
+          <Address label={t.discordAddress} hint={t.discordAddressHint} value={discordAddress(webhook)} />
+        </>
       )}
       <div className="answers">
         <Button submit busy={busy}>

@@ -5,6 +5,7 @@ export interface Webhook {
   channel_id: Id;
   name: string;
   avatar: string | null;
+  token: string;
   url: string;
   user: User;
 }
@@ -12,4 +13,9 @@ export interface Webhook {
 /** The webhook as the author of its messages. */
 export function webhookAuthor({ id, name, avatar, user }: Webhook): User {
   return { ...user, id, username: name, global_name: null, avatar };
+}
+
+/** The address for tools that accept only Discord's host. It reaches this server through `flux bot run`. */
+export function discordAddress({ id, token }: Webhook): string {
+  return `https://discord.com/api/webhooks/${id}/${token}`;
 }
