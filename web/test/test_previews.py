@@ -119,3 +119,40 @@ def test_invites_and_messages_are_drawn_with_the_readers_rights(server, people):
 
     ada.call("DELETE", f"/channels/{staff}/messages/{secret}")
     expect(linked).to_have_count(0)
+
+
+def test_links_with_discords_hosts_lead_here(server, people):
+    ada = people("ada", server.nodes[0])
+    ada.make_account()
+    guild, general = found_club(ada)
+    first = send(ada, general, "The hut is open")
+    code = ada.call("POST", f"/channels/{general}/invites", {})["code"]
+    application = ada.call("POST", "/applications", {"name": "Dice"})["id"]
+    authorize = f"/oauth2/authorize?client_id={application}&scope=bot"
+    places = {
+        "Jump": (f"https://discord.com/channels/{guild}/{general}/{first}", f"/channels/{guild}/{general}/{first}"),
+        "Join": (f"https://discord.gg/{code}", f"/invite/{code}"),
+        "Add": (f"https://discord.com/api{authorize}", authorize),
+        "Face": ("https://cdn.discordapp.com/embed/avatars/1.png", "/embed/avatars/1.png"),
+    }
+    # In angle brackets, so that the node does not fetch them.
+    foreign = ["https://discord.com/channels/1/2", "https://discord.gg/other", "https://cdn.discordapp.com/emojis/1.png",
+               "https://discord.com/oauth2/authorize?client_id=1"]
+    send(ada, general, " ".join(f"<{link}>" for link in foreign))
+    send(ada, general, " ".join(f"[{name}]({link})" for name, (link, _) in places.items()))
+    hook = ada.call("POST", f"/channels/{general}/webhooks", {"name": "Stars"})
+    face = places["Face"][0]
+    ada.call("POST", f"/webhooks/{hook['id']}/{hook['token']}", {"embeds": [{
+        "title": "Starred", "url": places["Jump"][0], "description": "The hut is open", "thumbnail": {"url": face},
+        "author": {"name": "ada", "icon_url": face}, "footer": {"text": "3 stars", "icon_url": face}}]})
+
+    page = ada.go(f"/channels/{guild}/{general}")
+    for name, (_, place) in places.items():
+        expect(page.get_by_role("link", name=name, exact=True)).to_have_attribute("href", place)
+    for link in foreign:
+        expect(page.get_by_role("link", name=link)).to_have_attribute("href", link)
+    expect(page.get_by_role("button", name="Joined")).to_be_visible()
+    assert [has_loaded(picture) for picture in page.locator(".embed img").all()] == [True] * 3
+    ada.check_access("links with Discord's hosts")
+    page.get_by_role("link", name="Starred").click()
+    expect(page).to_have_url(ORIGIN + places["Jump"][1])

@@ -175,12 +175,12 @@ export interface Embed {
   url?: string;
   color?: number;
   timestamp?: string;
-  footer?: { text: string; icon_url?: string };
+  footer?: { text: string; icon_url?: string; proxy_icon_url?: string };
   image?: { url: string; proxy_url?: string; width?: number; height?: number };
   thumbnail?: { url: string; proxy_url?: string; width?: number; height?: number };
   video?: { url: string; proxy_url?: string; width?: number; height?: number };
   provider?: { name: string; url?: string };
-  author?: { name: string; url?: string; icon_url?: string };
+  author?: { name: string; url?: string; icon_url?: string; proxy_icon_url?: string };
   fields?: { name: string; value: string; inline?: boolean }[];
 }
 

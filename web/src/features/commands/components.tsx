@@ -8,6 +8,7 @@ import { useStrings } from "../../ui/strings";
 import { hexColor } from "../../ui/tint";
 import { pathOf, resized } from "../files/path";
 import { Markdown } from "../markdown/markdown";
+import { UserLink } from "../markdown/user-link";
 import type { Slots } from "../slots/slots";
 import { OptionEmoji } from "./combobox";
 import { defaultValueOf, inputOfComponent, type Value, validateInput } from "./inputs";
@@ -117,10 +118,10 @@ function ComponentButton(props: BotComponentProps) {
   );
   if (url && !disabled && /^https?:\/\//i.test(url)) {
     return (
-      <a className="button plain" href={url} title={url} target="_blank" rel="noopener noreferrer">
+      <UserLink className="button plain" url={url} title={url}>
         {content}
         <Icon name="link" />
-      </a>
+      </UserLink>
     );
   }
   const kind = style === 1 ? "main" : style === 4 ? "hard" : "plain";

@@ -14,7 +14,9 @@ import { CodeBlock } from "./code-block";
 import { isEmojiOnly } from "./emoji-only";
 import { plainText } from "./inline";
 import { formatTimestamp, namesIn } from "./names";
+import { ownPath } from "./own-path";
 import type { Block, Inline } from "./tokens";
+import { UserLink } from "./user-link";
 
 const ConfirmDialog = lazy(() => import("../../ui/dialog").then((dialog) => dialog.ConfirmDialog));
 
@@ -158,31 +160,29 @@ function MarkdownLink({
 }) {
   const [asked, setAsked] = useState(false);
   const t = useStrings(markdownStrings);
-  const { origin, pathname, search } = new URL(url);
-  const within = origin === globalThis.location?.origin ? parseRoute(pathname + search) : undefined;
-  if (within?.at === "channel" && within.channel && shown === url) {
-    return <ChannelLink id={within.channel} message={within.message} />;
-  }
-  if (within && within.at !== "nowhere") return <Link to={pathname + search}>{children}</Link>;
+  const path = useValue(() => ownPath(url), [url]);
+  const within = parseRoute(path ?? "");
+  const { channel = "", message = undefined } = within.at === "channel" ? within : {};
+  // An archived thread has no name here before it is opened, so its link stays a link.
+  const isKnown = useValue(() => Boolean(client.store.channels.get(channel)), [channel]);
+  if (isKnown && shown === url) return <ChannelLink id={channel} message={message} />;
   const leave = () => {
     setAsked(false);
     window.open(url, "_blank", "noopener,noreferrer");
   };
   return (
     <>
-      <a
-        href={url}
-        target="_blank"
-        rel="noopener noreferrer"
+      <UserLink
+        url={url}
         title={shown === url ? undefined : url}
         onClick={(event) => {
-          if (!asks) return;
+          if (!asks || path) return;
           event.preventDefault();
           setAsked(true);
         }}
       >
         {children}
-      </a>
+      </UserLink>
       {asked && (
         <Boundary>
           <ConfirmDialog title={t.elsewhere} confirmLabel={t.goThere} onConfirm={leave} onClose={() => setAsked(false)}>

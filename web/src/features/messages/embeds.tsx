@@ -6,6 +6,7 @@ import { useStrings } from "../../ui/strings";
 import { hexColor } from "../../ui/tint";
 import { resized } from "../files/path";
 import { Markdown } from "../markdown/markdown";
+import { UserLink } from "../markdown/user-link";
 import { useChannelContext } from "./channel-context";
 
 /** The cards that bots add to their messages. `features/previews` draws those of links. */
@@ -21,8 +22,10 @@ function EmbedCard({ embed }: { embed: Embed }) {
   const below = [footer?.text, Number.isNaN(time) ? undefined : formatDateTime(time)].filter(Boolean).join(" · ");
   return (
     <div className="embed" style={color ? { borderInlineStartColor: hexColor(color) } : undefined}>
+      <SmallPicture className="embed-thumbnail" proxy={thumbnail?.proxy_url} />
       {author && (
         <p className="by" dir="auto">
+          <SmallPicture className="embed-icon" proxy={author.proxy_icon_url} />
           <To url={author.url}>{author.name}</To>
         </p>
       )}
@@ -46,19 +49,27 @@ function EmbedCard({ embed }: { embed: Embed }) {
         </dl>
       )}
       {image && <EmbedPicture {...image} />}
-      {thumbnail && <EmbedPicture {...thumbnail} />}
-      {below && <small>{below}</small>}
+      {thumbnail && !thumbnail.proxy_url && <EmbedPicture {...thumbnail} />}
+      {below && (
+        <small>
+          <SmallPicture className="embed-icon" proxy={footer?.proxy_icon_url} />
+          {below}
+        </small>
+      )}
     </div>
   );
 }
 
 function To({ url, children }: { url: string | undefined; children: string }) {
-  if (!url || !/^https?:\/\//i.test(url)) return children;
-  return (
-    <a href={url} target="_blank" rel="noopener noreferrer">
-      {children}
-    </a>
-  );
+  return url && /^https?:\/\//i.test(url) ? <UserLink url={url}>{children}</UserLink> : children;
+}
+
+/** A small picture beside the text. One that cannot be loaded is left out. */
+function SmallPicture({ proxy, className }: { proxy: string | undefined; className: string }) {
+  const [broken, setBroken] = useState<string>();
+  if (!proxy || broken === proxy) return null;
+  const source = resized(proxy, { width: 160, height: 160 });
+  return <img className={className} src={source} alt="" onError={() => setBroken(proxy)} />;
 }
 
 /** Only `proxy_url` is loaded, because `url` would tell its owner who reads here. A picture that the server cannot get is a link. */

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { ownLinks } from "./own-links";
 
-const links = (text: string) => ownLinks(text.replaceAll("~", "https://chat.test"), ["https://chat.test"]);
+const ownPath = (url: string) => (new URL(url).host === "chat.test" ? new URL(url).pathname : undefined);
+const links = (text: string) => ownLinks(text.replaceAll("~", "https://chat.test"), ownPath);
 
 test("invites and messages of this server get a card, each once", () => {
   assert.deepEqual(links("> **~/invite/abc** ~/invite/abc/\n- [this](~/channels/@me/1/2) ~/channels/3/4"), [

@@ -9,12 +9,11 @@ export type OwnLink = { code: string } | { channel: Id; message: Id };
 const maxLinks = 5;
 
 /** The links of a text that get a card, each once. Like other previews, one in code, in a spoiler or in angle brackets gets none. */
-export function ownLinks(text: string, origins: readonly (string | undefined)[]): OwnLink[] {
+export function ownLinks(text: string, ownPath: (url: string) => string | undefined): OwnLink[] {
   const found = new Map<string, OwnLink>();
   for (const url of parseBlocks(text).flatMap(linksOf)) {
-    const { origin, pathname } = new URL(url);
-    if (!origins.includes(origin) || text.includes(`<${url}>`)) continue;
-    const route = parseRoute(pathname);
+    if (text.includes(`<${url}>`)) continue;
+    const route = parseRoute(ownPath(url) ?? "");
     if (route.at === "invite" && /^\w{1,32}$/.test(route.code)) found.set(route.code, { code: route.code });
     if (route.at === "channel" && route.channel && route.message) {
       found.set(route.message, { channel: route.channel, message: route.message });

@@ -9,6 +9,7 @@ import {
   suppressEmbedsFlag,
 } from "../../core/model/types";
 import { client } from "../../core/start";
+import { ownPath } from "../markdown/own-path";
 import { type OwnLink, ownLinks } from "./own-links";
 
 const commandType = 20;
@@ -17,9 +18,7 @@ const commandType = 20;
 export function previewsOf(message: Message): (Embed | OwnLink)[] {
   const { content, embeds = [], flags = 0 } = message.message_snapshots?.[0]?.message ?? message;
   if ((flags | message.flags) & suppressEmbedsFlag) return [];
-  const own = /\/(invite|channels)\//.test(content)
-    ? ownLinks(content, [location.origin, client.store.origin.get()])
-    : [];
+  const own = /(\/invite|\/channels|discord\.gg)\//.test(content) ? ownLinks(content, ownPath) : [];
   return [...embeds.filter(isPreview), ...own];
 }
 

@@ -1,0 +1,35 @@
+import { parseRoute } from "../../core/routes";
+import { client } from "../../core/start";
+import { discordPath, isFilePath } from "./discord-path";
+
+const staleAfterMs = 300_000;
+
+/**
+ * The path that a link has on this server. Bots and old messages write Discord's host before this server's ids and codes, so such a
+ * link counts if what it names is here. Read it inside `useValue`.
+ */
+export function ownPath(url: string): string | undefined {
+  if (!URL.canParse(url)) return undefined;
+  const link = new URL(url);
+  if (link.origin === location.origin || link.origin === client.store.origin.get()) {
+    // Two slashes in front would name another host.
+    return link.pathname.replace(/^\/+/, "/") + link.search;
+  }
+  const path = discordPath(link);
+  return path && isHere(path) ? path : undefined;
+}
+
+function isHere(path: string): boolean {
+  const { store, api } = client;
+  const answers = (ask: (signal: AbortSignal) => Promise<unknown>) =>
+    Boolean(client.queries.get(`is-here${path}`, ask, staleAfterMs).data);
+  if (isFilePath(path)) return answers(async (signal) => (await fetch(path, { method: "HEAD", signal })).ok);
+  const route = parseRoute(path);
+  if (route.at === "channel") {
+    return Boolean(store.guilds.get(route.guild ?? "") ?? store.channels.get(route.channel ?? ""));
+  }
+  if (route.at === "person") return Boolean(store.users.get(route.user));
+  if (route.at === "invite") return answers((signal) => api.getPublic(`/invites/${route.code}`, {}, signal));
+  const client_id = /^\/oauth2\/.*[?&]client_id=(\d+)/.exec(path)?.[1];
+  return Boolean(client_id) && answers((signal) => api.get("/oauth2/authorize", { client_id }, signal));
+}
