@@ -167,6 +167,8 @@ rate_limits:
   application_create: 20/60
   # Searches. Allowed: tokens/seconds, such as 50/10.
   search: 10/10
+  # Deliveries from GitHub to one webhook, shown or not. Allowed: tokens/seconds, such as 50/10.
+  github_delivery: 1000/10
   # New accounts, per IP address, except loopback. Allowed: tokens/seconds, such as 50/10.
   register: 10/60
   # Logins, per IP address, except loopback. Allowed: tokens/seconds, such as 50/10.

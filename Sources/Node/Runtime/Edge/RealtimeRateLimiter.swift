@@ -44,7 +44,8 @@ extension UserBucket {
         case .friendRequest?: self = .friendRequest
         case .applicationCreate?: self = .applicationCreate
         case .search?: self = .search
-        case .messageCreate?, .messageChange?, .bulkDelete?, .reaction?, .typing?, .register?, .login?, .refresh?:
+        case .messageCreate?, .messageChange?, .bulkDelete?, .reaction?, .typing?, .gitHubDelivery?, .register?,
+            .login?, .refresh?:
             return nil
         }
     }
@@ -59,7 +60,8 @@ extension RateLimitBucket {
         case .bulkDelete: .bulkDelete
         case .reaction: .reaction
         case .typing: .typing
-        case .acknowledge, .guildChange, .guildCreate, .friendRequest, .applicationCreate, .search, .register, .login,
+        case .acknowledge, .guildChange, .guildCreate, .friendRequest, .applicationCreate, .search, .gitHubDelivery,
+            .register, .login,
             .refresh:
             nil
         }

@@ -111,6 +111,19 @@ def test_slack(hook):
     assert hook.newest()["content"] == "**Done**"
 
 
+@pytest.mark.standalone
+def test_github_events_that_show_nothing_leave_the_limit_to_the_others(standalone):
+    owner = Client(standalone.nodes[0].url).register()
+    hook = make_hook(owner, owner.post("/guilds", {"name": "Club"})["system_channel_id"], owner.url)
+
+    def deliver(event, **payload):
+        return hook.anyone.request("POST", f"{hook.path}/github", {"repository": {}, **payload}, headers={"X-GitHub-Event": event})
+
+    assert {deliver("check_run", action="created").status_code for _ in range(55)} == {204}
+    assert deliver("public").status_code == 204
+    assert any(deliver("public").status_code == 429 for _ in range(500))
+
+
 def test_github(hook):
     def deliver(event, **payload):
         hook.anyone.post(f"{hook.path}/github", {"repository": {"full_name": "club/map"}, **payload}, headers={"X-GitHub-Event": event})

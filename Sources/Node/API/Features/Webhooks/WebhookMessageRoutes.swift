@@ -20,6 +20,8 @@ struct WebhookMessageRoutes: Sendable {
 
     /// A large push lists every commit with its files.
     private static let gitHubLimits = JSONLimits(values: 500_000, keys: JSONLimits.request.keys, bytes: 5 << 20)
+    /// Bytes of a delivery beyond which reading it counts as a message, whether or not it is shown.
+    private static let largeDelivery = 256 << 10
 
     init(services: Services, database: Database, outgoing: OutgoingHTTP) {
         self.services = services
@@ -59,7 +61,7 @@ struct WebhookMessageRoutes: Sendable {
         ) { try await slack($0) }
         Route(
             .post, "/webhooks/{webhook}/{token}/github", "Deliver a GitHub event", access: .anyone,
-            limit: .messageCreate, query: ["thread_id?": .id], headers: ["X-GitHub-Event": .text],
+            limit: .gitHubDelivery, query: ["thread_id?": .id], headers: ["X-GitHub-Event": .text],
             body: ["action?": .text, "repository?": .object, "sender?": .object]
         ) { try await gitHub($0) }
     }
@@ -116,10 +118,18 @@ struct WebhookMessageRoutes: Sendable {
             status: 200, headers: [.contentType: "text/plain"], body: .init(byteBuffer: .init(string: "ok")))
     }
 
+    /// GitHub never repeats a refused delivery, so events that show nothing must not use up the limit of messages. The channel counts those.
     private func gitHub(_ request: APIRequest) async throws -> APIResponse {
         let target = try await target(of: request)
         guard let event = HTTPField.Name("X-GitHub-Event").flatMap({ request.http.headers[$0] }) else {
             throw APIError.form(["X-GitHub-Event"], code: "BASE_TYPE_REQUIRED", message: "This header is required")
+        }
+        if request.http.headers[.contentLength].flatMap(Int.init) ?? .max > Self.largeDelivery,
+            case .refused(let refusal) = await request.limits.admit(
+                bucket: .messageCreate, credential: nil, address: request.context.clientAddress,
+                major: target.webhook.id.rawValue, at: Double(Timestamp.now().milliseconds) / 1_000)
+        {
+            return refusal
         }
         let payload = try await Self.payload(of: request, limits: Self.gitHubLimits)
         if let body = try GitHubPayload.message(payload, event: event) { _ = try await send(body, to: target) }
