@@ -67,6 +67,9 @@ extension Attachment: WireCodable {
         writer.optional(description)
         // A node of the first version would take it for the next file.
         if writer.version >= WireVersion(rawValue: 2) { writer.optional(placeholder) }
+        guard writer.version >= WireVersion(rawValue: 7) else { return }
+        writer.optional(title)
+        writer.signed(flags)
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
@@ -75,5 +78,8 @@ extension Attachment: WireCodable {
             contentType: try reader.optional(), width: try reader.optional(), height: try reader.optional(),
             description: try reader.optional())
         if reader.version >= WireVersion(rawValue: 2) { placeholder = try reader.optional() }
+        guard reader.version >= WireVersion(rawValue: 7) else { return }
+        title = try reader.optional()
+        flags = try reader.signed()
     }
 }

@@ -323,6 +323,7 @@ import Testing
         add(VoiceClaim(host: .guild(GuildID(9)), session: key, wishedAt: voice.wishedAt))
         add(CallUpdate(channelID: ChannelID(4), states: [voice], ringing: [UserID(8)], opening: [1]))
         add(GuildOperation.voice(.openStage, ChannelID(4)))
+        add(GuildOperation.voice(.channelInfo, GuildID(9)))
         add(MediaSignal.message(op: 2, ["ssrc": 1]))
         add(MediaSignal.close(code: 4014, reason: "r"))
         for content in [VoiceFrame.Content.identify(token: "t", resuming: true), .message(op: 1, [:]), .leaving] {

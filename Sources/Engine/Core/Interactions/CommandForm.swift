@@ -27,6 +27,7 @@ struct CommandForm {
         command["nsfw"] = .bool(reader.bool("nsfw").value ?? false)
         command["contexts"] = numbers("contexts", in: 0...2, &reader) ?? .null
         command["integration_types"] = numbers("integration_types", in: 0...1, &reader) ?? [0]
+        reader.refuseUnsupported("handler", lacking: "activities")
         if characters > Self.characterLimit {
             reader.refuse(
                 code: "APPLICATION_COMMAND_TOO_LARGE", message: "Command exceeds maximum size (\(Self.characterLimit))")
@@ -101,7 +102,8 @@ struct CommandForm {
             option["max_value"] = reader.number("max_value", of: kind).value
             option["min_value"] = reader.number("min_value", of: kind, within: .object(option)).value
         case .channel: option["channel_types"] = reader.channelKinds()
-        case .boolean, .user, .role, .mentionable, .attachment: break
+        case .attachment: option["file_types"] = FileTypes.read(from: &reader)
+        case .boolean, .user, .role, .mentionable: break
         }
         return .object(option)
     }

@@ -91,7 +91,8 @@ extension InteractionInput {
         case .role: return try refer(to: value, as: .role, at: path)
         case .mentionable: return try refer(to: value, as: .mentionable, at: path)
         case .channel: return try refer(to: value, as: .channel(option.elements("channel_types")), at: path)
-        case .attachment: return try refer(to: value, as: .attachment, at: path)
+        case .attachment:
+            return try refer(to: value, as: .attachment, at: path, fileTypes: option.elements("file_types"))
         default: return value
         }
     }

@@ -67,7 +67,7 @@ extension InteractionInput {
                 case .roleMenu: try refer(to: given, as: .role, at: path)
                 case .mentionableMenu: try refer(to: given, as: .mentionable, at: path)
                 case .channelMenu: try refer(to: given, as: .channel(menu.elements("channel_types")), at: path)
-                case .upload: try refer(to: given, as: .attachment, at: path)
+                case .upload: try refer(to: given, as: .attachment, at: path, fileTypes: menu.elements("file_types"))
                 default: menu.elements("options").compactMap { $0["value"] }.first { $0 == given }
                 }
             guard let value, !values.contains(value) else {

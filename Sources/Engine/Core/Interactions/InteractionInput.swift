@@ -14,6 +14,8 @@ public struct InteractionInput: Sendable {
         public let id: Snowflake
         /// The field to blame if there is no such thing.
         public let path: [String]
+        /// Of an attachment: the `FileTypes` that it may have.
+        package var fileTypes: [JSON] = []
     }
 
     /// The interaction's `data`, without `resolved`.
@@ -29,12 +31,14 @@ public struct InteractionInput: Sendable {
     public init(files: [Int: AttachmentID] = [:]) { self.files = files }
 
     /// Notes a reference and returns its id as the bot gets it.
-    mutating func refer(to value: JSON, as kind: Reference.Kind, at path: [String]) throws(APIError) -> JSON {
+    mutating func refer(to value: JSON, as kind: Reference.Kind, at path: [String], fileTypes: [JSON] = [])
+        throws(APIError) -> JSON
+    {
         guard let id = kind == .attachment ? value.intValue.flatMap({ files[$0] }) : value.snowflakeValue else {
             throw .invalidInput(
                 path, kind == .attachment ? "Must be the number of an uploaded file." : "Must be an id.")
         }
-        references.append(Reference(kind: kind, id: id, path: path))
+        references.append(Reference(kind: kind, id: id, path: path, fileTypes: fileTypes))
         return JSON(id)
     }
 }

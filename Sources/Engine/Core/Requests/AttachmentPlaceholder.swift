@@ -4,6 +4,7 @@ public struct AttachmentPlaceholder: Sendable, Equatable {
     public var id: UInt64
     public var filename: String?
     public var description: String?
+    public var isSpoiler: Bool?
 
     public init(id: UInt64, filename: String? = nil, description: String? = nil) {
         self.id = id
@@ -16,6 +17,16 @@ public struct AttachmentPlaceholder: Sendable, Equatable {
         id < 1 << 20 ? Int(id) : nil
     }
 
+    /// A stored attachment with what an edit may change.
+    package func applied(to file: Attachment) -> Attachment {
+        var file = file
+        if let description { file.description = description }
+        if let isSpoiler {
+            file.flags = isSpoiler ? file.flags | Attachment.spoilerFlag : file.flags & ~Attachment.spoilerFlag
+        }
+        return file
+    }
+
     static func list(from reader: inout BodyReader) -> [AttachmentPlaceholder]? {
         switch reader.list("attachments", count: 0...MessageLimits.attachments) {
         case .absent: return nil
@@ -26,6 +37,8 @@ public struct AttachmentPlaceholder: Sendable, Equatable {
                 var inner = BodyReader(element, path: ["attachments", String(index)])
                 let filename = inner.string("filename", length: 1...MessageLimits.filename).value
                 let description = inner.string("description", length: 0...MessageLimits.attachmentDescription).value
+                let isSpoiler = inner.bool("is_spoiler").value
+                _ = inner.string("title", length: 0...MessageLimits.attachmentDescription)
                 // Libraries number their files from 0, as numbers or as strings; an id left out is the position.
                 let id: UInt64? =
                     switch element["id"] {
@@ -35,7 +48,9 @@ public struct AttachmentPlaceholder: Sendable, Equatable {
                     default: nil
                     }
                 if let id {
-                    placeholders.append(AttachmentPlaceholder(id: id, filename: filename, description: description))
+                    var placeholder = AttachmentPlaceholder(id: id, filename: filename, description: description)
+                    placeholder.isSpoiler = isSpoiler
+                    placeholders.append(placeholder)
                 } else {
                     inner.refuse("id", code: "NUMBER_TYPE_COERCE", message: "The value is not snowflake.")
                 }

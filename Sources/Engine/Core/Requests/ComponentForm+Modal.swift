@@ -39,6 +39,7 @@ extension ComponentForm {
         let usual = kind == .checkboxGroup ? options?.count ?? 1 : 1
         let most = kind == .radioGroup ? 1 : reader.integer("max_values", in: 1...10).value ?? usual
         return [
+            "file_types": kind == .upload ? FileTypes.read(from: &reader) : .none,
             "custom_id": requiredCustomID(&reader), "options": options.map(JSON.array),
             "min_values": JSON(reader.integer("min_values", in: 0...most).value ?? 1), "max_values": JSON(most),
         ]

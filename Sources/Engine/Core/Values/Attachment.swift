@@ -15,6 +15,13 @@ public struct Attachment: Sendable, Equatable {
     public var description: String?
     /// Of the file of a voice message.
     public var recording: VoiceRecording?
+    /// A name for people, beside the file's.
+    public var title: String?
+    /// `remixFlag` and `spoilerFlag`. A name that begins with `SPOILER_` makes a spoiler too.
+    public var flags = 0
+
+    public static let remixFlag = 1 << 2
+    public static let spoilerFlag = 1 << 3
 
     public init(
         id: AttachmentID, filename: String, size: Int64, contentType: String? = nil, width: Int? = nil,
@@ -52,11 +59,25 @@ public struct Attachment: Sendable, Equatable {
             writer.field("placeholder_version", 1)
         }
         if let description { writer.field("description", description) }
+        if let title { writer.field("title", title) }
+        let shownFlags = filename.utf8.starts(with: "SPOILER_".utf8) ? flags | Self.spoilerFlag : flags
+        if shownFlags != 0 { writer.field("flags", shownFlags) }
         if let recording {
             writer.key("duration_secs")
             writer.double(recording.seconds)
             writer.field("waveform", recording.waveform)
         }
         writer.endObject()
+    }
+}
+
+extension Attachment {
+    /// Takes `title` and `flags` from an attachment object, or `is_spoiler` and `is_remix` from a request's. Invalid ones are left out.
+    package mutating func readTitleAndFlags(of json: JSON) {
+        var reader = BodyReader(json)
+        title = reader.string("title", length: 1...MessageLimits.attachmentDescription).value
+        flags = (json["flags"]?.intValue ?? 0) & (Self.remixFlag | Self.spoilerFlag)
+        if json["is_spoiler"] == true { flags |= Self.spoilerFlag }
+        if json["is_remix"] == true { flags |= Self.remixFlag }
     }
 }

@@ -32,6 +32,7 @@ public struct Channel: Sendable, Equatable {
     public var epoch: Epoch
     /// Nil unless this is a thread.
     public var thread: ThreadDetails?
+    package var threadDefaults = ThreadDefaults()
 
     public init(
         id: ChannelID, kind: ChannelKind, guildID: GuildID? = nil, name: String = "", position: Int = 0,
@@ -111,7 +112,10 @@ public struct Channel: Sendable, Equatable {
         writer.endArray()
         writer.field("topic", topic)
         writer.field("rate_limit_per_user", slowmodeSeconds)
-        writer.field("default_auto_archive_duration", 1440)
+        writer.field("default_auto_archive_duration", threadDefaults.idleMinutes)
+        if kind == .text || kind == .news {
+            writer.field("default_thread_rate_limit_per_user", threadDefaults.slowmodeSeconds)
+        }
         if kind.hasVoice {
             writer.field("bitrate", bitrate)
             writer.field("user_limit", userLimit)

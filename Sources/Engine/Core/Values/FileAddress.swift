@@ -73,15 +73,20 @@ public enum FileAddress {
         return files.first { names.contains(where: $0.filename.hasSameBytes) }
     }
 
+    /// The id in an address of the stored form.
+    static func attachmentID(at address: String) -> AttachmentID? {
+        guard address.hasPrefix(stored) else { return nil }
+        let segments = address.dropFirst(stored.count).split(separator: "/")
+        return segments.count > 1 ? AttachmentID(String(segments[1])) : nil
+    }
+
     /// Those of the files that stored JSON shows.
     public static func files(_ files: [Attachment], shownIn json: JSON...) -> Set<AttachmentID> {
         guard !files.isEmpty else { return [] }
         var shown: Set<AttachmentID> = []
         for json in json {
             json.forEachAddress { address in
-                guard address.hasPrefix(stored) else { return }
-                let segments = address.dropFirst(stored.count).split(separator: "/")
-                if segments.count > 1, let id = AttachmentID(String(segments[1])) { shown.insert(id) }
+                if let id = attachmentID(at: address) { shown.insert(id) }
             }
         }
         return shown.intersection(files.map(\.id))

@@ -69,7 +69,7 @@ extension Message {
         }
         writer.endArray()
         writer.field("embeds", embeds, mediaBase: mediaBase)
-        writer.field("components", components, mediaBase: mediaBase)
+        writer.field("components", shownComponents, mediaBase: mediaBase)
         if let poll { writer.field("poll", poll) }
         writer.field("type", kind.rawValue)
         writer.field("flags", flags)

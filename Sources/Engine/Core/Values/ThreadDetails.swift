@@ -62,3 +62,16 @@ extension Channel {
         writer.endObject()
     }
 }
+
+extension ThreadDetails {
+    /// The minutes without a message after which a thread may be set to be archived.
+    package static let idleChoices = [60, 1_440, 4_320, 10_080]
+}
+
+/// What a channel's new threads have, unless their starter says otherwise.
+package struct ThreadDefaults: Sendable, Equatable {
+    package var idleMinutes = 1_440
+    package var slowmodeSeconds = 0
+
+    package init() {}
+}

@@ -96,6 +96,9 @@ extension ChannelActor {
     private func apply(
         _ edit: MessageEdit, to message: Message, new: [Attachment], permissions: Permissions, repliedTo: User?
     ) throws(APIError) -> Message {
+        guard edit.stickerIDs.isEmpty || Set(edit.stickerIDs) == Set(message.stickerIDs) else {
+            throw .form(["sticker_ids"], code: "BASE_TYPE_INVALID", message: "A message's stickers cannot be changed.")
+        }
         var changed = message
         // Those of an edit that is made again are there.
         let new = new.filter { file in !message.attachments.contains { $0.id == file.id } || edit.attachments != nil }
@@ -129,10 +132,7 @@ extension ChannelActor {
             let inside = message.filesInside
             kept = kept.compactMap { file in
                 let entry = listed.first { Snowflake($0.id) == file.id }
-                guard entry != nil || inside.contains(file.id) else { return nil }
-                var file = file
-                if let description = entry?.description { file.description = description }
-                return file
+                return entry?.applied(to: file) ?? (inside.contains(file.id) ? file : nil)
             }
         }
         guard kept.count + new.count <= MessageLimits.attachments else {

@@ -162,6 +162,20 @@ extension GuildState {
         reader.integer("bitrate", in: GuildLimits.bitrate).apply(to: &channel.bitrate, default: 64_000)
         let people = channel.kind == .stage ? VoiceLimits.peopleOnStage : VoiceLimits.people
         reader.integer("user_limit", in: 0...people).apply(to: &channel.userLimit, default: 0)
+        // Libraries without optional numbers send 0 for "not set".
+        let idle = reader.choice("default_auto_archive_duration", of: [0] + ThreadDetails.idleChoices)
+        if idle != .value(0) {
+            idle.apply(to: &channel.threadDefaults.idleMinutes, default: ThreadDefaults().idleMinutes)
+        }
+        reader.integer("default_thread_rate_limit_per_user", in: GuildLimits.slowmode)
+            .apply(to: &channel.threadDefaults.slowmodeSeconds, default: 0)
+        reader.refuseUnsupported("rtc_region", lacking: "voice regions")
+        reader.refuseUnsupported("video_quality_mode", lacking: "fixed video quality", usual: [1])
+        reader.refuseUnsupported("flags", lacking: "channel flags")
+        reader.refuseUnsupported(
+            "available_tags", "default_reaction_emoji", "default_sort_order", "default_forum_layout",
+            "default_tag_setting",
+            lacking: "forums", usual: [["emoji_id": nil, "emoji_name": nil], "match_some"])
     }
 
     private func readParent(of channel: Channel, _ reader: inout BodyReader) -> BodyField<ChannelID> {

@@ -54,5 +54,7 @@ public struct Migration: Sendable {
         Migration(31, "word_forms", PackageResources._031_word_forms_sql, oldestReader: 11),
         Migration(32, "inbox", PackageResources._032_inbox_sql, oldestReader: 11),
         Migration(33, "stickers_and_gifs", PackageResources._033_stickers_and_gifs_sql, oldestReader: 11),
+        Migration(
+            34, "thread_defaults_and_filters", PackageResources._034_thread_defaults_and_filters_sql, oldestReader: 11),
     ]
 }

@@ -56,6 +56,22 @@ public struct MessageSearch: Sendable {
         return hits
     }
 
+    /// Those of the channels that are age-restricted, or are threads of such a channel.
+    public func ageRestricted(among channels: [ChannelID]) async throws(StoreError) -> Set<ChannelID> {
+        var found: Set<ChannelID> = []
+        for row in try await database.run(Statement(Self.ageRestricted, [.ids(channels)])) {
+            found.insert(try row.id(0))
+        }
+        return found
+    }
+
+    private static let ageRestricted = PreparedQuery(
+        "search.ageRestricted",
+        """
+        SELECT id FROM channels c WHERE id = ANY ($1)
+            AND (nsfw OR kind IN (10, 11, 12) AND (SELECT nsfw FROM channels WHERE id = c.parent_id))
+        """, [.int8Array])
+
     private func titled(_ terms: String?, byOneOf wanted: [String], in channels: [ChannelID]) async throws(StoreError)
         -> [Mentions.Place]
     {

@@ -73,6 +73,13 @@ public struct SearchIndex: Sendable {
                 Statement(Queries.changed, [.ids(changed.map(\.channel)), .ids(changed.map(\.message))]))
             try piece.apply(changed: rows)
         }
+        if case let origins = Array(piece.origins), !origins.isEmpty {
+            let columns: [SQLValue] = [
+                .ids(origins.map(\.key.channel)), .ids(origins.map(\.key.message)), .ids(origins.map(\.value.author)),
+                .ids(origins.map { $0.value.target ?? MessageID(0) }),
+            ]
+            try piece.apply(origins: await database.run(Statement(Queries.origins, columns)))
+        }
         let moved = piece.movedCursors
         let stems = try await SearchStems(of: piece.stemmed, in: database)
         var lost = Set(channels)
@@ -113,7 +120,8 @@ public struct SearchIndex: Sendable {
                 CASE WHEN f.seq > s.log_seq THEN greatest(logged.seq, f.seq) END, own.outdated, own.title
             FROM channels c \(ChannelRow.heads) LEFT JOIN search_cursors s ON s.channel_id = c.id
             CROSS JOIN LATERAL (SELECT CASE WHEN c.kind IN (10, 11, 12) THEN c.name END AS title,
-                coalesce(CASE WHEN s.forms_version = s.version THEN s.outdated_up_to ELSE s.message_id END, 0) AS outdated) own
+                coalesce(CASE WHEN s.forms_version = s.version AND s.tags_version = s.version
+                    THEN s.outdated_up_to ELSE s.message_id END, 0) AS outdated) own
             CROSS JOIN LATERAL (SELECT (newest.id > coalesce(s.message_id, 0) OR greatest(logged.seq, f.seq) > s.log_seq
                 OR own.title IS DISTINCT FROM s.title) IS TRUE AS is_changed) news
             WHERE c.id = ANY ($1) AND c.deleted_at IS NULL AND (news.is_changed OR own.outdated > 0)
@@ -125,7 +133,7 @@ public struct SearchIndex: Sendable {
             """
             WITH won AS (
                 UPDATE search_cursors SET message_id = 0, log_seq = $3, version = $2 + 1, is_built = false,
-                    outdated_up_to = 0, forms_version = $2 + 1
+                    outdated_up_to = 0, forms_version = $2 + 1, tags_version = $2 + 1
                 WHERE channel_id = $1 AND version = $2 RETURNING 1)
             DELETE FROM search_entries WHERE channel_id = $1 AND EXISTS (SELECT FROM won)
             """, [.int8, .int8, .int8])
@@ -166,6 +174,14 @@ public struct SearchIndex: Sendable {
                 SELECT * FROM messages WHERE channel_id = c.id AND id = c.message AND deleted_seq IS NULL LIMIT 1) m
             """, [.int8Array, .int8Array])
 
+        static let origins = PreparedQuery(
+            "search.origins",
+            """
+            SELECT channel, id, coalesce((SELECT is_bot FROM users u WHERE u.id = e.author), false),
+                CASE WHEN target > 0 THEN (SELECT author_id FROM messages m WHERE m.channel_id = e.channel AND m.id = e.target) END
+            FROM unnest($1, $2, $3, $4) AS e (channel, id, author, target)
+            """, [.int8Array, .int8Array, .int8Array, .int8Array])
+
         // Cursors are locked in the order of their ids, so two steps cannot deadlock. The last condition on them drops a step
         // that began before the index was emptied.
         static let write = PreparedQuery(
@@ -173,13 +189,14 @@ public struct SearchIndex: Sendable {
             """
             WITH won AS (
                 INSERT INTO search_cursors AS s
-                    (channel_id, message_id, log_seq, version, is_built, outdated_up_to, forms_version, title, title_terms)
-                SELECT id, message, seq, version, is_built, outdated, version, title, terms::tsvector
+                    (channel_id, message_id, log_seq, version, is_built, outdated_up_to, forms_version, tags_version, title, title_terms)
+                SELECT id, message, seq, version, is_built, outdated, version, version, title, terms::tsvector
                 FROM unnest($1, $2, $3, $4, $5, $9, $10, $11) AS c (id, message, seq, version, is_built, outdated, title, terms)
                 WHERE c.version = 1 OR (SELECT true FROM search_cursors WHERE channel_id = c.id) ORDER BY 1
                 ON CONFLICT (channel_id) DO UPDATE SET message_id = excluded.message_id, log_seq = excluded.log_seq,
                     version = excluded.version, is_built = excluded.is_built, outdated_up_to = excluded.outdated_up_to,
-                    forms_version = excluded.version, title = excluded.title, title_terms = excluded.title_terms
+                    forms_version = excluded.version, tags_version = excluded.version,
+                    title = excluded.title, title_terms = excluded.title_terms
                 WHERE s.version = excluded.version - 1
                 RETURNING channel_id
             ), entries AS (

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// One search. A hit has all of the words and traits, and one of the values of each other list that is not empty.
+/// One search. A hit has all of the words, and one of the values of each list that is not empty.
 public struct SearchQuery: Sendable {
     public enum Order: Sendable { case newest, oldest, relevance }
 
@@ -8,7 +8,10 @@ public struct SearchQuery: Sendable {
     public var content = ""
     public var authors: [UserID] = []
     public var mentions: [UserID] = []
-    public var traits: [SearchTrait] = []
+    /// A hit has one filter of each list.
+    public var filters: [[SearchFilter]] = []
+    /// A hit has none of these.
+    public var excluded: [SearchFilter] = []
     public var isPinned: Bool?
     /// Both bounds are exclusive.
     public var after = MessageID(0)
@@ -29,9 +32,9 @@ public struct SearchQuery: Sendable {
         func either(_ tag: SearchTerms.Tag, _ ids: [Snowflake]) -> String? {
             ids.isEmpty ? nil : "(" + ids.map { tag($0) }.joined(separator: "|") + ")"
         }
-        let wanted =
-            words + [either(.author, authors), either(.mention, mentions)].compactMap(\.self)
-            + traits.map(SearchTerms.tag)
+        var wanted = words + [either(.author, authors), either(.mention, mentions)].compactMap(\.self)
+        wanted += filters.filter { !$0.isEmpty }.map { "(" + $0.map(\.term).joined(separator: "|") + ")" }
+        wanted += excluded.map { "!" + $0.term }
         let place =
             channels.count <= Self.channelTagLimit
             ? either(.channel, channels) : guild.map { SearchTerms.Tag.guild($0) }

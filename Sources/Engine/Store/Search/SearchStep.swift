@@ -18,6 +18,8 @@ struct SearchStep {
     private var cursors: [ChannelID: SearchIndex.Cursor] = [:]
     private var rowCounts: [ChannelID: Int] = [:]
     private var termCount = 0
+    /// The author of each new entry, and the message that it replies to.
+    private(set) var origins: [Key: (author: UserID, target: MessageID?)] = [:]
 
     init(_ taken: [SearchIndex.Cursor], share: Int) {
         self.share = share
@@ -96,11 +98,22 @@ struct SearchStep {
         for row in messages { _ = try index(row) }
     }
 
+    /// - Parameter rows: an entry's key, whether its author is a bot, and the author whom it replies to.
+    mutating func apply(origins rows: Rows) throws(StoreError) {
+        for row in rows {
+            let key = Key(channel: try row.id(0), message: try row.id(1))
+            if try row.bool(2) { entries[key]??.add(.byBot) }
+            if let user = try row.optionalID(3) { entries[key]??.add(.repliesToUser(user)) }
+        }
+    }
+
     private mutating func index(_ row: Row) throws(StoreError) -> MessageID {
         let channel = try row.id(0)
         let stored = try MessageColumns.read(row, guildID: cursors[channel]?.guild)
         if !stored.isDeleted, let terms = SearchTerms(stored.message) {
-            entries[Key(channel: channel, message: stored.message.id)] = terms
+            let (key, message) = (Key(channel: channel, message: stored.message.id), stored.message)
+            entries[key] = terms
+            origins[key] = (message.authorID, message.kind == .reply ? message.reference?.messageID : nil)
             termCount += terms.count
         }
         return stored.message.id

@@ -1,10 +1,5 @@
 import FluxCore
 
-/// The things that `has:` asks for.
-public enum SearchTrait: String, Sendable, CaseIterable {
-    case link, embed, file, image, video, sound, poll, snapshot
-}
-
 /// The terms under which a message or a title is found: its words, their stems, and a tag for each filter.
 ///
 /// Tags and stems begin with a sign that no word begins with.
@@ -23,8 +18,6 @@ struct SearchTerms {
         func callAsFunction(_ id: Snowflake) -> String { rawValue + String(id.rawValue, radix: 36) }
     }
 
-    static func tag(_ trait: SearchTrait) -> String { "+" + trait.rawValue }
-
     private var tags: [String] = []
     /// A word's parts follow it, at its position.
     private var words: [SearchWords.Word] = []
@@ -41,8 +34,10 @@ struct SearchTerms {
         tags = [Tag.channel(message.channelID), Tag.author(message.authorID)]
         if let guild = message.guildID { tags.append(Tag.guild(guild)) }
         tags += message.mentions.map { Tag.mention($0) }
-        tags += SearchTrait.allCases.filter { Self.has($0, message) }.map(Self.tag)
+        tags += SearchFilter.all(of: message).map(\.term)
     }
+
+    mutating func add(_ filter: SearchFilter) { tags.append(filter.term) }
 
     init(texts: [String]) {
         var position = 0
@@ -82,25 +77,6 @@ struct SearchTerms {
         for member in json.objectValue?.members ?? [] {
             if let text = member.value.stringValue, shownKeys.contains(member.key) { texts.append(text) }
             collectTexts(of: member.value, into: &texts)
-        }
-    }
-
-    private static func has(_ trait: SearchTrait, _ message: Message) -> Bool {
-        func hasFile(_ type: String) -> Bool {
-            message.attachments.contains { $0.contentType?.hasPrefix(type) == true }
-        }
-        let embeds = message.embeds.arrayValue ?? []
-        return switch trait {
-        case .link:
-            message.content.utf8.contains(UInt8(ascii: "/"))
-                && ["http://", "https://"].contains { message.content.lowercased().contains($0) }
-        case .embed: !embeds.isEmpty
-        case .file: !message.attachments.isEmpty
-        case .image: hasFile("image/") || embeds.contains { $0["image"] != nil || $0["type"] == "image" }
-        case .video: hasFile("video/") || embeds.contains { $0["type"] == "video" }
-        case .sound: hasFile("audio/")
-        case .poll: message.poll != nil
-        case .snapshot: message.snapshots.arrayValue?.isEmpty == false
         }
     }
 }

@@ -4,15 +4,15 @@ import FluxCore
 public struct QueryParameters: Sendable {
     private(set) var pairs: [(name: String, value: String)]
 
-    /// Splits a query (without its `?`). A pair that is no valid percent-coding is left out, further ones than 64 as well.
-    public init(_ query: String?) {
-        self.init(bytes: Array((query ?? "").utf8))
+    /// Splits a query (without its `?`). A pair that is no valid percent-coding is left out, further ones than `limit` as well.
+    public init(_ query: String?, limit: Int = 64) {
+        self.init(bytes: Array((query ?? "").utf8), limit: limit)
     }
 
     /// Splits by bytes, because nothing has checked the characters yet.
-    init(bytes: [UInt8]) {
+    init(bytes: [UInt8], limit: Int = 64) {
         var pairs: [(name: String, value: String)] = []
-        for pair in bytes.split(separator: UInt8(ascii: "&"), maxSplits: 64).prefix(64) {
+        for pair in bytes.split(separator: UInt8(ascii: "&"), maxSplits: limit).prefix(limit) {
             let name = pair.prefix { $0 != UInt8(ascii: "=") }
             if let key = Self.decode(name), let value = Self.decode(pair.dropFirst(name.count + 1)) {
                 pairs.append((key, value))

@@ -78,7 +78,8 @@ extension GuildExport {
                     "id": JSON(file.id), "url": .string(address), "fileName": .string(file.filename),
                     "fileSizeBytes": JSON(Int(file.size)), "description": file.description.map(JSON.string),
                     "duration_secs": file.recording.map { .number(.double($0.seconds)) },
-                    "waveform": file.recording.map { .string($0.waveform) },
+                    "waveform": file.recording.map { .string($0.waveform) }, "title": file.title.map(JSON.string),
+                    "flags": file.flags == 0 ? .none : JSON(file.flags),
                 ]))
         }
         return .array(files)
@@ -106,7 +107,7 @@ extension GuildExport {
             JSON.present([
                 "id": file["id"], "url": file["url"], "fileName": file["filename"], "fileSizeBytes": file["size"],
                 "description": file["description"], "duration_secs": file["duration_secs"],
-                "waveform": file["waveform"],
+                "waveform": file["waveform"], "title": file["title"], "flags": file["flags"],
             ])
         }
         return .present([

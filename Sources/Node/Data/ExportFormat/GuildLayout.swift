@@ -148,6 +148,10 @@ extension GuildLayout {
         channel.parentID = reader.snowflake("parent_id").value
         channel.nsfw = reader.bool("nsfw").value ?? false
         channel.slowmodeSeconds = reader.integer("rate_limit_per_user", in: 0...21_600).value ?? 0
+        channel.threadDefaults.idleMinutes =
+            reader.choice("default_auto_archive_duration", of: ThreadDetails.idleChoices).value ?? 1_440
+        channel.threadDefaults.slowmodeSeconds =
+            reader.integer("default_thread_rate_limit_per_user", in: 0...21_600).value ?? 0
         channel.bitrate = reader.integer("bitrate", in: 8_000...384_000).value ?? channel.bitrate
         channel.userLimit = reader.integer("user_limit", in: 0...(channel.kind == .stage ? 10_000 : 99)).value ?? 0
         channel.overwrites =
@@ -158,7 +162,7 @@ extension GuildLayout {
             reader.object("thread_metadata").value ?? [:], path: ["channels", "\(id)", "thread_metadata"])
         var thread = ThreadDetails(createdAt: details.timestamp("create_timestamp").value ?? id.timestamp)
         thread.changedAt = details.timestamp("archive_timestamp").value ?? thread.createdAt
-        thread.idleMinutes = details.choice("auto_archive_duration", of: [60, 1_440, 4_320, 10_080]).value ?? 1_440
+        thread.idleMinutes = details.choice("auto_archive_duration", of: ThreadDetails.idleChoices).value ?? 1_440
         thread.isArchived = details.bool("archived").value ?? true
         thread.isLocked = details.bool("locked").value ?? false
         thread.isInvitable = details.bool("invitable").value ?? true

@@ -173,6 +173,7 @@ final class MessageImport {
                 address, named: name, description: description, of: source, in: message.channelID)
             {
                 file.recording = VoiceRecording(json: entry)
+                file.readTitleAndFlags(of: entry)
                 files.append(file)
             } else {
                 links.append(
@@ -210,7 +211,7 @@ final class MessageImport {
             ExportFolder.isOnWeb(address) ? address : try await number(of: address).map { "\(scheme)\($0)" }
         }
         do {
-            let edit = try MessageEdit(json: [key: numbered], messageFlags: message.flags)
+            let edit = try MessageEdit(json: [key: numbered], messageFlags: message.flags, isStored: true)
             let addressed = await (edit[keyPath: field] ?? []).changingAddresses { address in
                 Int(address.trimmingPrefix(scheme)).map { inner[$0].file.url(base: "", channelID: message.channelID) }
                     ?? address

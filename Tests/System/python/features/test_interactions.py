@@ -209,6 +209,21 @@ def test_a_modal_is_checked_and_submitted_once(app, club):
     assert app.user.refusal(5, good) == (404, 10062)
 
 
+def test_file_types_are_checked(app):
+    assert app.bot.refusal("POST", app.commands, named("scan", options=[named("page", 11, file_types=["pdf"])])) == INVALID
+    scan = app.bot.post(app.commands, named("scan", options=[named("page", 11, file_types=["image", ".PDF"])]))
+    assert scan["options"][0]["file_types"] == ["image", ".pdf"]
+    with pytest.raises(AssertionError, match="A file of this type"):
+        app.user.run("scan", options(page=0), file=("a.txt", b"a"))
+    app.user.run("scan", options(page=0), file=("A.Pdf", b"a"))
+    field = {"type": 18, "label": "Sound", "component": {"type": 19, "custom_id": "sound", "file_types": ["audio"]}}
+    filled = {"id": app.answer(9, custom_id="form", title="Scan", components=[field])["id"], "components": fields(sound=[0])}
+    with pytest.raises(AssertionError, match="A file of this type"):
+        app.user.send(5, filled, ("a.pdf", b"a"))
+    app.user.send(5, filled, ("a.mp3", b"a"))
+    assert [one["filename"] for one in app.hear()["data"]["resolved"]["attachments"].values()] == ["a.mp3"]
+
+
 def test_an_interaction_in_a_dm_is_delivered_and_answered_once(app, club, cluster):
     app.bot.post(app.commands, named("inside", contexts=[0]))
     app.user.channel = club.member.post("/users/@me/channels", {"recipient_id": app.bot.id})["id"]

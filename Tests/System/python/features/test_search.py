@@ -159,7 +159,7 @@ def test_only_readable_messages_count(club, person):
 
 
 def test_bad_parameters_are_named(club):
-    for name, value in [("content", "x" * 1025), ("has", "cake"), ("author_id", "ada"), ("channel_id", list(range(1, 16))),
+    for name, value in [("content", "x" * 1025), ("has", "cake"), ("author_id", "ada"), ("channel_id", list(range(1, 502))),
                         ("limit", 26), ("offset", 9976), ("sort_by", "size"), ("min_id", -1)]:
         answer = club.member.request("GET", f"/guilds/{club.guild}/messages/search", params={name: value})
         assert (answer.status_code, list(answer.json()["errors"])) == (400, [name])
@@ -206,3 +206,31 @@ def test_the_index_keeps_itself(cluster, club):
     until(lambda: entries("pear") == "1")
     club.owner.delete(f"/channels/{club.channel}")
     until(lambda: entries("pear") == "0")
+
+
+def test_a_bot_searches_with_discords_filters(club):
+    owner, place, bot = club.owner, f"/guilds/{club.guild}", club.owner.make_bot(club.guild)
+    role, hook = owner.post(f"{place}/roles", {})["id"], owner.post(f"/channels/{club.channel}/webhooks", {"name": "Hook"})
+    texts = ["red old bridge <https://Maps.example.org/a>", f"<@&{role}> @everyone", "reply", "hooked", "red bridge", "in a thread"]
+    first = club.member.send(club.channel, texts[0])["id"]
+    owner.send(club.channel, texts[1])
+    bot.send(club.channel, texts[2], message_reference={"message_id": first})
+    owner.post(f"/webhooks/{hook['id']}/{hook['token']}", {"content": texts[3]})
+    owner.post(f"/channels/{club.channel}/messages", data={"content": texts[4]}, files={"file": ("Plan B.TXT", b"a")})
+    adult = owner.post(f"{place}/channels", {"name": "adult", "nsfw": True})["id"]
+    thread = bot.post(f"/channels/{adult}/threads", {"name": "Side", "type": 11})["id"]
+    owner.send(thread, texts[5])
+    for filters, numbers in [
+        ({"author_type": "user"}, [4, 1, 0]), ({"author_type": ["bot", "webhook"]}, [3, 2]), ({"author_type": ["-user", "-bot"]}, [3]),
+        ({"mentions_role_id": role}, [1]), ({"mention_everyone": True}, [1]), ({"mention_everyone": False, "has": "-file"}, [3, 2, 0]),
+        ({"replied_to_user_id": club.member.id}, [2]), ({"replied_to_message_id": first}, [2]), ({"replied_to_user_id": owner.id}, []),
+        ({"link_hostname": "example.org"}, [0]), ({"link_hostname": "ample.org"}, []), ({"embed_type": "gif"}, []),
+        ({"attachment_filename": "plan b.txt", "attachment_extension": ["png", "txt"]}, [4]),
+        ({"content": "red bridge", "slop": 0}, [4]), ({"content": "thread"}, []), ({"content": "thread", "include_nsfw": True}, [5]),
+        ({"channel_id": [*range(1, 500), club.channel], "author_type": "bot"}, [2]),
+    ]:
+        assert found(bot, place, **filters) == [texts[number] for number in numbers], filters
+    assert found(owner, place, "thread") == [texts[5]]
+    answer = search(bot, place, include_nsfw=True)
+    assert [one["id"] for one in answer["threads"] + answer["members"]] == [thread, thread]
+    assert bot.refusal("GET", f"{place}/messages/search?author_type=cat") == (400, 50035)

@@ -1,4 +1,5 @@
 """Discord's older API versions, and what its libraries send beyond the documentation."""
+import contextlib
 import json
 
 import httpx
@@ -15,10 +16,11 @@ def ask(client, version, method, path, body=None, **options):
     return httpx.request(method, f"{client.url}/api{version}{path}", json=body, headers=headers, timeout=TIMEOUT, trust_env=False, **options)
 
 
+@contextlib.contextmanager
 def identified(client, query, **identify):
-    socket = connect(client.url.replace("http", "ws", 1) + query, proxy=None, close_timeout=1)
-    socket.send(json.dumps({"op": 2, "d": {"token": client.token, **identify}}))
-    return socket
+    with connect(client.url.replace("http", "ws", 1) + query, proxy=None, close_timeout=1) as socket:
+        socket.send(json.dumps({"op": 2, "d": {"token": client.token, **identify}}))
+        yield socket
 
 
 def event(socket, name):

@@ -21,7 +21,7 @@ extension Channel: Audited {
     static let auditedKeys = [
         "name", "type", "topic", "nsfw", "parent_id", "rate_limit_per_user", "bitrate", "user_limit", "archived",
         "locked",
-        "auto_archive_duration", "invitable",
+        "auto_archive_duration", "invitable", "default_auto_archive_duration", "default_thread_rate_limit_per_user",
     ]
     var auditedObject: JSON {
         // Overwrites have entries of their own.

@@ -3,8 +3,6 @@ import FluxCore
 
 /// Starting, changing and deleting threads, and changing their members.
 extension GuildState {
-    private static let idleMinutes = [60, 1_440, 4_320, 10_080]
-
     mutating func plan(
         _ operation: ThreadOperation, _ id: ChannelID, target: Snowflake?, _ request: GuildRequest
     ) throws(APIError) -> GuildPlan {
@@ -77,7 +75,11 @@ extension GuildState {
         var channel = Channel(id: ChannelID(0), kind: kind, guildID: guild.id, parentID: parentID, ownerID: userID)
         var details = ThreadDetails(createdAt: now)
         channel.name = reader.require("name", reader.name("name", GuildLimits.channelName)) ?? ""
-        Self.readFields(of: &channel, &details, &reader)
+        (details.idleMinutes, channel.slowmodeSeconds) = (
+            parent.threadDefaults.idleMinutes, parent.threadDefaults.slowmodeSeconds
+        )
+        Self.readFields(of: &channel, &details, &reader, defaults: parent.threadDefaults)
+        reader.refuseUnsupported("message", lacking: "forums")
         try reader.finish()
         try screen(title: channel.name, by: userID, in: parentID, at: now)
         if let messageID, self.channel(messageID) != nil { throw .threadExists }
@@ -99,10 +101,14 @@ extension GuildState {
     }
 
     private static func readFields(
-        of channel: inout Channel, _ details: inout ThreadDetails, _ reader: inout BodyReader
+        of channel: inout Channel, _ details: inout ThreadDetails, _ reader: inout BodyReader,
+        defaults: ThreadDefaults = ThreadDefaults()
     ) {
-        reader.integer("rate_limit_per_user", in: GuildLimits.slowmode).apply(to: &channel.slowmodeSeconds, default: 0)
-        reader.choice("auto_archive_duration", of: idleMinutes).apply(to: &details.idleMinutes, default: 1_440)
+        reader.integer("rate_limit_per_user", in: GuildLimits.slowmode)
+            .apply(to: &channel.slowmodeSeconds, default: defaults.slowmodeSeconds)
+        reader.choice("auto_archive_duration", of: ThreadDetails.idleChoices)
+            .apply(to: &details.idleMinutes, default: defaults.idleMinutes)
+        reader.refuseUnsupported("applied_tags", "flags", lacking: "forums")
         if channel.kind == .privateThread { reader.bool("invitable").apply(to: &details.isInvitable, default: true) }
     }
 

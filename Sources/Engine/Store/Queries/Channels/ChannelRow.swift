@@ -6,9 +6,9 @@ enum ChannelRow {
     static let columns = """
         c.id, c.kind, c.guild_id, c.name, c.position, c.topic, c.parent_id, c.nsfw, c.slowmode_seconds, c.bitrate,
         c.user_limit, c.recipients, c.owner_id, c.icon, c.last_pin_at, newest.id, newest.seq, newest.epoch, logged.seq,
-        logged.epoch, f.last_message_id, f.seq, f.epoch
+        logged.epoch, f.last_message_id, f.seq, f.epoch, c.thread_idle_minutes, c.thread_slowmode_seconds
         """
-    static let count = 23
+    static let count = 25
 
     /// The joins that the columns need besides `channels c`: the newest message, whose id and seq are the greatest (I2), the newest entry
     /// of the log, and the floor that the purge left. One probe of an index each.
@@ -25,13 +25,16 @@ enum ChannelRow {
         let rawKind: Int = try row.integer(1)
         guard let kind = ChannelKind(rawValue: rawKind) else { throw .corrupt("channel of kind \(rawKind)") }
         let head = try LogHead.read(row, from: 15)
-        return Channel(
+        var channel = Channel(
             id: try row.id(0), kind: kind, guildID: try row.optionalID(2), name: try row.text(3),
             position: try row.integer(4), topic: try row.optionalText(5), parentID: try row.optionalID(6),
             nsfw: try row.bool(7), slowmodeSeconds: try row.integer(8), bitrate: try row.integer(9),
             userLimit: try row.integer(10), recipients: try row.ids(11), ownerID: try row.optionalID(12),
             icon: try row.optionalText(13), lastMessageID: head.lastMessageID, lastPinAt: try row.optionalTimestamp(14),
             lastSeq: head.seq, epoch: head.epoch)
+        channel.threadDefaults.idleMinutes = try row.integer(23)
+        channel.threadDefaults.slowmodeSeconds = try row.integer(24)
+        return channel
     }
 }
 

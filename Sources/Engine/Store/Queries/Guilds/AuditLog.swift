@@ -11,12 +11,14 @@ public struct AuditLog: Sendable {
 
     /// A page of entry objects: the oldest first if only `after` is given, otherwise the newest first.
     public func page(
-        of guildID: GuildID, by userID: UserID?, action: Int?, before: Snowflake?, after: Snowflake?, limit: Int
+        of guildID: GuildID, by userID: UserID?, about targetID: Snowflake? = nil, action: Int?, before: Snowflake?,
+        after: Snowflake?, limit: Int
     ) async throws(StoreError) -> [JSON] {
         let query = after != nil && before == nil ? Queries.forward : Queries.backward
         let range: [SQLValue] = [.id(guildID), .id(after ?? Snowflake(0)), .id(before ?? .maximum)]
         var entries: [JSON] = []
-        for row in try await database.run(Statement(query, range + [.id(userID), .int(action), .int(limit)])) {
+        let filters: [SQLValue] = [.id(userID), .int(action), .int(limit), .text(targetID?.description)]
+        for row in try await database.run(Statement(query, range + filters)) {
             guard let entry = try? JSON.parse(row.json(0)) else { throw .corrupt("audit entry") }
             entries.append(entry)
         }
@@ -40,8 +42,9 @@ public struct AuditLog: Sendable {
                 """
                 SELECT body FROM audit_entries WHERE guild_id = $1 AND id > $2 AND id < $3
                     AND ($4::bigint IS NULL OR user_id = $4) AND ($5::integer IS NULL OR action = $5)
+                    AND ($7::text IS NULL OR body ->> 'target_id' = $7)
                 ORDER BY id \(order) LIMIT $6
-                """, [.int8, .int8, .int8, .int8, .int4, .int4])
+                """, [.int8, .int8, .int8, .int8, .int4, .int4, .text])
         }
 
         static let insert = PreparedQuery(

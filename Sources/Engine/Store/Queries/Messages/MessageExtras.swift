@@ -84,6 +84,8 @@ enum MessageExtras {
         if let height = attachment.height { object["height"] = JSON(height) }
         if let placeholder = attachment.placeholder { object["placeholder"] = .string(placeholder) }
         if let description = attachment.description { object["description"] = .string(description) }
+        if let title = attachment.title { object["title"] = .string(title) }
+        if attachment.flags != 0 { object["flags"] = JSON(attachment.flags) }
         attachment.recording?.write(to: &object)
         return .object(object)
     }
@@ -98,6 +100,7 @@ enum MessageExtras {
             placeholder: json["placeholder"]?.stringValue,
             description: json["description"]?.stringValue)
         attachment.recording = VoiceRecording(json: json)
+        attachment.readTitleAndFlags(of: json)
         return attachment
     }
 

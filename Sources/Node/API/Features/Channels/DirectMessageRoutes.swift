@@ -13,7 +13,11 @@ struct DirectMessageRoutes {
             .post, "/users/@me/channels", "Open a direct conversation", access: .user,
             body: .either(["recipient_id": .id], ["recipients": .list(.id, 1, 9)]), response: .channel
         ) { request in
-            try await services.perform(.openDirectMessage, request, body: request.json())
+            let body = try await request.json()
+            var reader = BodyReader(body)
+            reader.refuseUnsupported("access_tokens", "nicks", lacking: "group DMs that applications make")
+            try reader.finish()
+            return try await services.perform(.openDirectMessage, request, body: body)
         }
         Route(
             .put, "/channels/{channel}/recipients/{user}", "Add a recipient", access: .person, limit: .guildChange

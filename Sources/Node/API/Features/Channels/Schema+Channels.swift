@@ -6,7 +6,8 @@ extension Schema {
         [
             "position?": .integer, "parent_id?": .nullable(.id), "topic?": .nullable(.string(0, 1024)), "nsfw?": .bool,
             "rate_limit_per_user?": .range(0, 21600), "bitrate?": .range(8000, 384_000),
-            "user_limit?": .range(0, 10_000),
+            "user_limit?": .range(0, 10_000), "default_auto_archive_duration?": .archiveMinutes,
+            "default_thread_rate_limit_per_user?": .range(0, 21600),
             "permission_overwrites?": .list(.overwrite, 0, 400),
         ])
     static let newChannel = named(

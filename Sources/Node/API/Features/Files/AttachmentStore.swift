@@ -98,13 +98,14 @@ public struct AttachmentStore: Sendable {
         let type = PictureInfo.contentType(of: start) ?? MediaType.of(filename) ?? claimed
         let upload = try await pictures.read(file.content, start: start, isVideo: type?.hasPrefix("video/") == true)
         let content = upload.content
-        let attachment = Attachment(
+        var attachment = Attachment(
             id: mint(), filename: filename, size: Int64(content.size), contentType: type,
             width: upload.size?.width, height: upload.size?.height,
             placeholder: upload.thumbHash.map { Data($0).base64EncodedString() },
             description: described?["description"]?.stringValue.map { text in
                 String(String.UnicodeScalarView(text.unicodeScalars.filter { $0 != "\0" }.prefix(1_024)))
             })
+        if let described { attachment.readTitleAndFlags(of: described) }
         guard let key = Self.key(channelID: channelID, attachmentID: attachment.id, filename: filename) else {
             throw APIError.internalFailure
         }
@@ -115,9 +116,10 @@ public struct AttachmentStore: Sendable {
 
     /// The entry of a message's `attachments` that speaks of `files[index]`.
     private static func description(of index: Int, _ payload: JSON?) -> JSON? {
-        payload?["attachments"]?.arrayValue?.first { entry in
-            entry["id"]?.intValue == index || entry["id"]?.stringValue == String(index)
-        }
+        payload?["attachments"]?.arrayValue?.enumerated().first { position, entry in
+            let id = entry["id"] ?? JSON(position)
+            return id.intValue == index || id.stringValue == String(index)
+        }?.element
     }
 
     /// Returns the file's name from the message, or else from its part. hikari percent-encodes the part's name, and always gives the name

@@ -56,6 +56,7 @@ public struct GIFFeature: Feature {
     private func gif(at place: UploadedGIFs.Place, _ request: APIRequest) async throws -> GIFPage.GIF? {
         guard let message = try await services.visibleMessage(place.messageID, in: place.channelID, request),
             let file = try JSON.parse(message).elements("attachments").first(where: { $0["id"] == JSON(place.fileID) }),
+            (file["flags"]?.intValue ?? 0) & Attachment.spoilerFlag == 0,
             let name = file["filename"]?.stringValue, let url = file["url"]?.stringValue,
             let width = file["width"]?.intValue, let height = file["height"]?.intValue
         else { return nil }

@@ -16,6 +16,11 @@ struct ReferenceResolver {
     ) async throws -> JSON {
         var resolver = ReferenceResolver(place: place, botID: botID, files: files)
         for reference in references {
+            if let name = files.first(where: { $0["id"] == JSON(reference.id) })?["filename"]?.stringValue,
+                !FileTypes.allow(name, types: reference.fileTypes)
+            {
+                throw APIError.invalidInput(reference.path, "A file of this type cannot be given here.")
+            }
             guard try await unlessHidden({ try await resolver.add(reference.id, as: reference.kind) }) == true else {
                 throw APIError.invalidInput(reference.path, "It does not exist, or cannot be chosen here.")
             }

@@ -24,12 +24,15 @@ struct ReactionRoutes {
         }
         Route(
             .get, "/channels/{channel}/messages/{message}/reactions/{emoji}", "List who reacted", access: .user,
-            segments: ["emoji": .text], query: .pageOfUsers, response: .list(.user)
+            segments: ["emoji": .text], query: ["after?": .id, "limit?": .range(1, 100), "type?": .range(0, 1)],
+            response: .list(.user)
         ) { request in
             let operation = ChannelOperation.listReactions(
                 try request.id("message"), try emoji(of: request), after: try request.query.snowflake("after"),
                 limit: try request.query.integer("limit", in: 1...100) ?? 25)
-            return try await services.perform(operation, on: request.id("channel"), request)
+            let wantsSuperReactions = try request.query.integer("type", in: 0...1) == 1
+            let users = try await services.perform(operation, on: request.id("channel"), request)
+            return wantsSuperReactions ? .json(JSON.array([])) : users
         }
         Route(
             .delete, "/channels/{channel}/messages/{message}/reactions/{emoji}", "Clear an emoji's reactions",

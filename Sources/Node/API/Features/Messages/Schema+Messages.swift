@@ -7,7 +7,7 @@ extension Schema {
         [
             "id": .id, "filename": .text, "size": .integer, "url": .text, "proxy_url": .text, "content_type?": .text,
             "width?": .integer, "height?": .integer, "placeholder?": .text, "description?": .text,
-            "duration_secs?": .number, "waveform?": .text,
+            "duration_secs?": .number, "waveform?": .text, "title?": .text, "flags?": .integer,
         ])
     static let embed = named(
         "Embed",
@@ -90,6 +90,7 @@ extension Schema {
                 [
                     "id": .id, "filename?": .string(1, MessageLimits.filename),
                     "description?": .string(0, MessageLimits.attachmentDescription),
+                    "title?": .string(0, MessageLimits.attachmentDescription), "is_spoiler?": .bool,
                     "duration_secs?": .number, "waveform?": .string(4, VoiceRecording.waveformLimit),
                 ], 0, MessageLimits.attachments),
         ])

@@ -26,14 +26,15 @@ public struct ModerationFeature: Feature {
         Route(
             .get, "/guilds/{guild}/audit-logs", "Read the audit log", access: .user,
             query: [
-                "user_id?": .id, "action_type?": .range(0, 32767), "before?": .id, "after?": .id,
+                "user_id?": .id, "target_id?": .id, "action_type?": .range(0, 32767), "before?": .id, "after?": .id,
                 "limit?": .range(1, 100),
             ], response: ["audit_log_entries": .list(.auditEntry), "users": .list(.user)]
         ) { request in
             let (guild, query) = (try request.id("guild"), request.query)
             try await services.access(of: request.caller.userID, in: guild).require(.viewAuditLog)
             let entries = try await AuditLog(database).page(
-                of: guild, by: query.snowflake("user_id"), action: query.integer("action_type", in: 0...32_767),
+                of: guild, by: query.snowflake("user_id"), about: query.snowflake("target_id"),
+                action: query.integer("action_type", in: 0...32_767),
                 before: query.snowflake("before"), after: query.snowflake("after"),
                 limit: query.integer("limit", in: 1...100) ?? 50)
             let named = entries.flatMap { entry in ["user_id", "target_id"].compactMap { entry[$0]?.snowflakeValue } }

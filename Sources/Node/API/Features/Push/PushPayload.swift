@@ -7,6 +7,7 @@ enum PushPayload {
     ///   - channel: its channel object.
     static func of(_ message: JSON, in channel: JSON) -> JSON {
         var text = message["content"]?.stringValue ?? ""
+        if text.isEmpty { text = Message.text(ofComponents: message["components"] ?? .null) }
         for user in message["mentions"]?.arrayValue ?? [] {
             guard let id = user["id"]?.stringValue else { continue }
             for tag in ["<@\(id)>", "<@!\(id)>"] { text = text.replacing(tag, with: "@" + name(of: user)) }

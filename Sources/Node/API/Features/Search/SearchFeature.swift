@@ -26,20 +26,24 @@ public struct SearchFeature: Feature {
 
     public var routes: [Route] {
         Route(
-            .get, "/guilds/{guild}/messages/search", "Search a guild", access: .person, limit: .search,
+            .get, "/guilds/{guild}/messages/search", "Search a guild", access: .user, limit: .search,
             query: .searchQuery, responses: [200: .searchResults, 202: .indexNotReady]
         ) { request in
-            let (guild, query) = (try request.id("guild"), try SearchQuery(request.query))
-            let asked = try request.query.filterIDs("channel_id")
+            let (guild, parameters) = (try request.id("guild"), try QueryParameters(ofSearch: request))
+            let (query, asked) = (try SearchQuery(parameters), Set(try parameters.filterIDs("channel_id", limit: 500)))
             let readable = try await services.access(of: request.caller.userID, in: guild, channels: .all).channels
                 .filter { $0.value.contains(.readMessageHistory) && (asked.isEmpty || asked.contains($0.key)) }
-            return try await respond(query, in: Array(readable.keys), of: guild, request)
+            var channels = Set(readable.keys)
+            if try !(parameters.flag("include_nsfw") ?? !request.caller.isBot) {
+                channels.subtract(try await search.ageRestricted(among: Array(channels)))
+            }
+            return try await respond(query, in: Array(channels), of: guild, request)
         }
         Route(
             .get, "/channels/{channel}/messages/search", "Search a channel", access: .person, limit: .search,
             query: .searchQuery, responses: [200: .searchResults, 202: .indexNotReady]
         ) { request in
-            let (channel, query) = (try request.id("channel"), try SearchQuery(request.query))
+            let (channel, query) = (try request.id("channel"), try SearchQuery(QueryParameters(ofSearch: request)))
             // Whoever may read a page may search.
             _ = try await services.channelReply(.history(.newest, limit: 1), on: channel, request)
             return try await respond(query, in: [channel], of: nil, request)
@@ -61,12 +65,21 @@ public struct SearchFeature: Feature {
         let hits = try await search.find(query, in: channels, of: guild)
         let messages = try await boundedMap(hits.page, concurrency: 16) { try await hit(at: $0, request) }.compactMap(
             \.self)
+        let places = guild == nil ? [] : Set(messages.compactMap { $0["channel_id"]?.snowflakeValue }).sorted()
+        let threads = try await boundedMap(places, concurrency: 16) { try await thread($0, request) }.compactMap(\.self)
         let body: JSON = [
+            "threads": .array(threads), "members": .array(threads.compactMap { $0["member"] }),
             "total_results": JSON(hits.total - hits.page.count + messages.count),
             "exact_total": .bool(hits.isCounted),
             "messages": .array(messages.map { [$0] }), "doing_deep_historical_index": .bool(!behind.isEmpty),
         ]
         return .json(body)
+    }
+
+    /// Nil for another kind of channel, and for one that the caller has just lost.
+    private func thread(_ id: ChannelID, _ request: APIRequest) async throws -> JSON? {
+        let channel = try await unlessHidden { try JSON.parse(await services.channelReply(.get, on: id, request).body) }
+        return channel?["thread_metadata"] == nil ? .none : channel
     }
 
     /// Asks the channel, which knows how the message stands and whether the caller may still read it (I7).

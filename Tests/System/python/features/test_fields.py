@@ -1,0 +1,95 @@
+"""A field of Discord's API takes effect, or is refused under its name."""
+import json
+
+import pytest
+from client import Client
+
+
+def refused(client, method, path, body):
+    answer = client.request(method, path, body)
+    assert (answer.status_code, answer.json()["code"]) == (400, 50035), answer.text
+    return set(answer.json()["errors"])
+
+
+def upload(client, path, body, *names):
+    return client.post(path, data={"payload_json": json.dumps(body)}, files={f"files[{n}]": (name, b"12345") for n, name in enumerate(names)})
+
+
+def test_what_flux_lacks_is_refused_unless_it_is_not_set(club):
+    owner, guild, channel = club.owner, f"/guilds/{club.guild}", f"/channels/{club.channel}"
+    stage, message = owner.post(f"{guild}/channels", {"name": "stage", "type": 13})["id"], owner.send(club.channel, "Hello")["id"]
+    hook = owner.post(f"{channel}/webhooks", {"name": "Hook"})
+    hook = f"/webhooks/{hook['id']}/{hook['token']}"
+    for method, path, usual, lacking in [
+        ("PATCH", guild, {"region": "deprecated"}, {"home_header": "x", "premium_progress_bar_enabled": True, "safety_alerts_channel_id": club.channel}),
+        ("PATCH", channel, {"video_quality_mode": 1}, {"rtc_region": "rome", "flags": 16, "available_tags": [{"name": "a"}], "default_forum_layout": 1}),
+        ("POST", f"{channel}/invites", {}, {"role_ids": [club.guild], "target_type": 1, "target_user_id": owner.id}),
+        ("POST", f"{channel}/threads", {"name": "Side"}, {"message": {"content": "First"}, "applied_tags": ["1"]}),
+        ("POST", f"{channel}/messages", {"content": "Hi"}, {"shared_client_theme": {"colors": []}}),
+        ("PATCH", f"{channel}/messages/{message}", {"content": "Hi"}, {"sticker_ids": ["1"]}),
+        ("POST", "/stage-instances", {"channel_id": stage, "topic": "Talk", "privacy_level": 2}, {"send_start_notification": True}),
+        ("POST", "/users/@me/channels", {"recipient_id": club.member.id}, {"access_tokens": ["x"], "nicks": {"1": "a"}}),
+        ("POST", hook, {"content": "Hi"}, {"applied_tags": ["1"]}),
+    ]:
+        assert refused(owner, method, path, usual | lacking) == set(lacking)
+        owner.call(method, path, usual | {key: type(value)() for key, value in lacking.items()})
+    owner.patch(channel, owner.get(channel))
+    owner.patch(guild, owner.get(guild))
+    assert owner.refusal("POST", hook, {"content": "Hi", "thread_name": "Post"}) == (400, 220003)
+    assert owner.refusal("PATCH", f"{channel}/messages/{message}", {"poll": {"question": {"text": "?"}}}) == (400, 520003)
+
+
+def test_new_threads_have_their_channels_defaults(club):
+    channel, defaults = f"/channels/{club.channel}", {"default_auto_archive_duration": 60, "default_thread_rate_limit_per_user": 7}
+    assert defaults.items() <= club.owner.patch(channel, defaults).items()
+    for body, wanted in [({}, (60, 7)), ({"rate_limit_per_user": None}, (60, 7)), ({"auto_archive_duration": 4320, "rate_limit_per_user": 0}, (4320, 0))]:
+        thread = club.owner.post(f"{channel}/threads", {"name": "Side", **body})
+        assert (thread["thread_metadata"]["auto_archive_duration"], thread["rate_limit_per_user"]) == wanted
+    assert refused(club.owner, "PATCH", channel, {"default_auto_archive_duration": 61}) == {"default_auto_archive_duration"}
+
+
+@pytest.mark.long
+def test_defaults_and_marks_outlive_a_node(own_cluster):
+    cluster = own_cluster(2)
+    owner = Client(cluster.nodes[0].url).register()
+    guilds = [owner.post("/guilds", {"name": "Club", "channels": [{"name": "a", "default_auto_archive_duration": 60}]}) for _ in range(8)]
+    channels = [f"/channels/{guild['system_channel_id']}" for guild in guilds]
+    for channel in channels:
+        owner.patch(channel, {"default_thread_rate_limit_per_user": 7})
+        upload(owner, f"{channel}/messages", {"attachments": [{"id": 0, "title": "Plan", "is_spoiler": True}]}, "a.txt")
+    cluster.nodes[1].process.terminate()
+    cluster.nodes[1].process.wait()
+    for channel in channels:
+        shown, file = owner.get(channel), owner.get(f"{channel}/messages")[0]["attachments"][0]
+        assert (shown["default_auto_archive_duration"], shown["default_thread_rate_limit_per_user"], file["title"], file["flags"]) == (60, 7, "Plan", 8)
+
+
+def test_an_attachments_title_and_spoiler(club):
+    messages = f"/channels/{club.channel}/messages"
+    message = upload(club.member, messages, {"attachments": [{"id": 0, "title": "Plan", "is_spoiler": True}]}, "a.txt", "SPOILER_b.txt", "c.txt")
+    assert [(one.get("title"), one.get("flags")) for one in message["attachments"]] == [("Plan", 8), (None, 8), (None, None)]
+    first, _, last = (one["id"] for one in message["attachments"])
+    edited = club.member.patch(f"{messages}/{message['id']}", {"attachments": [{"id": first, "is_spoiler": False}, {"id": last, "is_spoiler": True}]})
+    assert [(one.get("title"), one.get("flags")) for one in edited["attachments"]] == [("Plan", None), (None, 8)]
+
+
+def test_filters_of_reactions_and_of_the_audit_log(club):
+    reaction = f"/channels/{club.channel}/messages/{club.owner.send(club.channel, 'Hi')['id']}/reactions/👍"
+    club.owner.put(f"{reaction}/@me")
+    assert [len(club.owner.get(reaction, params={"type": kind})) for kind in (0, 1)] == [1, 0]
+    first, _ = (club.owner.post(f"/guilds/{club.guild}/roles", {})["id"] for _ in range(2))
+    entries = club.owner.get(f"/guilds/{club.guild}/audit-logs", params={"target_id": first})["audit_log_entries"]
+    assert [one["target_id"] for one in entries] == [first]
+
+
+def test_a_layout_describes_its_files(club):
+    items = [{"media": {"url": "attachment://log.txt"}}, {"media": {"url": "https://example.org/a.png"}}]
+    layout = [{"type": 17, "components": [{"type": 13, "file": {"url": "attachment://log.txt"}}, {"type": 12, "items": items}]}]
+    [box] = upload(club.owner, f"/channels/{club.channel}/messages", {"flags": 1 << 15, "components": layout}, "log.txt")["components"]
+    file, (own, outside) = box["components"][0], box["components"][1]["items"]
+    assert (box["accent_color"], file["name"], file["size"], own["description"]) == (None, "log.txt", 5, None)
+    assert own["media"] == file["file"] and f"/{own['media']['attachment_id']}/" in own["media"]["proxy_url"]
+    assert outside["media"]["id"].isdigit() and "attachment_id" not in outside["media"]
+    for menu in [{"type": 3, "options": [{"label": "A", "value": "a"}] * 2}, {"type": 5, "default_values": [{"id": "1", "type": "role"}]}]:
+        row = {"type": 1, "components": [{"custom_id": "menu", **menu}]}
+        assert refused(club.owner, "POST", f"/channels/{club.channel}/messages", {"components": [row]}) == {"components"}
