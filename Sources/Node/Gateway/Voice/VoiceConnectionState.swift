@@ -5,7 +5,9 @@ import NIOCore
 
 /// The decisions of one voice gateway connection (protocol 9.7). A value without I/O.
 struct VoiceConnectionState {
-    static let hello: JSON = ["op": 8, "d": ["v": 8, "heartbeat_interval": 13_750]]
+    /// In milliseconds.
+    private static let heartbeatInterval: JSON = 13_750
+    static let hello: JSON = ["op": 8, "d": ["v": 8, "heartbeat_interval": heartbeatInterval]]
     /// Bytes of one message. An offer has a section for everybody in the room.
     static let messageLimit = 256 << 10
     /// Bytes of the messages before op 0 or 7, so that a stranger cannot keep the parser busy.
@@ -31,13 +33,21 @@ struct VoiceConnectionState {
     private var sequence = 0
     private var window = RateWindow()
     private var bytesInWindow = 0
+    private let namesVersion: Bool
 
-    init(openedAt now: NIODeadline) { deadline = now + Self.identifyTimeout }
+    /// - Parameter uri: the target of the upgrade request.
+    init(uri: String, openedAt now: NIODeadline) {
+        deadline = now + Self.identifyTimeout
+        namesVersion = Self.version(in: uri) != nil
+    }
 
     /// Whether a request's target asks for a version that is served. Versions 4 to 7 differ only in their heartbeats.
     static func serves(_ uri: String) -> Bool {
-        let asked = uri.split { $0 == "?" || $0 == "&" }.first { $0.hasPrefix("v=") }
-        return asked.map { (4...8).contains(Int($0.dropFirst(2)) ?? 0) } ?? true
+        version(in: uri).map { (4...8).contains(Int($0) ?? 0) } ?? true
+    }
+
+    private static func version(in uri: String) -> Substring? {
+        uri.split { $0 == "?" || $0 == "&" }.first { $0.hasPrefix("v=") }?.dropFirst(2)
     }
 
     /// Counts a message or a ping. - Returns: false beyond the limits.
@@ -71,6 +81,17 @@ struct VoiceConnectionState {
     mutating func payload(op: Int, _ body: JSON, at now: NIODeadline) -> JSON {
         if !isAdmitted { (isAdmitted, deadline) = (true, now + Self.silenceTimeout) }
         sequence += 1
-        return ["op": JSON(op), "d": body, "seq": JSON(sequence)]
+        return ["op": JSON(op), "d": adapted(body, op: op), "seq": JSON(sequence)]
+    }
+
+    /// A client that names no version, as discordgo, reads the interval from op 2, and `speaking` as a boolean.
+    private func adapted(_ body: JSON, op: Int) -> JSON {
+        guard var fields = body.objectValue else { return body }
+        switch op {
+        case 2: fields["heartbeat_interval"] = Self.heartbeatInterval
+        case 5 where !namesVersion: fields["speaking"] = .bool(fields["speaking"]?.intValue != 0)
+        default: return body
+        }
+        return .object(fields)
     }
 }

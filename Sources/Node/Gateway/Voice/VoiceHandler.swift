@@ -15,7 +15,7 @@ final class VoiceHandler: ChannelInboundHandler, RemovableChannelHandler {
     private var context: ChannelHandlerContext?
     private var parser = WebSocketFrameParser(messageLimit: VoiceConnectionState.messageLimit)
     private var unparsed: ByteBuffer?
-    private var state = VoiceConnectionState(openedAt: .now())
+    private var state: VoiceConnectionState
     private var link: VoiceLink?
     private var timer: Scheduled<Void>?
     private var unsent = 0
@@ -23,7 +23,10 @@ final class VoiceHandler: ChannelInboundHandler, RemovableChannelHandler {
     private var isClosing = false
     private var hasClientClosed = false
 
-    init(upgrade: GatewayUpgrade) { self.upgrade = upgrade }
+    init(upgrade: GatewayUpgrade) {
+        self.upgrade = upgrade
+        state = VoiceConnectionState(uri: upgrade.uri, openedAt: .now())
+    }
 
     func handlerAdded(context: ChannelHandlerContext) {
         self.context = context
