@@ -76,6 +76,9 @@ let package = Package(
         // The process that converts pictures with libvips. It is C because it forks, which Swift's runtime does not survive.
         .target(name: "CImageWorker", path: "Sources/CImageWorker"),
 
+        // Runs the program of `flux bot run`. It is C because it forks and has a signal handler.
+        .target(name: "CChild", path: "Sources/CChild"),
+
         // The engine.
         .target(name: "FluxCore", dependencies: [], path: "Sources/Engine/Core", swiftSettings: strict),
         .target(
@@ -169,10 +172,16 @@ let package = Package(
             ],
             path: "Sources/Node/Runtime", swiftSettings: strict),
         .target(
+            name: "FluxBotRun",
+            dependencies: [
+                "CChild", "FluxCore", "FluxSecurity", "FluxAPI", nioCore, nioPosix, nioHTTP1, concurrencyHelpers,
+            ],
+            path: "Sources/Node/BotRun", resources: [.embedInCode("Preload")], swiftSettings: strict),
+        .target(
             name: "FluxCLI",
             dependencies: [
                 "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxMedia", "FluxAPI", "FluxConfiguration",
-                "FluxData", "FluxRuntime", nioCore, nioPosix, nioHTTP1, logging, metrics,
+                "FluxData", "FluxRuntime", "FluxBotRun", nioCore, nioPosix, nioHTTP1, logging, metrics,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ],
             path: "Sources/Node/CLI", swiftSettings: strict),
@@ -267,7 +276,8 @@ let package = Package(
         .testTarget(
             name: "NodeTests",
             dependencies: [
-                "FluxConfiguration", "FluxData", "FluxRuntime", "FluxCLI", "FluxAPI", "CCrash", "FluxCore",
+                "FluxConfiguration", "FluxData", "FluxRuntime", "FluxCLI", "FluxBotRun", "FluxAPI", "CCrash",
+                "FluxCore",
                 "FluxSecurity", "FluxCluster", "FluxStore",
                 "FluxTestSupport", "FluxFuzzing", lifecycle, logging, nioCore, nioPosix,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),

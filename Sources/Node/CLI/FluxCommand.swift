@@ -18,7 +18,7 @@ public struct FluxCommand: AsyncParsableCommand {
         subcommands: [
             SetupCommand.self, DoctorCommand.self, BackupCommand.self, RestoreCommand.self, NodeCommand.self,
             ConfigurationCommand.self, PostgresCommand.self, AdminCommand.self, MetricsCommand.self,
-            DemoCommand.self, ImportCommand.self, ExportCommand.self,
+            DemoCommand.self, ImportCommand.self, ExportCommand.self, BotCommand.self,
         ])
 
     /// One line a status.

@@ -22,6 +22,8 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     private(set) var ring: ReplayRing
     private(set) var transport: (any SessionTransport)?
     private var hold: AttachedSession?
+    /// Whether the latest connection came through `flux bot run`.
+    private var isFromBotRun = false
     /// The session's subscriptions, with its place in each stream.
     private(set) var subscriptions: [StreamKey: Subscription] = [:]
     private(set) var phase: Phase = .opening
@@ -78,6 +80,12 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     var identifier: String { key.description }
     var isDetached: Bool { transport == nil }
 
+    /// Where the client reaches this node's gateway.
+    var gatewayURL: String {
+        let own = loop.services.settings.gatewayURL
+        return isFromBotRun ? BotRun.gatewayURL(insteadOf: own) : own
+    }
+
     // MARK: The connection
 
     /// - Returns: the connection's hold on the session, until `releaseTransport`.
@@ -85,6 +93,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         let hold = AttachedSession(self)
         self.hold = hold
         self.transport = transport
+        isFromBotRun = transport.isFromBotRun
         ring.isOwing = false
         return hold
     }

@@ -254,7 +254,7 @@ distributed actor SessionActor: KeyedActor {
     private func sendReady(_ opening: UserOpening, guilds: [(id: GuildID, answer: Answer)]) {
         let isBot = session.identity.isBot
         let ready = ReadyBody(
-            sessionID: session.identifier, resumeURL: loop.services.settings.gatewayURL, opening: opening,
+            sessionID: session.identifier, resumeURL: session.gatewayURL, opening: opening,
             guilds: guilds.map { ($0.id, $0.answer.opening?.body) }, shard: session.request.shard, isBot: isBot,
             userID: session.userID)
         session.unavailableGuilds = Set(guilds.lazy.filter { isBot || $0.answer.opening == nil }.map(\.id))

@@ -2,6 +2,9 @@
 ///
 /// Every call happens on the event loop of the connection, which is also the session's loop.
 public protocol SessionTransport: AnyObject {
+    /// Whether the client connected through `flux bot run`.
+    var isFromBotRun: Bool { get }
+
     /// Puts one dispatch into the connection's buffer: `{"op":0,"s":sequence,"t":event.kind,"d":event.body}`.
     /// Events gathered in one turn of the loop leave with one system call at its end. Runs once per subscriber and event: it must not
     /// allocate, hop or wait. A connection whose client has enough to read skips the event, and asks for it later
@@ -27,6 +30,8 @@ public protocol SessionTransport: AnyObject {
 }
 
 extension SessionTransport {
+    public var isFromBotRun: Bool { false }
+
     public func deliver(_ run: EventRun, first: UInt64) {
         for (sequence, event) in zip(first..., run.events) { deliver(event, sequence: sequence) }
     }

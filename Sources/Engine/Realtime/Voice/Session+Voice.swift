@@ -27,7 +27,7 @@ extension Session {
         else { return }
         if event.kind == .voiceServerUpdate {
             // This node's address, because the client is known to reach it.
-            let parts = loop.services.settings.gatewayURL.split(separator: "/").dropFirst()
+            let parts = gatewayURL.split(separator: "/").dropFirst()
             body["endpoint"] = .string(parts.joined(separator: "/") + "/voice")
         }
         dispatch(StreamEvent(kind: event.kind, body: JSON.object(body).encoded()))

@@ -45,6 +45,15 @@ public struct CertificateAuthority: Sendable {
         return try CertificateAuthority(certificate: certificate, key: key)
     }
 
+    /// A new authority whose certificates are good only for these domains and their subdomains, and for no IP address
+    /// (RFC 5280, 4.2.1.10).
+    package static func generate(_ request: Request, constrainedTo domains: [String]) throws(TLSError) -> Self {
+        let key = try newKey()
+        let certificate = try CertificateBuilder.build(
+            request, key: key, issuer: nil, signingKey: key, permittedDomains: domains)
+        return try CertificateAuthority(certificate: certificate, key: key)
+    }
+
     /// An authority out of storage.
     public init(identity: TLSIdentity) throws(TLSError) {
         guard let certificate = PEM.certificates(in: identity.certificateChainPEM)?.first,

@@ -5,7 +5,8 @@ import FluxCore
 enum CertificateBuilder {
     /// A certificate of `key` by `issuer`; without an issuer an authority that signs itself.
     static func build(
-        _ request: CertificateAuthority.Request, key: KeyHandle, issuer: CertificateHandle?, signingKey: KeyHandle
+        _ request: CertificateAuthority.Request, key: KeyHandle, issuer: CertificateHandle?, signingKey: KeyHandle,
+        permittedDomains: [String]? = nil
     ) throws(TLSError) -> CertificateHandle {
         guard let pointer = X509_new() else { throw .configuration("out of memory") }
         let certificate = CertificateHandle(owning: pointer)
@@ -22,6 +23,9 @@ enum CertificateBuilder {
         try check(X509_set_pubkey(pointer, key.pointer))
         for (identifier, value) in try extensions(request, isAuthority: issuer == nil) {
             try add(identifier, value, to: pointer, issuer: issuer?.pointer ?? pointer)
+        }
+        if let permittedDomains {
+            try add(NID_name_constraints, constraints(permitting: permittedDomains), to: pointer, issuer: pointer)
         }
         guard X509_sign(pointer, signingKey.pointer, EVP_sha256()) > 0 else {
             throw .configuration(OpenSSLError.takeReason(otherwise: "the certificate cannot be signed"))
@@ -44,13 +48,24 @@ enum CertificateBuilder {
         }
         let names = request.hostNames.map { ("DNS", $0) } + request.addresses.map { ("IP", $0) }
         if !names.isEmpty {
-            // OpenSSL reads this as a small language of its own; a name must not be able to say anything in it.
-            guard names.allSatisfy({ $0.1.utf8.allSatisfy(isNameCharacter) && !$0.1.isEmpty }) else {
-                throw .configuration("a host name or address has characters that none has")
-            }
+            try check(names: names.map(\.1))
             extensions.append((NID_subject_alt_name, names.map { "\($0.0):\($0.1)" }.joined(separator: ",")))
         }
         return extensions
+    }
+
+    /// A kind of name that is not mentioned stays allowed, so all addresses are excluded.
+    private static func constraints(permitting domains: [String]) throws(TLSError) -> String {
+        try check(names: domains)
+        let addresses = ["excluded;IP:0.0.0.0/0.0.0.0", "excluded;IP:::/::"]
+        return (["critical"] + domains.map { "permitted;DNS:\($0)" } + addresses).joined(separator: ",")
+    }
+
+    /// OpenSSL reads an extension as a small language of its own; a name must not be able to say anything in it.
+    private static func check(names: [String]) throws(TLSError) {
+        guard !names.isEmpty, names.allSatisfy({ $0.utf8.allSatisfy(isNameCharacter) && !$0.isEmpty }) else {
+            throw .configuration("a host name or address has characters that none has")
+        }
     }
 
     private static func isNameCharacter(_ character: UInt8) -> Bool {

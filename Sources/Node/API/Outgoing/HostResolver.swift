@@ -7,7 +7,7 @@ import NIOPosix
 ///
 /// NIO's resolver has one serial queue per event loop. There a user's name whose DNS server never answers would hold up all others,
 /// also those of the operator's services.
-final class HostResolver: Resolver, Sendable {
+package final class HostResolver: Resolver, Sendable {
     /// A lookup cannot be cancelled, so it may outlive its request. Beyond this many, a name counts as unknown.
     private static let limit = 256
     private static let running = NIOLockedValueBox(0)
@@ -15,7 +15,7 @@ final class HostResolver: Resolver, Sendable {
     private let addresses: EventLoopFuture<[SocketAddress]>
 
     /// Begins the lookup.
-    init(host: String, port: Int, on loop: any EventLoop) {
+    package init(host: String, port: Int, on loop: any EventLoop) {
         if let literal = try? SocketAddress(ipAddress: host, port: port) {
             addresses = loop.makeSucceededFuture([literal])
             return
@@ -35,15 +35,15 @@ final class HostResolver: Resolver, Sendable {
         }
     }
 
-    func initiateAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> {
+    package func initiateAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> {
         addresses.map { $0.filter { $0.protocol == .inet } }
     }
 
-    func initiateAAAAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> {
+    package func initiateAAAAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> {
         addresses.map { $0.filter { $0.protocol == .inet6 } }
     }
 
-    func cancelQueries() {}
+    package func cancelQueries() {}
 
     /// Blocks. Empty for an unknown name.
     private static func lookUp(_ host: String, port: Int) -> [SocketAddress] {

@@ -1,3 +1,4 @@
+import FluxCore
 import FluxSecurity
 import NIOCore
 import NIOHTTP1
@@ -34,10 +35,12 @@ struct GatewayUpgrade: Sendable {
     var origin: GatewayClientOrigin
     /// TLS stands in front, so the socket must not be written to directly.
     var isSecure: Bool
+    var isFromBotRun: Bool
 
     init(_ head: HTTPRequestHead, acceptKey: String?, isSecure: Bool) {
         self.acceptKey = acceptKey
         self.isSecure = isSecure
+        isFromBotRun = head.headers.contains(name: BotRun.header)
         uri = head.uri
         query = GatewayQuery(uri: head.uri)
         origin = GatewayClientOrigin(
@@ -57,7 +60,7 @@ struct GatewayUpgrade: Sendable {
     private static let sendBufferSize: SocketOptionValue = 256 << 10
 
     /// Sets a channel's options for a WebSocket.
-    static func prepare(_ channel: any Channel) {
+    static func prepare(_ channel: any NIOCore.Channel) {
         if let options = channel.syncOptions {
             // The handler reads for itself: behind it may stand the rest of an HTTP pipeline that never reads again.
             try? options.setOption(.autoRead, value: false)

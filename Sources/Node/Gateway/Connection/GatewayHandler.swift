@@ -42,6 +42,7 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     var upgrade: GatewayUpgrade?
     let isBatched: Bool
     let isSecure: Bool
+    let isFromBotRun: Bool
 
     var parser = WebSocketFrameParser()
     /// The beginning of a frame whose end has not come yet.
@@ -74,6 +75,7 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
         self.upgrade = upgrade
         isBatched = upgrade.query.isBatched
         isSecure = upgrade.isSecure
+        isFromBotRun = upgrade.isFromBotRun
         var limits = GatewayConnectionState.Limits()
         limits.heartbeatInterval = gateway.configuration.heartbeatInterval
         limits.identifyTimeout = gateway.configuration.identifyTimeout

@@ -8,20 +8,19 @@ public struct ServerFeature: Feature {
     public init(services: Services) { self.services = services }
 
     public var routes: [Route] {
-        let url = services.gatewayURL
         Route(
             .get, "/gateway", "Get the gateway's address", access: .anyone,
             response: [
                 "url": .text,
                 "limits": ["attachment_size": .integer, "attachments": .integer, "message_length": .integer],
             ]
-        ) { _ in
+        ) { request in
             let uploads = services.multipart()
             let limits: JSON = [
                 "attachment_size": JSON(uploads.fileBytes), "attachments": JSON(uploads.files),
                 "message_length": JSON(services.messageLength()),
             ]
-            return .json(["url": .string(url), "limits": limits])
+            return .json(["url": .string(gatewayURL(for: request)), "limits": limits])
         }
         Route(
             .get, "/gateway/bot", "Get the gateway's address for a bot", access: .bot,
@@ -31,15 +30,20 @@ public struct ServerFeature: Feature {
                     "total": .integer, "remaining": .integer, "reset_after": .integer, "max_concurrency": .integer,
                 ],
             ]
-        ) { _ in
+        ) { request in
             // The starts of sessions are paced by the gateway itself, so the budget is never used up. hikari needs all keys.
             .json([
-                "url": .string(url), "shards": 1,
+                "url": .string(gatewayURL(for: request)), "shards": 1,
                 "session_start_limit": [
                     "total": 1_000, "remaining": 1_000, "reset_after": 0, "max_concurrency": 16,
                 ],
             ])
         }
         AbsentRoutes(services: services).routes
+    }
+
+    private func gatewayURL(for request: APIRequest) -> String {
+        let isFromBotRun = request.http.headers.contains { $0.name.canonicalName == BotRun.header }
+        return isFromBotRun ? BotRun.gatewayURL(insteadOf: services.gatewayURL) : services.gatewayURL
     }
 }
