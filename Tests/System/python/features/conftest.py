@@ -27,6 +27,7 @@ def pytest_addoption(parser):
 def pytest_configure(config):
     config.addinivalue_line("markers", "long: left out of the gate")
     config.addinivalue_line("markers", "standalone: needs no `cluster`, so the gate runs it in a second process")
+    config.addinivalue_line("markers", "isolated: runs only in a network namespace, which `run` makes for its file")
     # One library for each process, because their packages conflict.
     sys.path += map(str, ROOT.glob(f".build/venv-{config.getoption('library')}/lib/*/site-packages"))
 

@@ -1,0 +1,105 @@
+"""Programs that were written for Discord, with no line changed, through `flux bot run`."""
+import shutil
+
+import httpx
+import pytest
+from bot_run import ISOLATED, PROGRAMS, finish, make_scene, started, tool, variables
+from invoker import Invoker, options
+from machine import run
+
+pytestmark = [*ISOLATED, pytest.mark.long]
+
+
+@pytest.fixture
+def scene(cluster):
+    return make_scene(cluster.nodes[0].url)
+
+
+def download(message):
+    return httpx.get(message["attachments"][0]["url"], trust_env=False).content
+
+
+def test_red(scene, tmp_path):
+    run(tool("red", "redbot-setup"), "--no-prompt", "--instance-name", "club", "--data-path", tmp_path / "data", env=variables(HOME=tmp_path))
+    red = tool("red", "redbot"), "club", "--no-prompt", "--prefix", "!", "--token", scene.variables["TOKEN"]
+    session = scene.owner.connect()
+
+    def ask(text, wanted):
+        scene.owner.send(scene.channel, text)
+        while True:
+            message = session.expect("MESSAGE_CREATE", channel_id=scene.channel)
+            if message["author"]["id"] == scene.bot.id:
+                print(text, message["content"], message["embeds"])
+                if wanted in f"{message['content']} {message['embeds']}":
+                    return message
+
+    with started(scene.server, *red, ready="Invite URL", HOME=tmp_path) as process:
+        ask("!ping", "Pong")
+        # Only the bot's owner may load, and Red learns from the application who that is.
+        ask("!load general mod modlog customcom cleanup", "Loaded")
+        assert ask("!help", "General")["embeds"]
+        ask("!serverinfo", "Club")
+        ask(f"!userinfo {scene.member.id}", scene.member.name)
+        ask("!customcom create simple rules Be kind", "successfully")
+        ask("!rules", "Be kind")
+        ask(f"!ban {scene.member.id} 0 too loud", "Done")
+        assert "too loud" in scene.owner.get(f"/guilds/{scene.guild}/bans/{scene.member.id}")["reason"]
+        ask("!case 1", "too loud")
+        scene.owner.send(scene.channel, "!cleanup messages 3")
+        assert len(session.expect("MESSAGE_DELETE_BULK")["ids"]) == 4
+        ask("!shutdown", "Shutting down")
+        assert process.wait(60) == 0
+    assert "flux bot run:" not in process.output()
+
+
+def test_pycord(scene):
+    with started(scene.server, tool("pycord"), PROGRAMS / "pycord_bot.py", **scene.variables) as process:
+        user = Invoker(scene.member, scene.bot, scene.channel)
+        message = user.answer(user.run("shout", options(menu=0), file=("menu.txt", b"soup" * 500_000)))
+        assert (message["content"], download(message)) == ("PNG", b"SOUP" * 500_000)
+        user.press(message, "yes")
+        user.expect("MESSAGE_UPDATE", id=message["id"], content="confirmed")
+        scene.member.send(scene.channel, "cut")
+        user.expect("MESSAGE_CREATE", content="resumed")
+        assert user.answer(user.run("join"))["content"] == "connected: True"
+        assert "Traceback" not in process.output() and "flux bot run:" not in process.output()
+
+
+def test_interactions_py(scene):
+    with started(scene.server, tool("interactions"), PROGRAMS / "interactions_bot.py", **scene.variables) as process:
+        user = Invoker(scene.member, scene.bot, scene.channel)
+        scene.member.send(scene.channel, "ping")
+        assert user.expect("MESSAGE_CREATE", content="pong")["embeds"][0]["title"] == "Pong"
+        message = user.answer(user.run("greet", options(guest=scene.owner.id)))
+        assert message["content"] == f"Hello {scene.owner.name}"
+        user.submit(user.press(message, "note"), text="No salt")
+        user.expect("MESSAGE_CREATE", content="Noted: No salt")
+        assert "Traceback" not in process.output() and "flux bot run:" not in process.output()
+
+
+def test_apprise(scene, tmp_path):
+    hook = scene.owner.post(f"/channels/{scene.channel}/webhooks", {"name": "Alerts"})
+    (tmp_path / "df.txt").write_text("99%")
+    address = f"https://discord.com/api/webhooks/{hook['id']}/{hook['token']}"
+    finish(scene.server, tool("apprise", "apprise"), "-t", "Disk", "-b", "is full", "--attach", tmp_path / "df.txt", address)
+    finish(scene.server, tool("apprise", "apprise"), "-t", "Disk", "-b", "is **fine**", "-i", "markdown",
+           f"discord://{hook['id']}/{hook['token']}?format=markdown")
+    last, *earlier = scene.owner.get(f"/channels/{scene.channel}/messages")
+    assert (last["embeds"][0]["title"], last["embeds"][0]["description"]) == ("Disk", "is **fine**")
+    assert any(one["content"].split() == ["Disk", "is", "full"] for one in earlier)
+    assert [download(one) for one in earlier if one["attachments"]] == [b"99%"]
+
+
+def test_a_static_go_program(scene, tmp_path):
+    run("go", "build", "-o", tmp_path / "bot", PROGRAMS / "plain.go", env=variables(GO111MODULE="off", GOPATH="/usr/share/gocode", CGO_ENABLED=0))
+    done = finish(scene.server, tmp_path / "bot", NO_PROXY="example.org,.discord.com", **scene.variables)
+    assert done.stdout == "13750\n" and "linked statically" in done.stderr
+    assert scene.owner.get(f"/guilds/{scene.guild}/bans/{scene.member.id}")["reason"] == "too loud"
+
+
+@pytest.mark.skipif(not shutil.which("javac"), reason="needs a JDK")
+def test_java_is_told_that_it_is_not_covered(scene, tmp_path):
+    source = tmp_path / "Bot.java"
+    source.write_text('class Bot { public static void main(String[] a) throws Exception { new java.net.URL(a[0]).openStream(); } }')
+    said = finish(scene.server, "java", source, "https://discord.com/api/gateway", status=1).stderr
+    assert "Java has its own trust store" in said and "did not accept this run's certificate" in said
