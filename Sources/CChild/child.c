@@ -6,7 +6,9 @@
 #include <signal.h>
 #include <stdatomic.h>
 #include <sys/prctl.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 static const int forwarded[] = {SIGHUP, SIGINT, SIGQUIT, SIGTERM, SIGUSR1, SIGUSR2, SIGALRM};
@@ -96,6 +98,12 @@ int flux_child_run(char *const *arguments, char *const *environment) {
     }
     child = 0;
     return failure ? -failure : status;
+}
+
+bool flux_child_is_privileged(const char *path) {
+    struct stat file;
+    if (stat(path, &file) != 0 || !S_ISREG(file.st_mode)) return false;
+    return file.st_mode & (S_ISUID | S_ISGID) || getxattr(path, "security.capability", NULL, 0) > 0;
 }
 
 bool flux_child_has_orphans(void) {

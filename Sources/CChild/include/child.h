@@ -9,6 +9,9 @@ void flux_child_catch_signals(void);
 /// - Returns: its status as of `waitpid`, or a negative `errno` if it did not start.
 int flux_child_run(char *const *arguments, char *const *environment);
 
+/// Whether a program is setuid or setgid or has file capabilities, for which the loader ignores LD_PRELOAD.
+bool flux_child_is_privileged(const char *path);
+
 /// Whether processes that the program started are still running.
 bool flux_child_has_orphans(void);
 

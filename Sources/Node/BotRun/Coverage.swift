@@ -1,3 +1,4 @@
+import CChild
 import Foundation
 
 /// What can be told before the start about programs that `flux bot run` cannot cover.
@@ -11,7 +12,12 @@ enum Coverage {
         let files = program.contains("/") ? [program] : path.split(separator: ":").map { "\($0)/\(program)" }
         guard let file = files.first(where: FileManager.default.isExecutableFile) else { return nil }
         let head = try? FileHandle(forReadingAtPath: file)?.read(upToCount: headSize)
-        return warning(name: URL(fileURLWithPath: file).lastPathComponent, head: head ?? Data())
+        if let warning = warning(name: URL(fileURLWithPath: file).lastPathComponent, head: head ?? Data()) {
+            return warning
+        }
+        guard flux_child_is_privileged(file) else { return nil }
+        return "\(program) is setuid or has file capabilities, so it may ignore LD_PRELOAD. "
+            + "If it ignores HTTPS_PROXY too, \(risk)."
     }
 
     static func warning(name: String, head: Data) -> String? {

@@ -3,15 +3,15 @@ import FluxSecurity
 
 /// The host names that `flux bot run` answers for.
 package enum DiscordHosts {
-    /// With their subdomains.
-    static let domains = ["discord.com", "discord.gg", "discord.media", "discordapp.com", "discordapp.net"]
+    /// With their subdomains. The last one is for a server without TLS (``BotRun/gatewayURL(insteadOf:)``).
+    static let domains = [
+        "discord.com", "discord.gg", "discord.media", "discordapp.com", "discordapp.net", "discord.invalid",
+    ]
 
     /// Lines for a hosts file, which has no wildcards. The address is that of `preload.c`.
     static var hostsFile: String {
-        let subdomains = [
-            "ptb.discord.com", "canary.discord.com", "gateway.discord.gg", "cdn.discordapp.com", "media.discordapp.net",
-        ]
-        return (domains + subdomains).map { "127.77.0.1 \($0)\n" }.joined()
+        let prefixes = ["", "www.", "ptb.", "canary.", "gateway.", "cdn.", "media."]
+        return domains.flatMap { domain in prefixes.map { "127.77.0.1 \($0)\(domain)\n" } }.joined()
     }
 
     /// Whether a host, in lower case, is one of them.

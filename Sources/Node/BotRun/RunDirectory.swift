@@ -33,17 +33,21 @@ struct RunDirectory {
     func trust(_ authorityPEM: [UInt8], environment: [String: String]) throws(BotRunError) -> [String: String] {
         let contents = { (file: String?) in file.flatMap(FileManager.default.contents) }
         let usual = contents(environment["SSL_CERT_FILE"]) ?? Self.systemRoots.lazy.compactMap(contents).first
+        guard let usual else {
+            // The authority alone would take the place of the roots that a program brings.
+            throw BotRunError("found no root certificates. Install ca-certificates, or name a file in SSL_CERT_FILE.")
+        }
         var variables: [String: String] = [:]
         for name in ["SSL_CERT_FILE", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE", "NODE_EXTRA_CA_CERTS"] {
             // Node adds its file to its own roots. requests falls back on curl's.
             let fallback =
                 switch name {
-                case "NODE_EXTRA_CA_CERTS": Data?.none
+                case "NODE_EXTRA_CA_CERTS": Data()
                 case "REQUESTS_CA_BUNDLE": contents(environment["CURL_CA_BUNDLE"]) ?? usual
                 default: usual
                 }
             variables[name] = try write(
-                name + ".pem", authorityPEM + (contents(environment[name]) ?? fallback ?? Data()))
+                name + ".pem", authorityPEM + (contents(environment[name]) ?? fallback))
         }
         return variables
     }

@@ -5,9 +5,9 @@ package enum BotRun {
 
     /// The gateway's URL for a program under `flux bot run`.
     ///
-    /// Libraries insist on TLS for voice, and some for the gateway. A server without TLS therefore names Discord's host, for which
-    /// the command has a certificate.
+    /// Libraries insist on TLS for voice, and some for the gateway. A server without TLS therefore names a host for which
+    /// the command has a certificate. It resolves nowhere else (RFC 6761), so a socket that escapes gives Discord no token.
     package static func gatewayURL(insteadOf own: String) -> String {
-        own.hasPrefix("ws://") ? "wss://gateway.discord.gg/" : own
+        own.hasPrefix("ws://") ? "wss://gateway.discord.invalid/" : own
     }
 }

@@ -92,8 +92,12 @@ int connect(int descriptor, __CONST_SOCKADDR_ARG destination, socklen_t size) {
         return REAL(connect)(descriptor, destination, size);
     }
 
+    // Both families keep the port at the same place. The proxy speaks only TLS for Discord.
+    if (to.four.sin_port == htons(80)) {
+        errno = ECONNREFUSED;
+        return -1;
+    }
     *address = htonl(INADDR_LOOPBACK);
-    // Both families keep the port at the same place.
     to.four.sin_port = htons(port);
     if (REAL(connect)(descriptor, &to.any, size) != 0) {
         if (errno != EINPROGRESS && errno != EINTR) return -1;

@@ -129,8 +129,9 @@ private final class RejectionWatcher: ChannelInboundHandler {
         if case TLSError.handshakeFailed(let reason) = error {
             notices.tell(
                 .certificate,
-                "the program did not accept this run's certificate (\(reason)). One that brings its own roots, as Java and Rust "
-                    + "programs may, cannot be covered: point its library at the server.")
+                "a TLS handshake with the program failed (\(reason)). If it rejects this run's certificate, it brings its "
+                    + "own roots, as Java and Rust programs may, and cannot be covered: point its library at the server."
+            )
         }
         context.fireErrorCaught(error)
     }

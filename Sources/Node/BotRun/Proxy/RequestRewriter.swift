@@ -15,6 +15,9 @@ final class RequestRewriter: ChannelInboundHandler, RemovableChannelHandler {
     private weak var decoder: ByteToMessageHandler<HTTPRequestDecoder>?
     private var isChunked = false
     private var isUpgrade = false
+    /// Of the first request, if that had a whole URL.
+    private var origin: String?
+    private var isRefusing = false
 
     /// - Parameter isServer: whether the destination is the Flux server.
     init(to destination: WebAddress, isServer: Bool, decoder: ByteToMessageHandler<HTTPRequestDecoder>) {
@@ -26,7 +29,13 @@ final class RequestRewriter: ChannelInboundHandler, RemovableChannelHandler {
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         let pass = { (bytes: ByteBuffer) in context.fireChannelRead(self.wrapInboundOut(bytes)) }
         switch unwrapInboundIn(data) {
+        case _ where isRefusing: break
         case .head(let head):
+            // A client may reuse its connection to a proxy for another host, whose credentials must not reach this one.
+            let asked = WebAddress(head.uri)?.origin
+            origin = origin ?? asked
+            isRefusing = asked != origin
+            guard !isRefusing else { return context.close(promise: nil) }
             isChunked = head.headers.contains(name: "transfer-encoding")
             isUpgrade = head.headers.contains(name: "upgrade")
             pass(ByteBuffer(string: rewritten(head)))
@@ -50,7 +59,7 @@ final class RequestRewriter: ChannelInboundHandler, RemovableChannelHandler {
         var (target, headers) = (head.uri, head.headers)
         if let whole = WebAddress(target) {
             target = whole.target
-            // The next request on this connection could be for another host.
+            // So that the client opens another connection for its next host.
             if !isUpgrade { headers.replaceOrAdd(name: "Connection", value: "close") }
         }
         headers.remove(name: "Proxy-Authorization")

@@ -13,7 +13,7 @@ from client import TIMEOUT, Client
 from nodes import ROOT
 
 PROGRAMS = Path(__file__).with_name("discord_programs")
-ISOLATED = [pytest.mark.isolated, pytest.mark.skipif("FLUX_TEST_ISOLATED" not in os.environ, reason="name this file to `run`")]
+ISOLATED = [pytest.mark.isolated, pytest.mark.skipif("FLUX_TEST_ISOLATED" not in os.environ, reason="needs the namespace of `run`")]
 
 
 def tool(environment, name="python"):

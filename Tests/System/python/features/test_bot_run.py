@@ -44,6 +44,9 @@ class Site(http.server.BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
 
     def do_GET(self):
+        # It ignores `Connection: close`, as some servers do.
+        self.close_connection = False
+        self.server.paths.append(self.path)
         size = len(self.rfile.read(int(self.headers.get("Content-Length", 0))))
         body = bytes(64 << 20) if self.path == "/large" else f"{self.headers['Host']} {self.path} {self.headers['Proxy-Authorization']} {size};".encode()
         self.send_response(200)
@@ -64,7 +67,7 @@ def site(tmp_path):
     context.load_cert_chain(certificate, key)
     server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Site)
     server.socket = context.wrap_socket(server.socket, server_side=True)
-    server.context, server.host = context, f"localhost:{server.server_port}"
+    server.paths, server.context, server.host = [], context, f"localhost:{server.server_port}"
     server.url, server.trust = f"https://{server.host}", {"SSL_CERT_FILE": certificate, "CURL_CA_BUNDLE": certificate}
     with serving(server):
         yield server
@@ -91,12 +94,22 @@ def contents(scene):
     return [one["content"] for one in scene.owner.get(f"/channels/{scene.channel}/messages") if one["author"]["id"] == scene.bot.id]
 
 
-def test_python_and_node_reach_the_server(standalone):
-    scene = make_scene(standalone.nodes[0].url)
-    script = f"{sys.executable} plain.py && {sys.executable} plain.py direct" + (" && node plain.mjs" if shutil.which("node") else "")
-    assert finish(scene.server, "sh", "-c", f"cd {PROGRAMS} && {script}", **scene.variables).stderr == ""
-    assert contents(scene) == ["from Node again", "from Node"] * ("node plain" in script) + ["from Python"] * 2
+@pytest.fixture(scope="module")
+def scene(standalone):
+    return make_scene(standalone.nodes[0].url)
+
+
+def test_python_reaches_the_server_with_and_without_the_proxy(scene):
+    python = sys.executable, PROGRAMS / "plain.py"
+    assert finish(scene.server, "sh", "-c", '"$@" && "$@" direct', "sh", *python, **scene.variables).stderr == ""
+    assert contents(scene).count("from Python") == 2
     assert scene.bot.get("/gateway")["url"] == scene.server.replace("http", "ws") + "/"
+
+
+@pytest.mark.skipif(not shutil.which("node"), reason="needs Node")
+def test_node_reaches_the_server(scene):
+    assert finish(scene.server, "node", PROGRAMS / "plain.mjs", **scene.variables).stderr == ""
+    assert contents(scene)[:2] == ["from Node again", "from Node"]
 
 
 @long
@@ -145,6 +158,18 @@ def test_a_whole_url_is_fetched_as_axios_expects(site):
 
 
 @long
+def test_a_connection_for_whole_urls_serves_one_host(site):
+    script = f"""
+import base64, os, socket
+login = base64.b64encode(b"flux:" + os.environb[b"FLUX_BOT_RUN_SECRET"])
+proxy = socket.create_connection(("127.0.0.1", int(os.environ["FLUX_BOT_RUN_PORT"])))
+proxy.sendall(b"".join(b"GET %s HTTP/1.1\\r\\nProxy-Authorization: Basic %s\\r\\n\\r\\n" % (url, login) for url in (b"{site.url}/a", b"https://discord.com/b")))
+proxy.makefile().read()"""
+    finish(NOWHERE, sys.executable, "-c", script, **site.trust)
+    assert until(lambda: site.paths) == ["/a"]
+
+
+@long
 @pytest.mark.parametrize(("name", "scheme"), [("https_proxy", "http"), ("HTTPS_PROXY", "https"), ("ALL_PROXY", "socks5h")])
 def test_the_users_proxy_keeps_working(site, name, scheme):
     proxy = socketserver.ThreadingTCPServer(("127.0.0.1", 0), UsersProxy)
@@ -178,7 +203,8 @@ def test_the_run_is_private_and_leaves_nothing(site, tmp_path):
         authority = x509.load_pem_x509_certificates((folder / "SSL_CERT_FILE.pem").read_bytes())[0]
         constraints = authority.extensions.get_extension_for_class(x509.NameConstraints)
         assert constraints.critical
-        assert [one.value for one in constraints.value.permitted_subtrees] == ["discord.com", "discord.gg", "discord.media", "discordapp.com", "discordapp.net"]
+        assert [one.value for one in constraints.value.permitted_subtrees] == [
+            "discord.com", "discord.gg", "discord.media", "discordapp.com", "discordapp.net", "discord.invalid"]
         assert [str(one.value) for one in constraints.value.excluded_subtrees] == ["0.0.0.0/0", "::/0"]
     assert process.returncode == -signal.SIGINT and not list(temporary.iterdir())
 
@@ -228,8 +254,10 @@ raise SystemExit(1 if signal.sigtimedwait([signal.SIGINT], 1) else 5)"""
 
 
 @long
-def test_it_says_what_it_cannot_cover(site):
+def test_it_says_what_it_cannot_cover(site, tmp_path):
+    os.chmod(shutil.copy(shutil.which("true"), tmp_path), 0o4700)
+    assert "may ignore LD_PRELOAD" in finish(NOWHERE, tmp_path / "true").stderr
     own_roots = f"import ssl, urllib.request as u; u.urlopen('https://discord.com', context=ssl.create_default_context(cafile='{site.trust['SSL_CERT_FILE']}'))"
-    assert "did not accept this run's certificate" in finish(site.url, sys.executable, "-c", own_roots, status=1, **site.trust).stderr
+    assert "rejects this run's certificate" in finish(site.url, sys.executable, "-c", own_roots, status=1, **site.trust).stderr
     assert f"cannot reach {NOWHERE}: Connection refused" in finish(NOWHERE, "curl", "https://discord.com", status=56).stderr
     assert "no longer covered" in finish(NOWHERE, "sh", "-c", "sleep 2 &").stderr

@@ -27,7 +27,7 @@ def test_red(scene, tmp_path):
     def ask(text, wanted):
         scene.owner.send(scene.channel, text)
         while True:
-            message = session.expect("MESSAGE_CREATE", channel_id=scene.channel)
+            message = session.expect("MESSAGE_CREATE")
             if message["author"]["id"] == scene.bot.id:
                 print(text, message["content"], message["embeds"])
                 if wanted in f"{message['content']} {message['embeds']}":
@@ -37,7 +37,8 @@ def test_red(scene, tmp_path):
         ask("!ping", "Pong")
         # Only the bot's owner may load, and Red learns from the application who that is.
         ask("!load general mod modlog customcom cleanup", "Loaded")
-        assert ask("!help", "General")["embeds"]
+        # A help of many pages comes as a direct message.
+        assert ask("!help", "General")["channel_id"] != scene.channel
         ask("!serverinfo", "Club")
         ask(f"!userinfo {scene.member.id}", scene.member.name)
         ask("!customcom create simple rules Be kind", "successfully")
@@ -49,7 +50,7 @@ def test_red(scene, tmp_path):
         assert len(session.expect("MESSAGE_DELETE_BULK")["ids"]) == 4
         ask("!shutdown", "Shutting down")
         assert process.wait(60) == 0
-    assert "flux bot run:" not in process.output()
+        assert "flux bot run:" not in process.output()
 
 
 def test_pycord(scene):
@@ -102,4 +103,4 @@ def test_java_is_told_that_it_is_not_covered(scene, tmp_path):
     source = tmp_path / "Bot.java"
     source.write_text('class Bot { public static void main(String[] a) throws Exception { new java.net.URL(a[0]).openStream(); } }')
     said = finish(scene.server, "java", source, "https://discord.com/api/gateway", status=1).stderr
-    assert "Java has its own trust store" in said and "did not accept this run's certificate" in said
+    assert "Java has its own trust store" in said and "rejects this run's certificate" in said

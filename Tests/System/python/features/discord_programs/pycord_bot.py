@@ -40,7 +40,9 @@ async def shout(context, menu: discord.Attachment):
 async def join(context):
     await context.defer()
     voice = await bot.get_channel(int(os.environ["LOUNGE"])).connect()
-    await context.respond(f"connected: {voice.is_connected()}")
+    was_connected = voice.is_connected()
+    await voice.disconnect()
+    await context.respond(f"connected: {was_connected}")
 
 
 bot.run(os.environ["TOKEN"])
