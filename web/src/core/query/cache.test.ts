@@ -7,13 +7,17 @@ import { QueryCache } from "./cache";
 /** A cache whose clock, pauses and line the test moves. */
 function setup() {
   const pauses: number[] = [];
-  const state = { now: 1000, online: Promise.resolve() as Promise<void> };
+  const state = { now: 1000, isOnline: true, nextChance: () => {} };
   const cache = new QueryCache({
     now: () => state.now,
     sleep: async (milliseconds) => {
       pauses.push(milliseconds);
     },
-    online: () => state.online,
+    isOnline: () => state.isOnline,
+    nextChance: () =>
+      new Promise((done) => {
+        state.nextChance = done;
+      }),
   });
   return { state, pauses, cache };
 }
@@ -74,12 +78,24 @@ test("failures are tried again with growing pauses; a refusal is not", async () 
   assert.equal(pauses.length, 2);
 });
 
-test("nothing is asked without a line, and what is on the screen is asked again when it is invalid", async () => {
+test("an offline browser still asks, and waits without an error for as long as nobody answers", async () => {
   const { cache, state } = setup();
-  let connect = () => {};
-  state.online = new Promise((done) => {
-    connect = done;
-  });
+  state.isOnline = false;
+  let failures = 9;
+  const fetch = async () => {
+    if (failures-- > 0) throw new ApiError(0, 0, "no connection");
+    return "answer";
+  };
+  while (failures >= 0) {
+    assert.deepEqual(cache.get("bans/1", fetch), { data: undefined, error: undefined, loading: true });
+    state.nextChance();
+    await settled();
+  }
+  assert.equal(cache.get("bans/1", fetch).data, "answer");
+});
+
+test("what is on the screen is asked again when it is invalid", async () => {
+  const { cache } = setup();
   let asked = 0;
   const fetch = async () => {
     asked += 1;
@@ -87,9 +103,6 @@ test("nothing is asked without a line, and what is on the screen is asked again 
   };
   const shown = new Computed(() => cache.get("bans/1", fetch).data);
   const end = shown.subscribe(() => shown.get());
-  await settled();
-  assert.equal(asked, 0);
-  connect();
   await settled();
   assert.equal(shown.get(), 1);
   cache.invalidate("bans/");

@@ -16,8 +16,10 @@ interface Query {
 export interface QueryCacheDeps {
   now(): number;
   sleep(milliseconds: number): Promise<void>;
-  /** Resolves when the browser is online. */
-  online(): Promise<void>;
+  /** What the browser believes. A server on this machine or its network may answer all the same. */
+  isOnline(): boolean;
+  /** Resolves when the browser is online again, or it is time for another attempt. */
+  nextChance(): Promise<void>;
 }
 
 const initialResult: QueryResult<unknown> = { data: undefined, error: undefined, loading: true };
@@ -99,10 +101,13 @@ export class QueryCache implements Queries {
         query.result.update((result) => (result.loading ? result : { ...result, loading: true }));
       for (let attempt = 1; query.running === controller; attempt += 1) {
         try {
-          await this.#deps.online();
-          if (query.running !== controller) return;
           end({ data: await query.fetch(controller.signal) });
         } catch (error) {
+          if (error instanceof ApiError && error.status === 0 && !this.#deps.isOnline()) {
+            await this.#deps.nextChance();
+            attempt = 0;
+            continue;
+          }
           const delay = retryDelay(error, attempt);
           if (delay === undefined) end({ error: error instanceof Error ? error : new Error(String(error)) });
           else await this.#deps.sleep(delay);

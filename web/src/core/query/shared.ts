@@ -4,8 +4,11 @@ import { QueryCache } from "./cache";
 export const queries = new QueryCache({
   now: Date.now,
   sleep: (milliseconds) => new Promise((done) => setTimeout(done, milliseconds)),
-  online: () =>
-    navigator.onLine
-      ? Promise.resolve()
-      : new Promise((done) => addEventListener("online", () => done(), { once: true })),
+  isOnline: () => navigator.onLine,
+  nextChance: () =>
+    new Promise((done) => {
+      const signal = AbortSignal.timeout(10_000);
+      signal.onabort = () => done();
+      addEventListener("online", () => done(), { signal });
+    }),
 });
