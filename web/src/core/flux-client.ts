@@ -61,7 +61,10 @@ export class FluxClient implements Client {
   readonly #gateway = new Gateway({
     auth: this.#auth,
     dispatch: (t, d) => this.#dispatch(t, d),
-    onLoggedOut: () => this.#endSession(),
+    onLoggedOut: () => {
+      void this.#deleteCopies();
+      this.#endSession();
+    },
   });
   readonly connection = this.#gateway.status;
 
@@ -174,10 +177,14 @@ export class FluxClient implements Client {
       // One that is over already needs no end.
       if (!(error instanceof ApiError) || error.status !== 401) throw error;
     }
-    // Others may sit here next. What was written and not sent stays for its author.
+    await this.#deleteCopies();
+    this.#endSession();
+  }
+
+  /** Others may sit here next. What was written and not sent stays for its author. */
+  async #deleteCopies(): Promise<void> {
     await this.#database?.clear(["channels", "state"]).catch(() => {});
     await globalThis.caches?.delete("pictures").catch(() => {});
-    this.#endSession();
   }
 
   applyOptimistic(event: string, data: unknown): void {

@@ -18,6 +18,10 @@ export function openDialog(render: Render): void {
   dialogs.update((all) => [...all, { key, render }]);
 }
 
+export function closeDialogs(): void {
+  dialogs.set([]);
+}
+
 /** Renders the dialogs of `openDialog`. The app has one. */
 export function DialogHost() {
   const all = useValue(() => dialogs.get(), []);

@@ -29,6 +29,10 @@ function dismiss(key: number): void {
   toasts.update((all) => all.filter((one) => one.key !== key));
 }
 
+export function clearToasts(): void {
+  toasts.set([]);
+}
+
 /** Runs an action and returns whether it succeeded. On failure a toast shows `failed`, the reason and a retry button. */
 export async function tryOrToast(failed: string, run: () => Promise<unknown>): Promise<boolean> {
   try {

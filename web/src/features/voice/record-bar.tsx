@@ -37,12 +37,15 @@ export function RecordBar({ channel, onSent, onClose }: RecordBarProps) {
   const isDecided = useRef(false);
   useEffect(() => {
     sendButton.current?.focus();
+    const speaker = client.store.me.get()?.id;
     const starting = startRecorder();
     void starting.then((started) => (started ? setRecorder(started) : onClose()));
     return () => {
       void starting.then(async (started) => {
         const made = await started?.stop();
         if (!made || isDecided.current || made.recording.duration_secs < minSeconds) return;
+        // After a log-out the drafts are the next person's.
+        if (client.store.me.get()?.id !== speaker) return;
         // Leaving the channel loses nothing: the sound waits in its draft.
         const draft = client.drafts.get(channel);
         client.drafts.set(channel, { ...draft, files: [...draft.files, { file: made.file }] });
