@@ -1,14 +1,16 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useRef, useState } from "react";
+import { fileStrings } from "strings/file";
 import { fileViewerStrings } from "strings/fileViewer";
 import type { Attachment } from "../../core/model/types";
 import { useCloseOnBack } from "../../ui/back";
 import { IconButton } from "../../ui/button";
+import { directionOf, isComplete, type Sample } from "../../ui/gesture";
 import { Icon } from "../../ui/icon";
 import { useRestoreFocus } from "../../ui/popover";
 import { useStrings } from "../../ui/strings";
 import { tooltip } from "../../ui/tooltip";
 import { Blur } from "./blur";
-import { fitWithin, needsCopy } from "./kind";
+import { fitWithin, isSpoiler, needsCopy } from "./kind";
 import { resized } from "./path";
 import { noZoom, pan, type Zoom, zoomAt } from "./zoom";
 
@@ -19,6 +21,7 @@ interface LightboxProps {
 }
 
 const step = 1.5;
+const swipeDistance = 80;
 
 /** A large file is shown as a copy that fills a screen, until somebody zooms in. */
 function sourceOf(picture: Attachment, isZoomed: boolean): string {
@@ -26,12 +29,16 @@ function sourceOf(picture: Attachment, isZoomed: boolean): string {
   return resized(picture.url, { width: 2048, height: 2048 }, isZoomed ? 2 : 1);
 }
 
-/** A full-page image viewer. Arrow keys switch images; plus, minus, the wheel and pinching zoom. */
+/** A full-page image viewer. Arrow keys and swipes switch images; plus, minus, the wheel and pinching zoom; a swipe down closes it. */
 export function Lightbox({ pictures, start, onClose }: LightboxProps) {
   const t = useStrings(fileViewerStrings);
   const dialog = useRef<HTMLDialogElement>(null);
   const [at, setAt] = useState(start);
   const [zoom, setZoom] = useState(noZoom);
+  const { covered } = useStrings(fileStrings);
+  const [revealed, setRevealed] = useState([start]);
+  /** The path of a single finger on a picture that is not zoomed. */
+  const swipe = useRef<Sample[] | undefined>(undefined);
   const pointers = useRef(new Map<number, { x: number; y: number }>());
   useRestoreFocus(dialog);
   useCloseOnBack(onClose);
@@ -55,6 +62,7 @@ export function Lightbox({ pictures, start, onClose }: LightboxProps) {
   const go = (by: number) => {
     setAt((at + by + pictures.length) % pictures.length);
     setZoom(noZoom);
+    if (document.activeElement?.matches(".reveal")) dialog.current?.focus();
   };
 
   const latest = useRef(resize);
@@ -85,6 +93,7 @@ export function Lightbox({ pictures, start, onClose }: LightboxProps) {
     const before = pointers.current.get(event.pointerId);
     if (!before) return;
     const now = { x: event.clientX, y: event.clientY };
+    swipe.current?.push({ ...now, time: event.timeStamp });
     const other = [...pointers.current].find(([id]) => id !== event.pointerId)?.[1];
     pointers.current.set(event.pointerId, now);
     if (other) {
@@ -95,14 +104,26 @@ export function Lightbox({ pictures, start, onClose }: LightboxProps) {
       setZoom((zoom: Zoom) => pan(zoom, now.x - before.x, now.y - before.y, size, view));
     }
   };
-  const lift = (event: PointerEvent) => pointers.current.delete(event.pointerId);
+  const lift = (event: PointerEvent) => {
+    pointers.current.delete(event.pointerId);
+    const samples = (event.type === "pointerup" && swipe.current) || [];
+    swipe.current = undefined;
+    const [first, last] = [samples[0], samples.at(-1)];
+    const direction = first && last && directionOf(first, last);
+    if (!direction || !isComplete(direction, samples, swipeDistance)) return;
+    if (direction === "down") onClose();
+    else if (direction !== "up") go((direction === "left") === (document.dir !== "rtl") ? 1 : -1);
+  };
 
   if (!picture) return null;
+  const isCovered = isSpoiler(picture.filename) && !revealed.includes(at);
+  const name = isCovered ? covered : picture.description || picture.filename;
   return (
     <dialog
       ref={dialog}
       className="viewer"
-      aria-label={picture.description || picture.filename}
+      tabIndex={-1}
+      aria-label={name}
       onCancel={(event) => {
         event.preventDefault();
         onClose();
@@ -119,7 +140,10 @@ export function Lightbox({ pictures, start, onClose }: LightboxProps) {
         style={{ ...size, transform: `translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.scale})` }}
         onPointerDown={(event) => {
           event.currentTarget.setPointerCapture(event.pointerId);
-          pointers.current.set(event.pointerId, { x: event.clientX, y: event.clientY });
+          const point = { x: event.clientX, y: event.clientY };
+          pointers.current.set(event.pointerId, point);
+          const maySwipe = event.pointerType === "touch" && pointers.current.size === 1 && zoom.scale === 1;
+          swipe.current = maySwipe ? [{ ...point, time: event.timeStamp }] : undefined;
         }}
         onPointerMove={drag}
         onPointerUp={lift}
@@ -127,10 +151,22 @@ export function Lightbox({ pictures, start, onClose }: LightboxProps) {
         onDoubleClick={(event) => (zoom.scale > 1 ? setZoom(noZoom) : resize(3, fromMiddle(event)))}
       >
         <Blur hash={picture.placeholder} />
-        <img src={sourceOf(picture, zoom.scale > 1)} alt={picture.description || picture.filename} draggable={false} />
+        {!isCovered && <img src={sourceOf(picture, zoom.scale > 1)} alt={name} draggable={false} />}
       </div>
+      {isCovered && (
+        <IconButton
+          className="reveal"
+          icon="eye"
+          label={covered}
+          onClick={() => {
+            // The button goes away, and the arrow keys must go on working.
+            dialog.current?.focus();
+            setRevealed([...revealed, at]);
+          }}
+        />
+      )}
       <header>
-        <p dir="auto">{picture.description || picture.filename}</p>
+        <p dir="auto">{name}</p>
         {pictures.length > 1 && <small aria-live="polite">{t.position({ now: at + 1, all: pictures.length })}</small>}
         <IconButton icon="add" label={t.larger} shortcut="+" onClick={() => resize(step)} />
         <a className="tool" href={picture.url} download={picture.filename} {...tooltip(t.downloadThis)}>
