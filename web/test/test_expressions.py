@@ -52,8 +52,9 @@ def test_a_sticker(club):  # noqa: F811
     picker(lin.page).get_by_role("searchbox").fill("HELL")
     expect_loaded(picker(lin.page).get_by_role("img", name="Wave"))
     inspect(lin, "sticker-picker")
-    for key in ("Enter", "ArrowDown", "Enter"):
-        lin.page.keyboard.press(key)
+    lin.page.keyboard.press("ArrowDown")
+    expect(picker(lin.page).get_by_role("button", name="Wave")).to_be_focused()
+    picker(lin.page).get_by_role("searchbox").press("Enter")
     expect(lin.page.get_by_role("img", name="Sticker: Wave")).to_have_js_property("naturalWidth", 320)
     expect(field).to_be_focused()
     expect(field).to_have_value("stays")
@@ -135,6 +136,8 @@ def test_a_voice_message(server, people, device):
     inspect(ada, "recording")
     use("Send voice message", "Enter")
     ada.until(lambda: [one["flags"] for one in ada.stored(channel)], [8192])
+    if not device:
+        expect(page.get_by_role("textbox", name="Message #general")).to_be_focused()
     [file] = ada.stored(channel)[0]["attachments"]
     assert file["content_type"].startswith("audio/") and file["duration_secs"] >= 2 and set(file["waveform"]) - set("A=")
     expect(page.locator(".composer .file, .composer img")).to_have_count(0)

@@ -5,6 +5,7 @@ import re
 import pytest
 import test_habits
 from playwright.sync_api import Locator, Page, expect
+from support.pictures import png
 from test_daily import look
 from test_habits import PHONE, hold, is_sheet, item, link
 from test_talk import field, log, message, say, story
@@ -18,10 +19,10 @@ class Finger:
     def __init__(self, page: Page):
         self._page, self._browser = page, page.context.new_cdp_session(page)
 
-    def drag(self, start: tuple[float, float], x: float = 0, y: float = 0) -> None:
+    def drag(self, start: tuple[float, float], x: float = 0, y: float = 0, steps: int = 4) -> None:
         self._time = self._page.evaluate("Date.now() / 1000")
         self._touch("touchStart", start)
-        for share in (0.5, 0.75, 1):
+        for share in (step / steps for step in range(2, steps + 1)):
             self._touch("touchMove", (start[0] + x * share, start[1] + y * share))
 
     def lift(self) -> None:
@@ -30,6 +31,12 @@ class Finger:
     def swipe(self, start: tuple[float, float], x: float = 0, y: float = 0) -> None:
         self.drag(start, x, y)
         self.lift()
+
+    def double_tap(self, point: tuple[float, float]) -> None:
+        self._time = self._page.evaluate("Date.now() / 1000")
+        for _ in range(2):
+            self._touch("touchStart", point)
+            self.lift()
 
     def _touch(self, kind: str, *points: tuple[float, float]) -> None:
         self._time += 0.15
@@ -256,3 +263,55 @@ def test_unread_conversations_and_categories(scene):
     face.click()
     expect(message(page, "two")).to_be_visible()
     expect(face).to_have_count(0)
+
+
+def test_a_long_swipe_is_not_the_browsers_back(scene):
+    ada, ben, place = scene(**PHONE)
+    thread = ada.call("POST", f"/channels/{place['channel']}/threads", {"name": "ropes", "type": 11})["id"]
+    page = ada.go(f"/channels/{place['guild']}/{thread}")
+    page.get_by_role("button", name="Search messages").wait_for()
+    finger = Finger(page)
+    for wanted in (place["channel"], place["guild"]):
+        finger.drag((30, 400), x=340, steps=12)
+        finger.lift()
+        expect(page).to_have_url(re.compile(f"{wanted}$"))
+
+
+def test_a_phones_composer_and_double_tap(scene):
+    ada, ben, place = scene(**PHONE)
+    page = ada.page
+    page.set_viewport_size({"width": 360, "height": 740})
+    page.get_by_role("button", name="GIFs").tap()
+    expect(page.locator(".expressions")).to_be_focused()
+    page.go_back()
+    page.get_by_role("button", name="Add to message").tap()
+    assert field(page).bounding_box()["width"] >= 120
+    expect(item(page, "Create poll")).to_be_visible()
+    ada.check_access("add menu")
+    with page.expect_file_chooser():
+        item(page, "Upload a file").tap()
+
+    said = message(page, "good evening")
+    Finger(page).double_tap(on(said, 300))
+    expect(said.get_by_role("button", name="❤️, 1 reaction")).to_be_visible()
+    said.get_by_role("button", name="Add a reaction").tap()
+    expect(page.get_by_role("dialog", name="Emoji")).to_be_visible()
+
+
+def test_the_viewer_follows_swipes_and_keeps_spoilers_covered(scene):
+    ada, ben, place = scene(**PHONE)
+    page, finger = ada.page, Finger(ada.page)
+    files = [{"name": name, "mimeType": "image/png", "buffer": png(600, 400)} for name in ("hut.png", "SPOILER_end.png")]
+    page.locator(".composer [type=file]").set_input_files(files)
+    page.get_by_role("button", name="Send", exact=True).tap()
+    log(page).get_by_role("button", name="hut.png").tap()
+    viewer = page.locator(".viewer")
+    expect(viewer.get_by_role("img", name="hut.png")).to_be_visible()
+    finger.swipe((300, 380), x=-200)
+    expect(viewer).to_contain_text("2 of 2")
+    expect(viewer.locator("img[src*=attachments]")).to_have_count(0)
+    ada.check_access("viewer")
+    viewer.get_by_role("button", name="Show spoiler").tap()
+    expect(viewer.get_by_role("img", name="SPOILER_end.png")).to_be_visible()
+    finger.swipe((200, 380), y=200)
+    expect(viewer).to_have_count(0)

@@ -318,3 +318,64 @@ def test_on_a_phone(scene):
     members.get_by_role("button", name="Close").tap()
     page.go_back()
     expect(page).to_have_url(re.compile(f"{place['guild']}$"))
+
+
+def test_discords_keys_on_a_message_and_for_the_pickers(scene):
+    ada, ben, place = scene()
+    page = ada.page
+    for keys in ("Control+g", "Control+s"):
+        field(page).press(keys)
+        expect(page.get_by_role("dialog", name="GIFs and stickers")).to_be_visible()
+        page.keyboard.press("Escape")
+
+    say(ada, place, "mine")
+    expect(message(page, "mine")).to_be_visible()
+    message(page, "mine").press("e")
+    expect(page.get_by_role("textbox", name="Edit message")).to_have_value("mine")
+    page.keyboard.press("Escape")
+    message(page, "good evening").press("r")
+    page.keyboard.press("Shift+Escape")
+    message(page, "mine").press("Backspace")
+    expect(page.get_by_role("dialog").get_by_role("button", name="Delete")).to_be_focused()
+    expect(page.get_by_role("dialog")).to_contain_text("mine")
+    page.keyboard.press("Enter")
+    expect(message(page, "mine")).to_have_count(0)
+    # Shift+Escape has only marked as read.
+    expect(page.locator(".answering")).to_contain_text(ben.name)
+
+
+def test_a_browser_that_believes_itself_offline_still_loads_from_a_local_server(scene):
+    ada, ben, place = scene("Object.defineProperty(navigator, 'onLine', { value: false })")
+    ada.page.get_by_role("button", name="Pinned messages").click()
+    expect(ada.page.get_by_role("dialog")).to_contain_text("No pinned messages yet")
+
+
+def test_the_quick_switcher_goes_back_and_knows_prefixes(scene):
+    ada, ben, place = scene()
+    page, options = ada.page, ada.page.get_by_role("option")
+    ada.call("POST", f"/guilds/{place['guild']}/channels", {"name": "Lounge", "type": 2})
+    link(page, "huts").click()
+    expect(page.get_by_role("textbox", name="Message #huts")).to_be_focused()
+    page.keyboard.press("Control+k")
+    for typed, found in (("*hut", "Alpine Hut Club"), ("!", "Lounge"), ("@ben", ben.name)):
+        page.get_by_role("combobox").fill(typed)
+        expect(options).to_have_count(1)
+        expect(options).to_contain_text(found)
+    page.keyboard.press("Control+k")
+    expect(options).to_have_count(0)
+    page.keyboard.type("still typing")
+    expect(field(page)).to_have_value("still typing")
+    page.keyboard.press("Control+k")
+    expect(options.first).to_contain_text("tour")
+    page.keyboard.press("Enter")
+    expect(page).to_have_url(re.compile(f"{place['channel']}$"))
+
+
+def test_shift_mentions_an_author_and_keeps_the_emoji_picker_open(scene):
+    ada, ben, place = scene()
+    page = ada.page
+    message(page, "good evening").get_by_role("button", name=ben.name, exact=True).click(modifiers=["Shift"])
+    page.keyboard.press("Control+e")
+    for _ in range(2):
+        page.get_by_role("dialog").get_by_role("button", name="thumbs up").first.click(modifiers=["Shift"])
+    expect(field(page)).to_have_value(f"@{ben.name} 👍👍")

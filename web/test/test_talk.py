@@ -523,7 +523,7 @@ def test_all_of_it_by_keyboard(server, people):
     ada.page.keyboard.type(", changed")
     ada.page.keyboard.press("Enter")
     expect(message(ada.page, "mine, changed")).to_contain_text("edited")
-    # From message to message: R answers, E reacts.
+    # From message to message: R answers, + reacts.
     log(ada.page).focus()
     ada.page.keyboard.press("ArrowUp")
     ada.page.keyboard.press("ArrowUp")
@@ -535,7 +535,7 @@ def test_all_of_it_by_keyboard(server, people):
     expect(answer).not_to_have_class(re.compile("waits"))
     expect(answer.get_by_role("button", name="second")).to_be_visible()
     answer.focus()
-    ada.page.keyboard.press("e")
+    ada.page.keyboard.press("+")
     ada.page.get_by_role("searchbox", name="Search emoji").fill("mountain")
     ada.page.keyboard.press("Enter")
     expect(message(lin.go(place["address"]), "an answer").get_by_role("button", name=re.compile("1 reaction"))).to_be_visible()
@@ -618,7 +618,7 @@ def test_controls_and_a_busy_channel_speak_to_screen_readers(server, people):
     place = club(ada, lin)
     say(lin, place, "first")
     message(ada.page, "first").focus()
-    for name, keys in {"Add reaction": "E", "Reply": "R", "Forward": "F", "Quick switcher": "Control+K"}.items():
+    for name, keys in {"Add reaction": "+", "Reply": "R", "Forward": "F", "Quick switcher": "Control+K"}.items():
         expect(ada.page.get_by_role("button", name=name)).to_have_attribute("aria-keyshortcuts", keys)
     spoken = ada.page.locator("[aria-live=polite]", has_text=f"{lin.name}: more")
     ada.until(lambda: say(lin, place, "more") and spoken.count(), 1)

@@ -21,6 +21,7 @@ import { useTitle } from "../ui/title";
 import { tooltip } from "../ui/tooltip";
 import { useValue } from "../ui/value";
 import { Banners } from "./banners";
+import { backRoute } from "./last-visited";
 
 const DirectTitle = lazy(() => import("./lazy").then((module) => module.DirectTitle));
 const FindThread = lazy(() => import("./lazy").then((module) => module.FindThread));
@@ -41,7 +42,7 @@ export function ChannelPage({ guild, channel: id, message, members }: ChannelPag
   const channel = useValue(() => client.store.channels.get(id), [id]);
   const name = useValue(() => titleOf(channel), [channel]);
   useTitle(name);
-  const back = routePath({ at: "channel", guild });
+  const back = routePath(backRoute(guild, id));
   const exists = channel && (channel.guild_id ?? null) === guild && channel.type !== ChannelType.category;
   if (guild && !channel)
     return (

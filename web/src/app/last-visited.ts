@@ -51,3 +51,9 @@ export function homePath(): string | undefined {
   const channel = defaultChannel(first);
   return routePath({ at: "channel", guild: first, ...(channel ? { channel } : {}) });
 }
+
+/** Where a phone's back arrow and swipe lead: from a thread to its channel, and otherwise to the list. */
+export function backRoute(guild: Id | null, from: Id | undefined): Route {
+  const { thread_metadata, parent_id } = client.store.channels.peek(from ?? "") ?? {};
+  return { at: "channel", guild, ...(thread_metadata && parent_id && { channel: parent_id }) };
+}

@@ -1,13 +1,14 @@
 import { useEffect, useRef } from "react";
 import { isEphemeral } from "../core/history/ephemeral";
+import { Permission } from "../core/model/permissions";
 import { type Route, routePath } from "../core/routes";
 import { client } from "../core/start";
 import { setReply } from "../features/composer/composer";
 import { readOnlyReason } from "../features/composer/restrictions";
 import { roomyScreen, wideScreen } from "../ui/media";
 import { navigate } from "../ui/router";
-import { type Swipe, type SwipeStarter, watchSwipes } from "../ui/swipe";
-import { lastChannel } from "./last-visited";
+import { type Swipe, type SwipeStarter, watchDoubleTaps, watchSwipes } from "../ui/swipe";
+import { backRoute, lastChannel } from "./last-visited";
 
 interface SwipesProps {
   route: Route;
@@ -21,11 +22,12 @@ const edgeWidth = 64;
 const replyDistance = 64;
 const pageDistance = 110;
 
-/** The swipes of a touch screen: right to the channels, left to reply or to the members. Right-to-left layouts mirror them. */
+/** The swipes of a touch screen: right to the channels, left to reply or to the members. Right-to-left layouts mirror them. A double tap reacts. */
 export function Swipes(props: SwipesProps) {
   const latest = useRef(props);
   latest.current = props;
   useEffect(() => watchSwipes(document.body, (...touch) => starterFor(latest.current)(...touch)), []);
+  useEffect(() => watchDoubleTaps(document.body, (target) => reactAt(target, latest.current.route)), []);
   return null;
 }
 
@@ -53,7 +55,8 @@ function starterFor({ route, showsList, showsMembers, setMembers }: SwipesProps)
 
     if ((direction === "right") !== isMirrored) {
       if (showsMembers && overlaysMembers) return slide("out", ".people", (isComplete) => setMembers(!isComplete));
-      return isPhone && !showsList ? slide("out", ".page", goTo({ at: "channel", guild })) : undefined;
+      const back = backRoute(guild, route.at === "channel" ? route.channel : undefined);
+      return isPhone && !showsList ? slide("out", ".page", goTo(back)) : undefined;
     }
     if (route.at !== "channel" || (showsMembers && overlaysMembers)) return;
     if (showsList) {
@@ -69,14 +72,29 @@ function starterFor({ route, showsList, showsMembers, setMembers }: SwipesProps)
   };
 }
 
-/** The swipe that replies to the message under the finger, if one can. */
-function replySwipe(target: Element, route: Extract<Route, { at: "channel" }>): Swipe | undefined {
+/** The stored message under a finger, in the channel or in the thread beside it. */
+function messageAt(target: Element, route: Route) {
   const row = target.closest<HTMLElement>("[data-message]");
   const pane = target.closest("main, .thread-panel");
-  const channel = pane?.matches("main") ? route.channel : route.thread;
-  if (!row || !channel || readOnlyReason(channel)) return undefined;
+  const channel = route.at === "channel" && (pane?.matches("main") ? route.channel : route.thread);
+  if (!row || !channel) return undefined;
   const message = client.histories.get(channel)?.messages.find(({ id }) => id === row.dataset.message);
-  if (!message || isEphemeral(message)) return undefined;
+  return message && !isEphemeral(message) ? { row, pane, channel, message } : undefined;
+}
+
+/** Adds a heart, unless the taps were meant for something within the message. */
+function reactAt(target: Element, route: Route): void {
+  const found = messageAt(target, route);
+  if (!found || target.closest("a, button, input, select, textarea, video, audio, .spoiler, .float")) return;
+  const { channel, message } = found;
+  if (client.store.permissions({ channel }) & Permission.addReactions) client.outbox.react(message, "❤️", true);
+}
+
+/** The swipe that replies to the message under the finger, if one can. */
+function replySwipe(target: Element, route: Route): Swipe | undefined {
+  const found = messageAt(target, route);
+  if (!found || readOnlyReason(found.channel)) return undefined;
+  const { row, pane, channel, message } = found;
   return {
     threshold: replyDistance,
     move: (distance) =>

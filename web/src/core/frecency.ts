@@ -27,6 +27,9 @@ export function frecencyOf(id: string, now = Date.now()): number {
   return weightAt(visits.get()[id], now);
 }
 
+/** When a place was visited last, or 0. */
+export const lastVisitTo = (id: string): number => visits.get()[id]?.at ?? 0;
+
 function weightAt(known: Visits | undefined, now: number): number {
   return known && Number.isFinite(known.weight) ? known.weight * 0.5 ** (Math.max(0, now - known.at) / halfLifeMs) : 0;
 }

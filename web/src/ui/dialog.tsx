@@ -37,7 +37,14 @@ export function Modal({
   useLayoutEffect(() => {
     const dialog = element.current;
     dialog?.showModal();
-    return () => dialog?.close();
+    return () => {
+      dialog?.close();
+      // Chromium gives a field its focus back, but not the caret if the dialog had a field too. Typing would then write nothing.
+      const field = document.activeElement;
+      if (!(field instanceof HTMLTextAreaElement || field instanceof HTMLInputElement)) return;
+      field.blur();
+      field.focus({ preventScroll: true });
+    };
   }, []);
   useEffect(() => {
     element.current?.querySelector<HTMLElement>("[data-autofocus]")?.focus();
@@ -122,23 +129,34 @@ interface ConfirmDialogProps {
   /** The button's label: the action itself, never "OK". */
   confirmLabel: string;
   danger?: boolean;
+  /** The focus starts on the action instead of Cancel. */
+  confirmsOnEnter?: boolean;
   /** The dialog closes afterwards, unless this returns false. */
   onConfirm: () => unknown;
   onClose(): void;
 }
 
 /** Asks for confirmation before an irreversible action. */
-export function ConfirmDialog({ title, children, confirmLabel, danger, onConfirm, onClose }: ConfirmDialogProps) {
+export function ConfirmDialog({
+  title,
+  children,
+  confirmLabel,
+  danger,
+  confirmsOnEnter,
+  onConfirm,
+  onClose,
+}: ConfirmDialogProps) {
   const t = useStrings(uiStrings);
   return (
     <Dialog title={title} onClose={onClose}>
       {children}
       <div className="answers">
-        <Button kind="plain" onClick={onClose} data-autofocus>
+        <Button kind="plain" onClick={onClose} data-autofocus={!confirmsOnEnter || undefined}>
           {t.cancel}
         </Button>
         <Button
           kind={danger ? "hard" : "main"}
+          data-autofocus={confirmsOnEnter || undefined}
           onClick={async () => {
             if ((await onConfirm()) !== false) onClose();
           }}

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { directionOf, isComplete } from "./gesture";
+import { directionOf, isComplete, isDoubleTap } from "./gesture";
 
 const at = (x: number, y: number, time = 0) => ({ x, y, time });
 
@@ -24,4 +24,15 @@ test("a swipe counts when it is long or quick, and not when it is taken back", (
   assert.ok(!counts([0, 0], [20, 10]), "too short for a flick");
   assert.ok(!counts([0, 0], [60, 60], [60, 500]), "the finger rested");
   assert.ok(!counts([0, 0], [200, 200], [90, 350], [60, 400]), "taken back");
+});
+
+test("a double tap is quick, and on one spot", () => {
+  const taps = (x: number, time: number) =>
+    [0, 60].map((held) => ({ x: 0, y: 0, time: held })).concat([0, 60].map((held) => ({ x, y: 0, time: time + held })));
+  assert.deepEqual([taps(5, 200), taps(60, 200), taps(5, 900), taps(5, 200).slice(2)].map(isDoubleTap), [
+    true,
+    false,
+    false,
+    false,
+  ]);
 });

@@ -13,6 +13,8 @@ const slop = 12;
 const flick = { distance: 40, speed: 0.5 };
 /** The speed is that of the last so many milliseconds. */
 const speedWindow = 100;
+/** Both taps lie within this many milliseconds and pixels. */
+const doubleTap = { duration: 500, distance: 24 };
 
 /** Where a finger is going, once that is clear. A slanted move is vertical, so that scrolling wins. */
 export function directionOf(start: Sample, now: Sample): Direction | undefined {
@@ -20,6 +22,16 @@ export function directionOf(start: Sample, now: Sample): Direction | undefined {
   if (Math.hypot(x, y) < slop) return undefined;
   if (Math.abs(x) > 2 * Math.abs(y)) return x < 0 ? "left" : "right";
   return y < 0 ? "up" : "down";
+}
+
+/** Whether the last four of the presses and lifts of a finger were two quick taps on one spot. */
+export function isDoubleTap(samples: readonly Sample[]): boolean {
+  const [first, ...rest] = samples.slice(-4);
+  if (!first || rest.length < 3) return false;
+  return rest.every(
+    ({ x, y, time }) =>
+      time - first.time < doubleTap.duration && Math.hypot(x - first.x, y - first.y) < doubleTap.distance,
+  );
 }
 
 /** How far a finger has gone in a direction; 0 if it went the other way. */

@@ -58,7 +58,13 @@ export function Menu({ label, at, side, head, items, onClose }: MenuProps) {
     <Popover className="menu" role="menu" label={label} at={at} side={side ?? "start"} onClose={onClose}>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: it hears the keys of the items within */}
       <div role="presentation" onKeyDown={key}>
-        {head && <div className="menu-head">{head}</div>}
+        {head ? (
+          <div className="menu-head">{head}</div>
+        ) : (
+          <div className="menu-title" aria-hidden="true" dir="auto">
+            {label}
+          </div>
+        )}
         {compactItems(items).map((item, index) =>
           item === "separator" ? (
             // biome-ignore lint/suspicious/noArrayIndexKey: a separator has nothing else
@@ -84,7 +90,7 @@ export function Menu({ label, at, side, head, items, onClose }: MenuProps) {
               {item.label}
               {item.shortcut && <kbd>{item.shortcut}</kbd>}
               {item.checked && (
-                <span className="chosen">
+                <span className="check">
                   <Icon name="check" />
                 </span>
               )}

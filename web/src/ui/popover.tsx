@@ -103,7 +103,9 @@ export function Popover({
         // the focus when it is pressed, and closes it by its own click.
         const to = event.relatedTarget;
         if (!(to instanceof Node) || event.currentTarget.contains(to)) return;
-        if (!(at instanceof Element && at.contains(to))) onClose();
+        if (at instanceof Element && at.contains(to)) return;
+        // A script may borrow the focus and hand it back, as when an emoji is inserted.
+        queueMicrotask(() => element.current?.contains(document.activeElement) === false && onClose());
       }}
     >
       {children}

@@ -1,4 +1,4 @@
-import { type Direction, directionOf, distanceOf, isComplete, type Sample } from "./gesture";
+import { type Direction, directionOf, distanceOf, isComplete, isDoubleTap, type Sample } from "./gesture";
 
 /** What a swipe does. */
 export interface Swipe {
@@ -56,6 +56,22 @@ export function watchSwipes(root: HTMLElement, begin: SwipeStarter): () => void 
     root.removeEventListener("touchstart", onStart, true);
     finish?.(false);
   };
+}
+
+/** Reports double taps within `root`, until the returned function is called. */
+export function watchDoubleTaps(root: HTMLElement, onDoubleTap: (target: Element) => void): () => void {
+  let samples: Sample[] = [];
+  const onTouch = (event: TouchEvent) => {
+    samples = event.touches.length > 1 ? [] : [...samples.slice(-3), sampleOf(event)];
+    if (event.type !== "touchend" || !isDoubleTap(samples)) return;
+    samples = [];
+    if (event.target instanceof Element) onDoubleTap(event.target);
+  };
+  const listeners = new AbortController();
+  for (const name of ["touchstart", "touchend"] as const) {
+    root.addEventListener(name, onTouch, { passive: true, capture: true, signal: listeners.signal });
+  }
+  return () => listeners.abort();
 }
 
 function sampleOf({ changedTouches, timeStamp }: TouchEvent): Sample {

@@ -25,6 +25,7 @@ test("moments are told in the person's language", () => {
   );
   language.set("en");
   assert.equal(formatDay(now.get() - 86_400_000), "Yesterday");
+  assert.equal(formatRelative(now.get() - 40_000), "now");
 });
 
 test("a duration has the largest unit that says it exactly", () => {

@@ -103,6 +103,6 @@ export function formatDuration(seconds: number): string {
 /** "5 minutes ago", "in 2 days" */
 export function formatRelative(time: number): string {
   const away = time - now.get();
-  const [unit, length] = units.find(([, length]) => Math.abs(away) >= length) ?? ["minute", 60_000];
+  const [unit, length] = units.find(([, length]) => Math.abs(away) >= length) ?? ["second", Infinity];
   return new Intl.RelativeTimeFormat(locale(), { numeric: "auto" }).format(Math.round(away / length), unit);
 }

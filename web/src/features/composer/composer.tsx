@@ -206,7 +206,13 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
       {field && <Slot name="composer" props={{ channel, guild, text, setText: write, field, onSent }} />}
       <div className="line">
         {mayAddFiles && (
-          <IconButton icon="add" label={t.addFile} shortcut="Ctrl+Shift+U" onClick={() => picker.current?.click()} />
+          <IconButton
+            icon="add"
+            className="in-add-menu"
+            label={t.addFile}
+            shortcut="Ctrl+Shift+U"
+            onClick={() => picker.current?.click()}
+          />
         )}
         <input
           ref={picker}

@@ -78,8 +78,10 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
 
   const pick = (emoji: string, more: boolean) => {
     recordEmojiUse(emoji);
+    const focused = document.activeElement;
     onPick(emoji);
     if (!more) onClose();
+    else if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
   };
   useEffect(() => {
     if (!loaded) return;

@@ -20,7 +20,9 @@ const icons = {
     "M6 3.5h8A2.5 2.5 0 0 1 16.5 6v5L11 16.5H6A2.5 2.5 0 0 1 3.5 14V6A2.5 2.5 0 0 1 6 3.5zM16.5 11h-3a2.5 2.5 0 0 0-2.5 2.5v3M7.5 8v.01M12.5 8v.01",
 } as const;
 
-/** Two buttons for one picker. A phone has room for the first only. */
+const shortcuts = { gifs: "Ctrl+G", stickers: "Ctrl+S" };
+
+/** Two buttons for one picker. A narrow composer has room for the first only. */
 function PickerButtons(props: Slots["composer-tool"]) {
   const t = useStrings(expressionStrings);
   const [open, setOpen] = useState<{ kind: keyof typeof icons; at: Element }>();
@@ -32,6 +34,7 @@ function PickerButtons(props: Slots["composer-tool"]) {
           className={`open-${kind}`}
           icon={icons[kind]}
           label={t[kind]}
+          shortcut={shortcuts[kind]}
           aria-expanded={open?.kind === kind}
           onClick={(event) => setOpen(open?.kind === kind ? undefined : { kind, at: event.currentTarget })}
         />

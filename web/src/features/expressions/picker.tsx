@@ -59,7 +59,11 @@ export function Picker({ channel, guild, kind, at, onSent, onClose }: PickerProp
   };
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     // Enter would send the composer's form, which this lies in.
-    if (event.key === "Enter" && event.target instanceof HTMLInputElement) event.preventDefault();
+    if (event.key === "Enter" && event.target instanceof HTMLInputElement) {
+      event.preventDefault();
+      // Found GIFs lag behind the typing, so only a sticker is picked unseen.
+      if (query.trim()) event.currentTarget.querySelector<HTMLElement>(".sticker-grid .pick")?.click();
+    }
     if (!event.defaultPrevented && moveFocus(event.currentTarget, event.key)) event.preventDefault();
   };
   const searchLabel =
@@ -67,7 +71,13 @@ export function Picker({ channel, guild, kind, at, onSent, onClose }: PickerProp
   return (
     <Popover label={t.title} at={at} beside={at.closest("form") ?? undefined} side="end" onClose={onClose}>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: it hears the keys of the controls inside */}
-      <div className="expressions" onKeyDown={onKeyDown}>
+      <div
+        className="expressions"
+        tabIndex={-1}
+        // A focused field would bring up a phone's keyboard over the pictures.
+        data-autofocus={isTouch() || undefined}
+        onKeyDown={onKeyDown}
+      >
         <input
           className="search"
           type="search"

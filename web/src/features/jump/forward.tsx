@@ -116,7 +116,7 @@ function MessagePreview({ message }: { message: Message }) {
   const text = useValue(() => excerpt(content, namesIn(guild)), [content, guild]);
   const files = (attachments ?? []).map(({ filename }) => filename).join(", ");
   return (
-    <blockquote className="forward-shown" dir="auto">
+    <blockquote className="dialog-quote" dir="auto">
       {text || files || t.files}
     </blockquote>
   );

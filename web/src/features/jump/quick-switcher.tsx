@@ -2,18 +2,18 @@ import { type KeyboardEvent, type ReactNode, useId, useState } from "react";
 import { jumpStrings } from "strings/jump";
 import { ChannelType } from "../../core/model/types";
 import { openDirectChannel } from "../../core/relationships";
-import { channelPath, routePath } from "../../core/routes";
+import { channelPath, parseRoute, routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Avatar, GuildIcon } from "../../ui/avatar";
 import { Modal } from "../../ui/dialog";
 import { Icon } from "../../ui/icon";
 import { LiveRegion } from "../../ui/live-region";
-import { navigate } from "../../ui/router";
+import { currentPath, navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import type { Match } from "./match";
-import { findTargets, type Target } from "./targets";
+import { switcherTargets, type Target } from "./targets";
 
 /** The Ctrl+K dialog, which finds any channel, user or guild. */
 export function QuickSwitcher({ onClose }: { onClose(): void }) {
@@ -22,7 +22,10 @@ export function QuickSwitcher({ onClose }: { onClose(): void }) {
   const [typed, setTyped] = useState("");
   const [now] = useState(Date.now);
   const [chosen, setChosen] = useState(0);
-  const list = useValue(() => findTargets(typed.replace(/^[#@]/, ""), now), [typed, now]);
+  const list = useValue(() => {
+    const route = parseRoute(currentPath.get());
+    return switcherTargets(typed, now, route.at === "channel" ? route.channel : undefined);
+  }, [typed, now]);
   const open = (target: Target) => {
     onClose();
     if (target.kind === "channel") navigate(channelPath(target.channel));
@@ -38,6 +41,7 @@ export function QuickSwitcher({ onClose }: { onClose(): void }) {
     const target = list[chosen];
     if (by && list.length > 0) setChosen((chosen + by + list.length) % list.length);
     else if (event.key === "Enter" && target) open(target);
+    else if (event.key === "k" && (event.ctrlKey || event.metaKey)) onClose();
     else return;
     event.preventDefault();
   };

@@ -1,4 +1,6 @@
+import { expressionStrings } from "strings/expression";
 import { jumpStrings } from "strings/jump";
+import { messageMenuStrings } from "strings/messageMenu";
 import { Dialog } from "../../ui/dialog";
 import { useStrings } from "../../ui/strings";
 
@@ -13,6 +15,8 @@ export function ShortcutsDialog({ onClose }: { onClose(): void }) {
 
 export function ShortcutList() {
   const t = useStrings(jumpStrings);
+  const message = useStrings(messageMenuStrings);
+  const { gifs, stickers } = useStrings(expressionStrings);
   const everywhere = [
     ["Ctrl K", t.jump],
     ["Ctrl I", t.inbox],
@@ -33,11 +37,17 @@ export function ShortcutList() {
     ["Shift Enter", t.write],
     ["↑", t.edit],
     ["↑ ↓", t.walk],
-    ["E R F", t.deeds],
+    ["R", message.answer],
+    ["+", message.react],
+    ["F", message.forward],
+    ["E", message.edit],
+    ["Backspace", message.remove],
     ["Esc", t.readChannel],
     ["PgUp PgDn", t.scroll],
     ["Shift PgUp", t.firstUnread],
     ["Ctrl E", t.emoji],
+    ["Ctrl G", gifs],
+    ["Ctrl S", stickers],
     ["Ctrl P", t.pins],
     ["Ctrl U", t.members],
     ["Ctrl F", t.search],

@@ -1,5 +1,13 @@
-import { frecencyOf } from "../../core/frecency";
-import { type Channel, ChannelType, type Guild, RelationshipType, type User } from "../../core/model/types";
+import { frecencyOf, lastVisitTo } from "../../core/frecency";
+import {
+  type Channel,
+  ChannelType,
+  type Guild,
+  type Id,
+  isVoice,
+  RelationshipType,
+  type User,
+} from "../../core/model/types";
 import { client } from "../../core/start";
 import { type Match, match } from "./match";
 
@@ -16,8 +24,32 @@ const none: Match = { score: 0, marks: [] };
 type Found = { target: Target; rank: number };
 type Fit = Match & { readonly name?: string };
 
-/** Returns the matches, ranked by score and frecency. Without text, mentions come first. With a `filter`, unused targets show too. */
+/** Discord's prefixes, which narrow the search to one kind. */
+const prefixes: Readonly<Record<string, (target: Target) => boolean>> = {
+  "#": (target) => target.kind === "channel" && Boolean(target.channel.guild_id) && !isVoice(target.channel),
+  "!": (target) => target.kind === "channel" && isVoice(target.channel),
+  "@": (target) => target.kind === "person" || (target.kind === "channel" && !target.channel.guild_id),
+  "*": (target) => target.kind === "guild",
+};
+
+/** What the quick switcher lists. Without text the previous channel comes first, so that Enter goes back to it. */
+export function switcherTargets(typed: string, now: number, open: Id | undefined): Target[] {
+  const filter = prefixes[typed.charAt(0)];
+  if (typed) return findTargets(filter ? typed.slice(1) : typed, now, filter);
+  const others = rankTargets("", now).filter(({ key }) => key !== open);
+  const previous = others
+    .filter(({ kind, key }) => kind === "channel" && lastVisitTo(key) > 0)
+    .sort((a, b) => lastVisitTo(b.key) - lastVisitTo(a.key))
+    .slice(0, 1);
+  return [...new Set([...previous, ...others])].slice(0, maxResults);
+}
+
+/** Returns the best matches by score and frecency. Without text, mentions come first. With a `filter`, unused targets show too. */
 export function findTargets(typed: string, now: number, filter?: (target: Target) => boolean): Target[] {
+  return rankTargets(typed, now, filter).slice(0, maxResults);
+}
+
+function rankTargets(typed: string, now: number, filter?: (target: Target) => boolean): Target[] {
   const { store } = client;
   const found: Found[] = [];
   const add = (target: Target, names: readonly (string | null | undefined)[], extra = 0) => {
@@ -65,10 +97,7 @@ export function findTargets(typed: string, now: number, filter?: (target: Target
       add(target, [name, user.username], extra);
     }
   }
-  return found
-    .sort((a, b) => b.rank - a.rank)
-    .slice(0, maxResults)
-    .map(({ target }) => target);
+  return found.sort((a, b) => b.rank - a.rank).map(({ target }) => target);
 }
 
 function bestOf(typed: string, names: readonly (string | null | undefined)[]): Fit | undefined {

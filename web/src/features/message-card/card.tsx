@@ -1,9 +1,11 @@
-import type { Ref } from "react";
+import { type Ref, useState } from "react";
+import { messageStrings } from "strings/message";
 import { formatDateTime } from "../../core/i18n/times";
-import type { Channel, Id, Message } from "../../core/model/types";
+import { type Channel, type Id, isByWebhook, type Message, RelationshipType } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Avatar } from "../../ui/avatar";
 import { Icon } from "../../ui/icon";
+import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { Attachments } from "../files/attachments";
 import { Stickers } from "../files/stickers";
@@ -18,13 +20,25 @@ interface CardProps {
   bodyRef?: Ref<HTMLDivElement>;
 }
 
-/** A message outside its channel, as search and the inbox list it. */
+/** A message outside its channel, as in search, pins and the inbox. That of a blocked person is folded. */
 export function MessageCard({ message, guild, title, bodyRef }: CardProps) {
+  const t = useStrings(messageStrings);
   const { author } = message;
   const face = useValue(
-    () => (message.webhook_id ? author : client.store.displayUser(author, guild)),
+    () => (isByWebhook(message) ? author : client.store.displayUser(author, guild)),
     [message, guild],
   );
+  const isBlocked = useValue(
+    () => client.store.relationships.get(author.id)?.type === RelationshipType.blocked,
+    [author.id],
+  );
+  const [isUnfolded, setUnfolded] = useState(false);
+  const toggle = isBlocked && (
+    <button type="button" className="blocked" aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
+      {t.blocked(1)} <b>{isUnfolded ? t.hide : t.show}</b>
+    </button>
+  );
+  if (isBlocked && !isUnfolded) return <div className="message-card">{toggle}</div>;
   const shown = [
     message.content,
     message.poll?.question.text,
@@ -33,6 +47,7 @@ export function MessageCard({ message, guild, title, bodyRef }: CardProps) {
   ];
   return (
     <div className="message-card">
+      {toggle}
       <p className="message-card-author">
         <Avatar user={face} size="tiny" />
         <b dir="auto">{face.global_name || face.username}</b>

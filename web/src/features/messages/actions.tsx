@@ -1,6 +1,8 @@
 import { useState } from "react";
+import { messageStrings } from "strings/message";
 import { messageMenuStrings } from "strings/messageMenu";
 import { getStrings } from "../../core/i18n/strings";
+import { summaryOf } from "../../core/model/summary";
 import { isUserMessage, type Message } from "../../core/model/types";
 import { showOverlay } from "../../core/overlays";
 import { channelPath } from "../../core/routes";
@@ -15,10 +17,14 @@ import type { Anchor } from "../../ui/popover";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { EmojiPopover } from "../emoji/popover";
+import { excerpt } from "../markdown/excerpt";
+import { namesIn } from "../markdown/names";
 import { useContributions } from "../slots/slots";
+import { authorName } from "./author";
 import { type ChannelContextValue, useChannelContext } from "./channel-context";
 import { JumpToDate } from "./jump-to-date";
 import { isEditable, isText, useMessagePermissions } from "./permissions";
+import { togglePin } from "./pin";
 import { QuickReactions } from "./quick-reactions";
 import { useHasToolbar, useShiftHeld } from "./toolbar";
 
@@ -55,13 +61,13 @@ export function Actions({ message, isOwn, isOver, hasFocus, at, onClose }: Actio
           <IconButton
             icon="emoji"
             label={t.react}
-            shortcut="E"
+            shortcut="+"
             aria-expanded={reacting !== undefined}
             onClick={(event) => react(event.currentTarget)}
           />
         )}
         {isOwn && isEditable(message) && (
-          <IconButton icon="edit" label={t.edit} onClick={() => context.edit(message)} />
+          <IconButton icon="edit" label={t.edit} shortcut="E" onClick={() => context.edit(message)} />
         )}
         {permissions.write && !isOwn && (
           <IconButton icon="answer" label={t.answer} shortcut="R" onClick={() => context.reply(message)} />
@@ -117,19 +123,19 @@ function MessageMenu({
     channelPath({ id: context.channel, ...(context.guild && { guild_id: context.guild }) }, message.id);
   const items: MenuItems = [
     permissions.write && { label: t.answer, icon: "answer", shortcut: "R", run: () => context.reply(message) },
-    permissions.react && { label: t.react, icon: "emoji", shortcut: "E", run: onReact },
+    permissions.react && { label: t.react, icon: "emoji", shortcut: "+", run: onReact },
     isText(message) && {
       label: t.forward,
       icon: "passOn",
       shortcut: "F",
       run: () => showOverlay({ type: "forward", message }),
     },
-    isOwn && isEditable(message) && { label: t.edit, icon: "edit", shortcut: "↑", run: () => context.edit(message) },
+    isOwn && isEditable(message) && { label: t.edit, icon: "edit", shortcut: "E", run: () => context.edit(message) },
     permissions.pin &&
       (message.pinned || isUserMessage(message)) && {
         label: message.pinned ? t.unpin : t.pin,
         icon: "pin",
-        run: () => pin(message),
+        run: () => togglePin(message),
       },
     "separator",
     message.content !== "" && {
@@ -158,20 +164,6 @@ function MessageMenu({
   return <Menu label={t.message} at={at} side="end" head={quick} items={items} onClose={onClose} />;
 }
 
-function pin(message: Message): void {
-  const t = getStrings(messageMenuStrings);
-  const path = `/channels/${message.channel_id}/messages/pins/${message.id}`;
-  tryOrToast(message.pinned ? t.notUnpinned : t.notPinned, async () => {
-    client.histories.patch(message, { pinned: !message.pinned });
-    try {
-      await (message.pinned ? client.api.delete(path) : client.api.put(path));
-    } catch (error) {
-      client.histories.patch(message, { pinned: message.pinned });
-      throw error;
-    }
-  });
-}
-
 /** Sets the read state to just before the message. */
 function markUnread(message: Message, context: ChannelContextValue): void {
   context.markUnread(message.id);
@@ -192,14 +184,20 @@ function markUnread(message: Message, context: ChannelContextValue): void {
 
 export function confirmDelete(message: Message): void {
   const t = getStrings(messageMenuStrings);
+  const guild = client.store.channels.peek(message.channel_id)?.guild_id;
+  const text = excerpt(summaryOf(message), namesIn(guild)) || getStrings(messageStrings).filesOnly;
   openDialog((close) => (
     <ConfirmDialog
       title={t.removeTitle}
       confirmLabel={t.remove}
       danger
+      confirmsOnEnter
       onConfirm={() => client.outbox.remove(message)}
       onClose={close}
     >
+      <blockquote className="dialog-quote" dir="auto">
+        <b>{authorName(message, guild)}</b> {text}
+      </blockquote>
       <p>{t.removeHint}</p>
       {!isTouch() && <p>{t.removeTip}</p>}
     </ConfirmDialog>

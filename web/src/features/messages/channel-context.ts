@@ -10,6 +10,8 @@ export interface ChannelContextValue {
   /** Opens the field in which a message is edited; without a message, closes it. `text`: what stands in it, if not the message's own. */
   edit(message: Message | undefined, text?: string): void;
   reply(message: Message): void;
+  /** Opens the emoji picker at an element, or closes the one that is open there. */
+  react(message: Message, at: Element): void;
   /** The person has marked something as unread: what is on the screen does not count as read now. */
   markUnread(message: Id): void;
 }
@@ -21,6 +23,7 @@ const defaultValue: ChannelContextValue = {
   jumpTo: noop,
   edit: noop,
   reply: noop,
+  react: noop,
   markUnread: noop,
 };
 

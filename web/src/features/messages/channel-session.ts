@@ -123,7 +123,7 @@ export class ChannelSession {
   /** Does what a key in features/shortcuts asks for. */
   shortcut(action: string): void {
     const divider = this.marked.get() ? this.#readUpTo() : this.divider.get();
-    if (action === "markRead") {
+    if (action === "markRead" || action === "escape") {
       this.markAllRead();
       void this.goToEnd();
     } else if (action !== "firstUnread") this.list?.page(action === "pageUp" ? -1 : 1);

@@ -115,7 +115,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
       subscribe({
         SHORTCUT: (action: string) => {
           if (!isActiveChannel(channel)) return;
-          if (action === "markRead" && client.drafts.get(channel).reply) setReply(channel, undefined);
+          if (action === "escape" && client.drafts.get(channel).reply) setReply(channel, undefined);
           else session.shortcut(action);
         },
       }),
@@ -135,6 +135,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
         setReply(channel, { message, mention: true });
         composer.current?.focus();
       },
+      react: (message, at) => setReacting((now) => (now?.at === at ? undefined : { message, at })),
       markUnread: (id) => session.marked.set(id),
     }),
     [channel, guild, session],
@@ -165,11 +166,16 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
       return composer.current?.focus();
     }
     // After a press with the mouse, letters are meant for the field.
-    if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || !byKeyboard.current) return;
+    if (event.altKey || event.ctrlKey || event.metaKey || !byKeyboard.current) return;
     const chosen = messages.find((one) => one.id === target.dataset.message && !isEphemeral(one));
-    if (chosen && event.key === "r" && permissions.write) context.reply(chosen);
-    else if (chosen && event.key === "e" && permissions.react) setReacting({ message: chosen, at: target });
-    else if (chosen && event.key === "f" && isText(chosen)) showOverlay({ type: "forward", message: chosen });
+    if (!chosen) return;
+    const isMine = isOwn(chosen, me);
+    if (event.key === "r" && permissions.write) context.reply(chosen);
+    else if (event.key === "+" && permissions.react) context.react(chosen, target);
+    else if (event.key === "e" && isMine && isEditable(chosen)) context.edit(chosen);
+    else if (event.key === "f" && isText(chosen)) showOverlay({ type: "forward", message: chosen });
+    else if (event.key === "Backspace" && (isMine || permissions.manage))
+      void loadRest().then(({ confirmDelete }) => confirmDelete(chosen));
     else return;
     event.preventDefault();
   };

@@ -4,11 +4,14 @@ import type { Emoji, Id, Message, Reaction, User } from "../../core/model/types"
 import { client } from "../../core/start";
 import { Boundary, lazy } from "../../ui/boundary";
 import { openDialog } from "../../ui/dialog-host";
+import { Icon } from "../../ui/icon";
 import { longPress } from "../../ui/press";
 import { useStrings } from "../../ui/strings";
+import { tooltip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
 import { EmojiGlyph } from "../emoji/glyph";
 import { useChannelContext } from "./channel-context";
+import { useMessagePermissions } from "./permissions";
 
 export const keyOf = ({ id, name }: Emoji) => (id ? `${name}:${id}` : name);
 const Reactors = lazy(() => import("./lazy").then((module) => module.Reactors));
@@ -17,11 +20,25 @@ const Reactors = lazy(() => import("./lazy").then((module) => module.Reactors));
 const maxNames = 5;
 
 export function Reactions({ message }: { message: Message }) {
+  const context = useChannelContext();
+  const t = useStrings(messageStrings);
+  const mayAdd = useMessagePermissions(context.channel).react;
   return (
     <div className="reactions">
       {message.reactions?.map((reaction) => (
         <ReactionButton key={keyOf(reaction.emoji)} message={message} reaction={reaction} />
       ))}
+      {mayAdd && (
+        // The keyboard has the same button among the message's actions.
+        <button
+          type="button"
+          tabIndex={-1}
+          {...tooltip(t.addAnother)}
+          onClick={(event) => context.react(message, event.currentTarget)}
+        >
+          <Icon name="emoji" />
+        </button>
+      )}
     </div>
   );
 }

@@ -1,6 +1,7 @@
 import { pollStrings } from "strings/poll";
 import { pollReasonsStrings } from "strings/pollReasons";
 import { addErrorMessages } from "../../core/i18n/error-messages";
+import { getStrings } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import type { Id, Message } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -8,22 +9,20 @@ import { lazy } from "../../ui/boundary";
 import { IconButton } from "../../ui/button";
 import { openDialog } from "../../ui/dialog-host";
 import { useStrings } from "../../ui/strings";
-import { mount } from "../slots/slots";
+import { contribute, mount } from "../slots/slots";
 import { trackVotes } from "./live-votes";
 
 const NewPoll = lazy(async () => (await import("./new-poll")).NewPoll);
 const PollView = lazy(async () => (await import("./poll")).PollView);
 const resultType = 46;
 
+const mayStart = ({ channel }: { channel: Id }) =>
+  Boolean(client.store.permissions({ channel }) & Permission.sendPolls);
+const start = (channel: Id) => openDialog((close) => <NewPoll channel={channel} onClose={close} />);
+
 function StartPoll({ channel }: { channel: Id }) {
   const t = useStrings(pollStrings);
-  return (
-    <IconButton
-      icon="poll"
-      label={t.start}
-      onClick={() => openDialog((close) => <NewPoll channel={channel} onClose={close} />)}
-    />
-  );
+  return <IconButton icon="poll" label={t.start} className="in-add-menu" onClick={() => start(channel)} />;
 }
 
 function Result({ message }: { message: Message }) {
@@ -36,6 +35,9 @@ function Result({ message }: { message: Message }) {
 
 trackVotes();
 addErrorMessages(pollReasonsStrings);
-mount("composer-tool", StartPoll, ({ channel }) => client.store.permissions({ channel }) & Permission.sendPolls);
+mount("composer-tool", StartPoll, mayStart);
+contribute("add-menu", ({ channel }) => [
+  mayStart({ channel }) && { label: getStrings(pollStrings).start, icon: "poll", run: () => start(channel) },
+]);
 mount("message", PollView, ({ message }) => message.poll);
 mount("notice", Result, ({ message }) => message.type === resultType);

@@ -5,7 +5,7 @@ import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { InviteCard } from "./invite-card";
 import { LinkPreview } from "./link-preview";
-import { MessageCard } from "./message-card";
+import { LinkedMessage } from "./linked-message";
 import { confirmRemoval } from "./remove";
 import { mayRemoveEmbeds, previewsOf } from "./shown";
 
@@ -22,7 +22,7 @@ export function Previews({ message }: { message: Message }) {
       <div>
         {previews.map((one) => {
           if ("code" in one) return <InviteCard key={one.code} {...one} />;
-          if ("message" in one) return <MessageCard key={one.message} {...one} />;
+          if ("message" in one) return <LinkedMessage key={one.message} {...one} />;
           return <LinkPreview key={one.url} embed={one} />;
         })}
       </div>

@@ -1,5 +1,6 @@
-import { useEffect, useRef } from "react";
+import { useEffect, useRef, useState } from "react";
 import { searchStrings } from "strings/search";
+import { subscribe } from "../../core/event-bus";
 import { type Id, isThread, type Message } from "../../core/model/types";
 import { channelPath } from "../../core/routes";
 import { Link } from "../../ui/link";
@@ -29,6 +30,8 @@ export function Hit({ message, guild, text, onClose }: HitProps) {
   const body = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the title arrives later, and is marked too
   useEffect(() => (body.current ? mark(body.current, text) : undefined), [text, title]);
+  const isGone = useIsGone(message, isThread(channel) ? channel?.parent_id : undefined);
+  if (isGone) return null;
   // On a narrow screen the panel would cover the message.
   const reveal = () => matchMedia("(max-width: 1100px)").matches && onClose();
   return (
@@ -43,6 +46,23 @@ export function Hit({ message, guild, text, onClose }: HitProps) {
       </Link>
     </li>
   );
+}
+
+/** Whether the message was deleted since the search, or its channel or a thread's parent went out of reach. */
+function useIsGone({ id, channel_id: channel }: Message, parent: Id | null | undefined): boolean {
+  const [isGone, setGone] = useState(false);
+  useEffect(() => {
+    const ifAmong = (own: readonly unknown[]) => (d: { id: Id; ids?: Id[] }) =>
+      (d.ids ?? [d.id]).some((one) => own.includes(one)) && setGone(true);
+    const [onMessage, onChannel] = [ifAmong([id]), ifAmong([channel, parent])];
+    return subscribe({
+      MESSAGE_DELETE: onMessage,
+      MESSAGE_DELETE_BULK: onMessage,
+      CHANNEL_DELETE: onChannel,
+      THREAD_DELETE: onChannel,
+    });
+  }, [id, channel, parent]);
+  return isGone;
 }
 
 /** Highlights the searched words without changing React's elements. Returns the function that undoes it. */

@@ -54,7 +54,7 @@ const shortcuts: Readonly<Record<string, (here: Here, keys: string) => void>> = 
   "Alt+Shift+ArrowDown": (here) => toChannel(here, 1, isUnread),
   "Ctrl+Alt+ArrowUp": (here) => toGuild(here, -1),
   "Ctrl+Alt+ArrowDown": (here) => toGuild(here, 1),
-  Escape: forward("markRead"),
+  Escape: forward("escape"),
   "Shift+Escape": (here) => {
     client.histories.markAllRead(
       channelsAround(here)
@@ -67,6 +67,8 @@ const shortcuts: Readonly<Record<string, (here: Here, keys: string) => void>> = 
   PageDown: forward("pageDown"),
   "Shift+PageUp": forward("firstUnread"),
   "Ctrl+E": button,
+  "Ctrl+G": button,
+  "Ctrl+S": button,
   "Ctrl+P": button,
   "Ctrl+U": button,
   "Ctrl+Shift+U": button,

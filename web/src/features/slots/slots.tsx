@@ -53,6 +53,8 @@ interface Lists {
   "message-menu": [Slots["message"], MenuItems[number]];
   "guild-menu": [{ guild: Id }, MenuItems[number]];
   "channel-menu": [InChannel, MenuItems[number]];
+  /** The "+" of a narrow composer. The button that an item replaces has the class `in-add-menu`. */
+  "add-menu": [InChannel, MenuItems[number]];
   "own-menu": [object, MenuItems[number]];
   settings: [{ item: string | undefined }, PageDefinition | false];
   "guild-settings": [{ guild: Id; item: string | undefined }, PageDefinition | false];

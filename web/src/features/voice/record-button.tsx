@@ -3,6 +3,7 @@ import { voiceEntryStrings } from "strings/voiceEntry";
 import { client } from "../../core/start";
 import { Boundary, lazy } from "../../ui/boundary";
 import { IconButton } from "../../ui/button";
+import { isTouch } from "../../ui/media";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import type { Slots } from "../slots/slots";
@@ -23,6 +24,11 @@ export function RecordButton({ channel, onSent }: Slots["composer-tool"]) {
   useEffect(() => {
     if (state === "closed") button.current?.focus();
   }, [state]);
+  const sent = () => {
+    // Another Enter must not open the microphone again.
+    if (!isTouch()) button.current?.form?.querySelector("textarea")?.focus();
+    onSent();
+  };
   return (
     <>
       <IconButton
@@ -34,7 +40,7 @@ export function RecordButton({ channel, onSent }: Slots["composer-tool"]) {
       />
       {state === "recording" && (
         <Boundary>
-          <RecordBar channel={channel} onSent={onSent} onClose={close} />
+          <RecordBar channel={channel} onSent={sent} onClose={close} />
         </Boundary>
       )}
     </>

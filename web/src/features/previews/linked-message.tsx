@@ -1,19 +1,19 @@
 import { messageStrings } from "strings/message";
 import { formatDateTime } from "../../core/i18n/times";
 import { Permission } from "../../core/model/permissions";
-import { type Channel, type Id, isByWebhook, type Message, RelationshipType, textOf } from "../../core/model/types";
+import { type Channel, type Id, isByWebhook, RelationshipType, textOf } from "../../core/model/types";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Avatar } from "../../ui/avatar";
 import { Link } from "../../ui/link";
-import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { excerpt } from "../markdown/excerpt";
 import { namesIn } from "../markdown/names";
+import { useMessage } from "../message-card/use-message";
 
 /** A linked message. Each reader fetches it for themselves, so somebody without access sees only the link. */
-export function MessageCard({ channel, message }: { channel: Id; message: Id }) {
+export function LinkedMessage({ channel, message }: { channel: Id; message: Id }) {
   const readable = useValue(
     () =>
       client.store.permissions({ channel }) & Permission.readHistory ? client.store.channels.get(channel) : undefined,
@@ -24,11 +24,7 @@ export function MessageCard({ channel, message }: { channel: Id; message: Id }) 
 
 function ReadableMessage({ channel, id }: { channel: Channel; id: Id }) {
   const t = useStrings(messageStrings);
-  const { data, error } = useQuery(`linked/${id}/${channel.id}`, (signal) =>
-    client.api.get<Message>(`/channels/${channel.id}/messages/${id}`, {}, signal),
-  );
-  // The query keeps its last data after a refusal.
-  const message = error ? undefined : data;
+  const message = useMessage(channel.id, id);
   const shown = useValue(() => {
     const { store } = client;
     if (!message || store.relationships.get(message.author.id)?.type === RelationshipType.blocked) return undefined;

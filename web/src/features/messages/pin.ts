@@ -1,0 +1,20 @@
+import { messageMenuStrings } from "strings/messageMenu";
+import { getStrings } from "../../core/i18n/strings";
+import type { Message } from "../../core/model/types";
+import { client } from "../../core/start";
+import { tryOrToast } from "../../ui/toast";
+
+/** Pins or unpins a message, and shows it at once. */
+export function togglePin(message: Message): void {
+  const t = getStrings(messageMenuStrings);
+  const path = `/channels/${message.channel_id}/messages/pins/${message.id}`;
+  tryOrToast(message.pinned ? t.notUnpinned : t.notPinned, async () => {
+    client.histories.patch(message, { pinned: !message.pinned });
+    try {
+      await (message.pinned ? client.api.delete(path) : client.api.put(path));
+    } catch (error) {
+      client.histories.patch(message, { pinned: message.pinned });
+      throw error;
+    }
+  });
+}
