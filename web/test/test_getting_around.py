@@ -176,6 +176,7 @@ def test_a_thread_beside_its_channel(scene):
     # A search and the members take its place.
     page.get_by_role("button", name="Search messages").click()
     expect(panel).to_have_count(0)
+    expect(page.get_by_role("searchbox", name="Search messages")).to_be_focused()
     page.keyboard.press("Escape")
     expect(panel).to_be_visible()
     page.get_by_role("button", name="Members").click()
