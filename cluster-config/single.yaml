@@ -173,7 +173,7 @@ rate_limits:
   register: 10/60
   # Logins, per IP address, except loopback. Allowed: tokens/seconds, such as 50/10.
   login: 20/60
-  # Token refreshes, per IP address, except loopback. Allowed: tokens/seconds, such as 50/10.
+  # Token refreshes and OAuth2 tokens, per IP address, except loopback. Allowed: tokens/seconds, such as 50/10.
   refresh: 60/60
   # Payloads of one gateway connection, heartbeats and sends not counted. Allowed: tokens/seconds, such as
   # 50/10.

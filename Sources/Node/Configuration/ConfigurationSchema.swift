@@ -204,7 +204,7 @@ public enum ConfigurationSchema {
         case .gitHubDelivery: "Deliveries from GitHub to one webhook, shown or not."
         case .register: "New accounts, per IP address, except loopback."
         case .login: "Logins, per IP address, except loopback."
-        case .refresh: "Token refreshes, per IP address, except loopback."
+        case .refresh: "Token refreshes and OAuth2 tokens, per IP address, except loopback."
         }
     }
 

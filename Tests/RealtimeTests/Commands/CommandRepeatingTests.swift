@@ -60,6 +60,7 @@ import Testing
                 (owner, .deleteOverwrite(guild.channel, target: guild.id), .null),
                 (owner, .unban(banned.userID), .null), (owner, .kick(guest.userID), .null),
                 (owner, .addBot(bot.userID, permissions: .sendMessages), .null), (member, .leave, .null),
+                (bot, .addMember(banned.userID), .null),
             ]
             return operations.enumerated().map { number, command in
                 GuildCommand(
@@ -96,7 +97,8 @@ import Testing
             #expect(after.version == before?.version)
             #expect(after.roles.map(\.name).sorted() == ["@everyone", "app", "new"])
             #expect(after.channels.map(\.name).sorted() == ["general", "new"])
-            #expect(Set(after.members.map(\.member.userID)) == [scene.owner.userID, scene.bot.userID])
+            #expect(
+                Set(after.members.map(\.member.userID)) == [scene.owner.userID, scene.bot.userID, scene.banned.userID])
             #expect(try await Invites(node.database).list(guildID: scene.guild.id).count == 1)
             // Another request is told the truth.
             var another = GuildCommand(caller: scene.owner, idempotencyKey: 99, operation: .deleteRole(scene.role))

@@ -42,6 +42,7 @@ import Testing
             .updateMember(GuildWorld.plain),
             ["nick": "n", "roles": ["3001"], "communication_disabled_until": "2027-01-31T12:00:00+00:00", "mute": nil]
         ),
+        (.addMember(GuildWorld.stranger), ["nick": "n", "roles": ["3001"], "mute": true, "deaf": nil, "flags": 4]),
         (.updateOwnMember, ["nick": "me", "avatar": nil]),
         (.ban(GuildWorld.plain), ["delete_message_seconds": 60, "delete_message_days": 1]),
         (
@@ -78,7 +79,8 @@ import Testing
             }
             let (operation, sensible) = generator.pick(Self.guildCommands)
             let body = generator.oneIn(20) ? generator.json() : generator.mutate(sensible)
-            let caller = generator.oneIn(4) ? GuildWorld.moderator : GuildWorld.owner
+            let person = generator.oneIn(4) ? GuildWorld.moderator : GuildWorld.owner
+            let caller = operation == .addMember(GuildWorld.stranger) ? GuildWorld.bot : person
             do throws(APIError) {
                 let outcome = try world.perform(operation, by: caller, body)
                 accepted += 1

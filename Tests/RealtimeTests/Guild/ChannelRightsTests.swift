@@ -85,7 +85,7 @@ import Testing
         let (one, other) = (Snowflake(7), Snowflake(8))
         let integrations: [IntegrationOperation] = [
             .createWebhook(one, token: "t", origin: "o"), .updateWebhook(one, origin: "o"), .deleteWebhook(one),
-            .setCommandPermissions(one, other),
+            .setCommandPermissions(one, other), .createWebhook(one, token: "t", origin: "o", application: other),
         ]
         let operations = integrations.map(GuildOperation.integration)
         var writer = WireWriter(version: .current)

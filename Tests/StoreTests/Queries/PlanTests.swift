@@ -21,7 +21,9 @@ struct PlanTests {
         Memberships.Queries.member, Memberships.Queries.members, GuildPart.channels.query,
         GuildPart.guild.query, GuildPart.members.query, Outbox.Queries.pending, Outbox.Queries.pendingForKey,
         Relationships.Queries.list, DirectMessages.Queries.list, Bans.Queries.find, Bans.Queries.forward,
-        Invites.Queries.find, Applications.Queries.token, PerformedCommands.Queries.find,
+        Invites.Queries.find, Applications.Queries.token, PerformedCommands.Queries.find, OAuthTokens.Queries.access,
+        OAuthTokens.Queries.family, OAuthTokens.Queries.rotate, OAuthTokens.Queries.trim,
+        OAuthTokens.Queries.revokeGrant,
     ]
 
     @Test func noHotQueryReadsAWholeTable() async throws {
@@ -140,6 +142,13 @@ struct PlanTests {
             INSERT INTO refresh_tokens SELECT int8send(n), n, now(), now(), NULL FROM generate_series(1, 20000) n
             """,
             "INSERT INTO bot_tokens SELECT n, int8send(n), now() FROM generate_series(1, 20000) n",
+            "INSERT INTO account_locks SELECT n, '' FROM generate_series(1, 5000) n",
+            "INSERT INTO applications (id, owner_id, name, created_at) SELECT n, n, 'a', now() FROM generate_series(1, 5000) n",
+            "INSERT INTO oauth_grants SELECT n, n % 5000 + 1, '{}' FROM generate_series(1, 20000) n",
+            """
+            INSERT INTO oauth_tokens (access_hash, family_hash, user_id, application_id, access_scopes, access_expires_at, expires_at)
+            SELECT int8send(n), int8send(-n), n, n % 5000 + 1, '{}', now(), now() FROM generate_series(1, 20000) n
+            """,
             "ANALYZE",
         ]
         for (index, sql) in script.enumerated() {

@@ -22,6 +22,8 @@ extension GuildOperation: WireCodable {
         case integration
         // Since version 6.
         case sticker
+        // Since version 7.
+        case addMember
     }
 
     public func encode(to writer: inout WireWriter) {
@@ -85,6 +87,9 @@ extension GuildOperation: WireCodable {
             writer.value(operation)
         case .sticker(let operation):
             writer.value(operation)
+        case .addMember(let id):
+            writer.require(WireVersion(rawValue: 7))
+            writer.value(id)
         case .access(let scope):
             writer.value(scope)
         case .publish(let kind, let needed, let channelID):
@@ -149,6 +154,7 @@ extension GuildOperation: WireCodable {
         case .voice: self = .voice(try Self.numbered(&reader), try reader.value())
         case .integration: self = .integration(try reader.value())
         case .sticker: self = .sticker(try reader.value())
+        case .addMember: self = .addMember(try reader.value())
         case .publish:
             self = .publish(
                 try Self.numbered(&reader), to: Permissions(rawValue: try reader.unsigned()), in: try reader.optional())
@@ -200,6 +206,7 @@ extension GuildOperation: WireCodable {
         case .deleteInvite: .deleteInvite
         case .listInvites: .listInvites
         case .addBot: .addBot
+        case .addMember: .addMember
         case .listEmojis: .listEmojis
         case .emoji: .emoji
         case .createEmoji: .createEmoji

@@ -39,6 +39,8 @@ public enum GuildOperation: Sendable, Equatable {
     case addRole(UserID, RoleID)
     case removeRole(UserID, RoleID)
     case kick(UserID)
+    /// Body: `nick`, `roles`, `mute`, `deaf`, `flags`. The edge has checked that the person allows the calling bot to add them.
+    case addMember(UserID)
 
     case listBans(before: UserID?, after: UserID?, limit: Int)
     case getBan(UserID)
@@ -97,7 +99,7 @@ extension GuildCommand {
     package var subjects: [UserID] {
         switch operation {
         case .create, .leave, .acceptInvite: [caller.userID]
-        case .kick(let id), .ban(let id), .addBot(let id, _): [id]
+        case .kick(let id), .ban(let id), .addBot(let id, _), .addMember(let id): [id]
         default: []
         }
     }
@@ -130,7 +132,7 @@ extension GuildOperation: CommandOperation {
         case .create, .update, .delete, .leave, .createChannel, .reorderChannels, .updateChannel, .deleteChannel,
             .setOverwrite, .deleteOverwrite, .updateMember, .updateOwnMember, .addRole, .removeRole, .kick, .ban,
             .unban, .createRole, .updateRole, .reorderRoles, .deleteRole, .createInvite, .acceptInvite, .deleteInvite,
-            .createEmoji, .updateEmoji, .deleteEmoji, .addBot, .record, .integration:
+            .createEmoji, .updateEmoji, .deleteEmoji, .addBot, .addMember, .record, .integration:
             false
         }
     }

@@ -3,8 +3,9 @@ import FluxCore
 
 /// A change of a guild's webhooks (protocol 5.9) or of its rules about commands (5.10).
 public enum IntegrationOperation: Sendable, Equatable {
-    /// Body: `name`, `avatar`. The edge has drawn the token, and names its own origin for the reply's `url`.
-    case createWebhook(ChannelID, token: String, origin: String)
+    /// Body: `name`, `avatar`. The edge has drawn the token, and names its own origin for the reply's `url`. With an application, a
+    /// person makes it for that one.
+    case createWebhook(ChannelID, token: String, origin: String, application: ApplicationID? = nil)
     /// Body: `name`, `avatar`, `channel_id`. `Caller.nobody` holds the webhook's token, which the edge has checked.
     case updateWebhook(WebhookID, origin: String)
     /// The caller is as for `updateWebhook`.
@@ -17,11 +18,15 @@ extension IntegrationOperation: WireCodable {
     public func encode(to writer: inout WireWriter) {
         writer.require(WireVersion(rawValue: 5))
         switch self {
-        case .createWebhook(let channelID, let token, let origin):
-            writer.byte(1)
+        case .createWebhook(let channelID, let token, let origin, let application):
+            writer.byte(application == nil ? 1 : 5)
             writer.value(channelID)
             writer.string(token)
             writer.string(origin)
+            if let application {
+                writer.require(WireVersion(rawValue: 7))
+                writer.value(application)
+            }
         case .updateWebhook(let id, let origin):
             writer.byte(2)
             writer.value(id)
@@ -42,6 +47,10 @@ extension IntegrationOperation: WireCodable {
         case 2: self = .updateWebhook(try reader.value(), origin: try reader.string())
         case 3: self = .deleteWebhook(try reader.value())
         case 4: self = .setCommandPermissions(try reader.value(), try reader.value())
+        case 5:
+            self = .createWebhook(
+                try reader.value(), token: try reader.string(), origin: try reader.string(),
+                application: try reader.value(ApplicationID.self))
         case let other: throw .unknownCase(UInt64(other))
         }
     }

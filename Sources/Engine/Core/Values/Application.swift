@@ -13,6 +13,11 @@ public struct Application: Sendable, Equatable {
     /// The private half of `verifyKey`, which is never written to a client. Nil for an application that an older node made.
     public var signingKey: [UInt8]?
     public var interactionsEndpointURL: String?
+    /// The SHA-256 of the OAuth2 client secret, which is never written to a client. Nil until the owner makes one.
+    public var secretHash: [UInt8]?
+    public var redirectURIs: [String] = []
+    /// Whether it may exchange codes without its secret, as an app on a person's device must.
+    public var isPublicClient = false
     public var createdAt: Timestamp
 
     public init(
@@ -35,29 +40,52 @@ public struct Application: Sendable, Equatable {
 
     /// Writes the application object.
     public func write(to writer: inout JSONWriter, owner: User, bot: User?, guildCount: Int = 0) {
+        write(to: &writer, owner: owner, bot: bot, guildCount: guildCount, authorizationCount: 0)
+    }
+
+    /// Writes the application object, with the number of people who have authorised it.
+    public func write(to writer: inout JSONWriter, owner: User, bot: User?, guildCount: Int, authorizationCount: Int) {
         writer.beginObject()
+        writePublicFields(to: &writer, bot: bot)
+        writer.key("owner")
+        owner.write(to: &writer)
+        writer.field("approximate_guild_count", guildCount)
+        writer.field("approximate_user_install_count", 0)
+        writer.field("approximate_user_authorization_count", authorizationCount)
+        writer.field("redirect_uris", redirectURIs)
+        writer.field("public_client", isPublicClient)
+        writer.field("eligible_oauth2_scopes", OAuthScope.allCases.map(\.rawValue))
+        writer.field("explicit_content_filter", 0)
+        writer.nullField("team")
+        writer.nullField("role_connections_verification_url")
+        writer.field("interactions_endpoint_url", interactionsEndpointURL)
+        writer.endObject()
+    }
+
+    /// Writes what anybody may know of the application.
+    public func writePartial(to writer: inout JSONWriter, bot: User?) {
+        writer.beginObject()
+        writePublicFields(to: &writer, bot: bot)
+        writer.endObject()
+    }
+
+    private func writePublicFields(to writer: inout JSONWriter, bot: User?) {
         writer.field("id", id)
         writer.field("name", name)
         writer.field("icon", icon)
         writer.field("description", description)
         writer.field("summary", "")
+        writer.nullField("type")
         writer.field("bot_public", isPublic)
         writer.field("bot_require_code_grant", false)
         writer.field("verify_key", verifyKey)
-        writer.key("owner")
-        owner.write(to: &writer)
         writer.field("flags", Self.flags)
-        writer.field("approximate_guild_count", guildCount)
-        writer.field("approximate_user_install_count", 0)
+        writer.field("flags_new", String(Self.flags))
         writer.emptyListField("rpc_origins")
-        writer.emptyListField("redirect_uris")
         writer.emptyListField("tags")
-        writer.nullField("team")
-        writer.field("interactions_endpoint_url", interactionsEndpointURL)
         if let bot {
             writer.key("bot")
             bot.write(to: &writer)
         }
-        writer.endObject()
     }
 }

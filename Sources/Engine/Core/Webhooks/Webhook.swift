@@ -10,6 +10,8 @@ public struct Webhook: Sendable, Equatable {
     public var creator: User
     public var face: WebhookProfile
     public var token: String
+    /// The application that a person made it for, through OAuth2.
+    public var grantedTo: ApplicationID?
 
     public init(
         id: WebhookID, guildID: GuildID, channelID: ChannelID, creator: User, face: WebhookProfile, token: String
@@ -22,8 +24,8 @@ public struct Webhook: Sendable, Equatable {
         self.token = token
     }
 
-    /// The application whose bot made it.
-    public var applicationID: ApplicationID? { creator.isBot ? creator.id : nil }
+    /// The application that it was made for, or whose bot made it.
+    public var applicationID: ApplicationID? { grantedTo ?? (creator.isBot ? creator.id : nil) }
 
     /// Writes the webhook object. Somebody who has only the token does not learn who made it.
     public func write(to writer: inout JSONWriter, origin: String, withCreator: Bool) {

@@ -22,11 +22,19 @@ extension GuildState {
 
     /// Returns the changes that admit somebody, with the mute and the running time-out that they left with.
     func arrival(of user: User, roles: [RoleID] = [], at now: Timestamp) -> [GuildChange] {
-        let kept = absentMutes[user.id]
-        let member = Member(
-            userID: user.id, guildID: guild.id, roles: roles, joinedAt: now, deaf: kept?.deaf ?? false,
-            mute: kept?.mute ?? false, timedOutUntil: absentTimeOuts[user.id].flatMap { $0 > now ? $0 : nil })
-        return [.memberAdded(member, user)] + forgottenMute(of: user.id)
+        arrival(of: user, as: newMember(user.id, roles: roles, at: now))
+    }
+
+    func arrival(of user: User, as member: Member) -> [GuildChange] {
+        [.memberAdded(member, user)] + forgottenMute(of: user.id)
+    }
+
+    /// A member with the restrictions that they had when they left.
+    func newMember(_ userID: UserID, roles: [RoleID], at now: Timestamp) -> Member {
+        let kept = absentMutes[userID]
+        return Member(
+            userID: userID, guildID: guild.id, roles: roles, joinedAt: now, deaf: kept?.deaf ?? false,
+            mute: kept?.mute ?? false, timedOutUntil: absentTimeOuts[userID].flatMap { $0 > now ? $0 : nil })
     }
 
     private func reducedOverwrites(of userID: UserID, keepingDenials: Bool) -> [GuildChange] {

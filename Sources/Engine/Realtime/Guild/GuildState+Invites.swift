@@ -48,14 +48,19 @@ extension GuildState {
         if isMember(request.callerID) {
             return GuildPlan(reply: .ok { write(invite, to: &$0, request, counts: false) })
         }
-        guard !guild.features.contains("INVITES_DISABLED"), safety.lockdownFrom == nil else { throw .invitesPaused }
+        try requireOpenToNewcomers(request)
         guard let user = request.planning.users[request.callerID] else { throw .unauthorized }
-        guard members.count < Guild.maximumMembers else {
-            throw APIError(status: 400, code: 30031, message: "Maximum number of members reached")
-        }
         var changes = arrival(of: user, at: request.now) + [.inviteUsed(code: code)]
         if invite.maxUses > 0, invite.uses + 1 >= invite.maxUses { changes.append(.inviteDeleted(code: code)) }
         return GuildPlan(changes: changes, reply: .ok { write(invite, to: &$0, request, counts: false) })
+    }
+
+    /// Refuses while invites are paused or the guild is full.
+    func requireOpenToNewcomers(_ request: GuildRequest) throws(APIError) {
+        guard !guild.features.contains("INVITES_DISABLED"), safety.lockdownFrom == nil else { throw .invitesPaused }
+        guard members.count < Guild.maximumMembers else {
+            throw APIError(status: 400, code: 30031, message: "Maximum number of members reached")
+        }
     }
 
     mutating func deleteInvite(

@@ -1,7 +1,7 @@
 import FluxCommands
 import FluxCore
 
-/// Showing, changing and removing members.
+/// Showing, adding, changing and removing members.
 extension GuildState {
     func showMember(_ userID: UserID) throws(APIError) -> GuildPlan {
         guard let entry = members[userID] else { throw .unknownMember }
@@ -27,6 +27,44 @@ extension GuildState {
         return GuildPlan(reply: CommandReply(status: 200, body: writer.bytes))
     }
 
+    /// A bot adds a person. What keeps them from taking an invite holds here too.
+    func addMember(_ userID: UserID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
+        guard request.command.caller.isBot else { throw .onlyBots }
+        try actor.require(.createInstantInvite)
+        if isMember(userID) { return GuildPlan(reply: .nothing) }
+        guard bans[userID] == nil else { throw .bannedFromGuild }
+        try requireOpenToNewcomers(request)
+        guard let user = request.planning.users[userID], !user.isBot, !user.isDeleted else { throw .unknownUser }
+        var reader = request.reader
+        var member = newMember(userID, roles: readRoles(&reader).value ?? [], at: request.now)
+        member.nick = reader.optionalName("nick", GuildLimits.nick).value
+        member.flags = (reader.integer("flags", in: 0...Int(Int32.max)).value ?? 0) & Member.bypassesVerification
+        // Libraries send false for what their caller left out. That needs no permission, and lifts no earlier mute.
+        let (mute, deaf) = (reader.bool("mute").value == true, reader.bool("deaf").value == true)
+        (member.mute, member.deaf) = (member.mute || mute, member.deaf || deaf)
+        try reader.finish()
+        if member.nick != nil { try actor.require(.manageNicknames) }
+        if !member.roles.isEmpty { try actor.require(.manageRoles) }
+        for id in member.roles { try checkMayHandOut(id, actor) }
+        if mute { try actor.require(.muteMembers) }
+        if deaf { try actor.require(.deafenMembers) }
+        if member.flags != 0 { try checkMaySetFlags(actor) }
+        return GuildPlan(changes: arrival(of: user, as: member), reply: .created { member.write(to: &$0, user: user) })
+    }
+
+    private func readRoles(_ reader: inout BodyReader) -> BodyField<[RoleID]> {
+        let field = reader.snowflakes("roles", count: 0...GuildLimits.roles)
+        for (index, id) in (field.value ?? []).enumerated() where roles[id] == nil || id == guild.id {
+            reader.errors.add(["roles", String(index)], code: "ROLE_INVALID", message: "No such role of the guild.")
+        }
+        return field
+    }
+
+    private func checkMaySetFlags(_ actor: ActingMember) throws(APIError) {
+        guard actor.permissions.isDisjoint(with: [.manageGuild, .manageRoles]) else { return }
+        try actor.require([.moderateMembers, .kickMembers, .banMembers])
+    }
+
     mutating func updateMember(
         _ userID: UserID, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
@@ -40,16 +78,7 @@ extension GuildState {
         if let flags = reader.integer("flags", in: 0...Int(Int32.max)).value {
             member.flags = member.flags & ~Member.bypassesVerification | flags & Member.bypassesVerification
         }
-        switch reader.snowflakes("roles", count: 0...GuildLimits.roles) {
-        case .absent: break
-        case .null: member.roles = []
-        case .value(let wanted):
-            for (index, id) in wanted.enumerated() where roles[id] == nil || id == guild.id {
-                reader.errors.add(
-                    ["roles", String(index)], code: "ROLE_INVALID", message: "No such role of the guild.")
-            }
-            member.roles = wanted
-        }
+        readRoles(&reader).apply(to: &member.roles, default: [])
         switch reader.timestamp("communication_disabled_until") {
         case .absent: break
         case .null: member.timedOutUntil = nil
@@ -102,9 +131,7 @@ extension GuildState {
                 throw .missingPermissions
             }
         }
-        if fields.has("flags"), actor.permissions.isDisjoint(with: [.manageGuild, .manageRoles]) {
-            try actor.require([.moderateMembers, .kickMembers, .banMembers])
-        }
+        if fields.has("flags") { try checkMaySetFlags(actor) }
         if fields.has("communication_disabled_until") {
             try actor.require(.moderateMembers)
             guard mayAct else { throw .missingPermissions }

@@ -14,7 +14,7 @@ extension GuildState {
             return [invites[code]?.inviterID].compactMap { $0 }.filter { members[$0] == nil }
         case .listInvites:
             return Set(invites.values.compactMap(\.inviterID)).filter { members[$0] == nil }
-        case .addBot(let userID, _), .ban(let userID), .unban(let userID), .getBan(let userID):
+        case .addBot(let userID, _), .addMember(let userID), .ban(let userID), .unban(let userID), .getBan(let userID):
             return members[userID] == nil ? [userID] : []
         case .listBans(let before, let after, let limit):
             return banPage(before: before, after: after, limit: limit).map(\.userID)
@@ -73,6 +73,7 @@ extension GuildState {
         case .updateOwnMember: return try updateOwnMember(request, actor)
         case .addRole(let userID, let roleID): return try changeRole(roleID, of: userID, to: true, actor)
         case .removeRole(let userID, let roleID): return try changeRole(roleID, of: userID, to: false, actor)
+        case .addMember(let userID): return try addMember(userID, request, actor)
         case .kick(let userID): return try kick(userID, request, actor)
 
         case .listBans(let before, let after, let limit):

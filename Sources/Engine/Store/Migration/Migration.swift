@@ -56,5 +56,6 @@ public struct Migration: Sendable {
         Migration(33, "stickers_and_gifs", PackageResources._033_stickers_and_gifs_sql, oldestReader: 11),
         Migration(
             34, "thread_defaults_and_filters", PackageResources._034_thread_defaults_and_filters_sql, oldestReader: 11),
+        Migration(35, "oauth2", PackageResources._035_oauth2_sql, oldestReader: 11),
     ]
 }

@@ -15,15 +15,17 @@ struct OpenAPIDocument {
         return document.finish().encoded()
     }
 
-    private static func security(_ access: Access) -> JSON {
+    private static func security(_ route: Route) -> JSON {
         let schemes: [String] =
-            switch access {
-            case .anyone: []
+            switch route.access {
+            case .anyone, .client: []
+            case .bearer: ["oauth2"]
             case .user: ["person", "cookie", "bot"]
             case .person: ["person", "cookie"]
             case .bot: ["bot"]
             }
-        return .array(schemes.map { [$0: []] })
+        let scoped: [JSON] = route.scope.map { [["oauth2": [.string($0.rawValue)]]] } ?? []
+        return .array(schemes.map { [$0: []] } + scoped)
     }
 
     private mutating func add(_ route: Route, tag: String) {
@@ -42,7 +44,7 @@ struct OpenAPIDocument {
             captured + parameters(description.query, in: "query") + parameters(description.headers, in: "header"))
         if let body = description.body {
             var content = JSONObject()
-            content["application/json"] = ["schema": use(body)]
+            content[route.access == .client ? Route.formType : "application/json"] = ["schema": use(body)]
             if let form = description.form { content["multipart/form-data"] = ["schema": use(form)] }
             operation["requestBody"] = ["required": true, "content": .object(content)]
         }
@@ -54,7 +56,7 @@ struct OpenAPIDocument {
             responses[status] = ["$ref": .string("#/components/responses/\(name)")]
         }
         operation["responses"] = .object(responses)
-        operation["security"] = Self.security(route.access)
+        operation["security"] = Self.security(route)
         paths[route.path, default: [:]][route.method.rawValue.lowercased()] = .object(operation)
     }
 
@@ -88,10 +90,18 @@ struct OpenAPIDocument {
             "Unavailable": response(
                 "The server cannot do it at present. With code 130000, nothing was stored.", .error),
         ]
+        let scopes = JSON.object(JSONObject(OAuthScope.allCases.map { .init(key: $0.rawValue, value: "") }))
+        let flows: JSON = [
+            "authorizationCode": [
+                "authorizationUrl": "/oauth2/authorize", "tokenUrl": "/api/oauth2/token", "scopes": scopes,
+            ],
+            "clientCredentials": ["tokenUrl": "/api/oauth2/token", "scopes": scopes],
+        ]
         let schemes: JSON = [
             "person": ["type": "http", "scheme": "bearer", "bearerFormat": "JWT"],
             "cookie": ["type": "apiKey", "in": "cookie", "name": "flux_access"],
             "bot": ["type": "apiKey", "in": "header", "name": "Authorization", "description": "`Bot TOKEN`"],
+            "oauth2": ["type": "oauth2", "flows": flows],
         ]
         return [
             "openapi": "3.1.0", "info": ["title": "Flux", "version": "10"], "servers": [["url": "/api/v10"]],

@@ -47,7 +47,7 @@ public struct RateLimitGate: Sendable {
         let configuration = configuration()
         guard configuration.isOn else { return .admitted(.unlimited) }
         if let credential {
-            let key = RateLimitKey(bucket: nil, subject: .user(credential.userID))
+            let key = RateLimitKey(bucket: nil, subject: credential.subject)
             let decision = await limiter.take(key, rule: configuration.global)
             if !decision.isAllowed { return .refused(Self.refusal(decision, bucket: nil, at: seconds)) }
         }
@@ -57,7 +57,7 @@ public struct RateLimitGate: Sendable {
             if address.isLoopback { return .admitted(.unlimited) }
             subject = .address(address.limitingPrefix)
         } else {
-            subject = credential.map { .user($0.userID) } ?? .address(address.limitingPrefix)
+            subject = credential?.subject ?? .address(address.limitingPrefix)
         }
         let decision = await limiter.take(RateLimitKey(bucket: bucket, subject: subject, major: major), rule: rule)
         if !decision.isAllowed { return .refused(Self.refusal(decision, bucket: bucket, at: seconds)) }
@@ -90,4 +90,8 @@ public struct RateLimitGate: Sendable {
         let fraction = String(milliseconds % 1_000)
         return "\(milliseconds / 1_000).\(String(repeating: "0", count: 3 - fraction.count))\(fraction)"
     }
+}
+
+extension Credential {
+    fileprivate var subject: RateLimitKey.Subject { bearer.map { .bearer($0.applicationID, userID) } ?? .user(userID) }
 }

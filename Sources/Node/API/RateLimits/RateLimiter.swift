@@ -14,6 +14,8 @@ public struct RateLimitKey: Hashable, Sendable {
     public enum Subject: Hashable, Sendable {
         case user(UserID)
         case address([UInt8])
+        /// An application that acts for a user. It must not use up their own limit.
+        case bearer(ApplicationID, UserID)
     }
 
     /// Makes a key.

@@ -124,7 +124,7 @@ public struct APIRequest: Sendable {
         do throws(APIError) {
             return context.version.upgraded(body: try JSON.parse(input: bytes.readableBytesView, limits: limits))
         } catch {
-            guard error == .notJSON, contentType == "application/x-www-form-urlencoded" else { throw error }
+            guard error == .notJSON, contentType == Route.formType else { throw error }
             return context.version.upgraded(body: try FormFields.body(ofQuery: Array(buffer: bytes), limits: limits))
         }
     }

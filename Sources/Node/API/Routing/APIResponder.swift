@@ -83,6 +83,11 @@ public struct APIResponder: Sendable {
         } else if head.method == .options {
             response = Response(status: .noContent, headers: [.allow: Self.methods.joined(separator: ", ")])
             response.headers[.contentLength] = nil
+            // A foreign page may send a token of its own. Only the routes of OAuth2 let it read the answer.
+            if head.headerFields[.accessControlRequestMethod] == "GET" {
+                response.headers[.accessControlAllowOrigin] = "*"
+                response.headers[.accessControlAllowHeaders] = "Authorization"
+            }
         } else {
             var context = FluxRequestContext(source: .init(logger: configuration.logger, clientAddress: address))
             context.version = path.version ?? .unnamed

@@ -1,5 +1,6 @@
 import FluxCore
 import FluxSecurity
+import FluxStore
 import HTTPTypes
 
 /// Decides who sent a request (protocol 3.4), and whether a cookie may speak for them (10.1).
@@ -10,9 +11,18 @@ public protocol Authenticator: Sendable {
     /// sent with our cookies. An `Authorization` header wins over cookies.
     func authenticate(_ head: HTTPRequest, from address: ClientAddress) async throws -> Credential?
 
+    /// The credential of a request that carries an application's OAuth2 token, nil for any other request. Throws 401/0 for a wrong one.
+    ///
+    /// `authenticate` refuses these tokens, so they open only the routes that ask here.
+    func authenticateBearer(_ head: HTTPRequest) async throws -> Credential?
+
     /// Whether a credential that `authenticate` gave for a request has been revoked since. One that has only expired is not, so
     /// that a long upload can outlast its token.
     func isRevoked(_ credential: Credential, of head: HTTPRequest) async throws -> Bool
+}
+
+extension Authenticator {
+    public func authenticateBearer(_ head: HTTPRequest) async throws -> Credential? { nil }
 }
 
 /// Who sent a request, as proven by its credential.
@@ -23,12 +33,15 @@ public struct Credential: Hashable, Sendable {
     public let isBot: Bool
     /// The login that a person's token belongs to; nil for bots.
     public let loginID: LoginID?
+    /// The OAuth2 token with which an application acts for the user.
+    public let bearer: OAuthTokens.Access?
 
     /// Makes the credential that an authenticator has verified.
-    public init(userID: UserID, isBot: Bool, loginID: LoginID? = nil) {
+    public init(userID: UserID, isBot: Bool, loginID: LoginID? = nil, bearer: OAuthTokens.Access? = nil) {
         self.userID = userID
         self.isBot = isBot
         self.loginID = loginID
+        self.bearer = bearer
     }
 }
 
@@ -42,4 +55,8 @@ public enum Access: Sendable {
     case person
     /// A bot; people are told 403/20002.
     case bot
+    /// Only an application with an OAuth2 token, whatever its scopes.
+    case bearer
+    /// An application, whose id and secret the route checks itself. The body is a form.
+    case client
 }

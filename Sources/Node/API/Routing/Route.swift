@@ -1,3 +1,4 @@
+import FluxCore
 import HTTPTypes
 
 /// A method and a path, with who may call it and how often, its OpenAPI description and its handler.
@@ -23,6 +24,10 @@ public struct Route: Sendable {
     let method: HTTPRequest.Method
     let path: String
     var access = Access.anyone
+    /// An OAuth2 token with this scope may call the route too. Without it, none may.
+    var scope: OAuthScope?
+    /// The web client's page for a browser that opens the route's address.
+    var page: String?
     var limit: RateLimitBucket?
     /// Nil for a route at the root.
     var description: Description?
@@ -37,7 +42,8 @@ public struct Route: Sendable {
     ///   - responses: the successful responses by status; nil for one without a body.
     @inline(never)  // It has hundreds of callers, and each runs once.
     init(
-        _ method: HTTPRequest.Method, _ path: String, _ summary: String, access: Access, limit: RateLimitBucket? = nil,
+        _ method: HTTPRequest.Method, _ path: String, _ summary: String, access: Access, scope: OAuthScope? = nil,
+        limit: RateLimitBucket? = nil,
         segments: [String: Schema]? = nil, query: Schema? = nil, headers: Schema? = nil, body: Schema? = nil,
         takesFiles: Bool = false, form: Schema? = nil, response: Schema? = nil, responses: [Int: Schema?]? = nil,
         mediaType: String? = nil,
@@ -45,6 +51,7 @@ public struct Route: Sendable {
     ) {
         self.init(method, atRoot: path, handler: handler)
         self.access = access
+        self.scope = scope
         self.limit = limit
         description = Description(
             summary: summary, segments: segments ?? [:], query: query ?? [:], headers: headers ?? [:], body: body,
@@ -58,6 +65,17 @@ public struct Route: Sendable {
         self.method = method
         self.path = path
         self.handler = handler
+    }
+
+    static let formType = "application/x-www-form-urlencoded"
+
+    var takesBearer: Bool { scope != nil || access == .bearer }
+
+    /// The route, which sends a browser to a page with the same query, signed in or not.
+    func leadingBrowsers(to page: String) -> Route {
+        var route = self
+        route.page = page
+        return route
     }
 }
 

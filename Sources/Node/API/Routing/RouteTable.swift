@@ -36,27 +36,47 @@ public final class RouteTable {
     }
 
     private func add(_ route: Route) {
-        let authenticator = authenticator
-        let limits = limits
-        router.on(RouterPath("/api" + route.path), method: route.method) { http, context in
-            let credential = try await Self.credential(of: http.head, access: route.access, context, authenticator)
-            let request = APIRequest(http: http, context: context, credential: credential, limits: limits).rechecking {
-                if let credential, try await authenticator.isRevoked(credential, of: http.head) {
-                    throw APIError.unauthorized
-                }
+        router.on(RouterPath("/api" + route.path), method: route.method) { [authenticator, limits] http, context in
+            if let page = route.page, http.headers.acceptsHTML, http.headers[.authorization] == nil {
+                let location = page + (http.uri.query.map { "?" + $0 } ?? "")
+                return APIResponse(status: 302, headers: [.location: location]).response()
             }
-            let now = Date().timeIntervalSince1970
-            let verdict = await limits.admit(
-                bucket: route.limit, credential: credential, address: context.clientAddress,
-                major: Self.majorParameter(context), at: now)
-            switch verdict {
-            case .refused(let response):
-                return response.response()
-            case .admitted(let admission):
-                var response = try await Self.respond(request, route.handler)
-                admission.mark(&response.headers, at: now)
-                return response.response()
+            var response: APIResponse
+            do {
+                response = try await Self.admit(http, to: route, context, authenticator, limits)
+            } catch let error as APIError {
+                response = .refusal(error)
             }
+            // For applications that run in a browser. With `*`, a browser shows no answer to a request that had cookies.
+            if route.access == .client || route.takesBearer && http.headers[.authorization] != nil {
+                response.headers[.accessControlAllowOrigin] = "*"
+            }
+            return response.response()
+        }
+    }
+
+    /// Checks the caller and the limits, and then runs the handler.
+    private static func admit(
+        _ http: Request, to route: Route, _ context: FluxRequestContext, _ authenticator: any Authenticator,
+        _ limits: RateLimitGate
+    ) async throws -> APIResponse {
+        let credential = try await credential(of: http.head, for: route, context, authenticator)
+        let request = APIRequest(http: http, context: context, credential: credential, limits: limits).rechecking {
+            if let credential, try await authenticator.isRevoked(credential, of: http.head) {
+                throw APIError.unauthorized
+            }
+        }
+        let now = Date().timeIntervalSince1970
+        let verdict = await limits.admit(
+            bucket: route.limit, credential: credential, address: context.clientAddress,
+            major: majorParameter(context), at: now)
+        switch verdict {
+        case .refused(let response):
+            return response
+        case .admitted(let admission):
+            var response = try await respond(request, route.handler)
+            admission.mark(&response.headers, at: now)
+            return response
         }
     }
 
@@ -87,13 +107,21 @@ public final class RouteTable {
     }
 
     private static func credential(
-        of head: HTTPRequest, access: Access, _ context: FluxRequestContext, _ authenticator: any Authenticator
+        of head: HTTPRequest, for route: Route, _ context: FluxRequestContext, _ authenticator: any Authenticator
     ) async throws -> Credential? {
-        if case .anyone = access { return nil }
-        guard let credential = try await authenticator.authenticate(head, from: context.clientAddress) else {
+        if route.access == .anyone || route.access == .client { return nil }
+        if route.takesBearer, let credential = try await authenticator.authenticateBearer(head) {
+            guard route.scope.map({ credential.bearer?.scopes.contains($0) == true }) ?? true else {
+                throw APIError.unauthorized
+            }
+            return credential
+        }
+        guard route.access != .bearer,
+            let credential = try await authenticator.authenticate(head, from: context.clientAddress)
+        else {
             throw APIError.unauthorized
         }
-        switch access {
+        switch route.access {
         case .person where credential.isBot: throw APIError.onlyPeople
         case .bot where !credential.isBot: throw APIError.onlyBots
         default: return credential

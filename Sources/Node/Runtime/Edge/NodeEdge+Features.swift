@@ -41,6 +41,7 @@ extension NodeEdge {
             ImportFeature(services: services, store: store, realtime: engine.realtime),
             WebhookFeature(services: services, database: database, outgoing: outgoing, publicOrigin: origin),
             ApplicationFeature(services: services, database: database, system: accounts, outgoing: outgoing),
+            OAuthFeature(services: services, system: accounts),
             InteractionFeature(
                 services: services, database: database, system: accounts, outgoing: outgoing, publicOrigin: origin),
             AccountFeature(

@@ -12,6 +12,7 @@ from datetime import datetime, timedelta, timezone
 
 from access_table import DM, GROUP, GUILD, HISTORY, LOSSES, PRIVATE_THREAD, STAFF, STAGE, TEXT, THREAD, VIEW, VOICE
 from client import TIMEOUT, Client, Gateway, until
+from dashboard import Dashboard
 from klipy import gif
 from machine import sql
 from test_groups import befriend
@@ -223,6 +224,21 @@ class Names:
     @per()
     def spare_app(self):
         return self.create("/applications", {"name": "Spare"})
+
+    @per()
+    def dashboard(self):
+        return Dashboard(self.boss).id
+
+    @per()
+    def stranger(self):
+        return self.scene.person()
+
+    newcomer = property(lambda self: self.stranger.id)
+
+    @per("member")
+    def join_token(self):
+        """It lets the member's bot add `newcomer`."""
+        return Dashboard(self.member, self.application).sign_in(self.stranger, "guilds.join").tokens["access_token"]
 
     @per()
     def spare_guild(self):

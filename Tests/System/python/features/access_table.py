@@ -144,6 +144,8 @@ ENTRIES = [
         entry(f"GET {C}/invites", STAFF),
         entry(f"POST {C}/invites", WRITE, {"unique": True}),
         entry(f"GET {C}/webhooks", STAFF),
+        entry("POST /oauth2/authorize", STAFF, {"webhook_channel_id": "{channel}"},
+              query="client_id={dashboard}&response_type=code&scope=webhook.incoming"),
         entry(f"POST {C}/webhooks", STAFF, {"name": "{secret}"}),
         entry("GET /webhooks/{webhook}", STAFF),
         entry("PATCH /webhooks/{webhook}", STAFF, {"name": "New"}),
@@ -221,6 +223,7 @@ ENTRIES = [
         entry(f"PUT {G}/lockdown", STAFF, {"joined_within_minutes": 0}),
         entry(f"DELETE {G}/lockdown", STAFF),
         entry("DELETE /invites/{code}", STAFF),
+        entry(f"PUT {G}/members/{{user}}", WRITE, {"access_token": "{join_token}"}, user="newcomer", by="bot"),
         entry("POST /oauth2/authorize", STAFF, {"guild_id": "{guild}", "permissions": "0", "authorize": True},
               query="client_id={spare_app}&scope=bot"),
         entry(f"GET {COMMANDS}", VIEW, by="bot", filters=True),
@@ -268,6 +271,18 @@ EVENTS = [
 ]
 
 # Routes (a path stands for all its methods, * for any text), opcodes and events without an entry, by reason.
+# The routes that each OAuth2 scope opens, beside GET /oauth2/@me. All others refuse an application's token.
+SCOPES = {
+    "identify": {"GET /users/@me"},
+    "connections": {"GET /users/@me/connections"},
+    "guilds": {"GET /users/@me/guilds"},
+    "guilds.members.read": {"GET /users/@me/guilds/{guild}/member"},
+    "applications.commands.update": {
+        f"{method} {commands}{one}" for commands in ("/applications/{application}/commands", COMMANDS)
+        for one, methods in (("", "GET PUT POST"), ("/{command}", "GET PATCH DELETE")) for method in methods.split()},
+    **dict.fromkeys(["email", "guilds.join", "applications.commands", "bot", "webhook.incoming"], set()),
+}
+
 EXEMPT = {
     "It concerns only the caller's own account.": """
         /auth/* /users/@me /users/@me/archive /users/@me/archive/{code} /users/@me/connections /users/@me/delete /users/@me/mfa/*
@@ -275,12 +290,13 @@ EXEMPT = {
         /users/@me/server /users/@me/settings /users/@me/guilds/{guild}/settings DELETE:/users/@me/relationships/{user}
         PATCH:/users/@me/relationships/{user} POST:/guilds /users/@me/mentions/{message} /users/@me/saved-messages/ids
         DELETE:/users/@me/saved-messages/{channel}/{message} RECENT_MENTION_DELETE SAVED_MESSAGE_CREATE SAVED_MESSAGE_DELETE
+        /oauth2/tokens /oauth2/tokens/{application}
         USER_UPDATE USER_SETTINGS_UPDATE USER_GUILD_SETTINGS_UPDATE USER_NOTE_UPDATE SESSIONS_REPLACE MESSAGE_ACK RELATIONSHIP_ADD
         RELATIONSHIP_UPDATE RELATIONSHIP_REMOVE op:3""",
     "It concerns only the caller's own application.": """
         /applications /applications/@me /applications/{application} /applications/{application}/bot /applications/{application}/bot/reset
         /applications/{application}/commands /applications/{application}/commands/{command} /oauth2/applications/@me
-        APPLICATION_COMMAND_PERMISSIONS_UPDATE""",
+        /applications/{application}/secret /oauth2/@me /oauth2/token /oauth2/token/revoke APPLICATION_COMMAND_PERMISSIONS_UPDATE""",
     "It is the same for everybody.": "/gateway /gateway/bot /gifs/provider /gifs/search /openapi.json /users/{user} ANNOUNCEMENT_UPDATE",
     "Its token or code is the permission, and no member owns that.": """
         GET:/invites/{code} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/github /webhooks/{webhook}/{token}/slack

@@ -10,6 +10,7 @@ import pyotp
 from client import Client, Gateway
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec
+from dashboard import REDIRECT, Dashboard
 from test_groups import befriend
 
 EMBED = {"title": "Title", "description": "Text", "url": "http://127.0.0.1/", "image": {"url": "http://127.0.0.1/a.png"},
@@ -64,6 +65,8 @@ class World:
     room = made("/guilds/{guild}/channels", {"name": "room", "type": 2})
     bot = functools.cached_property(lambda self: self.owner.make_bot(self.guild))
     hook = functools.cached_property(lambda self: self.owner.post(f"/channels/{self.channel}/webhooks", {"name": "Hook"}))
+    dashboard = functools.cached_property(lambda self: Dashboard(self.owner, self.application))
+    bearer = functools.cached_property(lambda self: self.dashboard.sign_in(self.member, "identify guilds.join"))
     application = property(lambda self: self.bot.id)
     webhook = property(lambda self: self.hook["id"])
     token = property(lambda self: self.hook["token"])
@@ -212,7 +215,8 @@ BODIES = {
     "PATCH /admin/reports/{report}": lambda w: {"note": "Seen"},
     "POST /applications": lambda w: {"name": fresh()},
     "PATCH /applications/@me": lambda w: Valid({"description": "Hello"}, by="bot"),
-    "PATCH /applications/{application}": lambda w: {"description": "Hello"},
+    "PATCH /applications/{application}": lambda w: {"description": "Hello", "redirect_uris": [REDIRECT]},
+    "PUT /guilds/{guild}/members/{user}": lambda w: Valid({"access_token": w.bearer.tokens["access_token"], "nick": "Ada"}, by="bot"),
     "PATCH /applications/{application}/bot": lambda w: {"username": fresh()},
     "POST /oauth2/authorize": lambda w: Valid({"guild_id": w.guild, "authorize": True}, query=f"client_id={w.application}&scope=bot"),
     "POST /guilds/{guild}/channels": lambda w: {"name": "room", "permission_overwrites": [{"id": w.role, "type": 0, "deny": "4096"}]},
@@ -309,6 +313,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /guilds/{guild}/templates /guilds/{guild}/threads/active /channels/{channel}/threads/active
         /guilds/{guild}/vanity-url /guilds/{guild}/voice-states/{user}
         /guilds/{guild}/webhooks /invites/{code} /oauth2/applications/@me /oauth2/authorize /openapi.json /soundboard-default-sounds
+        /oauth2/@me /oauth2/tokens
         /stage-instances/{channel} /sticker-packs /users/@me /users/@me/archive/{code} /users/@me/channels /users/@me/connections
         /users/@me/guilds /users/@me/guilds/{guild}/member /users/@me/mentions /users/@me/notes/{user} /users/@me/push
         /users/@me/relationships /users/@me/security /users/@me/server /users/@me/settings /users/{user} /users/{user}/profile
@@ -319,6 +324,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /admin/users/{user}/logout /applications/{application}/bot /applications/{application}/bot/reset /auth/logout /auth/oidc/start
         /auth/verify/resend /channels/{channel}/polls/{message}/expire /channels/{channel}/thread-members/{user} /channels/{channel}/typing
         /guilds/{guild}/delete /guilds/{guild}/imported-authors/{author}/claims/{user}/confirm /invites/{code} /users/@me/push/test
+        /applications/{application}/secret
     """,
     "DELETE": """
         /admin/address-bans /admin/announcement /admin/channels/{channel}/messages/{message} /admin/files /admin/guilds/{guild}
@@ -332,7 +338,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /guilds/{guild}/stickers/{sticker}
         /guilds/{guild}/members/{user} /guilds/{guild}/members/{user}/roles/{role} /guilds/{guild}/roles/{role} /invites/{code}
         /stage-instances/{channel} /users/@me/guilds/{guild} /users/@me/notices/{notice} /users/@me/push /users/@me/relationships/{user}
-        /users/@me/mentions/{message} /users/@me/saved-messages/{channel}/{message}
+        /users/@me/mentions/{message} /users/@me/saved-messages/{channel}/{message} /oauth2/tokens/{application}
         /webhooks/{webhook} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/messages/{message}
     """,
     "PUT": """
@@ -342,6 +348,12 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /users/@me/saved-messages/{channel}/{message}
     """,
 }.items() for path in paths.split()}
+
+# The routes that take a form instead of JSON, with a form that reaches the handler.
+FORMS = {
+    "POST /oauth2/token": {"grant_type": "client_credentials", "scope": "identify"},
+    "POST /oauth2/token/revoke": {"token": "x"},
+}
 
 # A client's payloads, by the names of `GatewayOpcode`: the number and the body. None stands for one whose body is never parsed.
 GATEWAY = {

@@ -10,10 +10,13 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 from types import SimpleNamespace
 
+import httpx
 import pytest
 from access_scene import KEEPER, Names, Scene
-from access_table import ANYWHERE, DM, ENTRIES, EVENTS, EXEMPT, GROUP, GUILD, GUILD_CHATS, HISTORY, LAST_ENTRIES, LOSSES, VIEW
+from access_table import ANYWHERE, DM, ENTRIES, EVENTS, EXEMPT, GROUP, GUILD, GUILD_CHATS, HISTORY, LAST_ENTRIES, LOSSES, SCOPES, VIEW
 from client import Client
+from dashboard import Dashboard
+from websockets.exceptions import ConnectionClosed
 
 SOURCES = Path(__file__).parents[4] / "Sources"
 EVENT_NEEDS = {name: (places, need) for places, need, names in EVENTS for name in names.split()}
@@ -222,3 +225,35 @@ def test_a_deleted_account_is_refused_everywhere(run, operations):
 def test_a_guilds_owner_is_no_administrator(run, operations):
     for method, path in (re.sub(r"\{\w+\}", "1", route).split() for route in operations if " /admin/" in route):
         assert run.scene.owner.refusal(method, path) == (403, 50013), path
+
+
+def test_an_oauth2_token_opens_only_the_routes_of_its_scopes(cluster, club, operations):
+    """The tokens are those of an administrator, who may do everything."""
+    owner, app = club.owner, Dashboard(club.owner)
+    httpx.patch(f"{cluster.nodes[0].admin_url}/admin/v1/users/{owner.id}", json={"administrator": True}, headers={"X-Flux-Admin": "1"},
+                trust_env=False).raise_for_status()
+    assert set(owner.get(f"/applications/{app.id}")["eligible_oauth2_scopes"]) == set(SCOPES)
+    own = "applications.commands.update"
+
+    def sign_in(scope):
+        return app.own_token(own) if scope == own else app.sign_in(owner, scope, {"guild_id": club.guild, "webhook_channel_id": club.channel})
+
+    def opened(bearer, routes):
+        return {route for route in routes if bearer.request(*re.sub(r"\{\w+\}", "1", route).split()).status_code != 401}
+
+    # The others look at no credential.
+    guarded = [route for route, operation in operations.items() if operation["security"]]
+    for_people = set(SCOPES) - {own}
+    everything = sign_in(" ".join(for_people))
+    assert opened(everything, guarded) == {"GET /oauth2/@me"}.union(*(SCOPES[scope] for scope in for_people))
+    assert opened(sign_in(own), guarded) == {"GET /oauth2/@me"} | SCOPES[own]
+    for scope in for_people:
+        assert opened(sign_in(scope), set().union(*SCOPES.values())) == SCOPES[scope], scope
+
+    token = everything.tokens["access_token"]
+    for headers in {"Authorization": token}, {"Authorization": f"Bot {token}"}, {"Cookie": f"flux_access={token}"}:
+        assert Client(owner.url).refusal("GET", "/users/@me", headers=headers) == (401, 0)
+    for client in everything, Client(owner.url, token):
+        with pytest.raises(ConnectionClosed) as closed:
+            client.connect()
+        assert closed.value.rcvd.code == 4004

@@ -16,7 +16,7 @@ import pytest
 from client import TIMEOUT, Client
 from conftest import OPTIONS
 from costly import KEYS, MARKS, OPCODES, TEXTS, Opcode, Route, character, encoded
-from costly_routes import BODIES, GATEWAY, GATEWAY_DOWN, MESSAGES, VOICE, VOICE_DOWN, WITHOUT_BODY, World, fresh
+from costly_routes import BODIES, FORMS, GATEWAY, GATEWAY_DOWN, MESSAGES, VOICE, VOICE_DOWN, WITHOUT_BODY, World, fresh
 from nodes import Cluster
 
 SOURCES = Path(__file__).parents[4] / "Sources"
@@ -116,7 +116,7 @@ def cases_of(path):
 
 def test_every_route_and_opcode_has_an_entry(document):
     operations = {f"{method.upper()} {path}": one for path, item in document["paths"].items() for method, one in item.items()}
-    assert {name for name, one in operations.items() if "requestBody" in one} == set(BODIES)
+    assert {name for name, one in operations.items() if "requestBody" in one} == {*BODIES, *FORMS}
     assert {name for name, one in operations.items() if "requestBody" not in one} == WITHOUT_BODY
     assert cases_of("Node/Gateway/Connection/GatewayOpcode.swift") == {*GATEWAY, *GATEWAY_DOWN}
     assert cases_of("Engine/Media/Signalling/MediaRequest.swift") == {*VOICE, *VOICE_DOWN} - {"heartbeat"}
@@ -136,6 +136,19 @@ def test_a_route(node, shared_world, document, name):
 def test_every_field_of_a_route(world, document, name):
     route = reached(world, name, document)
     check_route(route, [route.whole_inputs()[-1], *route.field_inputs()])
+
+
+@pytest.mark.parametrize("name", FORMS)
+def test_a_form(node, shared_world, name):
+    def send(field, text):
+        return lambda: shared_world.dashboard.ask(name.split()[1], **{**FORMS[name], field: text})
+
+    near = character(MARKS) * 8
+    assert send("extra", "x")().is_success
+    for field in *FORMS[name], "client_id", "client_secret":
+        assert check_cost(node, f"{name} {field}", lambda: send(field, near), lambda: send(field, "é" * len(near))).status_code < 500
+        for beyond in character(MARKS + 1), "x" * 16_384:
+            assert send(field, beyond)().json()["error"] == "invalid_request"
 
 
 def check_opcode(opcode, inputs, must_pass):
@@ -166,7 +179,7 @@ def test_queries_and_paths(node, shared_world, document):
     for name in sorted(WITHOUT_BODY):
         method, path = name.split()
         operation = document["paths"][path][method.lower()]
-        client = w.bot if operation["security"] == [{"bot": []}] else w.owner
+        client = w.bot if operation["security"] == [{"bot": []}] else w.bearer if operation["security"] == [{"oauth2": []}] else w.owner
         ids = {key: "1" for key in re.findall(r"{(\w+)}", path) if key not in ("guild", "channel", "user", "message")}
         answer = client.request(method, f"{w.fill(path, **ids)}?extra={quote(character(MARKS + 1))}")
         assert answer.status_code == 400 and "extra" in answer.json()["errors"], name

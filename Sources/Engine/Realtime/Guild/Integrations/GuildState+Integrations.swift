@@ -5,16 +5,17 @@ import FluxCore
 extension GuildState {
     mutating func plan(_ operation: IntegrationOperation, _ request: GuildRequest) throws(APIError) -> GuildPlan {
         switch operation {
-        case .createWebhook(let channelID, let token, let origin):
+        case .createWebhook(let channelID, let token, let origin, let application):
             try requireWebhookHome(channelID, request)
             guard let creator = members[request.callerID]?.user else { throw .missingAccess }
             var reader = request.reader
             let name = reader.require("name", reader.name("name", Webhook.nameLength)) ?? ""
             let face = WebhookProfile(name: name, avatar: reader.imageHash("avatar").value)
             try reader.finish()
-            let webhook = Webhook(
+            var webhook = Webhook(
                 id: try request.mint(), guildID: guild.id, channelID: channelID, creator: creator, face: face,
                 token: token)
+            webhook.grantedTo = application
             return try put(webhook, over: nil, origin: origin, request)
         case .updateWebhook(let id, let origin):
             let old = try webhookToManage(id, request)

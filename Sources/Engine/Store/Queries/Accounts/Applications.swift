@@ -18,13 +18,28 @@ public struct Applications: Sendable {
                 Queries.insert,
                 Self.parameters(application) + [
                     .timestamp(application.createdAt), application.signingKey.map(SQLValue.bytes) ?? .null,
+                    .textArray(application.redirectURIs), .bool(application.isPublicClient),
                 ]),
         ])
     }
 
-    /// The application's new state.
+    /// The application's new state, without its keys and its OAuth2 settings.
     public func update(_ application: Application) async throws(StoreError) {
         try await database.run(Statement(Queries.update, Self.parameters(application)))
+    }
+
+    /// Changes the OAuth2 settings that are not nil. It is apart from `update`, so that no other change brings a removed redirect back.
+    public func setClient(redirectURIs: [String]?, isPublic: Bool?, of id: ApplicationID) async throws(StoreError) {
+        let values = [redirectURIs.map { SQLValue.textArray($0) }, isPublic.map(SQLValue.bool)]
+        try await database.run(Statement(Queries.setClient, [.id(id)] + values.map { $0 ?? .null }))
+    }
+
+    /// Sets the hash of the client secret, and revokes the tokens of client credentials.
+    public func setSecret(hash: [UInt8], of id: ApplicationID) async throws(StoreError) {
+        try await database.transaction([
+            Statement(Queries.setSecret, [.id(id), .bytes(hash)]),
+            Statement(OAuthGrants.Queries.delete, [.id(id), .id(id)]),
+        ])
     }
 
     /// Gives an application a pair of keys, unless it has one.
@@ -32,7 +47,7 @@ public struct Applications: Sendable {
         try await database.run(Statement(Queries.setKeys, [.id(id), .bytes(signing), .text(verify)]))
     }
 
-    /// Removes an application and its token. Its bot user stays, because messages name it.
+    /// Removes an application, its token and its grants. Its bot user stays, because messages name it.
     public func delete(_ id: ApplicationID) async throws(StoreError) {
         try await database.run(Statement(Queries.delete, [.id(id)]))
     }
@@ -68,6 +83,11 @@ public struct Applications: Sendable {
         try await database.run(Statement(Queries.guildCount, [.id(botID)])).first?.integer(0) ?? 0
     }
 
+    /// How many people have authorised the application.
+    public func authorizationCount(of id: ApplicationID) async throws(StoreError) -> Int {
+        try await database.run(Statement(Queries.authorizationCount, [.id(id)])).first?.integer(0) ?? 0
+    }
+
     private static func parameters(_ application: Application) -> [SQLValue] {
         [
             .id(application.id), .id(application.ownerID), .bool(application.isPublic), .text(application.name),
@@ -76,25 +96,29 @@ public struct Applications: Sendable {
         ]
     }
 
-    private static func read(_ row: Row) throws(StoreError) -> Application {
+    static func read(_ row: Row) throws(StoreError) -> Application {
         var application = Application(
             id: try row.id(0), name: try row.text(3), description: try row.text(4), icon: try row.optionalText(5),
             ownerID: try row.id(1), isPublic: try row.bool(2), verifyKey: try row.text(6),
             interactionsEndpointURL: try row.optionalText(7), createdAt: try row.timestamp(8))
         application.signingKey = try row.optionalBytes(9)
+        application.redirectURIs = try row.texts(10)
+        application.isPublicClient = try row.bool(11)
+        application.secretHash = try row.optionalBytes(12)
         return application
     }
 
     enum Queries {
         static let columns = """
-            id, owner_id, bot_public, name, description, icon, verify_key, interactions_endpoint_url, created_at, signing_key
+            id, owner_id, bot_public, name, description, icon, verify_key, interactions_endpoint_url, created_at, signing_key,
+            redirect_uris, public_client, secret_hash
             """
         static let types: [SQLType] = [.int8, .int8, .bool, .text, .text, .text, .text, .text]
 
         static let insert = PreparedQuery(
             "applications.insert",
-            "INSERT INTO applications (\(columns)) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)",
-            types + [.timestamptz, .bytea])
+            "INSERT INTO applications (\(columns)) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, NULL)",
+            types + [.timestamptz, .bytea, .textArray, .bool])
 
         static let update = PreparedQuery(
             "applications.update",
@@ -103,6 +127,15 @@ public struct Applications: Sendable {
                 verify_key = $7, interactions_endpoint_url = $8
             WHERE id = $1
             """, types)
+
+        static let setClient = PreparedQuery(
+            "applications.setClient",
+            """
+            UPDATE applications SET redirect_uris = coalesce($2, redirect_uris), public_client = coalesce($3, public_client) WHERE id = $1
+            """, [.int8, .textArray, .bool])
+
+        static let setSecret = PreparedQuery(
+            "applications.setSecret", "UPDATE applications SET secret_hash = $2 WHERE id = $1", [.int8, .bytea])
 
         static let setKeys = PreparedQuery(
             "applications.setKeys",
@@ -135,5 +168,9 @@ public struct Applications: Sendable {
 
         static let guildCount = PreparedQuery(
             "applications.guildCount", "SELECT count(*) FROM members WHERE user_id = $1", [.int8])
+
+        static let authorizationCount = PreparedQuery(
+            "applications.authorizationCount",
+            "SELECT count(*) FROM oauth_grants WHERE application_id = $1 AND user_id <> $1", [.int8])
     }
 }

@@ -26,6 +26,11 @@ public struct SignInMethods: Sendable {
 
     public init(_ database: Database) { self.database = database }
 
+    /// Whether the person has shown that this very address is theirs.
+    public func isVerified(_ email: String?, of userID: UserID) async throws(StoreError) -> Bool {
+        try await !database.run(Statement(Queries.isVerified, [.id(userID), .text(email)])).isEmpty
+    }
+
     /// All empty for an unknown user.
     public func summary(of userID: UserID) async throws(StoreError) -> Summary {
         let answers = try await database.transaction(
@@ -103,6 +108,9 @@ public struct SignInMethods: Sendable {
             """, [.text, .text, .int8])
 
         static let unlink = PreparedQuery("signIn.unlink", "DELETE FROM identities WHERE user_id = $1", [.int8])
+
+        static let isVerified = PreparedQuery(
+            "signIn.isVerified", "SELECT 1 FROM verified_emails WHERE user_id = $1 AND email = $2", [.int8, .text])
 
         static let verify = PreparedQuery(
             "signIn.verify",

@@ -28,16 +28,18 @@ public struct Webhooks: Sendable {
 
     private static func read(_ rows: Rows) throws(StoreError) -> [Webhook] {
         try rows.map { row throws(StoreError) in
-            Webhook(
+            var webhook = Webhook(
                 id: try row.id(0), guildID: try row.id(1), channelID: try row.id(2),
-                creator: try UserRow.read(row, from: 6),
+                creator: try UserRow.read(row, from: 7),
                 face: WebhookProfile(name: try row.text(3), avatar: try row.optionalText(4)), token: try row.text(5))
+            webhook.grantedTo = try row.optionalID(6)
+            return webhook
         }
     }
 
     enum Queries {
         private static let standing = """
-            SELECT w.id, w.guild_id, w.channel_id, w.name, w.avatar, w.token, \(UserRow.columns)
+            SELECT w.id, w.guild_id, w.channel_id, w.name, w.avatar, w.token, w.application_id, \(UserRow.columns)
             FROM webhooks w JOIN users u ON u.id = w.creator_id
                 JOIN channels c ON c.id = w.channel_id AND c.deleted_at IS NULL
                 JOIN guilds g ON g.id = w.guild_id AND g.deleted_at IS NULL
@@ -49,9 +51,9 @@ public struct Webhooks: Sendable {
         static let insert = PreparedQuery(
             "webhooks.insert",
             """
-            INSERT INTO webhooks (id, guild_id, channel_id, creator_id, name, avatar, token) VALUES ($1, $2, $3, $4, $5, $6, $7)
-            ON CONFLICT DO NOTHING
-            """, [.int8, .int8, .int8, .int8, .text, .text, .text])
+            INSERT INTO webhooks (id, guild_id, channel_id, creator_id, name, avatar, token, application_id)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING
+            """, [.int8, .int8, .int8, .int8, .text, .text, .text, .int8])
 
         static let update = PreparedQuery(
             "webhooks.update", "UPDATE webhooks SET channel_id = $2, name = $3, avatar = $4 WHERE id = $1",
@@ -77,7 +79,7 @@ extension Statement {
             Webhooks.Queries.insert,
             [
                 .id(webhook.id), .id(webhook.guildID), .id(webhook.channelID), .id(webhook.creator.id),
-                .text(webhook.face.name), .text(webhook.face.avatar), .text(webhook.token),
+                .text(webhook.face.name), .text(webhook.face.avatar), .text(webhook.token), .id(webhook.grantedTo),
             ])
     }
 

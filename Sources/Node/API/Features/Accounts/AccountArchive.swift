@@ -60,6 +60,12 @@ struct AccountArchive {
             writer.field("issuer", identity.issuer)
             writer.field("subject", identity.subject)
         }
+        writer.objects("authorized_apps", try await OAuthGrants(system.database).list(of: userID)) { grant, writer in
+            writer.field("id", grant.application.id)
+            writer.field("name", grant.application.name)
+            writer.field("scopes", grant.scopes.names)
+            writer.field("authorized_at", grant.createdAt)
+        }
         writer.key("messages")
         writer.beginArray()
         return writer.bytes

@@ -1,6 +1,7 @@
 import FluxCommands
 import FluxCore
 import FluxSecurity
+import FluxStore
 import HTTPTypes
 
 /// Finds out who sends a request or opens a gateway session: a bot by its token, a person by an access token in the
@@ -9,12 +10,16 @@ public struct AccountAuthenticator: Authenticator {
     private let tokens: AccessTokens
     private let ended: EndedLogins
     private let bots: BotCredentials
+    private let oauth: OAuthTokens
     private let origin: PublicOrigin
 
-    public init(tokens: AccessTokens, ended: EndedLogins, bots: BotCredentials, origin: PublicOrigin) {
+    public init(
+        tokens: AccessTokens, ended: EndedLogins, bots: BotCredentials, oauth: OAuthTokens, origin: PublicOrigin
+    ) {
         self.tokens = tokens
         self.ended = ended
         self.bots = bots
+        self.oauth = oauth
         self.origin = origin
     }
 
@@ -31,7 +36,16 @@ public struct AccountAuthenticator: Authenticator {
         return credential
     }
 
+    public func authenticateBearer(_ head: HTTPRequest) async throws -> Credential? {
+        guard let token = Self.oauthToken(in: head) else { return nil }
+        guard let access = try await oauth.access(token.hash) else { throw APIError.unauthorized }
+        return Credential(userID: access.userID, isBot: false, bearer: access)
+    }
+
     public func isRevoked(_ credential: Credential, of head: HTTPRequest) async throws -> Bool {
+        if credential.bearer != nil, let token = Self.oauthToken(in: head) {
+            return try await oauth.access(token.hash) == nil
+        }
         if let loginID = credential.loginID { return ended.contains(loginID) }
         return try await self.credential(ofHeader: head.headerFields[.authorization] ?? "") == nil
     }
@@ -74,6 +88,14 @@ public struct AccountAuthenticator: Authenticator {
     private func person(_ token: String) async throws -> Credential? {
         guard let claims = try await tokens.verify(token), !ended.contains(claims.loginID) else { return nil }
         return Credential(userID: claims.userID, isBot: false, loginID: claims.loginID)
+    }
+
+    /// Nil for a person's own token, which may have the same scheme.
+    private static func oauthToken(in head: HTTPRequest) -> OAuthToken? {
+        guard let (scheme, text) = head.headerFields[.authorization].flatMap(split), scheme == "bearer" else {
+            return nil
+        }
+        return OAuthToken(text)
     }
 
     /// Scheme, in lower case, and token of `Scheme token`; nil without a space.

@@ -9,7 +9,7 @@ public struct AccountService: Sendable {
     private static let freshSeconds: Int64 = 600
 
     let secondFactor: SecondFactorService
-    private let methods: SignInMethods
+    let methods: SignInMethods
     private let tickets: AccountTickets
     private let users: Users
     private let accounts: Accounts

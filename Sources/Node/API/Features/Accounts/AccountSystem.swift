@@ -35,7 +35,8 @@ public struct AccountSystem: Sendable {
         tokens = AccessTokens(keys: SigningKeys(database), now: now)
         ended = EndedLogins(logins: Logins(database), now: now)
         bots = BotCredentials(applications: Applications(database), now: now)
-        authenticator = AccountAuthenticator(tokens: tokens, ended: ended, bots: bots, origin: origin)
+        authenticator = AccountAuthenticator(
+            tokens: tokens, ended: ended, bots: bots, oauth: OAuthTokens(database), origin: origin)
         logins = LoginService(
             database: database, hasher: hasher, tokens: tokens, ended: ended, revoker: revoker, mintID: mintID, now: now
         )

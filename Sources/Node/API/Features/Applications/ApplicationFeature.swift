@@ -10,12 +10,14 @@ public struct ApplicationFeature: Feature {
 
     private let endpoints: InteractionEndpoints
     private let services: Services
+    private let system: AccountSystem
 
     public init(services: Services, database: Database, system: AccountSystem, outgoing: OutgoingHTTP) {
         endpoints = InteractionEndpoints(outgoing: outgoing)
         applications = ApplicationService(
             database: database, system: system, owners: services.owners, directory: services.directory)
         self.services = services
+        self.system = system
     }
 
     public var routes: [Route] {
@@ -47,45 +49,39 @@ public struct ApplicationFeature: Feature {
         Route(
             .patch, "/applications/@me", "Change the bot's application", access: .bot, limit: .applicationCreate,
             body: .applicationEdit, response: .application
-        ) { request in
-            let own = try await applications.find(ofBot: request.caller.userID).application
-            var form = try await form(request)
-            // Only the owner decides who may install the bot.
-            form.isPublic = nil
-            let entry = try await applications.update(own.id, for: own.ownerID, form, endpoints: endpoints)
-            return APIResponse.writing { entry.write(to: &$0) }
-        }
+        ) { try await updateByBot($0) }
         ownerRoutes
         botRoutes
         absentRoutes
-        Route(
-            .get, "/oauth2/authorize", "Describe a bot to add", access: .person, query: ["client_id": .id],
-            response: [
-                "application": .application, "bot?": .user, "user": .user, "guilds": .list(.guildSummary),
-                "authorized": .bool,
-            ]
-        ) { try await describeAuthorization($0) }
-        Route(
-            .post, "/oauth2/authorize", "Add a bot to a guild", access: .person, limit: .guildChange,
-            query: ["client_id": .id, "scope?": .text],
-            body: ["guild_id": .id, "permissions?": .permissions, "authorize?": .bool], response: ["location": .text]
-        ) { try await authorize($0) }
+        AuthorizationRoutes(applications: applications, services: services, system: system).routes
     }
 
     @RouteBuilder private var ownerRoutes: [Route] {
         Route(
-            .get, "/applications/{application}", "Get an application", access: .person, response: .application
+            .get, "/applications/{application}", "Get an application", access: .user, response: .application
         ) { request in
-            let entry = try await applications.find(request.id("application"), for: request.caller.userID)
+            let entry = try await applications.find(ofBot: applications.own(request))
             return APIResponse.writing { entry.write(to: &$0) }
         }
         Route(
-            .patch, "/applications/{application}", "Change an application", access: .person, body: .applicationEdit,
+            .patch, "/applications/{application}", "Change an application", access: .user, limit: .guildChange,
+            body: .applicationEdit,
             response: .application
         ) { request in
+            if try request.caller.isBot {
+                _ = try await applications.own(request)
+                return try await updateByBot(request)
+            }
             let entry = try await applications.update(
                 request.id("application"), for: request.caller.userID, form(request), endpoints: endpoints)
             return APIResponse.writing { entry.write(to: &$0) }
+        }
+        Route(
+            .post, "/applications/{application}/secret", "Reset a client secret", access: .person,
+            limit: .applicationCreate, response: ["secret": .text]
+        ) { request in
+            let secret = try await applications.newSecret(request.id("application"), for: request.caller.userID)
+            return .secret(["secret": .string(secret.text)])
         }
         Route(.delete, "/applications/{application}", "Delete an application", access: .person) { request in
             try await applications.delete(request.id("application"), for: request.caller.userID)
@@ -131,75 +127,19 @@ public struct ApplicationFeature: Feature {
 
     private func form(_ request: APIRequest) async throws -> ApplicationForm {
         let body = try await services.body(of: request, pictures: ["icon"])
-        return try ApplicationForm(body)
+        return try ApplicationForm(body, allowsHTTP: !system.origin.isSecure)
     }
 
-    // MARK: Letting a bot in
-
-    /// Returns the details that a person is shown before they let a bot in.
-    private func describeAuthorization(_ request: APIRequest) async throws -> APIResponse {
-        let caller = try request.caller.userID
-        let entry = try await applications.find(toAuthorize: client(request), by: caller)
-        guard let user = try await services.directory.user(caller) else { throw APIError.unauthorized }
-        let guilds = try await boundedMap(try await services.directory.guilds(of: caller), concurrency: 16) { guild in
-            do {
-                return try await services.guildReply(.summary(withCounts: false), on: guild, request).body
-            } catch let error as APIError where error.status == 404 || error.status == 403 {
-                return []
-            }
-        }
-        return APIResponse.writing { writer in
-            writer.beginObject()
-            writer.key("application")
-            entry.write(to: &writer)
-            if let bot = entry.bot {
-                writer.key("bot")
-                bot.write(to: &writer)
-            }
-            writer.key("user")
-            user.write(to: &writer)
-            writer.key("guilds")
-            writer.beginArray()
-            for guild in guilds where !guild.isEmpty { writer.raw(guild) }
-            writer.endArray()
-            writer.field("authorized", false)
-            writer.endObject()
-        }
-    }
-
-    private func authorize(_ request: APIRequest) async throws -> APIResponse {
-        let caller = try request.caller.userID
-        let body = try await request.json()
-        let entry = try await applications.find(toAuthorize: client(request), by: caller)
-        guard body["authorize"]?.boolValue ?? true else { return location("?error=access_denied") }
-        let scopes = request.query["scope"]?.split(whereSeparator: { $0 == " " || $0 == "+" }) ?? []
-        guard scopes.contains("bot") else { return location("") }
-        guard let guild = body["guild_id"]?.snowflakeValue else {
-            throw APIError.form(["guild_id"], code: "BASE_TYPE_REQUIRED", message: "This field is required")
-        }
-        let permissions = body["permissions"].flatMap { $0.isNull ? nil : $0 }
-        guard let wanted = permissions.map({ Permissions(json: $0) }) ?? Permissions() else {
-            throw APIError.form(
-                ["permissions"], code: "NUMBER_TYPE_COERCE", message: "Value is not a set of permissions.")
-        }
-        try await applications.install(
-            entry, in: guild, permissions: wanted, by: caller, reason: request.auditLogReason)
-        return location("?guild_id=\(guild)&permissions=\(wanted.rawValue)")
-    }
-
-    private func client(_ request: APIRequest) throws(APIError) -> ApplicationID {
-        guard let id = try request.query.snowflake("client_id") else {
-            throw .form(["client_id"], code: "BASE_TYPE_REQUIRED", message: "This field is required")
-        }
-        return id
-    }
-
-    private func location(_ query: String) -> APIResponse {
-        APIResponse.writing { writer in
-            writer.beginObject()
-            writer.field("location", "/oauth2/authorized\(query)")
-            writer.endObject()
-        }
+    /// A change by the application's bot, which does not decide who may install it or where people are sent.
+    private func updateByBot(_ request: APIRequest) async throws -> APIResponse {
+        var form = try await form(request)
+        let own = try await applications.find(ofBot: request.caller.userID).application
+        guard form.redirectURIs ?? own.redirectURIs == own.redirectURIs,
+            form.isPublicClient ?? own.isPublicClient == own.isPublicClient
+        else { throw APIError.onlyPeople }
+        (form.isPublic, form.redirectURIs, form.isPublicClient) = (nil, nil, nil)
+        let entry = try await applications.update(own.id, for: own.ownerID, form, endpoints: endpoints)
+        return APIResponse.writing { entry.write(to: &$0) }
     }
 }
 

@@ -17,8 +17,11 @@ struct ApplicationForm: Sendable {
     let icon: Icon
     /// The address that gets the interactions. Null or an empty text sends them over the gateway again.
     let endpoint: BodyField<String>
+    var redirectURIs: [String]?
+    var isPublicClient: Bool?
 
-    init(_ body: JSON) throws(APIError) {
+    /// - Parameter allowsHTTP: for redirects beyond loopback.
+    init(_ body: JSON, allowsHTTP: Bool = false) throws(APIError) {
         var reader = FormReader(body)
         name = reader.optional("name") { text, complain in
             let name = text.withoutSpaceAround
@@ -50,5 +53,20 @@ struct ApplicationForm: Sendable {
             endpoint = body["interactions_endpoint_url"] == .none ? .absent : .null
         }
         try reader.check()
+        try readClient(body, allowsHTTP: allowsHTTP)
+    }
+
+    private mutating func readClient(_ body: JSON, allowsHTTP: Bool) throws(APIError) {
+        guard body.objectValue != nil else { return }
+        var reader = BodyReader(body)
+        isPublicClient = reader.bool("public_client").value
+        let list = reader.list("redirect_uris", count: 0...RedirectURI.perApplication)
+        let texts = (list.value ?? []).map { $0.stringValue ?? "" }
+        for (index, text) in texts.enumerated() {
+            guard let fault = RedirectURI.fault(of: text, allowsHTTP: allowsHTTP) else { continue }
+            reader.errors.add(["redirect_uris", String(index)], code: "URL_TYPE_INVALID_URL", message: fault)
+        }
+        try reader.finish()
+        if list.isPresent { redirectURIs = texts }
     }
 }

@@ -13,10 +13,12 @@ public struct ApplicationService: Sendable {
         var application: Application
         var owner: User
         var bot: User?
-        var guildCount: Int
+        var guildCount = 0
+        var authorizationCount = 0
 
         func write(to writer: inout JSONWriter) {
-            application.write(to: &writer, owner: owner, bot: bot, guildCount: guildCount)
+            application.write(
+                to: &writer, owner: owner, bot: bot, guildCount: guildCount, authorizationCount: authorizationCount)
         }
     }
 
@@ -55,9 +57,12 @@ public struct ApplicationService: Sendable {
             id: id, name: name, description: form.description ?? "", ownerID: ownerID, isPublic: form.isPublic ?? true,
             verifyKey: Hexadecimal.encode(key.publicKey.rawRepresentation), createdAt: moment)
         application.signingKey = key.rawRepresentation
+        if case .set(let icon) = form.icon { application.icon = icon }
+        application.redirectURIs = form.redirectURIs ?? []
+        application.isPublicClient = form.isPublicClient ?? false
         let bot = User(id: id, username: name, isBot: true, createdAt: moment)
         try await applications.create(application, bot: bot)
-        return Entry(application: application, owner: try await owner(ownerID), bot: bot, guildCount: 0)
+        return Entry(application: application, owner: try await owner(ownerID), bot: bot)
     }
 
     /// A person's own applications, by growing id.
@@ -67,30 +72,15 @@ public struct ApplicationService: Sendable {
         guard let owner = known[ownerID] else { throw APIError.unauthorized }
         var entries: [Entry] = []
         for application in found {
-            entries.append(
-                Entry(
-                    application: try await withKeys(application), owner: owner, bot: known[application.id],
-                    guildCount: try await applications.guildCount(of: application.id)))
+            entries.append(try await entry(of: withKeys(application), owner: owner, bot: known[application.id]))
         }
         return entries
     }
 
-    /// One application. 404/10002 where there is none, 403/50001 for everyone but its owner.
-    func find(_ id: ApplicationID, for ownerID: UserID) async throws -> Entry {
-        try await entry(of: try await owned(id, by: ownerID))
-    }
-
-    /// The application of a bot, for the bot itself.
+    /// The application of a bot, whoever asks. 404/10002 where there is none.
     func find(ofBot botID: UserID) async throws -> Entry {
         guard let application = try await applications.find(botID) else { throw APIError.unknownApplication }
         return try await entry(of: withKeys(application))
-    }
-
-    /// Any application, for a person who is asked to let its bot in.
-    func find(toAuthorize id: ApplicationID, by userID: UserID) async throws -> Entry {
-        guard let application = try await applications.find(id) else { throw APIError.unknownApplication }
-        guard application.isPublic || application.ownerID == userID else { throw APIError.missingAccess }
-        return try await entry(of: application)
     }
 
     /// Changes what the form names.
@@ -111,6 +101,11 @@ public struct ApplicationService: Sendable {
         case .set(let icon): application.icon = icon
         }
         try await applications.update(application)
+        if form.redirectURIs != nil || form.isPublicClient != nil {
+            try await applications.setClient(redirectURIs: form.redirectURIs, isPublic: form.isPublicClient, of: id)
+            application.redirectURIs = form.redirectURIs ?? application.redirectURIs
+            application.isPublicClient = form.isPublicClient ?? application.isPublicClient
+        }
         return try await entry(of: application)
     }
 
@@ -142,6 +137,14 @@ public struct ApplicationService: Sendable {
         return token
     }
 
+    /// A new client secret. The former one is void.
+    func newSecret(_ id: ApplicationID, for ownerID: UserID) async throws -> OAuthToken {
+        _ = try await owned(id, by: ownerID)
+        let secret = OAuthToken()
+        try await applications.setSecret(hash: secret.hash, of: id)
+        return secret
+    }
+
     /// The bot's changed profile, by its owner. The change goes the way of every change of a user.
     func updateBot(_ id: ApplicationID, for ownerID: UserID, _ body: JSON) async throws -> User {
         _ = try await owned(id, by: ownerID)
@@ -152,19 +155,10 @@ public struct ApplicationService: Sendable {
         return try await owner(id)
     }
 
-    /// Lets the bot into a guild, on behalf of a person who may manage that.
-    func install(
-        _ entry: Entry, in guild: GuildID, permissions: Permissions, by userID: UserID, reason: String?
-    ) async throws {
-        let command = GuildCommand(
-            caller: Caller(userID: userID, isBot: false), reason: reason, idempotencyKey: .random(in: 1 ... .max),
-            operation: .addBot(entry.application.id, permissions: permissions))
-        _ = try await owners.perform(command, on: guild)
-    }
-
-    /// The id of the application in a request's path, if the caller is its bot or its owner.
+    /// The id of the application in a request's path, if the caller is its bot or its owner. An OAuth2 token reaches only its own.
     func own(_ request: APIRequest) async throws -> ApplicationID {
         let (id, caller) = (try request.id("application"), try request.caller)
+        guard caller.bearer?.applicationID ?? id == id else { throw APIError.missingAccess }
         guard caller.isBot else { return try await owned(id, by: caller.userID).id }
         guard id == caller.userID else { throw APIError.missingAccess }
         return id
@@ -189,9 +183,14 @@ public struct ApplicationService: Sendable {
     private func entry(of application: Application) async throws -> Entry {
         let known = try await users.batch([application.ownerID, application.id])
         guard let owner = known[application.ownerID] else { throw APIError.unknownApplication }
-        return Entry(
-            application: application, owner: owner, bot: known[application.id],
-            guildCount: try await applications.guildCount(of: application.id))
+        return try await entry(of: application, owner: owner, bot: known[application.id])
+    }
+
+    private func entry(of application: Application, owner: User, bot: User?) async throws -> Entry {
+        Entry(
+            application: application, owner: owner, bot: bot,
+            guildCount: try await applications.guildCount(of: application.id),
+            authorizationCount: try await applications.authorizationCount(of: application.id))
     }
 
     private func owner(_ id: UserID) async throws -> User {

@@ -12,11 +12,14 @@ struct ApplicationCommandRoutes: Sendable {
             ("global", "/applications/{application}/commands"),
             ("guild", "/applications/{application}/guilds/{guild}/commands"),
         ] {
-            Route(.get, path, "List \(scope) commands", access: .user, response: .list(.command)) { request in
+            Route(
+                .get, path, "List \(scope) commands", access: .user, scope: .updateCommands, response: .list(.command)
+            ) { request in
                 .json(JSON.array(try await list(request).map(\.json)))
             }
             Route(
-                .put, path, "Replace \(scope) commands", access: .user, body: .list(.newCommand),
+                .put, path, "Replace \(scope) commands", access: .user, scope: .updateCommands,
+                body: .list(.newCommand),
                 response: .list(.command)
             ) { request in
                 let entries = try CommandDefinition.list(await request.json()).map {
@@ -25,19 +28,23 @@ struct ApplicationCommandRoutes: Sendable {
                 return .json(JSON.array(try await apply(.replace(entries), request).map(\.json)))
             }
             Route(
-                .post, path, "Create a \(scope) command", access: .user, body: .newCommand,
+                .post, path, "Create a \(scope) command", access: .user, scope: .updateCommands, body: .newCommand,
                 responses: [200: .command, 201: .command]
             ) { request in
                 let fresh = try services.owners.mintID()
                 let command = try await apply(.put(CommandDefinition(body: request.json()), fresh: fresh), request).last
                 return try respond(command, status: command?.id == fresh ? 201 : 200)
             }
-            Route(.get, path + "/{command}", "Get a \(scope) command", access: .user, response: .command) { request in
+            Route(
+                .get, path + "/{command}", "Get a \(scope) command", access: .user, scope: .updateCommands,
+                response: .command
+            ) { request in
                 let id = try request.id("command")
                 return try respond(await list(request).first { $0.id == id })
             }
             Route(
-                .patch, path + "/{command}", "Change a \(scope) command", access: .user, body: .commandEdit,
+                .patch, path + "/{command}", "Change a \(scope) command", access: .user, scope: .updateCommands,
+                body: .commandEdit,
                 response: .command
             ) { request in
                 try respond(
@@ -46,7 +53,8 @@ struct ApplicationCommandRoutes: Sendable {
                     )
                     .last)
             }
-            Route(.delete, path + "/{command}", "Delete a \(scope) command", access: .user) { request in
+            Route(.delete, path + "/{command}", "Delete a \(scope) command", access: .user, scope: .updateCommands) {
+                request in
                 _ = try await apply(.delete(request.id("command")), request)
                 return .noContent
             }

@@ -10,7 +10,10 @@ struct AbsentRoutes {
         fixed("/voice/regions", "List voice regions")
         fixed("/sticker-packs", "List sticker packs", ["sticker_packs": []], ["sticker_packs": .emptyList])
         fixed("/soundboard-default-sounds", "List default sounds")
-        fixed("/users/@me/connections", "List connected accounts", access: .person)
+        Route(
+            .get, "/users/@me/connections", "List connected accounts", access: .person, scope: .connections,
+            response: .emptyList
+        ) { _ in .json(JSON.array([])) }
         ofGuild("soundboard-sounds", "List sounds", ["items": []], ["items": .emptyList])
         ofGuild("scheduled-events", "List scheduled events")
         ofGuild("regions", "List a guild's voice regions")
@@ -22,9 +25,9 @@ struct AbsentRoutes {
     }
 
     private func fixed(
-        _ path: String, _ summary: String, access: Access = .user, _ json: JSON = [], _ schema: Schema = .emptyList
+        _ path: String, _ summary: String, _ json: JSON = [], _ schema: Schema = .emptyList
     ) -> Route {
-        Route(.get, path, summary, access: access, response: schema) { _ in .json(json) }
+        Route(.get, path, summary, access: .user, response: schema) { _ in .json(json) }
     }
 
     private func ofGuild(

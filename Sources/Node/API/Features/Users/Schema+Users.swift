@@ -15,6 +15,11 @@ extension Schema {
                 "mfa_enabled": .bool, "locale": .text, "verified": .bool, "email": .nullable(.text),
                 "bio": .text, "pronouns": .text,
             ]))
+    static let identifiedUser = named(
+        "IdentifiedUser",
+        .all(
+            .user,
+            ["mfa_enabled": .bool, "flags": .integer, "locale": .text, "verified?": .bool, "email?": .nullable(.text)]))
     static let profile = named(
         "Profile",
         [

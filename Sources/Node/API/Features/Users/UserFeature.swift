@@ -9,8 +9,12 @@ public struct UserFeature: Feature {
     public init(services: Services) { self.services = services }
 
     public var routes: [Route] {
-        Route(.get, "/users/@me", "Get the own user", access: .user, response: .ownUser) {
-            try await services.perform(.get, $0)
+        Route(
+            .get, "/users/@me", "Get the own user", access: .user, scope: .identify,
+            response: .either(.ownUser, .identifiedUser)
+        ) { request in
+            guard let bearer = try request.caller.bearer else { return try await services.perform(.get, request) }
+            return try await identify(request, withEmail: bearer.scopes.contains(.email))
         }
         Route(
             .patch, "/users/@me", "Change the own user", access: .user,
@@ -38,14 +42,17 @@ public struct UserFeature: Feature {
             query: ["with_mutual_guilds?": .bool, "with_mutual_friends?": .bool, "guild_id?": .id], response: .profile
         ) { try await profile($0) }
         Route(
-            .get, "/users/@me/guilds", "List own guilds", access: .user,
+            .get, "/users/@me/guilds", "List own guilds", access: .user, scope: .guilds,
             query: ["before?": .id, "after?": .id, "limit?": .range(1, 200), "with_counts?": .bool],
             response: .list(.guildSummary)
         ) { try await guilds($0) }
         Route(.delete, "/users/@me/guilds/{guild}", "Leave a guild", access: .user, limit: .guildChange) { request in
             try await services.perform(.leave, on: request.id("guild"), request)
         }
-        Route(.get, "/users/@me/guilds/{guild}/member", "Get the own member", access: .user, response: .member) {
+        Route(
+            .get, "/users/@me/guilds/{guild}/member", "Get the own member", access: .user, scope: .readMembers,
+            response: .member
+        ) {
             try await services.perform(.member($0.caller.userID), on: $0.id("guild"), $0)
         }
         Route(.get, "/users/@me/settings", "Get settings", access: .person, response: .settings) {
@@ -75,6 +82,23 @@ public struct UserFeature: Feature {
         RelationshipRoutes(services: services).routes
         MentionRoutes(services: services).routes
         SavedMessageRoutes(services: services).routes
+    }
+
+    /// The user as an application may see them.
+    private func identify(_ request: APIRequest, withEmail: Bool) async throws -> APIResponse {
+        let id = try request.caller.userID
+        guard let user = try await services.directory.user(id) else { throw APIError.unauthorized }
+        var shown = JSON.written { user.write(to: &$0) }.overlaid(with: [
+            "mfa_enabled": .bool(user.hasSecondFactor), "flags": JSON(Int(user.publicFlags)),
+            "locale": .string(user.locale),
+            "premium_type": 0,
+        ])
+        if withEmail {
+            // Applications match accounts by a verified address, so this is true only after a link was mailed to it.
+            let isVerified = try await services.accounts?.methods.isVerified(user.email, of: id) ?? false
+            shown = shown.overlaid(with: ["email": user.email.map(JSON.string) ?? .null, "verified": .bool(isVerified)])
+        }
+        return .json(shown)
     }
 
     /// Changes a person's account: their actor all but the password, once that is confirmed where it has to be.

@@ -66,8 +66,7 @@ public struct WebClient: Sendable {
 
     /// Whether a path is the client's to read: one of its own addresses, or any that a browser wants to show as a page.
     private static func isAddress(_ path: String, _ fields: HTTPFields) -> Bool {
-        addresses.contains(path.dropFirst().prefix { $0 != "/" })
-            || fields[values: .accept].contains { $0.lowercased().contains("text/html") }
+        addresses.contains(path.dropFirst().prefix { $0 != "/" }) || fields.acceptsHTML
     }
 
     private static let absent = APIResponse(

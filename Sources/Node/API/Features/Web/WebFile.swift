@@ -76,6 +76,9 @@ struct WebFile: Sendable {
 }
 
 extension HTTPFields {
+    /// Whether a browser wants to show the answer as a page.
+    var acceptsHTML: Bool { self[values: .accept].contains { $0.lowercased().contains("text/html") } }
+
     /// Whether the client takes a content coding (RFC 9110 12.5.3); only what it names counts.
     func accepts(coding: String) -> Bool {
         for item in self[values: .acceptEncoding].flatMap({ $0.lowercased().split(separator: ",") }) {

@@ -12,7 +12,7 @@ public struct WebhookFeature: Feature {
     private let messages: WebhookMessageRoutes
 
     /// 68 characters, as libraries expect when they parse a webhook's address.
-    private static let tokenBytes = 51
+    static func drawToken() -> String { SecureRandom.text(byteCount: 51) }
 
     public init(services: Services, database: Database, outgoing: OutgoingHTTP, publicOrigin: String) {
         self.services = services
@@ -75,8 +75,7 @@ public struct WebhookFeature: Feature {
         let channel = try request.id("channel")
         guard let guild = try await services.owners.guild(of: channel) else { throw APIError.notInDirectMessage }
         try await requireManager(of: channel, in: guild, request)
-        let token = SecureRandom.text(byteCount: Self.tokenBytes)
-        return try await perform(.createWebhook(channel, token: token, origin: origin), on: guild, request)
+        return try await perform(.createWebhook(channel, token: Self.drawToken(), origin: origin), on: guild, request)
     }
 
     private func update(_ request: APIRequest) async throws -> APIResponse {
