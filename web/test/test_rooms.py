@@ -110,7 +110,8 @@ def test_axe_finds_nothing_on_any_screen(server, people):
     direct = ada.call("POST", "/users/@me/channels", {"recipient_id": other})["id"]
     ada.call("POST", f"/channels/{direct}/messages", {"content": "Hello"})
     bot = ada.call("POST", "/applications", {"name": "Bulletin"})["id"]
-    pages = ["profile", "account", "logins", "privacy", "bots", f"bots/{bot}", "appearance", "notifications", "language", "keys"]
+    pages = ["profile", "account", "logins", "privacy", "authorized-apps", "bots", f"bots/{bot}", "appearance", "notifications",
+             "language", "keys"]
     rooms = ["overview", "roles", f"roles/{role}", f"roles/{guild}", "members", "channels", f"channels/{channel}", "emoji"]
     addresses = [
         f"/channels/{guild}/{channel}",

@@ -128,7 +128,7 @@ function AuthenticatedApp({ route, justLoggedIn }: { route: Route; justLoggedIn:
       );
     case "settings":
     case "guild-settings":
-    case "add-bot":
+    case "authorize":
       return (
         <Mounted>
           <SettingsScreen route={route} home={lastVisitedPath()} />

@@ -1,6 +1,7 @@
 import type { Id } from "../core/model/types";
 import type { Route } from "../core/routes";
-import { AddBot } from "../features/bots/add-bot";
+import { Authorize } from "../features/bots/authorize";
+import { AuthorizedApps } from "../features/bots/authorized-apps";
 import { Bots } from "../features/bots/bots";
 import { GuildSettings } from "../features/guild-settings/guild-settings";
 import { ShortcutList } from "../features/jump/shortcut-list";
@@ -8,7 +9,7 @@ import { ModerationMenu } from "../features/members/moderation";
 import { Settings } from "../features/settings/settings";
 
 interface SettingsScreenProps {
-  route: Extract<Route, { at: "settings" | "guild-settings" | "add-bot" }>;
+  route: Extract<Route, { at: "settings" | "guild-settings" | "authorize" }>;
   /** Where one goes back to. */
   home: string;
 }
@@ -17,17 +18,25 @@ interface SettingsScreenProps {
 export function SettingsScreen({ route, home }: SettingsScreenProps) {
   switch (route.at) {
     case "settings":
-      return <Settings page={route.page} home={home} keys={<ShortcutList />} bots={<Bots item={route.item} />} />;
+      return (
+        <Settings
+          page={route.page}
+          home={home}
+          keys={<ShortcutList />}
+          apps={<AuthorizedApps />}
+          bots={<Bots item={route.item} />}
+        />
+      );
     case "guild-settings": {
       const { guild, page, item } = route;
       const tools = (user: Id) => <ModerationMenu guild={guild} user={user} />;
       return <GuildSettings guild={guild} page={page} item={item} home={home} tools={tools} />;
     }
-    case "add-bot":
+    case "authorize":
       return (
         <main className="door">
           <div className="card">
-            <AddBot application={route.application} permissions={route.permissions} guild={route.guild} />
+            <Authorize key={route.query} query={route.query} />
           </div>
         </main>
       );

@@ -17,8 +17,7 @@ test("each place has an address that leads back to it", () => {
     { at: "settings", page: "bots", item: "7" },
     { at: "guild-settings", guild: "1", page: "roles", item: "5" },
     { at: "person", user: "9" },
-    { at: "add-bot", application: "4", permissions: "2048" },
-    { at: "add-bot", application: "4", permissions: "0", guild: "1" },
+    { at: "authorize", query: "client_id=4&redirect_uri=https://example.org/?a=%20" },
   ];
   for (const place of places) assert.deepEqual(parseRoute(routePath(place)), place, routePath(place));
 });
@@ -28,17 +27,15 @@ test("addresses are the ones that people know", () => {
   assert.equal(channelPath({ id: "2" }), "/channels/@me/2");
   assert.deepEqual(parseRoute("/channels/1/2/?from=mail#x"), { at: "channel", guild: "1", channel: "2" });
   assert.deepEqual(parseRoute("/oauth2/authorize?client_id=5&scope=bot&permissions=8"), {
-    at: "add-bot",
-    application: "5",
-    permissions: "8",
+    at: "authorize",
+    query: "client_id=5&scope=bot&permissions=8",
   });
 });
 
 test("what is no address leads nowhere", () => {
   const wrong = ["/x", "/channels", "/channels/you/2", "/channels/1/b", "/channels/1/2/3/4", "/invite", "/invite/a/b"];
   const more = [
-    "/oauth2/authorize",
-    "/oauth2/authorize?client_id=1&permissions=-1",
+    "/oauth2/token",
     "/guilds/1/settings",
     "/channels/1/2/threads",
     "/channels/@me/2/threads/3",

@@ -9,12 +9,12 @@ export type Route =
   | { at: "settings"; page?: string; item?: string }
   | { at: "guild-settings"; guild: Id; page?: string; item?: string }
   | { at: "person"; user: Id }
-  /** A bot asks to be put into a guild: what bot libraries print as its link. */
-  | { at: "add-bot"; application: Id; permissions: string; guild?: Id };
+  /** An application asks for consent, or its bot to be added to a guild. The server checks the query. */
+  | { at: "authorize"; query: string };
 
 /** Parses a path with its query. */
 export function parseRoute(url: string): Route {
-  const [path = "", query = ""] = url.split(/[?#]/);
+  const [path = ""] = url.split(/[?#]/);
   const parts = path.split("/").filter(Boolean).map(safeDecode);
   const [first, second, third, fourth, fifth] = parts;
   const length = parts.length;
@@ -39,13 +39,7 @@ export function parseRoute(url: string): Route {
   if (first === "settings" && length <= 3) return { at: "settings", ...omitUndefined({ page: second, item: third }) };
   if (first === "people" && isId(second) && length === 2) return { at: "person", user: second };
   if (first === "oauth2" && second === "authorize" && length === 2) {
-    const parameters = new URLSearchParams(query);
-    const application = parameters.get("client_id") ?? undefined;
-    const guild = parameters.get("guild_id") ?? undefined;
-    const permissions = parameters.get("permissions") ?? "0";
-    if (isId(application) && /^\d{1,20}$/.test(permissions)) {
-      return { at: "add-bot", application, permissions, ...omitUndefined({ guild: isId(guild) ? guild : undefined }) };
-    }
+    return { at: "authorize", query: /^[^#?]*\?([^#]*)/.exec(url)?.[1] ?? "" };
   }
   return { at: "nowhere" };
 }
@@ -77,11 +71,8 @@ export function routePath(route: Route): string {
       return joinPath("channels", route.guild, "settings", route.page, route.item);
     case "person":
       return joinPath("people", route.user);
-    case "add-bot": {
-      const query = new URLSearchParams({ client_id: route.application, scope: "bot", permissions: route.permissions });
-      if (route.guild) query.set("guild_id", route.guild);
-      return `/oauth2/authorize?${query}`;
-    }
+    case "authorize":
+      return `/oauth2/authorize?${route.query}`;
   }
 }
 

@@ -7,17 +7,28 @@ export interface Application {
   id: Id;
   name: string;
   bot?: User;
+  owner: User;
+  redirect_uris: string[];
+  public_client: boolean;
   verify_key: string;
   interactions_endpoint_url: string | null;
 }
 
 const key = "applications";
 
+const load = (signal: AbortSignal) => client.api.get<Application[]>("/applications", {}, signal);
+
 export function useApplications() {
-  return useQuery(key, (signal) => client.api.get<Application[]>("/applications", {}, signal));
+  return useQuery(key, load);
 }
 
-export function refreshApplications(): void {
+/** With `changed`, that one shows at once, so that the next change starts from it. */
+export function refreshApplications(changed?: Application): void {
+  const known = changed && client.queries.get(key, load).data;
+  if (known) {
+    const list = known.map((one) => (one.id === changed.id ? changed : one));
+    client.queries.set(key, list);
+  }
   client.queries.invalidate(key);
 }
 

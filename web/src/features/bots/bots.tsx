@@ -1,10 +1,10 @@
 import { useState } from "react";
 import { botStrings } from "strings/bot";
 import { errorMessage } from "../../core/i18n/error-messages";
+import { getStrings } from "../../core/i18n/strings";
 import type { Id } from "../../core/model/types";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
-import { Avatar } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { ConfirmButton } from "../../ui/confirm-button";
 import { copyToClipboard } from "../../ui/copy";
@@ -22,6 +22,9 @@ import { codeFor, type Library, libraries } from "./code";
 import { Endpoint } from "./endpoint";
 import { GuildSelect, useManagedGuilds } from "./guild-select";
 import { bitsOf, type Level, levels } from "./levels";
+import { OAuthSettings } from "./oauth-settings";
+import { ApplicationAvatar } from "./scopes";
+import { showSecret } from "./secret-dialog";
 
 const botsPath = (item?: Id) => routePath({ at: "settings", page: "bots", ...(item ? { item } : {}) });
 
@@ -44,7 +47,7 @@ export function Bots({ item }: { item: Id | undefined }) {
           {data.map((bot) => (
             <li key={bot.id}>
               <Link className="option" to={botsPath(bot.id)}>
-                <Avatar user={bot.bot ?? { id: bot.id, username: bot.name }} />
+                <ApplicationAvatar application={bot} />
                 <span dir="auto">
                   <b>{bot.name}</b>
                 </span>
@@ -80,7 +83,7 @@ function NewBot({ onClose }: { onClose(): void }) {
       refreshApplications();
       onClose();
       navigate(botsPath(application.id));
-      openDialog((close) => <Token token={token} onClose={close} />);
+      showToken(token);
     } catch (problem) {
       setError(`${t.notMade}: ${errorMessage(problem)}`);
       setBusy(false);
@@ -107,40 +110,20 @@ function NewBot({ onClose }: { onClose(): void }) {
   );
 }
 
-/** A token, this once. A press beside the dialog does not close it. */
-function Token({ token, onClose }: { token: string; onClose(): void }) {
-  const t = useStrings(botStrings);
-  return (
-    <Dialog title={t.token} onClose={onClose} ignoreBackdrop>
-      <p>{t.tokenOnce}</p>
-      <div className="invite-link">
-        <input
-          readOnly
-          aria-label={t.token}
-          value={token}
-          onFocus={(event) => event.currentTarget.select()}
-          data-autofocus
-        />
-        <Button onClick={() => copyToClipboard(token, t.tokenCopied)}>{t.tokenCopy}</Button>
-      </div>
-      <div className="answers">
-        <Button kind="plain" onClick={onClose}>
-          {t.tokenDone}
-        </Button>
-      </div>
-    </Dialog>
-  );
+function showToken(token: string): void {
+  const t = getStrings(botStrings);
+  showSecret(token, { title: t.token, warning: t.tokenOnce, copied: t.tokenCopied });
 }
 
 function Bot({ application }: { application: Application }) {
   const t = useStrings(botStrings);
-  const { id, name, bot } = application;
+  const { id, name } = application;
   const renew = async () => {
     let token = "";
     const isMade = await tryOrToast(t.tokenNotMade, async () => {
       token = await newToken(id);
     });
-    if (isMade && token) openDialog((close) => <Token token={token} onClose={close} />);
+    if (isMade && token) showToken(token);
     return isMade;
   };
   const remove = () =>
@@ -152,7 +135,7 @@ function Bot({ application }: { application: Application }) {
   return (
     <div className="sheet">
       <div className="start-line">
-        <Avatar user={bot ?? { id, username: name }} size="big" />
+        <ApplicationAvatar application={application} size="big" />
         <div>
           <h2 dir="auto">{name}</h2>
           <Link to={botsPath()}>{t.back}</Link>
@@ -160,6 +143,7 @@ function Bot({ application }: { application: Application }) {
       </div>
       <AddToGuild application={application} />
       <Code />
+      <OAuthSettings key={`oauth ${id}`} application={application} />
       <Endpoint key={id} application={application} />
       <section>
         <h2>{t.token}</h2>
@@ -183,7 +167,8 @@ function AddToGuild({ application: { id, name } }: { application: Application })
   const [chosen, setGuild] = useState<Id>();
   const [level, setLevel] = useState<Level>("talk");
   const guild = guilds.find((one) => one.id === chosen) ?? guilds[0];
-  const link = location.origin + routePath({ at: "add-bot", application: id, permissions: String(bitsOf[level]) });
+  const query = `client_id=${id}&scope=bot&permissions=${bitsOf[level]}`;
+  const link = location.origin + routePath({ at: "authorize", query });
   const put = () =>
     guild &&
     tryOrToast(t.notAdded, async () => {
@@ -208,7 +193,7 @@ function AddToGuild({ application: { id, name } }: { application: Application })
       />
       {guild && (
         <div className="short">
-          <GuildSelect value={guild.id} onChange={setGuild} />
+          <GuildSelect guilds={guilds} value={guild.id} onChange={setGuild} />
         </div>
       )}
       {guild && (

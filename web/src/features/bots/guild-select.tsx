@@ -18,9 +18,14 @@ export function useManagedGuilds() {
   );
 }
 
-export function GuildSelect({ value, onChange }: { value: Id; onChange(guild: Id): void }) {
+interface GuildSelectProps {
+  guilds: readonly { id: Id; name: string }[];
+  value: Id;
+  onChange(guild: Id): void;
+}
+
+export function GuildSelect({ guilds, value, onChange }: GuildSelectProps) {
   const t = useStrings(botStrings);
-  const guilds = useManagedGuilds();
   return (
     <Select
       label={t.where}

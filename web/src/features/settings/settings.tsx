@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { oauthStrings } from "strings/oauth";
 import { securityStrings } from "strings/security";
 import { settingsStrings } from "strings/settings";
 import { routePath } from "../../core/routes";
@@ -20,13 +21,15 @@ interface SettingsProps {
   home: string;
   /** Pages of other rooms. */
   keys: ReactNode;
+  apps: ReactNode;
   bots: ReactNode;
 }
 
 /** All that the person decides about themselves and this app. */
-export function Settings({ page, home, keys, bots }: SettingsProps) {
+export function Settings({ page, home, keys, apps, bots }: SettingsProps) {
   const t = useStrings(settingsStrings);
   const security = useStrings(securityStrings).title;
+  const appsTitle = useStrings(oauthStrings).apps;
   const contributed = useContributions("settings", { item: undefined });
   return (
     <SettingsLayout
@@ -43,6 +46,7 @@ export function Settings({ page, home, keys, bots }: SettingsProps) {
             { id: "security", label: security, icon: "check", view: () => <SecurityPage /> },
             { id: "logins", label: t.logins, icon: "screen", view: () => <LoginsPage /> },
             { id: "privacy", label: t.privacy, icon: "shield", view: () => <PrivacyPage /> },
+            { id: "authorized-apps", label: appsTitle, icon: "link", view: () => apps },
             { id: "bots", label: t.bots, icon: "bot", view: () => bots },
             ...contributed,
           ],

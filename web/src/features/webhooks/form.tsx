@@ -1,8 +1,8 @@
 import { useState } from "react";
 import { webhookStrings } from "strings/webhook";
 import { errorMessage } from "../../core/i18n/error-messages";
-import { Permission } from "../../core/model/permissions";
-import { ChannelType, type Id } from "../../core/model/types";
+import type { Id } from "../../core/model/types";
+import { webhookChannels } from "../../core/model/webhook-channels";
 import { client } from "../../core/start";
 import { Avatar } from "../../ui/avatar";
 import { Button } from "../../ui/button";
@@ -12,15 +12,8 @@ import { PictureField } from "../../ui/picture-field";
 import { useStrings } from "../../ui/strings";
 import { discordAddress, type Webhook, webhookAuthor } from "./webhook";
 
-const homes: readonly number[] = [ChannelType.text, ChannelType.news, ChannelType.voice];
-
 function channelChoices(guild: Id) {
-  return client.store
-    .channelsOf(guild)
-    .filter(
-      ({ id, type }) => homes.includes(type) && client.store.permissions({ channel: id }) & Permission.manageWebhooks,
-    )
-    .map(({ id, name }) => ({ value: id, label: `#${name}` }));
+  return webhookChannels(client.store, guild).map(({ id, name }) => ({ value: id, label: `#${name}` }));
 }
 
 function Address(props: { label: string; hint: string; value: string }) {

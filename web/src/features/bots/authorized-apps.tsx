@@ -1,0 +1,76 @@
+import { botStrings } from "strings/bot";
+import { oauthStrings } from "strings/oauth";
+import { errorMessage } from "../../core/i18n/error-messages";
+import { formatLongDate } from "../../core/i18n/times";
+import { client } from "../../core/start";
+import { Button } from "../../ui/button";
+import { ConfirmDialog } from "../../ui/dialog";
+import { openDialog } from "../../ui/dialog-host";
+import { useQuery } from "../../ui/query";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
+import type { Application } from "./applications";
+import { ApplicationAvatar, type Scope, ScopeList } from "./scopes";
+
+interface Grant {
+  application: Pick<Application, "id" | "name" | "bot">;
+  scopes: Scope[];
+  authorized_at: string;
+}
+
+const key = "authorized-apps";
+
+/** The applications that may use the person's account. */
+export function AuthorizedApps() {
+  const t = useStrings(oauthStrings);
+  const { loadFailed } = useStrings(botStrings);
+  const { data, error, loading } = useQuery(key, (signal) => client.api.get<Grant[]>("/oauth2/tokens", {}, signal));
+  return (
+    <div className="sheet" aria-busy={!data && loading}>
+      <p>{t.appsText}</p>
+      {error && !data && <p role="alert">{`${loadFailed}: ${errorMessage(error)}`}</p>}
+      {data?.length === 0 && <p>{t.noApps}</p>}
+      {data?.map((grant) => (
+        <AuthorizedApp key={grant.application.id} grant={grant} />
+      ))}
+    </div>
+  );
+}
+
+function AuthorizedApp({ grant: { application, scopes, authorized_at } }: { grant: Grant }) {
+  const t = useStrings(oauthStrings);
+  const remove = () =>
+    tryOrToast(t.notDeauthorized, () =>
+      client.api.delete(`/oauth2/tokens/${application.id}`).finally(() => {
+        client.queries.invalidate(key);
+        client.queries.invalidate("authorize/");
+      }),
+    );
+  const confirm = () =>
+    openDialog((close) => (
+      <ConfirmDialog
+        title={t.deauthorizeTitle(application.name)}
+        confirmLabel={t.deauthorize}
+        danger
+        onConfirm={remove}
+        onClose={close}
+      >
+        <p>{t.deauthorizeText}</p>
+      </ConfirmDialog>
+    ));
+  return (
+    <section className="authorized-app">
+      <header>
+        <ApplicationAvatar application={application} />
+        <div>
+          <h2 dir="auto">{application.name}</h2>
+          <p>{t.since(formatLongDate(Date.parse(authorized_at)))}</p>
+        </div>
+        <Button kind="plain" aria-label={t.deauthorizeApp(application.name)} onClick={confirm}>
+          {t.deauthorize}
+        </Button>
+      </header>
+      <ScopeList scopes={scopes} />
+    </section>
+  );
+}

@@ -1,0 +1,80 @@
+import { type FormEvent, useState } from "react";
+import { oauthStrings } from "strings/oauth";
+import { errorMessage } from "../../core/i18n/error-messages";
+import { client } from "../../core/start";
+import { Button, IconButton } from "../../ui/button";
+import { ConfirmButton } from "../../ui/confirm-button";
+import { Field, Switch } from "../../ui/field";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
+import { type Application, refreshApplications } from "./applications";
+import { showSecret } from "./secret-dialog";
+
+/** What a dashboard needs to sign people in: the client's id and secret, and its redirects. */
+export function OAuthSettings({ application }: { application: Application }) {
+  const t = useStrings(oauthStrings);
+  const { id, name, redirect_uris: redirects } = application;
+  const [url, setUrl] = useState("");
+  const [error, setError] = useState<string>();
+  const [busy, setBusy] = useState(false);
+  const change = async (fields: Partial<Application>) => {
+    refreshApplications(await client.api.patch<Application>(`/applications/${id}`, fields));
+  };
+  const add = async (event: FormEvent) => {
+    event.preventDefault();
+    setBusy(true);
+    setError(undefined);
+    try {
+      await change({ redirect_uris: [...new Set([...redirects, url.trim()])] });
+      setUrl("");
+    } catch (problem) {
+      setError(errorMessage(problem));
+    }
+    setBusy(false);
+  };
+  const remove = (redirect: string) =>
+    tryOrToast(t.notSaved, () => change({ redirect_uris: redirects.filter((one) => one !== redirect) }));
+  const reset = () =>
+    tryOrToast(t.secretNotMade, async () => {
+      const { secret } = await client.api.post<{ secret: string }>(`/applications/${id}/secret`, {});
+      showSecret(secret, { title: t.secret, warning: t.secretOnce, copied: t.secretCopied });
+    });
+  return (
+    <section>
+      <h2>OAuth2</h2>
+      <p>{t.text}</p>
+      <Field label={t.clientId} readOnly value={id} />
+      <div className="start-line">
+        <ConfirmButton icon="retry" label={t.secretNew} title={t.secretNewTitle(name)} onConfirm={reset}>
+          <p>{t.secretNewText}</p>
+        </ConfirmButton>
+      </div>
+      {redirects.length > 0 && (
+        <ul className="options redirects" aria-label={t.redirects}>
+          {redirects.map((redirect) => (
+            <li className="option" key={redirect}>
+              <span>{redirect}</span>
+              <IconButton icon="delete" label={t.removeRedirect(redirect)} onClick={() => remove(redirect)} />
+            </li>
+          ))}
+        </ul>
+      )}
+      <form className="bot-endpoint" noValidate onSubmit={add}>
+        <Field label={t.newRedirect} hint={t.redirectHint} type="url" error={error} value={url} onChange={setUrl} />
+        <div className="start-line">
+          <Button kind="plain" icon="add" submit busy={busy}>
+            {t.addRedirect}
+          </Button>
+        </div>
+      </form>
+      <div className="options">
+        <Switch
+          label={t.publicClient}
+          hint={t.publicClientHint}
+          checked={application.public_client}
+          onChange={(isPublic) => tryOrToast(t.notSaved, () => change({ public_client: isPublic }))}
+        />
+      </div>
+    </section>
+  );
+}
