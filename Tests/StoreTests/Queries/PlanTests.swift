@@ -23,7 +23,7 @@ struct PlanTests {
         Relationships.Queries.list, DirectMessages.Queries.list, Bans.Queries.find, Bans.Queries.forward,
         Invites.Queries.find, Applications.Queries.token, PerformedCommands.Queries.find, OAuthTokens.Queries.access,
         OAuthTokens.Queries.family, OAuthTokens.Queries.rotate, OAuthTokens.Queries.trim,
-        OAuthTokens.Queries.revokeGrant,
+        OAuthTokens.Queries.grant,
     ]
 
     @Test func noHotQueryReadsAWholeTable() async throws {

@@ -19,7 +19,7 @@ class Dashboard:
 
     def link(self, scope="identify", **more):
         query = {"client_id": self.id, "response_type": "code", "redirect_uri": REDIRECT, "scope": scope, **more}
-        return "/oauth2/authorize?" + urlencode({name: value for name, value in query.items() if value is not None})
+        return "/oauth2/authorize?" + urlencode({name: value for name, value in query.items() if value is not None}, doseq=True)
 
     def code(self, person, scope="identify", answer=None, **more):
         return parameters(person.post(self.link(scope, **more), answer or {})["location"])["code"]

@@ -86,7 +86,8 @@ def test_only_a_registered_redirect_is_ever_followed(app, person):
             answer = ada.request(method, link, body)
             assert answer.status_code == 400 and "redirect_uri" in answer.json()["errors"], link
     assert ada.refusal("POST", app.link(redirect_uri=None) + "&redirect_uri=%00", {}) == (400, 50035)
-    assert ada.get("/oauth2/tokens") == [] and ada.get(app.link())["application"]["redirect_uris"] == []
+    assert ada.get("/oauth2/tokens") == []
+    assert all(REDIRECT not in str(ada.get(link)["application"]) for link in (app.link(), f"/oauth2/authorize?client_id={app.id}"))
 
     # Without one, the first counts, and the exchange need not name it.
     app.owner.patch(f"/applications/{app.id}", {"redirect_uris": [REDIRECT + "?own=1", REDIRECT]})
@@ -103,7 +104,8 @@ def test_a_wrong_or_refused_request_is_reported_to_the_application(app, person):
     for wanted, change in [
         ("unsupported_response_type", {"response_type": "token"}), ("invalid_scope", {"scope": "identify rpc"}),
         ("invalid_scope", {"scope": None}), ("invalid_scope", {"scope": "applications.commands.update"}),
-        ("invalid_request", {"response_type": None}), ("invalid_request", {"code_challenge": PKCE["code_challenge"]}),
+        ("invalid_request", {"response_type": None, "scope": "bot email"}), ("invalid_request", {"response_type": ["code", "code"]}),
+        ("invalid_request", {"code_challenge": PKCE["code_challenge"]}),
         ("invalid_request", {**PKCE, "code_challenge_method": "plain"}), ("invalid_request", {**PKCE, "code_challenge": "short"}),
     ]:
         link = app.link(**change, state="s")
@@ -152,10 +154,13 @@ def test_of_simultaneous_uses_one_succeeds(cluster, app, person):
             code, bearer = app.code(ada), app.sign_in(ada)
             for use in lambda url: app.exchange(code, url=url), lambda url: app.refresh(bearer, url=url):
                 assert sorted(answer.status_code for answer in pool.map(use, urls)) == [200] + [400] * (len(urls) - 1)
+        bearer = app.sign_in(ada)
+        winners = [answer for answer in pool.map(lambda url: app.refresh(bearer, url=url), urls) if answer.is_success]
+        assert [works(app.bearer(answer)) for answer in winners] == [True]
 
 
 @long
-def test_a_spent_refresh_token_ends_its_sign_in(app, person):
+def test_a_spent_refresh_token_ends_its_sign_in(cluster, app, person):
     ada = person()
     first, elsewhere = app.sign_in(ada, "identify guilds"), app.sign_in(ada)
     assert error(app.refresh(first, scope="email")) == "invalid_scope" and error(Dashboard(ada).refresh(first)) == "invalid_grant"
@@ -163,6 +168,7 @@ def test_a_spent_refresh_token_ends_its_sign_in(app, person):
     assert narrow.refusal("GET", "/users/@me") == (401, 0) and "user" not in narrow.get("/oauth2/@me")
     third = app.bearer(app.refresh(narrow))
     assert third.tokens["scope"] == "identify guilds"
+    sql(cluster.database, f"UPDATE oauth_tokens SET expires_at = expires_at - interval '10 seconds' WHERE application_id = {app.id}")
     assert error(app.refresh(first)) == "invalid_grant"
     assert not works(third) and error(app.refresh(third)) == "invalid_grant" and works(elsewhere)
 
@@ -180,7 +186,10 @@ def test_a_public_client_needs_pkce(app, person):
     code = app.code(ada, **PKCE)
     for verifier in None, VERIFIER[::-1], PKCE["code_challenge"]:
         assert error(app.exchange(code, code_verifier=verifier)) == "invalid_grant"
-    bearer = app.bearer(app.refresh(app.bearer(app.exchange(code, code_verifier=VERIFIER))))
+    spent = app.bearer(app.exchange(code, code_verifier=VERIFIER))
+    successor = app.bearer(app.refresh(spent))
+    assert error(app.refresh(spent)) == "invalid_grant" and not works(successor)
+    bearer = app.bearer(app.exchange(app.code(ada, **PKCE), code_verifier=VERIFIER))
     assert ada.get(app.link(**PKCE))["authorized"] and not ada.get(app.link(**PKCE, redirect_uri="org.example.app:/back"))["authorized"]
 
     # A page of another origin reads these answers, and no others.
@@ -197,7 +206,7 @@ def test_revocation_ends_the_grant(app, person, kind):
     bearer, second, others = app.sign_in(ada), app.sign_in(ada), app.sign_in(app.owner)
     revoke, token = "/oauth2/token/revoke", bearer.tokens[kind]
     assert error(app.ask(revoke, token=token, client_secret="wrong")) == "invalid_client"
-    assert Dashboard(ada).ask(revoke, token=token).is_success and app.ask(revoke, token="unknown").is_success and works(bearer)
+    assert error(Dashboard(ada).ask(revoke, token=token)) == "invalid_grant" and app.ask(revoke, token="unknown").is_success and works(bearer)
     assert app.ask(revoke, token=token, token_type_hint="access_token").is_success
     assert [works(one) for one in (bearer, second, others)] == [False, False, True] and ada.get("/oauth2/tokens") == []
 
@@ -232,12 +241,26 @@ def test_a_bot_and_a_webhook_come_with_the_code(app, club):
     assert club.member.refusal("POST", app.link(scope), choice) == (403, 50013)
     assert club.member.refusal("POST", app.link("webhook.incoming"), choice) == (403, 50013) and club.member.get("/oauth2/tokens") == []
     assert club.owner.refusal("POST", app.link("webhook.incoming"), {}) == (400, 50035)
+    # If either part is refused, neither stays.
+    guild = f"/guilds/{club.guild}"
+    category = club.owner.post(f"{guild}/channels", {"name": "more", "type": 4})["id"]
+    assert club.owner.refusal("POST", app.link(scope), choice | {"webhook_channel_id": category})[1] == 50024
+    assert club.owner.refusal("GET", f"{guild}/members/{app.id}") == (404, 10007)
+    club.owner.put(f"{guild}/bans/{app.id}", {})
+    assert club.owner.refusal("POST", app.link(scope), choice) == (403, 40007) and club.owner.get(f"{guild}/webhooks") == []
+    club.owner.delete(f"{guild}/bans/{app.id}")
     answer = parameters(club.owner.post(app.link(scope), choice)["location"])
     assert (answer["guild_id"], answer["permissions"]) == (club.guild, "2048") and not club.owner.get(app.link(scope))["authorized"]
     tokens = app.bearer(app.exchange(answer["code"])).tokens
     hook = tokens["webhook"]
     assert (tokens["guild"]["id"], hook["application_id"], hook["channel_id"], hook["name"]) == (club.guild, app.id, club.channel, "Dashboard")
-    assert Client(app.url).post(f"/webhooks/{hook['id']}/{hook['token']}?wait=1", {"content": "Hello"})["application_id"] == app.id
+    post, button = f"/webhooks/{hook['id']}/{hook['token']}?wait=1", {"type": 2, "style": 1, "label": "Go", "custom_id": "go"}
+    message = {"content": "Hello", "components": [{"type": 1, "components": [button]}]}
+    assert Client(app.url).post(post, message)["application_id"] == app.id
+    club.owner.delete(f"{guild}/members/{app.id}")
+    assert Client(app.url).refusal("POST", post, message) == (400, 50035) and Client(app.url).post(post, {"content": "Hello"})
+    bot = Client(app.url, "Bot " + app.owner.post(f"/applications/{app.id}/bot", {})["token"])
+    assert bot.refusal("GET", f"/webhooks/{hook['id']}") == (403, 50001)
     assert [one["user"]["id"] for one in club.owner.get(f"/channels/{club.channel}/webhooks")] == [club.owner.id]
 
     app.owner.patch(f"/applications/{app.id}", {"bot_public": False})
@@ -271,23 +294,29 @@ def test_a_bot_adds_a_person_who_allows_it(cluster, club, person):
     assert (added.status_code, added.json()["roles"]) == (201, [low])
     session.expect("GUILD_CREATE", id=club.guild)
     assert bot.request("PUT", path, body).status_code == 204
-    assert app.sign_in(ada, "guilds.members.read").get(f"/users/@me{guild}/member")["roles"] == [low]
+    reader = app.sign_in(ada, "guilds.members.read")
+    assert reader.get(f"/users/@me{guild}/member")["roles"] == [low]
     owner.patch(path, {"mute": True})
     owner.delete(path)
     assert bot.put(path, body | {"mute": False})["mute"]
     owner.delete(path)
+    assert reader.refusal("GET", f"/users/@me{guild}/member") == (404, 10004)
     lock(cluster, ada, True)
     assert bot.refusal("PUT", path, body) == (403, 50025)
 
 
 @long
-def test_nothing_works_while_the_account_is_locked(cluster, app):
-    bearer, own, code = app.sign_in(app.owner), app.own_token("identify"), app.code(app.owner)
+def test_nothing_works_while_the_person_or_the_owner_is_locked(cluster, app, person):
+    ada = person()
+    bearer, own, code = app.sign_in(ada), app.own_token("identify"), app.code(ada)
     lock(cluster, app.owner, True)
-    assert not works(bearer) and not works(own) and error(app.ask(grant_type="client_credentials")) == "invalid_client"
-    assert error(app.refresh(bearer)) == error(app.exchange(code)) == "invalid_grant"
+    assert not works(bearer) and not works(own) and ada.refusal("GET", app.link()) == (403, 50001)
+    assert {error(answer) for answer in (app.ask(grant_type="client_credentials"), app.refresh(bearer), app.exchange(code))} == {"invalid_client"}
     lock(cluster, app.owner, False)
-    assert works(own) and app.refresh(bearer).is_success
+    lock(cluster, ada, True)
+    assert works(own) and not works(bearer) and error(app.refresh(bearer)) == error(app.exchange(code)) == "invalid_grant"
+    lock(cluster, ada, False)
+    assert works(bearer) and app.refresh(bearer).is_success
 
 
 @long

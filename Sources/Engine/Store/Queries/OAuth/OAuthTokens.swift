@@ -5,6 +5,8 @@ public struct OAuthTokens: Sendable {
     public static let accessSeconds = 7 * 86_400
     /// From the last refresh on.
     public static let refreshSeconds = 90 * 86_400
+    /// For so long after a refresh, a client with a secret may repeat it without harm: its workers often refresh at once.
+    static let graceSeconds = 10
     /// The most sign-ins of one grant. A further one replaces the one that was refreshed least recently.
     public static let perGrant = 50
 
@@ -39,7 +41,7 @@ public struct OAuthTokens: Sendable {
 
     public init(_ database: Database) { self.database = database }
 
-    /// Nil if the token is unknown or has expired, and while its person is locked.
+    /// Nil if the token is unknown or has expired, and while its person or the application's owner is locked.
     public func access(_ hash: [UInt8]) async throws(StoreError) -> Access? {
         guard let row = try await database.run(Statement(Queries.access, [.bytes(hash)])).first else { return nil }
         return Access(
@@ -47,7 +49,7 @@ public struct OAuthTokens: Sendable {
             expiresAt: try row.timestamp(3))
     }
 
-    /// Nil in the same cases.
+    /// Nil if it is unknown or has expired, and while its person is locked.
     public func family(_ hash: [UInt8]) async throws(StoreError) -> Family? {
         guard let row = try await database.run(Statement(Queries.family, [.bytes(hash)])).first else { return nil }
         return Family(applicationID: try row.id(0), scopes: Set(names: try row.texts(1)), needsSecret: try row.bool(2))
@@ -67,7 +69,7 @@ public struct OAuthTokens: Sendable {
     }
 
     /// Replaces a family's tokens if `refresh` is its current one. Otherwise that has been used twice, and the family is revoked
-    /// (RFC 9700, 4.14.2).
+    /// (RFC 9700, 4.14.2), except within `graceSeconds`.
     public func rotate(_ refresh: [UInt8], to pair: Pair, scopes: Set<OAuthScope>) async throws(StoreError) -> Bool {
         let answers = try await database.transaction([
             Statement(
@@ -78,7 +80,7 @@ public struct OAuthTokens: Sendable {
         return answers[0].affectedCount > 0
     }
 
-    /// Stores a token of client credentials. False if the secret has been reset meanwhile, or the owner is locked.
+    /// Stores a token of client credentials. False if the secret has been reset meanwhile.
     public func issue(_ access: [UInt8], to id: ApplicationID, secretHash: [UInt8], scopes: Set<OAuthScope>)
         async throws(StoreError) -> Bool
     {
@@ -89,9 +91,12 @@ public struct OAuthTokens: Sendable {
         return answers[0].affectedCount > 0
     }
 
-    /// Ends the grant of an access token or a family, if it is the application's.
-    public func revokeGrant(of hash: [UInt8], by id: ApplicationID) async throws(StoreError) {
-        try await database.run(Statement(Queries.revokeGrant, [.bytes(hash), .id(id)]))
+    /// Ends the grant of an access token or a family, unless that is another application's: then it returns false.
+    public func revokeGrant(of hash: [UInt8], by id: ApplicationID) async throws(StoreError) -> Bool {
+        guard let row = try await database.run(Statement(Queries.grant, [.bytes(hash)])).first else { return true }
+        guard try row.id(1) == id else { return false }
+        try await database.run(Statement(OAuthGrants.Queries.delete, [.id(try row.id(0)), .id(id)]))
+        return true
     }
 
     /// Deletes the codes and tokens that have expired.
@@ -111,7 +116,8 @@ public struct OAuthTokens: Sendable {
             """
             SELECT person, a.id, access_scopes, access_expires_at FROM oauth_tokens t JOIN applications a ON a.id = t.application_id,
                 coalesce(nullif(t.user_id, a.id), a.owner_id) person
-            WHERE access_hash = $1 AND access_expires_at > now() AND NOT EXISTS (SELECT FROM account_locks l WHERE l.user_id = person)
+            WHERE access_hash = $1 AND access_expires_at > now()
+                AND NOT EXISTS (SELECT FROM account_locks l WHERE l.user_id IN (person, a.owner_id))
             """, [.bytea])
 
         static let family = PreparedQuery(
@@ -155,16 +161,18 @@ public struct OAuthTokens: Sendable {
             """, [.bytea, .bytea, .bytea, .bytea, .textArray])
 
         static let revokeUnlessRotated = PreparedQuery(
-            "oauthTokens.revokeUnlessRotated", "DELETE FROM oauth_tokens WHERE family_hash = $1 AND refresh_hash <> $2",
-            [.bytea, .bytea])
+            "oauthTokens.revokeUnlessRotated",
+            """
+            DELETE FROM oauth_tokens WHERE family_hash = $1 AND refresh_hash <> $2
+                AND NOT (needs_secret AND expires_at > \(refreshEnd) - interval '\(graceSeconds) seconds')
+            """, [.bytea, .bytea])
 
         static let issue = PreparedQuery(
             "oauthTokens.issue",
             """
             WITH granted AS (
                 INSERT INTO oauth_grants (user_id, application_id, scopes)
-                SELECT id, id, '{}' FROM applications a
-                WHERE id = $1 AND secret_hash = $2 AND NOT EXISTS (SELECT FROM account_locks l WHERE l.user_id = a.owner_id) FOR SHARE
+                SELECT id, id, '{}' FROM applications WHERE id = $1 AND secret_hash = $2 FOR SHARE
                 ON CONFLICT (user_id, application_id) DO UPDATE SET scopes = '{}'
                 RETURNING 1
             )
@@ -172,12 +180,10 @@ public struct OAuthTokens: Sendable {
             SELECT $1, $1, $3, $4, \(accessEnd), \(accessEnd) FROM granted
             """, [.int8, .bytea, .bytea, .textArray])
 
-        static let revokeGrant = PreparedQuery(
-            "oauthTokens.revokeGrant",
-            """
-            DELETE FROM oauth_grants WHERE application_id = $2 AND user_id = (
-                SELECT user_id FROM oauth_tokens WHERE (access_hash = $1 OR family_hash = $1) AND application_id = $2 LIMIT 1)
-            """, [.bytea, .int8])
+        static let grant = PreparedQuery(
+            "oauthTokens.grant",
+            "SELECT user_id, application_id FROM oauth_tokens WHERE access_hash = $1 OR family_hash = $1",
+            [.bytea])
 
         static let purgeBatch = 1_000
         static let purges = [("oauth_codes", "hash"), ("oauth_tokens", "access_hash")].map { table, key in

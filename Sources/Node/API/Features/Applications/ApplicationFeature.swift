@@ -64,7 +64,7 @@ public struct ApplicationFeature: Feature {
             return APIResponse.writing { entry.write(to: &$0) }
         }
         Route(
-            .patch, "/applications/{application}", "Change an application", access: .user, limit: .guildChange,
+            .patch, "/applications/{application}", "Change an application", access: .user, limit: .applicationCreate,
             body: .applicationEdit,
             response: .application
         ) { request in

@@ -72,7 +72,8 @@ public struct ApplicationService: Sendable {
         guard let owner = known[ownerID] else { throw APIError.unauthorized }
         var entries: [Entry] = []
         for application in found {
-            entries.append(try await entry(of: withKeys(application), owner: owner, bot: known[application.id]))
+            entries.append(
+                try await counting(entry(of: withKeys(application), owner: owner, bot: known[application.id])))
         }
         return entries
     }
@@ -81,6 +82,22 @@ public struct ApplicationService: Sendable {
     func find(ofBot botID: UserID) async throws -> Entry {
         guard let application = try await applications.find(botID) else { throw APIError.unknownApplication }
         return try await entry(of: withKeys(application))
+    }
+
+    /// Any application, without its counts, for a person who is asked to authorise it. 403/50001 while its owner is locked.
+    func find(toAuthorize id: ApplicationID) async throws -> Entry {
+        guard let application = try await applications.find(id) else { throw APIError.unknownApplication }
+        guard try await !AdministeredUsers(system.database).isLocked(application.ownerID) else {
+            throw APIError.missingAccess
+        }
+        return try await uncountedEntry(of: application)
+    }
+
+    func counting(_ entry: Entry) async throws -> Entry {
+        var entry = entry
+        entry.guildCount = try await applications.guildCount(of: entry.application.id)
+        entry.authorizationCount = try await applications.authorizationCount(of: entry.application.id)
+        return entry
     }
 
     /// Changes what the form names.
@@ -181,16 +198,20 @@ public struct ApplicationService: Sendable {
     }
 
     private func entry(of application: Application) async throws -> Entry {
-        let known = try await users.batch([application.ownerID, application.id])
-        guard let owner = known[application.ownerID] else { throw APIError.unknownApplication }
-        return try await entry(of: application, owner: owner, bot: known[application.id])
+        try await counting(uncountedEntry(of: application))
     }
 
-    private func entry(of application: Application, owner: User, bot: User?) async throws -> Entry {
-        Entry(
-            application: application, owner: owner, bot: bot,
-            guildCount: try await applications.guildCount(of: application.id),
-            authorizationCount: try await applications.authorizationCount(of: application.id))
+    private func uncountedEntry(of application: Application) async throws -> Entry {
+        let known = try await users.batch([application.ownerID, application.id])
+        guard let owner = known[application.ownerID] else { throw APIError.unknownApplication }
+        return entry(of: application, owner: owner, bot: known[application.id])
+    }
+
+    private func entry(of application: Application, owner: User, bot: User?) -> Entry {
+        var application = application
+        // An `http` redirect stops counting when the server gets TLS.
+        application.redirectURIs.removeAll { RedirectURI.fault(of: $0, allowsHTTP: !system.origin.isSecure) != nil }
+        return Entry(application: application, owner: owner, bot: bot)
     }
 
     private func owner(_ id: UserID) async throws -> User {

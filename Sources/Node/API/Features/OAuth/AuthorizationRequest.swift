@@ -23,6 +23,7 @@ struct AuthorizationRequest {
                 redirectURI = application.redirectURIs.first(where: named.hasSameBytes)
             }
         } catch { throw Self.unknownRedirect }
+        wantsCode = parameters.has("response_type")
         do throws(OAuthError) { try read(parameters, isPublicClient: application.isPublicClient) } catch {
             self.error = error
         }
@@ -39,17 +40,17 @@ struct AuthorizationRequest {
         ["redirect_uri"], code: "REDIRECT_URI_INVALID", message: "The application has not registered this redirect.")
 
     private mutating func read(_ parameters: OAuthParameters, isPublicClient: Bool) throws(OAuthError) {
-        let responseType = try parameters.optional("response_type")
-        wantsCode = responseType != nil
         let state = try parameters.optional("state")
         guard state?.utf8.count ?? 0 <= Self.stateLimit else {
             throw OAuthError(.invalidRequest, "state has more than \(Self.stateLimit) bytes.")
         }
         self.state = state
-        guard let responseType else {
+        guard let responseType = try parameters.optional("response_type") else {
             // Without a code only the bot can be added. Commands need it too, and Discord's default link names no scope.
             let names = try parameters.scopeNames()
-            guard names.isEmpty || !Set<OAuthScope>(names: names).isDisjoint(with: [.bot, .commands]) else {
+            let forBot = names.count { [.bot, .commands].contains(OAuthScope(rawValue: $0)) }
+            // Many links to bots name further scopes by mistake. With a redirect, the application expects a code for them.
+            guard forBot == names.count || forBot > 0 && !namesRedirect else {
                 throw OAuthError(.invalidRequest, "response_type is missing.")
             }
             scopes = [.bot]

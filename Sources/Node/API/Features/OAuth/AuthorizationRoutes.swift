@@ -22,7 +22,8 @@ struct AuthorizationRoutes: Sendable {
         Route(
             .get, "/oauth2/authorize", "Describe a bot to add", access: .person, query: Self.query,
             response: [
-                "application": .application, "bot?": .user, "user": .user, "guilds": .list(.guildSummary),
+                "application": .all(.partialApplication, ["owner": .user]), "bot?": .user, "user": .user,
+                "guilds": .list(.guildSummary),
                 "authorized": .bool, "scopes": .list(.scope), "redirect_uri?": .text, "redirect_host?": .text,
                 "error?": .text, "error_description?": .text,
             ]
@@ -42,7 +43,7 @@ struct AuthorizationRoutes: Sendable {
         guard let id = try request.query.snowflake("client_id"), request.query.all("client_id").count == 1 else {
             throw APIError.form(["client_id"], code: "BASE_TYPE_REQUIRED", message: "This field is required")
         }
-        let entry = try await applications.find(ofBot: id)
+        let entry = try await applications.find(toAuthorize: id)
         let asked = try AuthorizationRequest(parameters, for: entry.application)
         // Anybody may sign in to an application whose bot is private.
         guard try !asked.scopes.contains(.bot) || entry.application.isPublic || entry.owner.id == request.caller.userID
@@ -56,14 +57,10 @@ struct AuthorizationRoutes: Sendable {
         guard let user = try await services.directory.user(caller) else { throw APIError.unauthorized }
         let granted = try await grants.scopes(of: caller, for: entry.application.id)
         let guilds = asked.scopes.isDisjoint(with: [.bot, .webhook]) ? [] : try await guilds(request)
-        var shown = entry
-        if entry.owner.id != caller {
-            (shown.application.redirectURIs, shown.application.interactionsEndpointURL) = ([], nil)
-        }
+        let application = try await shown(entry, to: caller, withCounts: !asked.wantsCode)
         return APIResponse.writing { writer in
             writer.beginObject()
-            writer.key("application")
-            shown.write(to: &writer)
+            writer.field("application", application)
             if let bot = entry.bot {
                 writer.key("bot")
                 bot.write(to: &writer)
@@ -86,6 +83,19 @@ struct AuthorizationRoutes: Sendable {
             }
             writer.endObject()
         }
+    }
+
+    /// A link that only adds the bot gets the whole object. A sign-in is spared the counting.
+    private func shown(_ entry: ApplicationService.Entry, to caller: UserID, withCounts: Bool) async throws -> JSON {
+        guard withCounts else {
+            return JSON.written { entry.application.writePartial(to: &$0, bot: entry.bot) }
+                .overlaid(with: ["owner": .written { entry.owner.write(to: &$0) }])
+        }
+        var entry = try await applications.counting(entry)
+        if entry.owner.id != caller {
+            (entry.application.redirectURIs, entry.application.interactionsEndpointURL) = ([], nil)
+        }
+        return .written { entry.write(to: &$0) }
     }
 
     /// The summaries of the caller's guilds; empty for one that they have just left.
@@ -118,15 +128,22 @@ struct AuthorizationRoutes: Sendable {
         if asked.wantsCode, try await !grants.hasRoom(caller, for: id) { throw Self.tooManyGrants }
 
         var answer: [(name: String, value: String)] = []
-        if let guild {
-            _ = try await services.guildReply(.addBot(id, permissions: permissions), on: guild, request)
-            answer = [("guild_id", guild.description), ("permissions", String(permissions.rawValue))]
-        }
+        // The webhook comes first, because it is the one that can be taken back.
         var webhook: WebhookID?
         if let channel {
             guard let home = try await services.owners.guild(of: channel) else { throw APIError.notInDirectMessage }
+            guard guild ?? home == home else { throw APIError.unknownChannel }
             webhook = try await createWebhook(for: entry, in: channel, of: home, request)
-            if guild == nil { answer = [("guild_id", home.description)] }
+            answer = [("guild_id", home.description)]
+        }
+        if let guild {
+            do { _ = try await services.guildReply(.addBot(id, permissions: permissions), on: guild, request) } catch {
+                if let webhook {
+                    _ = try? await services.guildReply(.integration(.deleteWebhook(webhook)), on: guild, request)
+                }
+                throw error
+            }
+            answer = [("guild_id", guild.description), ("permissions", String(permissions.rawValue))]
         }
         if asked.wantsCode, let redirect = asked.redirectURI {
             let code = OAuthToken()

@@ -14,6 +14,8 @@ struct OAuthParameters {
     static let unreadable = OAuthError(
         .invalidRequest, "The parameters are not URL-encoded text, or there are more than 64.")
 
+    func has(_ name: String) -> Bool { query[name] != nil }
+
     func optional(_ name: String) throws(OAuthError) -> String? {
         guard query.all(name).count <= 1 else { throw OAuthError(.invalidRequest, "\(name) is repeated.") }
         return query[name]

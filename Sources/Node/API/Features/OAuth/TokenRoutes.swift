@@ -39,8 +39,10 @@ struct TokenRoutes: Sendable {
             response: .object
         ) { request, _ in
             let text = try request.parameters.required("token")
-            if let hash = OAuthToken(text)?.hash ?? OAuthRefreshToken(text)?.familyHash {
-                try await tokens.revokeGrant(of: hash, by: request.clientID)
+            if let hash = OAuthToken(text)?.hash ?? OAuthRefreshToken(text)?.familyHash,
+                try await !tokens.revokeGrant(of: hash, by: request.clientID)
+            {
+                throw OAuthError(.invalidGrant, "The token was issued to another client.")
             }
             return [:]
         }
@@ -84,6 +86,9 @@ struct TokenRoutes: Sendable {
         }
         let isRight = request.secret.map { ConstantTime.equal(Digest.sha256($0.utf8), application.secretHash ?? []) }
         guard isRight ?? application.isPublicClient else { throw OAuthError.invalidClient }
+        guard try await !AdministeredUsers(system.database).isLocked(application.ownerID) else {
+            throw OAuthError(.invalidClient, "The account of the application's owner is locked.")
+        }
         return application
     }
 

@@ -52,8 +52,13 @@ public struct UserFeature: Feature {
         Route(
             .get, "/users/@me/guilds/{guild}/member", "Get the own member", access: .user, scope: .readMembers,
             response: .member
-        ) {
-            try await services.perform(.member($0.caller.userID), on: $0.id("guild"), $0)
+        ) { request in
+            do {
+                return try await services.perform(.member(request.caller.userID), on: request.id("guild"), request)
+            } catch let error as APIError where error == .missingAccess && request.credential?.bearer != nil {
+                // Applications ask this to learn whether the person is a member, and expect Discord's answer.
+                throw APIError.unknownGuild
+            }
         }
         Route(.get, "/users/@me/settings", "Get settings", access: .person, response: .settings) {
             try await services.perform(.settings, $0)

@@ -102,7 +102,7 @@ public struct WebhookFeature: Feature {
     private func find(_ request: APIRequest, toRead: Bool = false) async throws -> Webhook {
         guard let caller = request.credential else { return try await webhooks.authenticate(request) }
         guard let webhook = try await webhooks.find(request.id("webhook")) else { throw APIError.unknownWebhook }
-        if toRead, webhook.applicationID == caller.userID { return webhook }
+        if toRead, webhook.grantedTo == nil, webhook.applicationID == caller.userID { return webhook }
         try await requireManager(of: webhook.channelID, in: webhook.guildID, request)
         return webhook
     }

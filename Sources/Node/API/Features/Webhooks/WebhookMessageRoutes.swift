@@ -71,9 +71,10 @@ struct WebhookMessageRoutes: Sendable {
         var webhook: Webhook
         let channel: ChannelID
         let withComponents: Bool
+        let hasBot: Bool
 
         func read(_ body: JSON) throws(APIError) -> WebhookMessage {
-            try WebhookMessage(json: body, hasApplication: webhook.applicationID != nil, withComponents: withComponents)
+            try WebhookMessage(json: body, hasApplication: hasBot, withComponents: withComponents)
         }
     }
 
@@ -83,7 +84,17 @@ struct WebhookMessageRoutes: Sendable {
         if let thread, try await !webhooks.isThread(thread, of: webhook.channelID) { throw APIError.unknownChannel }
         return Target(
             webhook: webhook, channel: thread ?? webhook.channelID,
-            withComponents: try request.query.flag("with_components") ?? false)
+            withComponents: try request.query.flag("with_components") == true || webhook.applicationID != nil,
+            hasBot: try await hasBot(webhook))
+    }
+
+    /// Whether a bot would hear of a click. An application may have been given a webhook alone.
+    private func hasBot(_ webhook: Webhook) async throws -> Bool {
+        guard let id = webhook.grantedTo else { return webhook.applicationID != nil }
+        do { _ = try await services.access(of: id, in: webhook.guildID) } catch let error as APIError
+            where error == .missingAccess
+        { return false }
+        return true
     }
 
     private func respond(_ action: WebhookMessageAction, _ request: APIRequest) async throws -> APIResponse {
