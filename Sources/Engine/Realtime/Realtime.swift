@@ -100,6 +100,9 @@ public final class Realtime: SessionService, Sendable {
             do {
                 return try await self.services.guild(guild).perform(command)
             } catch CallError.unknownTarget {
+                if command.operation == .listIntegrations {
+                    return try await self.services.listIntegrationsBesideOlderOwner(for: command.caller, in: guild)
+                }
                 guard case .integration(let operation) = command.operation else { throw CallError.unknownTarget }
                 return try await self.services.performBesideOlderOwner(operation, command, on: guild)
             }

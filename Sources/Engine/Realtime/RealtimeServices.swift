@@ -56,6 +56,8 @@ public final class RealtimeServices: Sendable {
     let rollCalls: RollCalls
     /// The state that former owners of this node's slots have left.
     let slotMemories = HandoverStates()
+    let pauseChanges = PauseChanges()
+    let allowedEmoji = AllowedEmojiCache()
     private let draining = Atomic<Bool>(false)
     private let apart = Atomic<Bool>(false)
     private let members = NIOLockedValueBox<[NodeID: Health]?>(nil)

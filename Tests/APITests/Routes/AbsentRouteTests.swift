@@ -27,7 +27,7 @@ import Testing
         "/voice/regions",
     ]
     private static let forModerators = [
-        "/guilds/3/integrations", "/guilds/3/templates",
+        "/guilds/3/templates"
     ]
 
     @Test func whatThereIsNoneOfIsAnEmptyList() async throws {

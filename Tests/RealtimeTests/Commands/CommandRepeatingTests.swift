@@ -61,6 +61,7 @@ import Testing
                 (owner, .unban(banned.userID), .null), (owner, .kick(guest.userID), .null),
                 (owner, .addBot(bot.userID, permissions: .sendMessages), .null), (member, .leave, .null),
                 (bot, .addMember(banned.userID), .null),
+                (owner, .deleteIntegration(bot.userID), .null), (owner, .bulkBan, ["user_ids": [JSON(guest.userID)]]),
             ]
             return operations.enumerated().map { number, command in
                 GuildCommand(

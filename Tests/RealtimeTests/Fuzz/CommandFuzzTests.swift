@@ -58,7 +58,10 @@ import Testing
             .integration(.setCommandPermissions(GuildWorld.bot, GuildWorld.bot)),
             ["permissions": [["id": "3001", "type": 1, "permission": true]]]
         ),
-        (.createEmoji(EmojiID(77), isAnimated: false), ["name": "cat"]),
+        (.createEmoji(EmojiID(77), isAnimated: false), ["name": "cat", "roles": ["3001"]]),
+        (.bulkBan, ["user_ids": ["3", "4", "9"], "delete_message_seconds": 60]),
+        (.prune, ["days": 7, "include_roles": ["3001"], "inactive": ["3"]]),
+        (.setIncidentActions, ["invites_disabled_until": "2026-05-29T00:00:00Z", "dms_disabled_until": nil]),
         (.sticker(.create(Snowflake(78), .png)), ["name": "cat", "tags": "🐈", "description": "A cat"]),
         (.reorderRoles, [["id": "3001", "position": 2], ["id": "3002", "position": 1]]),
         (

@@ -311,7 +311,9 @@ import Testing
             .ban(Snowflake(2)), .unban(Snowflake(3)), .listRoles, .createRole, .updateRole(Snowflake(4)), .reorderRoles,
             .deleteRole(Snowflake(5)), .createInvite(Snowflake(6), code: "c"), .invite(code: "d", withCounts: true),
             .acceptInvite(code: "e"), .deleteInvite(code: "f"), .listInvites(nil),
-            .addBot(Snowflake(7), permissions: [.kickMembers]), .addMember(Snowflake(8)),
+            .addBot(Snowflake(7), permissions: [.kickMembers]), .role(Snowflake(8)), .roleMemberCounts, .bulkBan,
+            .countPrune, .prune, .preview, .setIncidentActions, .listIntegrations, .deleteIntegration(Snowflake(9)),
+            .addMember(Snowflake(8)),
         ]
         for operation in operations {
             let command = GuildCommand(

@@ -220,7 +220,8 @@ struct UserStateTests {
         let now = Timestamp(milliseconds: 1_780_000_000_000)
         for notice in notices { #expect(UserNotice(notice.entry(id: Snowflake(1), to: ada, at: now)) == notice) }
         let guildNotices: [GuildNotice] = [
-            .userChanged(ada), .purge(MessagePurge(authorID: bob, since: now, until: now.adding(seconds: 5))),
+            .userChanged(ada), .purge(MessagePurge(authorIDs: [bob], since: now, until: now.adding(seconds: 5))),
+            .purge(MessagePurge(authorIDs: [ada, bob], since: now, until: now)),
         ]
         for notice in guildNotices {
             let entry = notice.entry(id: Snowflake(1), to: GuildID(3), at: now)

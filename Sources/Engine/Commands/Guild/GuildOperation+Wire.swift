@@ -24,21 +24,25 @@ extension GuildOperation: WireCodable {
         case sticker
         // Since version 7.
         case addMember
+        case role, roleMemberCounts, bulkBan, countPrune, prune, preview, setIncidentActions
+        case listIntegrations, deleteIntegration
     }
 
     public func encode(to writer: inout WireWriter) {
         writer.byte(number.rawValue)
         if number.rawValue >= Number.listEmojis.rawValue { writer.require(WireVersion(rawValue: 2)) }
         if number.rawValue >= Number.access.rawValue { writer.require(WireVersion(rawValue: 3)) }
+        if number.rawValue >= Number.role.rawValue { writer.require(WireVersion(rawValue: 7)) }
         switch self {
         case .create, .update, .delete, .leave, .listChannels, .createChannel, .reorderChannels, .updateOwnMember,
-            .listRoles, .createRole, .reorderRoles, .listEmojis, .record:
+            .listRoles, .createRole, .reorderRoles, .listEmojis, .record, .roleMemberCounts, .bulkBan, .countPrune,
+            .prune, .preview, .setIncidentActions, .listIntegrations:
             break
         case .get(let withCounts), .summary(let withCounts):
             writer.bool(withCounts)
         case .channel(let id), .updateChannel(let id), .deleteChannel(let id), .member(let id), .updateMember(let id),
             .kick(let id), .getBan(let id), .ban(let id), .unban(let id), .updateRole(let id), .deleteRole(let id),
-            .emoji(let id), .updateEmoji(let id), .deleteEmoji(let id):
+            .emoji(let id), .updateEmoji(let id), .deleteEmoji(let id), .role(let id), .deleteIntegration(let id):
             id.encode(to: &writer)
         case .createEmoji(let id, let isAnimated):
             id.encode(to: &writer)
@@ -155,6 +159,15 @@ extension GuildOperation: WireCodable {
         case .integration: self = .integration(try reader.value())
         case .sticker: self = .sticker(try reader.value())
         case .addMember: self = .addMember(try reader.value())
+        case .role: self = .role(try reader.value())
+        case .roleMemberCounts: self = .roleMemberCounts
+        case .bulkBan: self = .bulkBan
+        case .countPrune: self = .countPrune
+        case .prune: self = .prune
+        case .preview: self = .preview
+        case .setIncidentActions: self = .setIncidentActions
+        case .listIntegrations: self = .listIntegrations
+        case .deleteIntegration: self = .deleteIntegration(try reader.value())
         case .publish:
             self = .publish(
                 try Self.numbered(&reader), to: Permissions(rawValue: try reader.unsigned()), in: try reader.optional())
@@ -220,6 +233,15 @@ extension GuildOperation: WireCodable {
         case .voice: .voice
         case .integration: .integration
         case .sticker: .sticker
+        case .role: .role
+        case .roleMemberCounts: .roleMemberCounts
+        case .bulkBan: .bulkBan
+        case .countPrune: .countPrune
+        case .prune: .prune
+        case .preview: .preview
+        case .setIncidentActions: .setIncidentActions
+        case .listIntegrations: .listIntegrations
+        case .deleteIntegration: .deleteIntegration
         }
     }
 }

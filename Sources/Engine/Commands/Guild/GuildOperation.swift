@@ -9,8 +9,12 @@ public enum GuildOperation: Sendable, Equatable {
     case get(withCounts: Bool)
     /// The short form of `GET /users/@me/guilds`.
     case summary(withCounts: Bool)
+    /// The guild's public face. A stranger gets it only from a discoverable guild.
+    case preview
     /// Body: the partial guild.
     case update
+    /// Body: `invites_disabled_until`, `dms_disabled_until`.
+    case setIncidentActions
     case delete
     /// The caller leaves.
     case leave
@@ -41,14 +45,22 @@ public enum GuildOperation: Sendable, Equatable {
     case kick(UserID)
     /// Body: `nick`, `roles`, `mute`, `deaf`, `flags`. The edge has checked that the person allows the calling bot to add them.
     case addMember(UserID)
+    /// Counts those whom `prune` would remove. Body and reply are the same.
+    case countPrune
+    /// Removes the inactive members that the caller may remove. Body: a `PruneBatch`. Reply: a `DeletedCount`.
+    case prune
 
     case listBans(before: UserID?, after: UserID?, limit: Int)
     case getBan(UserID)
     /// Body: `delete_message_seconds`.
     case ban(UserID)
+    /// Body: `user_ids`, `delete_message_seconds`.
+    case bulkBan
     case unban(UserID)
 
     case listRoles
+    case role(RoleID)
+    case roleMemberCounts
     /// Body: the role.
     case createRole
     /// Body: the partial role.
@@ -59,9 +71,9 @@ public enum GuildOperation: Sendable, Equatable {
 
     case listEmojis
     case emoji(EmojiID)
-    /// Body: `name`. The edge has drawn the id and stored the picture under it.
+    /// Body: `name`, `roles`. The edge has drawn the id and stored the picture under it.
     case createEmoji(EmojiID, isAnimated: Bool)
-    /// Body: `name`.
+    /// Body: `name`, `roles`.
     case updateEmoji(EmojiID)
     case deleteEmoji(EmojiID)
 
@@ -76,6 +88,10 @@ public enum GuildOperation: Sendable, Equatable {
 
     /// The bot joins, with a managed role where the permissions are not empty.
     case addBot(UserID, permissions: Permissions)
+    /// Each bot of the guild is an integration, with the bot's id.
+    case listIntegrations
+    /// Removes the bot and the webhooks that it made.
+    case deleteIntegration(UserID)
 
     /// The caller's member object and permissions.
     case access(ChannelScope)
@@ -99,13 +115,17 @@ extension GuildCommand {
     package var subjects: [UserID] {
         switch operation {
         case .create, .leave, .acceptInvite: [caller.userID]
-        case .kick(let id), .ban(let id), .addBot(let id, _), .addMember(let id): [id]
+        case .kick(let id), .ban(let id), .addBot(let id, _), .addMember(let id), .deleteIntegration(let id): [id]
+        case .bulkBan: body.elements("user_ids").prefix(GuildOperation.bulkBanLimit).compactMap(\.snowflakeValue)
         default: []
         }
     }
 }
 
 extension GuildOperation: CommandOperation {
+    /// The most users of one bulk ban.
+    package static let bulkBanLimit = 200
+
     /// The key is stored with the change (`PerformedCommand`), and a repeat gets the answer of the first try.
     public var needsKeyToRepeat: Bool { !isRead }
 
@@ -115,6 +135,7 @@ extension GuildOperation: CommandOperation {
         case .thread(.start, _, _), .safety(.createRule, _), .safety(.updateSettings, _), .safety(.beginLockdown, _):
             WireVersion(rawValue: 3)
         case .sticker(.create): StickerOperation.since
+        case .setIncidentActions, .countPrune, .prune, .bulkBan: WireVersion(rawValue: 7)
         default: nil
         }
     }
@@ -127,12 +148,14 @@ extension GuildOperation: CommandOperation {
         case .voice(let operation, _): operation.isRead
         case .sticker(let operation): operation.isRead
         case .get, .summary, .listChannels, .channel, .member, .listMembers, .searchMembers, .listBans, .getBan,
-            .listRoles, .listEmojis, .emoji, .invite, .listInvites, .access, .publish:
+            .listRoles, .listEmojis, .emoji, .invite, .listInvites, .access, .publish, .preview, .countPrune, .role,
+            .roleMemberCounts, .listIntegrations:
             true
         case .create, .update, .delete, .leave, .createChannel, .reorderChannels, .updateChannel, .deleteChannel,
             .setOverwrite, .deleteOverwrite, .updateMember, .updateOwnMember, .addRole, .removeRole, .kick, .ban,
             .unban, .createRole, .updateRole, .reorderRoles, .deleteRole, .createInvite, .acceptInvite, .deleteInvite,
-            .createEmoji, .updateEmoji, .deleteEmoji, .addBot, .addMember, .record, .integration:
+            .createEmoji, .updateEmoji, .deleteEmoji, .addBot, .addMember, .record, .integration, .setIncidentActions, .prune,
+            .bulkBan, .deleteIntegration:
             false
         }
     }

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// The reply to `ChannelOperation.expungeMany`: how many of the messages existed.
+/// The reply to `ChannelOperation.expungeMany`: how many of the messages existed. Also the number of members of a prune.
 public struct DeletedCount: TypedReply {
     public let count: Int
 

@@ -81,6 +81,9 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case guildStickersUpdate = 78
     case soundboardSounds = 79
     case channelInfo = 80
+    case guildIntegrationsUpdate = 81
+    case integrationCreate = 82
+    case integrationDelete = 83
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
     public var name: String {
@@ -178,6 +181,9 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
         case .guildStickersUpdate: "GUILD_STICKERS_UPDATE"
         case .soundboardSounds: "SOUNDBOARD_SOUNDS"
         case .channelInfo: "CHANNEL_INFO"
+        case .guildIntegrationsUpdate: "GUILD_INTEGRATIONS_UPDATE"
+        case .integrationCreate: "INTEGRATION_CREATE"
+        case .integrationDelete: "INTEGRATION_DELETE"
         }
     }
 }
@@ -194,6 +200,7 @@ extension EventKind {
         case .guildMemberAdd, .guildMemberUpdate, .guildMemberRemove: .guildMembers
         case .guildBanAdd, .guildBanRemove, .guildAuditLogEntryCreate: .guildModeration
         case .guildEmojisUpdate, .guildStickersUpdate: .guildExpressions
+        case .guildIntegrationsUpdate, .integrationCreate, .integrationDelete: .guildIntegrations
         case .webhooksUpdate: .guildWebhooks
         case .inviteCreate, .inviteDelete: .guildInvites
         case .voiceStateUpdate: .guildVoiceStates

@@ -3,6 +3,8 @@ public struct ModerationRule: Sendable, Equatable {
     /// The raw value is the rule's `trigger_type`.
     public enum Trigger: Int, Sendable {
         case keyword = 1
+        case spam = 3
+        case preset = 4
         case mentions = 5
 
         /// How many such rules a guild may have.
@@ -41,6 +43,7 @@ public struct ModerationRule: Sendable, Equatable {
     var blocksLinks = false
     var allowedDomains: [String] = []
     var mentionLimit = 50
+    var presets: [KeywordPreset] = []
 
     /// Reads a new rule. The reader gathers the complaints.
     public init(id: Snowflake, guildID: GuildID, creatorID: UserID, _ reader: inout BodyReader) {
@@ -48,7 +51,8 @@ public struct ModerationRule: Sendable, Equatable {
         self.guildID = guildID
         self.creatorID = creatorID
         trigger =
-            reader.require("trigger_type", reader.choice("trigger_type", of: [1, 5])).flatMap(Trigger.init) ?? .keyword
+            reader.require("trigger_type", reader.choice("trigger_type", of: [1, 3, 4, 5])).flatMap(Trigger.init)
+            ?? .keyword
         for key in ["name", "event_type", "actions"] { _ = reader.require(key, BodyField<Int>.absent) }
         update(&reader)
     }
@@ -73,16 +77,30 @@ public struct ModerationRule: Sendable, Equatable {
         if Set(actions.map { $0.json["type"]?.intValue }).count < actions.count {
             reader.refuse("actions", code: "BASE_TYPE_INVALID", message: "Each type of action may be used once.")
         }
+        for case (let index, .timeOut) in actions.enumerated() where trigger == .spam || trigger == .preset {
+            reader.errors.add(
+                ["actions", String(index), "type"], code: "AUTO_MODERATION_ACTION_TYPE_DISALLOWED",
+                message: "Only rules for keywords and mentions can give a timeout.")
+        }
         _ = reader.part("trigger_metadata") { readMetadata(&$0) }
     }
 
     private mutating func readMetadata(_ reader: inout BodyReader) {
-        guard trigger == .keyword else {
-            return reader.integer("mention_total_limit", in: 0...50).apply(to: &mentionLimit, default: 50)
+        switch trigger {
+        case .keyword: readKeywords(&reader)
+        case .spam: break
+        case .preset:
+            reader.presets("presets").apply(to: &presets, default: [])
+            reader.texts("allow_list", count: 1_000, length: 60, Self.wordFault).apply(to: &allowed, default: [])
+        case .mentions: reader.integer("mention_total_limit", in: 0...50).apply(to: &mentionLimit, default: 50)
         }
-        func wordFault(_ text: String) -> String? {
-            KeywordTree.Keyword(text).symbols.isEmpty ? "A keyword needs more than wildcards and spaces." : nil
-        }
+    }
+
+    private static func wordFault(_ text: String) -> String? {
+        KeywordTree.Keyword(text).symbols.isEmpty ? "A keyword needs more than wildcards and spaces." : nil
+    }
+
+    private mutating func readKeywords(_ reader: inout BodyReader) {
         func patternFault(_ text: String) -> String? {
             do { _ = try TextPattern(text) } catch { return error.message }
             return nil
@@ -91,8 +109,8 @@ public struct ModerationRule: Sendable, Equatable {
             let isDomain = text.unicodeScalars.allSatisfy(\.isOfHost) && text.first != "." && text.last != "."
             return isDomain ? nil : "Give a domain alone, such as example.org."
         }
-        reader.texts("keyword_filter", count: 1_000, length: 60, wordFault).apply(to: &keywords, default: [])
-        reader.texts("allow_list", count: 100, length: 60, wordFault).apply(to: &allowed, default: [])
+        reader.texts("keyword_filter", count: 1_000, length: 60, Self.wordFault).apply(to: &keywords, default: [])
+        reader.texts("allow_list", count: 100, length: 60, Self.wordFault).apply(to: &allowed, default: [])
         reader.texts("regex_patterns", count: 10, length: 260, patternFault).apply(to: &patterns, default: [])
         reader.texts("allowed_domains", count: 100, length: 253, domainFault).apply(to: &allowedDomains, default: [])
         reader.bool("block_links").apply(to: &blocksLinks, default: false)
@@ -124,13 +142,18 @@ public struct ModerationRule: Sendable, Equatable {
             writer.field("trigger_type", trigger.rawValue)
             writer.key("trigger_metadata")
             writer.beginObject()
-            if trigger == .keyword {
+            switch trigger {
+            case .keyword:
                 writer.field("keyword_filter", keywords)
                 writer.field("regex_patterns", patterns)
                 writer.field("allow_list", allowed)
                 writer.field("block_links", blocksLinks)
                 writer.field("allowed_domains", allowedDomains)
-            } else {
+            case .spam: break
+            case .preset:
+                writer.field("presets", JSON.array(presets.map { JSON($0.rawValue) }))
+                writer.field("allow_list", allowed)
+            case .mentions:
                 writer.field("mention_total_limit", mentionLimit)
                 writer.field("mention_raid_protection_enabled", false)
             }
@@ -145,6 +168,22 @@ public struct ModerationRule: Sendable, Equatable {
 }
 
 extension BodyReader {
+    /// A list of presets in `trigger_metadata`, each kept once.
+    fileprivate mutating func presets(_ key: String) -> BodyField<[KeywordPreset]> {
+        let field = list(key, count: 0...KeywordPreset.allCases.count)
+        return field.map { elements in
+            var presets: [KeywordPreset] = []
+            for (index, element) in elements.enumerated() {
+                let place = String(index)
+                var inner = BodyReader([place: element], path: ["trigger_metadata", key])
+                let number = inner.require(place, inner.choice(place, of: KeywordPreset.allCases.map(\.rawValue)))
+                if let preset = number.flatMap(KeywordPreset.init), !presets.contains(preset) { presets.append(preset) }
+                merge(inner)
+            }
+            return presets
+        }
+    }
+
     /// A list of texts in `trigger_metadata`. `fault` gives the complaint about one of them, if there is any.
     fileprivate mutating func texts(_ key: String, count: Int, length: Int, _ fault: (String) -> String?) -> BodyField<
         [String]

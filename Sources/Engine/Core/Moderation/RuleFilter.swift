@@ -1,9 +1,14 @@
 /// A moderation rule, compiled for matching.
 public struct RuleFilter: Sendable {
-    /// The reason why a rule applies. Both parts are nil for too many mentions.
+    /// The reason why a rule applies. Both parts are nil for too many mentions, and for a repeated message.
     public struct Match: Sendable, Equatable {
         public var keyword: String?
         public var content: String?
+
+        public init(keyword: String? = nil, content: String? = nil) {
+            self.keyword = keyword
+            self.content = content
+        }
     }
 
     /// The steps that all rules together may spend on one message. Filters run on an event loop, which other guilds share.
@@ -19,7 +24,8 @@ public struct RuleFilter: Sendable {
 
     public init(_ rule: ModerationRule) {
         self.rule = rule
-        keywords = KeywordTree(rule.keywords)
+        keywords = KeywordTree(
+            rule.trigger == .spam ? SpamPhrases.keywords : rule.keywords + rule.presets.flatMap(\.keywords))
         allowed = KeywordTree(rule.allowed)
         patterns = rule.patterns.compactMap { try? TextPattern($0) }
         domains = Set(rule.allowedDomains.map { $0.lowercased() })
@@ -43,7 +49,8 @@ public struct RuleFilter: Sendable {
 
     /// Checks a text that mentions so many users and roles. The answer means nothing if `steps` has fallen below 0.
     public func match(_ text: FoldedText, mentions: Int, steps: inout Int) -> Match? {
-        guard rule.trigger == .keyword else { return mentions > rule.mentionLimit ? Match() : nil }
+        if rule.trigger == .mentions { return mentions > rule.mentionLimit ? Match() : nil }
+        if rule.trigger == .spam, text.link(outside: [], steps: &steps) == nil { return nil }
         if rule.blocksLinks, let link = text.link(outside: domains, steps: &steps) { return Match(content: link) }
         for reading in text.readings where steps >= 0 {
             if let match = match(reading, steps: &steps) { return match }

@@ -49,6 +49,7 @@ public struct Permissions: OptionSet, Hashable, Sendable {
     public static let useExternalStickers = Permissions(rawValue: 1 << 37)
     public static let sendMessagesInThreads = Permissions(rawValue: 1 << 38)
     public static let moderateMembers = Permissions(rawValue: 1 << 40)
+    public static let createGuildExpressions = Permissions(rawValue: 1 << 43)
     public static let sendVoiceMessages = Permissions(rawValue: 1 << 46)
     public static let sendPolls = Permissions(rawValue: 1 << 49)
     public static let useExternalApps = Permissions(rawValue: 1 << 50)
@@ -56,7 +57,7 @@ public struct Permissions: OptionSet, Hashable, Sendable {
     public static let bypassSlowmode = Permissions(rawValue: 1 << 52)
 
     /// Every permission that has a name.
-    public static let all = Permissions(rawValue: 0x001E_417F_FFFF_FFFF)
+    public static let all = Permissions(rawValue: 0x001E_497F_FFFF_FFFF)
 
     /// The permissions of `@everyone` in a new guild.
     public static let everyoneDefault: Permissions = [
@@ -70,6 +71,11 @@ public struct Permissions: OptionSet, Hashable, Sendable {
     public static let directMessage: Permissions = [
         .addReactions, .viewChannel, .sendMessages, .embedLinks, .attachFiles, .readMessageHistory, .useExternalEmojis,
         .connect, .speak, .useVAD, .useApplicationCommands, .sendPolls, .useExternalStickers, .sendVoiceMessages,
+    ]
+
+    /// Any of these makes a moderator, whom a guild's protection against raids does not restrict.
+    public static let moderating: Permissions = [
+        .manageGuild, .manageMessages, .moderateMembers, .kickMembers, .banMembers,
     ]
 
     /// The permissions that a timed-out member keeps.

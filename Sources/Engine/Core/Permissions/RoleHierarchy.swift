@@ -53,6 +53,8 @@ public struct RoleHierarchy: Sendable {
 
     /// Whether somebody with the permissions `held` may grant `granted`: nobody but the owner gives what they lack.
     public func mayGrant(_ granted: Permissions, holding held: Permissions, from actor: HierarchyPlace) -> Bool {
-        actor == .owner || held.contains(.administrator) || granted.isSubset(of: held)
+        // Whoever manages expressions may create them.
+        let held = held.contains(.manageGuildExpressions) ? held.union(.createGuildExpressions) : held
+        return actor == .owner || held.contains(.administrator) || granted.isSubset(of: held)
     }
 }

@@ -6,6 +6,7 @@ public struct AuditEntry: Sendable, Equatable {
         case channelCreate = 10
         case channelUpdate, channelDelete, overwriteCreate, overwriteUpdate, overwriteDelete
         case kick = 20
+        case prune = 21
         case ban = 22
         case unban, memberUpdate, memberRolesUpdate, memberMove, memberDisconnect
         case botAdd = 28
@@ -19,6 +20,8 @@ public struct AuditEntry: Sendable, Equatable {
         case emojiUpdate, emojiDelete
         case messageDelete = 72
         case messageBulkDelete, messagePin, messageUnpin
+        case integrationCreate = 80
+        case integrationDelete = 82
         case stageCreate = 83
         case stageUpdate, stageDelete
         case stickerCreate = 90

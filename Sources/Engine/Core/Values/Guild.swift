@@ -27,6 +27,7 @@ public struct Guild: Sendable, Equatable {
     public var preferredLocale: String
     public var features: [String]
     public var createdAt: Timestamp
+    public var incidents = IncidentActions()
 
     public init(
         id: GuildID, name: String, ownerID: UserID, icon: String? = nil, splash: String? = nil, banner: String? = nil,
@@ -104,6 +105,12 @@ public struct Guild: Sendable, Equatable {
         for sticker in stickers { sticker.write(to: &writer) }
         writer.endArray()
         writer.field("features", features)
+        if incidents == IncidentActions() {
+            writer.nullField("incidents_data")
+        } else {
+            writer.key("incidents_data")
+            incidents.write(to: &writer)
+        }
         writer.field("mfa_level", 0)
         writer.nullField("application_id")
         writer.field("system_channel_id", systemChannelID)

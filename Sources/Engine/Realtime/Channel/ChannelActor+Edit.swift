@@ -76,6 +76,12 @@ extension ChannelActor {
         guard message.poll == nil || !changesContent else { throw APIError.pollCannotBeEdited }
         guard !message.isVoiceMessage || !changesContent else { throw APIError.voiceMessageCannotBeEdited }
         let repliedTo = edit.changesText(of: message.flags) ? try await personAnswered(by: message) : nil
+        var edit = edit
+        if let content = edit.content {
+            let emoji = ScannedEmoji(scanning: content)
+            edit.content = emoji.text(
+                without: await lookUpDeniedEmoji(in: emoji, of: message.applicationID ?? message.authorID))
+        }
         // It may have been changed meanwhile.
         let former = entry.message ?? message
         var changed = try apply(edit, to: former, new: new, permissions: permissions, repliedTo: repliedTo)
@@ -312,9 +318,15 @@ extension ChannelActor {
         return ids.sorted()
     }
 
-    /// Deletes what somebody who was banned has written from a moment up to their ban, a hundred messages at a time. What is
-    /// deleted already stays so: it may be asked for again.
+    /// `purgeAuthors` for nodes of wire version 6 or less.
     distributed func purge(author: UserID, since: Timestamp, until: Timestamp) async throws {
+        try await purgeAuthors([author], since: since, until: until)
+    }
+
+    /// Deletes what banned users have written from a moment up to their ban, a hundred messages at a time. What is
+    /// deleted already stays so: it may be asked for again.
+    distributed func purgeAuthors(_ authorIDs: [UserID], since: Timestamp, until: Timestamp) async throws {
+        let authors = Set(authorIDs)
         await settle()
         var cursor = Snowflake.lowest(atMilliseconds: since.milliseconds)
         let end = Snowflake.lowest(atMilliseconds: until.milliseconds + 1)
@@ -327,7 +339,8 @@ extension ChannelActor {
             guard let newest = page.first, cursor < end else { return }
             cursor = newest.id
             let deleted = page.filter { message in
-                message.belongs(to: author) && message.id < end && !(active[message.id]?.isDeleted ?? false)
+                authors.contains(message.authorID) && message.belongs(to: message.authorID) && message.id < end
+                    && !(active[message.id]?.isDeleted ?? false)
             }.map(\.id)
             guard !deleted.isEmpty else { continue }
             try await record(

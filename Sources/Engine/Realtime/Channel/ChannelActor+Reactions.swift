@@ -22,7 +22,9 @@ extension ChannelActor {
                 guard !reactions.isFull else { throw APIError.tooManyReactions }
                 right.needed.insert(.addReactions)
             }
-            let shown = reactions.has(emoji.key) ? emoji : try await channel.existing(emoji, for: userID, permissions)
+            let shown =
+                reactions.has(emoji.key)
+                ? emoji : try await channel.usableEmoji(emoji, for: command.caller, permissions)
             guard !entry.isDeleted else { throw APIError.unknownMessage }
             let change = ReactionChange(
                 channelID: channel.channelID, messageID: id, userID: userID, emoji: shown, isAdded: true)
@@ -34,19 +36,6 @@ extension ChannelActor {
                 shown: { _ in entry.reactions?.add(shown.key, by: userID) })
         }
         return .nothing
-    }
-
-    /// The emoji as clients can show it: one of Unicode, or a custom one under its name, of this guild or another one of the user's.
-    /// - Throws: `.unknownEmoji` where there is none.
-    private func existing(_ emoji: Emoji, for userID: UserID, _ permissions: Permissions) async throws -> Emoji {
-        if emoji.isStandard { return emoji }
-        guard let id = emoji.id else { throw APIError.unknownEmoji }
-        var custom = conversation.emoji(id)
-        if custom == nil, permissions.contains(.useExternalEmojis) {
-            do { custom = try await services.memberships.emoji(id, of: userID) } catch { throw APIError.notCommitted }
-        }
-        guard let custom else { throw APIError.unknownEmoji }
-        return Emoji(id: id, name: custom.name, animated: custom.animated)
     }
 
     func removeReaction(

@@ -22,8 +22,13 @@ struct PendingSend: Sendable {
     var admitted: AdmittedSender?
     /// Its stickers, if they had to be looked up.
     var stickers: [Sticker.Item]?
+    /// The emoji in its text that the author may not use, if they had to be looked up.
+    var deniedEmoji: Set<EmojiID>?
     /// Gets the message when it is durable; or an `APIError`, or `SlotLoss` where the new owner has to be asked.
     let answer: @Sendable (Result<Message, any Error>) -> Void
+
+    /// Whose emoji it may use. A bot's webhook has those of the bot.
+    var emojiUserID: UserID { admitted?.sender.applicationID ?? caller.userID }
 }
 
 extension ChannelActor {
@@ -152,9 +157,12 @@ extension ChannelActor {
         }
         try requirePermission(forStickers: draft.stickerIDs, permissions)
         guard let stickers = send.stickers ?? stickersAtHand(draft.stickerIDs) else { return nil }
+        let emoji = ScannedEmoji(scanning: draft.content)
+        guard let denied = send.deniedEmoji ?? deniedEmojiAtHand(in: emoji, of: send.emojiUserID) else { return nil }
         var message = Message(
             id: Snowflake(0), channelID: channelID, guildID: state.guildID, authorID: send.caller.userID,
-            content: draft.content, tts: draft.tts, attachments: send.attachments, stickerIDs: draft.stickerIDs,
+            content: emoji.text(without: denied), tts: draft.tts, attachments: send.attachments,
+            stickerIDs: draft.stickerIDs,
             flags: draft.flags, nonce: draft.nonce, seq: 0, epoch: state.epoch)
         message.stickers = stickers
         send.admitted?.sender.sign(&message)
@@ -281,6 +289,8 @@ extension ChannelActor {
             if send.stickers == nil {
                 send.stickers = try await lookUpStickers(draft.stickerIDs, of: send.caller.userID)
             }
+            send.deniedEmoji = await lookUpDeniedEmoji(
+                in: ScannedEmoji(scanning: draft.content), of: send.emojiUserID)
             if let wanted = draft.reference {
                 reference =
                     wanted.kind == .forward

@@ -78,9 +78,10 @@ extension ChannelActor {
             do { reference = try await answered(wanted.messageID) } catch { throw APIError.notCommitted }
         }
         draft.flags |= MessageLimits.ephemeralFlag
-        let send = PendingSend(
+        var send = PendingSend(
             caller: command.caller, body: command.body, attachments: attachments, enforcesNonce: false,
             countsAgainstLimit: false, admitted: admitted, answer: { _ in })
+        send.deniedEmoji = await lookUpDeniedEmoji(in: ScannedEmoji(scanning: draft.content), of: command.caller.userID)
         guard var composed = try compose(draft, send, permissions(of: admitted.sender, command.caller), reference)
         else { throw ReferenceRefusal.unknownMessage }
         composed.message.id = id

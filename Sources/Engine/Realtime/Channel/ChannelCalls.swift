@@ -54,6 +54,9 @@ enum ChannelCalls {
         ) { (channel: ChannelActor, arguments) in
             try await channel.purge(author: arguments.next(), since: arguments.next(), until: arguments.next())
         }
+        system.register(void: "purgeAuthors", number: 48) { (channel: ChannelActor, arguments) in
+            try await channel.purgeAuthors(arguments.next(), since: arguments.next(), until: arguments.next())
+        }
         system.register(void: "wake", number: 47, firstName: "$s12FluxRealtime12ChannelActorC4wakeyyYaKFTE") {
             (channel: ChannelActor, _) in
             try await channel.wake()

@@ -2,18 +2,43 @@ import FluxCluster
 import FluxCore
 import FluxStore
 
+/// Whether somebody may write to another person.
+struct DirectAdmission {
+    var isAdmitted: Bool
+    /// Whether a guild's pause of direct messages had a part in it.
+    var isDuringPause = false
+}
+
 /// Cached answers on who may write in a DM (protocol 9.5). Until something changes, an answer holds.
 struct DirectAdmissions {
-    private var answers: [UserID: Bool] = [:]
+    /// How long an answer holds during a pause. Nobody tells a conversation of its end, of a reply or of a lost friend.
+    private static let pauseMilliseconds: UInt64 = 1_000
+
+    private var answers: [UserID: (admission: DirectAdmission, learnedAt: UInt64)] = [:]
     /// Counts the changes, so that an answer that was read before one is no answer.
     private(set) var changes: UInt64 = 0
+    private var knownPauseChanges: UInt64 = 0
 
     /// Whether somebody may write to the other one; nil where that has to be asked.
-    subscript(userID: UserID) -> Bool? { answers[userID] }
+    subscript(userID: UserID) -> Bool? { answers[userID].map { $0.admission.isAdmitted } }
 
     /// - Parameter changes: what it was when the question was asked.
-    mutating func learn(_ isAdmitted: Bool, of userID: UserID, asOf changes: UInt64) {
-        if changes == self.changes { answers[userID] = isAdmitted }
+    mutating func learn(_ admission: DirectAdmission, of userID: UserID, asOf changes: UInt64, at now: UInt64) {
+        if changes == self.changes { answers[userID] = (admission, now) }
+    }
+
+    /// Drops the outdated answers of a conversation between these people.
+    mutating func expire(
+        for userID: UserID, among people: [UserID], _ pauses: PauseChanges, at now: @autoclosure () -> UInt64
+    ) {
+        let count = pauses.count
+        if count != knownPauseChanges, pauses.concern(people, after: knownPauseChanges) { forget() }
+        knownPauseChanges = count
+        if let (admission, learnedAt) = answers[userID], admission.isDuringPause,
+            now() > learnedAt + Self.pauseMilliseconds
+        {
+            answers[userID] = nil
+        }
     }
 
     /// A person's settings, friends or guilds are other ones.
@@ -25,23 +50,41 @@ struct DirectAdmissions {
 
 extension RealtimeServices {
     /// Whether a person lets another one write to them, as it is stored now: friends always, others as far as a guild that both are
-    /// in is open to it.
-    func admits(_ senderID: UserID, writingTo recipientID: UserID) async throws(StoreError) -> Bool {
+    /// in is open to it. A guild that has paused direct messages is closed, except for a conversation in which the person has written.
+    func admission(of senderID: UserID, writingTo recipientID: UserID, in channelID: ChannelID) async throws(StoreError)
+        -> DirectAdmission
+    {
+        let pauses = DirectMessagePauses(database)
         let settings = UserSettings(stored: try await userSettings.find(of: recipientID))
-        guard settings.restrictsDirectMessages else { return true }
-        if try await relationships.find(of: recipientID, with: senderID)?.kind == .friend { return true }
-        return settings.admits(membersOf: try await memberships.mutualGuilds(recipientID, senderID).map(\.guildID))
+        let paused = try await pauses.guildIDs(of: recipientID, pausedFor: senderID, at: .now())
+        func answer(_ isAdmitted: Bool) -> DirectAdmission {
+            DirectAdmission(isAdmitted: isAdmitted, isDuringPause: !paused.isEmpty)
+        }
+        guard settings.restrictsDirectMessages || !paused.isEmpty else { return answer(true) }
+        if try await relationships.find(of: recipientID, with: senderID)?.kind == .friend { return answer(true) }
+        let mutual = try await memberships.mutualGuilds(recipientID, senderID).map(\.guildID)
+        guard settings.admits(membersOf: mutual) else { return answer(false) }
+        let open = mutual.filter { !paused.contains($0) }
+        if !open.isEmpty, settings.admits(membersOf: open) { return answer(true) }
+        return answer(try await pauses.hasWritten(recipientID, in: channelID))
     }
 }
 
 extension ChannelActor {
+    /// The conversation and the other person, if it has to be asked whether the author may write.
+    private func openQuestion(about author: UserID) -> (direct: DirectConversation, recipient: UserID)? {
+        guard let direct = conversation as? DirectConversation else { return nil }
+        direct.admissions.expire(
+            for: author, among: direct.value.recipients, services.pauseChanges, at: services.clock.milliseconds)
+        guard direct.admissions[author] == nil, let recipient = direct.peer(of: author) else { return nil }
+        return (direct, recipient)
+    }
+
     /// Keeps a send until it is known whether its author may write here. Their later ones stay behind it.
     /// - Returns: false if that is known.
     func waitForAdmission(_ send: PendingSend) -> Bool {
         let author = send.caller.userID
-        guard let direct = conversation as? DirectConversation, direct.admissions[author] == nil,
-            let recipient = direct.peer(of: author)
-        else { return false }
+        guard let (direct, recipient) = openQuestion(about: author) else { return false }
         waitingSends[author] = []
         Task { await self.admit(send, writingTo: recipient, asOf: direct.admissions.changes) }
         return true
@@ -49,11 +92,11 @@ extension ChannelActor {
 
     private func admit(_ send: PendingSend, writingTo recipient: UserID, asOf changes: UInt64) async {
         let author = send.caller.userID
-        let answer: Bool?
-        do { answer = try await services.admits(author, writingTo: recipient) } catch { answer = nil }
+        let answer = try? await services.admission(of: author, writingTo: recipient, in: channelID)
         let followers = waitingSends.removeValue(forKey: author) ?? []
         if let answer {
-            (conversation as? DirectConversation)?.admissions.learn(answer, of: author, asOf: changes)
+            (conversation as? DirectConversation)?.admissions
+                .learn(answer, of: author, asOf: changes, at: services.clock.milliseconds)
             accept(send)
         } else {
             send.answer(.failure(APIError.notCommitted))
@@ -63,15 +106,13 @@ extension ChannelActor {
 
     /// Refuses who may not write here, for changes that need no order among sends, such as edits, reactions and pins.
     func requireAdmission(of author: UserID) async throws {
-        while let direct = conversation as? DirectConversation, direct.admissions[author] == nil,
-            let recipient = direct.peer(of: author)
-        {
+        while let (direct, recipient) = openQuestion(about: author) {
             let changes = direct.admissions.changes
-            guard let answer = try? await services.admits(author, writingTo: recipient) else {
+            guard let answer = try? await services.admission(of: author, writingTo: recipient, in: channelID) else {
                 throw APIError.notCommitted
             }
             guard !isOver else { throw SlotLoss.notBegun }
-            direct.admissions.learn(answer, of: author, asOf: changes)
+            direct.admissions.learn(answer, of: author, asOf: changes, at: services.clock.milliseconds)
         }
         try conversation.checkMaySend(author)
     }

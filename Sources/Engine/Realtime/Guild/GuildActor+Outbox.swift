@@ -1,12 +1,13 @@
 import Distributed
 import FluxCluster
+import FluxCommands
 import FluxCore
 import FluxStore
 
 /// The effects of the guild's changes on other actors, and of their changes on the guild (I11).
 extension GuildActor: OutboxReader {
     /// Up to how many people a caller's answer waits for; the deletion of a large guild reaches its members later.
-    static var awaitedNotices: Int { 100 }
+    static var awaitedNotices: Int { GuildOperation.bulkBanLimit }
 
     var outboxKey: StreamKey { .guild(home.guildID) }
 
@@ -55,7 +56,7 @@ extension GuildActor: OutboxReader {
             for channel in channels where channel.kind.holdsMessages {
                 do {
                     try await services.channel(channel.id)
-                        .purge(author: purge.authorID, since: purge.since, until: purge.until)
+                        .purgeAuthors(purge.authorIDs, since: purge.since, until: purge.until)
                 } catch let error as APIError where error.code == APIError.unknownChannel.code {
                     // Deleted meanwhile, with its messages.
                     continue

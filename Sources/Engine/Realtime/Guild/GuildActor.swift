@@ -137,6 +137,8 @@ distributed actor GuildActor: KeyedActor {
         // Outside the turn, so that the raised hands of a whole stage share their commits.
         switch command.operation {
         case .updateMember(let userID), .voice(.updateState, let userID): await home.voiceIsAnnounced(of: userID)
+        case .setIncidentActions where command.body["dms_disabled_until"] != .none:
+            await services.announceDirectMessagePause(of: home.state?.memberIDs ?? [])
         default: break
         }
         return reply
@@ -147,10 +149,7 @@ distributed actor GuildActor: KeyedActor {
         guard await turns.enter() else { throw APIError.notCommitted }
         defer { turns.leave() }
         if let reply = try await replyToEarlierTry(of: command) { return reply }
-        var stored = StoredIntegrations()
-        if case .integration(let operation) = command.operation {
-            stored = try await services.integrations(for: operation, in: home.guildID)
-        }
+        let stored = try await integrations(for: command)
         let plan = try plan(command, people, stored)
         if plan.changes.contains(where: \.createsStage), services.system.hasOwner(olderThan: .voice) {
             throw APIError.voiceNeedsUpgrade
@@ -225,12 +224,14 @@ distributed actor GuildActor: KeyedActor {
         let identifiers = services.identifiers
         var planning = GuildPlanning(now: .now(), users: people) { () throws(APIError) in try identifiers.next() }
         planning.integrations = stored
+        planning.isConnected = home.watchers.isListening
         if case .create = command.operation {
             guard home.state == nil else { throw .missingAccess }
             return try GuildState.found(home.guildID, command, planning)
         }
         guard var plan = try home.state?.plan(command, planning) else { throw .unknownGuild }
-        if let version = command.operation.versionOfCluster, services.system.hasOwner(olderThan: version) {
+        let versions = [command.operation.versionOfCluster] + plan.changes.map(\.versionOfCluster)
+        if let version = versions.compactMap(\.self).max(), services.system.hasOwner(olderThan: version) {
             throw APIError(status: 503, code: 0, message: "This needs an upgrade of every node of the cluster.")
         }
         let entries = try home.state?.auditEntries(for: plan.changes, GuildRequest(command, planning)) ?? []

@@ -1,3 +1,4 @@
+import FluxCluster
 import FluxCore
 import FluxStore
 
@@ -16,10 +17,10 @@ package enum GuildChange: Sendable, Equatable {
     case roleUpdated(Role)
     /// Positions alone, of roles that a change beside this one moved.
     case rolesMoved([RoleID: Int])
-    /// Members and overwrites lose it.
+    /// Members, overwrites and emoji lose it.
     case roleDeleted(RoleID)
 
-    /// Made, or named anew.
+    /// Made, or changed.
     case emojiChanged(GuildEmoji)
     case emojiDeleted(EmojiID)
     case stickerChanged(Sticker)
@@ -57,7 +58,22 @@ package enum GuildChange: Sendable, Equatable {
     case webhookChanged(Webhook, from: Webhook?)
     case webhookDeleted(Webhook)
     case commandPermissionsChanged(CommandPermissions, from: CommandPermissions?)
+    /// Follows a bot's `memberAdded`, and stores nothing.
+    case integrationCreated(BotIntegration)
+    /// Follows a bot's `memberRemoved`, and stores nothing.
+    case integrationDeleted(BotIntegration)
     case audited(AuditEntry)
+}
+
+extension GuildChange {
+    /// The wire version that every owner needs, because an older one would not enforce this.
+    var versionOfCluster: WireVersion? {
+        switch self {
+        case .emojiChanged(let emoji) where !emoji.roles.isEmpty: WireVersion(rawValue: 7)
+        case .ruleChanged(let rule) where rule.trigger == .spam || rule.trigger == .preset: WireVersion(rawValue: 7)
+        default: nil
+        }
+    }
 }
 
 /// A guild at its beginning.

@@ -1,6 +1,6 @@
 import FluxCore
 
-/// A custom emoji or a sticker: a named picture of a guild. Discord calls both expressions, and one permission manages them.
+/// A custom emoji or a sticker: a named picture of a guild. Discord calls both expressions, and the same permissions manage them.
 protocol GuildExpression: Equatable, Audited {
     static var limit: Int { get }
     static var unknown: APIError { get }
@@ -14,7 +14,7 @@ protocol GuildExpression: Equatable, Audited {
     var changed: GuildChange { get }
     var deleted: GuildChange { get }
     /// Takes the fields that a body may set. A new expression has an empty name, and needs one.
-    mutating func read(from reader: inout BodyReader)
+    mutating func read(from reader: inout BodyReader, in state: GuildState)
     func write(to writer: inout JSONWriter, creator: User?)
 }
 
@@ -28,13 +28,16 @@ extension GuildEmoji: GuildExpression {
     var changed: GuildChange { .emojiChanged(self) }
     var deleted: GuildChange { .emojiDeleted(id) }
 
-    mutating func read(from reader: inout BodyReader) {
-        let field = reader.string("name", length: 2...32)
-        guard let new = name.isEmpty ? reader.require("name", field) : field.value else { return }
-        if !Emoji.isName(new) {
-            reader.refuse("name", code: "BASE_TYPE_INVALID", message: "Use letters, digits and underscores.")
+    mutating func read(from reader: inout BodyReader, in state: GuildState) {
+        name = reader.emojiName(isRequired: name.isEmpty) ?? name
+        reader.snowflakes("roles", count: 0...GuildLimits.roles).apply(to: &roles, default: [])
+        state.refuseUnknown(roles, "roles", &reader)
+        let ofOthers = state.emojis.values.reduce(0) { $0 + ($1.id == id ? 0 : $1.roles.count) }
+        if ofOthers + roles.count > GuildLimits.emojiRoles {
+            reader.refuse(
+                "roles", code: "BASE_TYPE_MAX_LENGTH",
+                message: "A guild's emoji together can have at most \(GuildLimits.emojiRoles) roles.")
         }
-        name = new
     }
 }
 
@@ -46,4 +49,6 @@ extension Sticker: GuildExpression {
 
     var changed: GuildChange { .stickerChanged(self) }
     var deleted: GuildChange { .stickerDeleted(id) }
+
+    mutating func read(from reader: inout BodyReader, in state: GuildState) { read(from: &reader) }
 }

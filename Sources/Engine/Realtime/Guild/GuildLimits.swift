@@ -18,6 +18,10 @@ enum GuildLimits {
     /// Members of all threads together.
     static let threadMemberships = 1_000_000
     static let emojis = 500
+    /// Roles of all emoji together.
+    static let emojiRoles = 10_000
+    /// Integrations that are listed.
+    static let integrations = 50
     static let invites = 1000
     /// Spent invites that one new invite clears away.
     static let invitesCleared = 3

@@ -27,8 +27,14 @@ enum GuildNotice: WireCodable, Equatable {
             writer.byte(1)
             writer.value(userID)
         case .purge(let purge):
-            writer.byte(2)
-            writer.value(purge.authorID)
+            // Nodes before wire version 7 know only the form with one author.
+            if purge.authorIDs.count == 1 {
+                writer.byte(2)
+                writer.value(purge.authorIDs[0])
+            } else {
+                writer.byte(3)
+                writer.list(purge.authorIDs)
+            }
             writer.signed(purge.since.microseconds)
             writer.signed(purge.until.microseconds)
         }
@@ -38,10 +44,11 @@ enum GuildNotice: WireCodable, Equatable {
         let number = try reader.byte()
         switch number {
         case 1: self = .userChanged(try reader.value())
-        case 2:
+        case 2, 3:
+            let authorIDs: [UserID] = number == 2 ? [try reader.value()] : try reader.list()
             self = .purge(
                 MessagePurge(
-                    authorID: try reader.value(), since: Timestamp(microseconds: try reader.signed()),
+                    authorIDs: authorIDs, since: Timestamp(microseconds: try reader.signed()),
                     until: Timestamp(microseconds: try reader.signed())))
         default: throw .unknownCase(UInt64(number))
         }

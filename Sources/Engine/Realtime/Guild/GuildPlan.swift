@@ -41,9 +41,9 @@ package struct GuildPlan: Sendable, Equatable {
     }
 }
 
-/// The messages of a user from a moment up to their ban, in every channel of the guild.
+/// The messages of users from a moment up to their ban, in every channel of the guild.
 struct MessagePurge: Sendable, Equatable {
-    var authorID: UserID
+    var authorIDs: [UserID]
     var since: Timestamp
     /// The cut-off time. Later messages, from somebody who was let in again, stay.
     var until: Timestamp

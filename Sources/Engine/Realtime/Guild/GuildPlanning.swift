@@ -5,8 +5,10 @@ package struct GuildPlanning {
     var now: Timestamp
     /// The users that `GuildState.unknownUsers(in:)` named, those who exist.
     var users: [UserID: User]
-    /// Read for an `IntegrationOperation` only.
+    /// Read only for the operations that need them.
     var integrations = StoredIntegrations()
+    /// Whether a member has a session, also an invisible one.
+    var isConnected: (UserID) -> Bool = { _ in false }
     /// The next id; throws `.notCommitted` where the node may mint none.
     var mint: () throws(APIError) -> Snowflake
 

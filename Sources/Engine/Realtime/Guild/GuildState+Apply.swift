@@ -14,12 +14,14 @@ extension GuildState {
             // A run of these goes through the members once, not once for each.
             let channels: [Channel] = rest.popRun { if case .channelUpdated(let channel) = $0 { channel } else { nil } }
             let codes: [String] = rest.popRun { if case .inviteDeleted(let code) = $0 { code } else { nil } }
-            if channels.isEmpty, codes.isEmpty {
+            let leavers: [UserID] = rest.popRun { if case .memberRemoved(let id) = $0 { id } else { nil } }
+            if channels.isEmpty, codes.isEmpty, leavers.isEmpty {
                 events += apply(change, at: now, listens)
                 rest.removeFirst()
             } else {
                 events += update(channels, listens)
                 events += delete(invites: codes, at: now)
+                events += remove(leavers)
             }
         }
         threads.forgetViewers()
@@ -55,7 +57,7 @@ extension GuildState {
             insert(member, user)
             return [memberEvent(.guildMemberAdd, of: user.id)]
         case .memberUpdated(let member): return update(member)
-        case .memberRemoved(let userID): return endVoiceState(of: userID) + remove(userID)
+        case .memberRemoved(let userID): return remove([userID])
         case .absentMuteSet(let userID, let mute):
             absentMutes[userID] = mute
             return []
@@ -101,6 +103,10 @@ extension GuildState {
                     .applicationCommandPermissionsUpdate, body: new.json.encoded(),
                     audience: .users([new.applicationID]), subject: new.applicationID)
             ]
+        case .integrationCreated(let new): return integrationEvents(.integrationCreate, new.json, at: now)
+        case .integrationDeleted(let old):
+            let ids: JSON = ["id": JSON(old.bot.id), "application_id": JSON(old.bot.id)]
+            return integrationEvents(.integrationDelete, ids, at: now)
         case .audited(let entry): return [auditEvent(entry, at: now)]
         }
     }
@@ -208,7 +214,7 @@ extension GuildState {
                 writer.field("role_id", id)
                 writer.endObject()
             }
-            return [event]
+            return [event] + state.removeFromEmojis(id)
         }
     }
 
@@ -244,16 +250,24 @@ extension GuildState {
     }
 
     /// GUILD_DELETE to the one who goes is the last they hear; the others hear of it then.
-    private mutating func remove(_ userID: UserID) -> [GuildEvent] {
-        guard let user = members[userID]?.user else { return [] }
-        removeMember(userID)
-        let departures = threads.joined[userID, default: []].sorted().flatMap { leave(thread: $0, userID) }
-        return [
-            GuildEvent(
-                .guildDelete, body: goneBody(), audience: .users([userID]), subject: userID,
-                control: .memberRemoved(userID)),
-            userEvent(.guildMemberRemove, user),
-        ] + departures
+    private mutating func remove(_ userIDs: [UserID]) -> [GuildEvent] {
+        var events: [GuildEvent] = []
+        var threadLeavers: [ChannelID: [UserID]] = [:]
+        for userID in userIDs {
+            events += endVoiceState(of: userID)
+            guard let user = members[userID]?.user else { continue }
+            removeMember(userID)
+            for id in threads.joined[userID, default: []] { threadLeavers[id, default: []].append(userID) }
+            events.append(
+                GuildEvent(
+                    .guildDelete, body: goneBody(), audience: .users([userID]), subject: userID,
+                    control: .memberRemoved(userID)))
+            events.append(userEvent(.guildMemberRemove, user))
+        }
+        for (id, leavers) in threadLeavers.sorted(by: { $0.key < $1.key }) {
+            events += remove(formerMembers: leavers, fromThread: id)
+        }
+        return events
     }
 
     private func memberEvent(_ kind: EventKind, of userID: UserID) -> GuildEvent {

@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// Keeping people out.
@@ -45,18 +46,45 @@ extension GuildState {
         guard bans.count < GuildLimits.bans else {
             throw APIError(status: 400, code: 30035, message: "Maximum number of bans reached (\(GuildLimits.bans))")
         }
-        let ban = Ban(guildID: guild.id, userID: userID, reason: request.reason, createdAt: request.now)
-        let purge = seconds ?? days.map { $0 * 86_400 } ?? 0
+        return ban([user], purging: seconds ?? days.map { $0 * 86_400 } ?? 0, request, reply: .nothing)
+    }
+
+    /// Bans those whom the caller may ban, in one change, and lists the others as failed.
+    func bulkBan(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
+        try actor.require([.banMembers, .manageGuild])
+        var reader = request.reader
+        let ids =
+            reader.require("user_ids", reader.snowflakes("user_ids", count: 1...GuildOperation.bulkBanLimit)) ?? []
+        let seconds = reader.integer("delete_message_seconds", in: GuildLimits.purge).value ?? 0
+        try reader.finish()
+        let users = ids.compactMap { id -> User? in
+            guard let target = members[id] else { return bans[id] == nil ? request.planning.users[id] : nil }
+            return hierarchy.mayAct(on: place(of: target.member), from: actor.place) ? target.user : nil
+        }.prefix(max(0, GuildLimits.bans - bans.count))
+        guard !users.isEmpty else { throw APIError(status: 400, code: 500_000, message: "Failed to ban users") }
+        let banned = users.map(\.id)
+        let reply = CommandReply.ok { writer in
+            writer.beginObject()
+            writer.field("banned_users", banned)
+            writer.field("failed_users", ids.filter { !banned.contains($0) })
+            writer.endObject()
+        }
+        return ban(Array(users), purging: seconds, request, reply: reply)
+    }
+
+    private func ban(_ users: [User], purging seconds: Int, _ request: GuildRequest, reply: CommandReply) -> GuildPlan {
+        let (ids, now) = (users.map(\.id), request.now)
+        let added = users.map { user in
+            let ban = Ban(guildID: guild.id, userID: user.id, reason: request.reason, createdAt: now)
+            return GuildChange.banAdded(ban, user: user, by: request.callerID)
+        }
         // Ids run ahead of the clock for minutes after a node's restart, and messages are found by theirs.
         let newest = channelsAndThreads.compactMap(\.lastMessageID).max()
-        let end = max(request.now, newest?.timestamp ?? request.now)
-        let removal = target == nil ? [] : departure(of: userID, keepingRestrictionsFrom: request.now)
+        let purge = MessagePurge(
+            authorIDs: ids, since: now.adding(seconds: -Int64(seconds)), until: max(now, newest?.timestamp ?? now))
         return GuildPlan(
-            changes: [.banAdded(ban, user: user, by: actor.userID)] + removal,
-            reply: .nothing,
-            purge: purge > 0
-                ? MessagePurge(
-                    authorID: userID, since: request.now.adding(seconds: -Int64(purge)), until: end) : nil)
+            changes: added + departure(of: ids.filter(isMember), keepingRestrictionsFrom: now), reply: reply,
+            purge: seconds > 0 ? purge : nil)
     }
 
     func unban(_ userID: UserID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {

@@ -6,18 +6,25 @@ extension GuildState {
     /// Returns the changes that remove a member, including a bot's managed role.
     /// - Parameter now: nil for an account that is being deleted, of which nothing is kept.
     func departure(of userID: UserID, keepingRestrictionsFrom now: Timestamp?) -> [GuildChange] {
-        var changes: [GuildChange] = [.memberRemoved(userID)]
-        if let now, let entry = members[userID], !entry.user.isDeleted {
-            changes += reducedOverwrites(of: userID, keepingDenials: true) + keptMute(of: entry.member, at: now)
-        } else {
-            changes += liftedRestrictions(of: userID)
-        }
-        return changes + deletions(of: roles.values.filter { $0.botID == userID }.map(\.id).sorted())
+        departure(of: [userID], keepingRestrictionsFrom: now)
+    }
+
+    /// The same for several members. Their changes cannot be planned one by one, because each holds a channel's whole new state.
+    func departure(of userIDs: [UserID], keepingRestrictionsFrom now: Timestamp?) -> [GuildChange] {
+        let (entries, leaving) = (userIDs.compactMap { members[$0] }, Set(userIDs))
+        let kept = now == nil ? [] : entries.filter { !$0.user.isDeleted }.map(\.member)
+        let muted = kept.filter { $0.mute || $0.deaf }
+        var changes = userIDs.map(GuildChange.memberRemoved)
+        changes += reducedOverwrites(of: leaving, keepingDenialsOf: Set(kept.map(\.userID)))
+        changes += leaving.subtracting(muted.map(\.userID)).sorted().flatMap(forgottenMute)
+        if let now { changes += keptMutes(of: muted, at: now) }
+        changes += deletions(of: roles.values.filter { $0.botID.map(leaving.contains) ?? false }.map(\.id).sorted())
+        return changes + entries.filter(\.user.isBot).map { .integrationDeleted(BotIntegration(bot: $0.user)) }
     }
 
     /// Returns the changes that remove every overwrite and stored mute of an account.
     func liftedRestrictions(of userID: UserID) -> [GuildChange] {
-        reducedOverwrites(of: userID, keepingDenials: false) + forgottenMute(of: userID)
+        reducedOverwrites(of: [userID], keepingDenialsOf: []) + forgottenMute(of: userID)
     }
 
     /// Returns the changes that admit somebody, with the mute and the running time-out that they left with.
@@ -37,31 +44,27 @@ extension GuildState {
             mute: kept?.mute ?? false, timedOutUntil: absentTimeOuts[userID].flatMap { $0 > now ? $0 : nil })
     }
 
-    private func reducedOverwrites(of userID: UserID, keepingDenials: Bool) -> [GuildChange] {
-        guard individualOverwrites[userID] != nil else { return [] }
+    private func reducedOverwrites(of userIDs: Set<UserID>, keepingDenialsOf kept: Set<UserID>) -> [GuildChange] {
+        guard userIDs.contains(where: { individualOverwrites[$0] != nil }) else { return [] }
         return orderedChannels.compactMap { old in
-            guard let index = old.overwrites.firstIndex(where: { $0.id == userID }) else { return nil }
             var channel = old
-            // An overwrite that both allows and denies a permission allows it.
-            let denied = old.overwrites[index].deny.subtracting(old.overwrites[index].allow)
-            if keepingDenials, !denied.isEmpty {
-                channel.overwrites[index] = Overwrite(id: userID, kind: .member, allow: [], deny: denied)
-            } else {
-                channel.overwrites.remove(at: index)
+            channel.overwrites = old.overwrites.compactMap { overwrite in
+                guard userIDs.contains(overwrite.id) else { return overwrite }
+                // An overwrite that both allows and denies a permission allows it.
+                let denied = overwrite.deny.subtracting(overwrite.allow)
+                guard kept.contains(overwrite.id), !denied.isEmpty else { return nil }
+                return Overwrite(id: overwrite.id, kind: .member, allow: [], deny: denied)
             }
             return channel == old ? nil : .channelUpdated(channel)
         }
     }
 
-    /// At the limit, the mute of the person who left first makes room.
-    private func keptMute(of member: Member, at now: Timestamp) -> [GuildChange] {
-        guard member.mute || member.deaf else { return forgottenMute(of: member.userID) }
-        let kept = GuildChange.absentMuteSet(
-            member.userID, AbsentMute(mute: member.mute, deaf: member.deaf, leftAt: now))
-        guard absentMutes.count >= GuildLimits.absentMutes,
-            let oldest = absentMutes.min(by: { $0.value.leftAt < $1.value.leftAt })
-        else { return [kept] }
-        return [.absentMuteSet(oldest.key, nil), kept]
+    /// At the limit, the mutes of the people who left first make room.
+    private func keptMutes(of muted: [Member], at now: Timestamp) -> [GuildChange] {
+        let excess = min(muted.count, absentMutes.count + muted.count - GuildLimits.absentMutes)
+        let oldest = excess > 0 ? absentMutes.sorted { $0.value.leftAt < $1.value.leftAt }.prefix(excess) : []
+        return oldest.map { GuildChange.absentMuteSet($0.key, nil) }
+            + muted.map { GuildChange.absentMuteSet($0.userID, AbsentMute(mute: $0.mute, deaf: $0.deaf, leftAt: now)) }
     }
 
     private func forgottenMute(of userID: UserID) -> [GuildChange] {

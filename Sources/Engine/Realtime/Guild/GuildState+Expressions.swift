@@ -40,7 +40,7 @@ extension GuildState {
     func createExpression<Expression: GuildExpression>(
         _ unnamed: Expression, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
-        try actor.require(.manageGuildExpressions)
+        try requireRight(to: unnamed, actor)
         let new = try edit(unnamed, by: request)
         guard Expression.all(in: self).count < Expression.limit else { throw Expression.tooMany }
         return GuildPlan(changes: [new.changed], reply: .created { write(new, to: &$0) })
@@ -49,7 +49,7 @@ extension GuildState {
     func updateExpression(
         _ kind: (some GuildExpression).Type, _ id: Snowflake, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
-        try actor.require(.manageGuildExpressions)
+        try requireRight(to: kind.all(in: self)[id], actor)
         let old = try find(kind, id)
         let new = try edit(old, by: request)
         return GuildPlan(changes: new == old ? [] : [new.changed], reply: .ok { write(new, to: &$0) })
@@ -58,7 +58,7 @@ extension GuildState {
     func deleteExpression(_ kind: (some GuildExpression).Type, _ id: Snowflake, _ actor: ActingMember) throws(APIError)
         -> GuildPlan
     {
-        try actor.require(.manageGuildExpressions)
+        try requireRight(to: kind.all(in: self)[id], actor)
         return GuildPlan(changes: [try find(kind, id).deleted], reply: .nothing)
     }
 
@@ -68,11 +68,22 @@ extension GuildState {
             writer.beginObject()
             writer.field("guild_id", guild.id)
             writer.key(kind.event.key)
-            writer.beginArray()
-            for expression in ordered(kind) { expression.write(to: &writer, creator: nil) }
-            writer.endArray()
+            writeAll(kind, to: &writer)
             writer.endObject()
         }
+    }
+
+    /// Writes the list, without the creators.
+    func writeAll(_ kind: (some GuildExpression).Type, to writer: inout JSONWriter) {
+        writer.beginArray()
+        for expression in ordered(kind) { expression.write(to: &writer, creator: nil) }
+        writer.endArray()
+    }
+
+    /// CREATE_GUILD_EXPRESSIONS covers a member's own expressions, and MANAGE_GUILD_EXPRESSIONS all.
+    private func requireRight(to expression: (some GuildExpression)?, _ actor: ActingMember) throws(APIError) {
+        let isOwn = expression.map { $0.creatorID == actor.userID } ?? true
+        if !isOwn || !actor.permissions.contains(.createGuildExpressions) { try actor.require(.manageGuildExpressions) }
     }
 
     private func find<Expression: GuildExpression>(_ kind: Expression.Type, _ id: Snowflake) throws(APIError)
@@ -86,7 +97,7 @@ extension GuildState {
         -> Expression
     {
         var (new, reader) = (old, request.reader)
-        new.read(from: &reader)
+        new.read(from: &reader, in: self)
         try reader.finish()
         return new
     }

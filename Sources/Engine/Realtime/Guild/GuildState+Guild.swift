@@ -23,6 +23,38 @@ extension GuildState {
             })
     }
 
+    /// A stranger learns nothing of a guild that is not discoverable, not even that it exists.
+    func showPreview(to userID: UserID) throws(APIError) -> GuildPlan {
+        guard isMember(userID) || guild.features.contains("DISCOVERABLE") else { throw .unknownGuild }
+        return GuildPlan(
+            reply: .ok { writer in
+                writer.beginObject()
+                writer.field("id", guild.id)
+                writer.field("name", guild.name)
+                writer.field("icon", guild.icon)
+                writer.field("splash", guild.splash)
+                writer.nullField("discovery_splash")
+                writer.nullField("home_header")
+                writer.field("description", guild.description)
+                writer.field("features", guild.features)
+                writer.key("emojis")
+                writeAll(GuildEmoji.self, to: &writer)
+                writer.key("stickers")
+                writeAll(Sticker.self, to: &writer)
+                writeCounts(to: &writer)
+                writer.endObject()
+            })
+    }
+
+    func setIncidentActions(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
+        try actor.require(.manageGuild)
+        var (changed, reader) = (guild, request.reader)
+        changed.incidents.update(&reader, at: request.now)
+        try reader.finish()
+        return GuildPlan(
+            changes: changed == guild ? [] : [.guildUpdated(changed)], reply: .ok { changed.incidents.write(to: &$0) })
+    }
+
     func updateGuild(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.manageGuild)
         // Who may give the guild away is a question of rights, and so comes before the form of the body.
@@ -92,7 +124,8 @@ extension GuildState {
         writer.field("approximate_presence_count", presences.count)
     }
 
-    /// The features that a guild may switch on and off by itself. `INVITES_DISABLED` lets nobody in; the others are for clients to show.
+    /// The features that a guild may switch on and off by itself. `INVITES_DISABLED` lets nobody in, and `DISCOVERABLE` shows
+    /// the preview to strangers. The others are for clients to show.
     private static let switchableFeatures: Set<String> = [
         "COMMUNITY", "DISCOVERABLE", "INVITES_DISABLED", "RAID_ALERTS_DISABLED",
     ]

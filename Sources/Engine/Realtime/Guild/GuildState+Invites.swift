@@ -57,7 +57,9 @@ extension GuildState {
 
     /// Refuses while invites are paused or the guild is full.
     func requireOpenToNewcomers(_ request: GuildRequest) throws(APIError) {
-        guard !guild.features.contains("INVITES_DISABLED"), safety.lockdownFrom == nil else { throw .invitesPaused }
+        guard !guild.features.contains("INVITES_DISABLED"), safety.lockdownFrom == nil,
+            !guild.incidents.pausesInvites(at: request.now)
+        else { throw .invitesPaused }
         guard members.count < Guild.maximumMembers else {
             throw APIError(status: 400, code: 30031, message: "Maximum number of members reached")
         }
@@ -122,6 +124,7 @@ extension GuildState {
             held = [role.id]
         }
         changes += arrival(of: bot, roles: held, at: request.now)
+        changes.append(.integrationCreated(request.planning.integrations.integration(of: bot)))
         return GuildPlan(changes: changes, reply: reply)
     }
 

@@ -16,6 +16,8 @@ extension GuildState {
             return Set(invites.values.compactMap(\.inviterID)).filter { members[$0] == nil }
         case .addBot(let userID, _), .addMember(let userID), .ban(let userID), .unban(let userID), .getBan(let userID):
             return members[userID] == nil ? [userID] : []
+        case .bulkBan:
+            return command.subjects.filter { members[$0] == nil }
         case .listBans(let before, let after, let limit):
             return banPage(before: before, after: after, limit: limit).map(\.userID)
         default:
@@ -30,6 +32,7 @@ extension GuildState {
         switch command.operation {
         case .create: throw .missingAccess
         case .invite(let code, let withCounts): return try showInvite(code, withCounts: withCounts, request)
+        case .preview: return try showPreview(to: request.callerID)
         case .acceptInvite(let code): return try acceptInvite(code, request)
         case .thread(let operation, let id, let target): return try plan(operation, id, target: target, request)
         case .integration(let operation): return try plan(operation, request)
@@ -45,13 +48,14 @@ extension GuildState {
         }
         let actor = try actor(of: request)
         switch command.operation {
-        case .create, .invite, .acceptInvite, .record, .publish, .thread, .integration: throw .missingAccess
+        case .create, .invite, .preview, .acceptInvite, .record, .publish, .thread, .integration: throw .missingAccess
         case .safety(let operation, let rule): return try plan(operation, rule: rule, request, actor)
         case .voice(let operation, let id): return try plan(operation, id, request)
         case .access(let scope): return try showAccess(scope, request, actor)
         case .get(let withCounts): return showGuild(withCounts: withCounts)
         case .summary(let withCounts): return summary(for: actor, withCounts: withCounts)
         case .update: return try updateGuild(request, actor)
+        case .setIncidentActions: return try setIncidentActions(request, actor)
         case .delete: return try deleteGuild(actor)
         case .leave: return try leave(request, actor)
 
@@ -75,14 +79,19 @@ extension GuildState {
         case .removeRole(let userID, let roleID): return try changeRole(roleID, of: userID, to: false, actor)
         case .addMember(let userID): return try addMember(userID, request, actor)
         case .kick(let userID): return try kick(userID, request, actor)
+        case .countPrune: return try countPrune(request, actor)
+        case .prune: return try prune(request, actor)
 
         case .listBans(let before, let after, let limit):
             return try listBans(before: before, after: after, limit: limit, request, actor)
         case .getBan(let userID): return try showBan(userID, request, actor)
         case .ban(let userID): return try ban(userID, request, actor)
+        case .bulkBan: return try bulkBan(request, actor)
         case .unban(let userID): return try unban(userID, request, actor)
 
         case .listRoles: return listRoles()
+        case .role(let id): return try showRole(id)
+        case .roleMemberCounts: return countRoleMembers()
         case .createRole: return try createRole(request, actor)
         case .updateRole(let id): return try updateRole(id, request, actor)
         case .reorderRoles: return try reorderRoles(request, actor)
@@ -103,6 +112,8 @@ extension GuildState {
 
         case .addBot(let userID, let permissions):
             return try addBot(userID, permissions: permissions, request, actor)
+        case .listIntegrations: return try listIntegrations(request, actor)
+        case .deleteIntegration(let id): return try deleteIntegration(id, request, actor)
         }
     }
 

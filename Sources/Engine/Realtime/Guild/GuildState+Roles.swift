@@ -6,6 +6,30 @@ extension GuildState {
         GuildPlan(reply: .ok { Self.write(orderedRoles, to: &$0) })
     }
 
+    func showRole(_ id: RoleID) throws(APIError) -> GuildPlan {
+        guard let role = roles[id] else { throw .unknownRole }
+        return GuildPlan(reply: .ok { role.write(to: &$0) })
+    }
+
+    /// How many members have each role but `@everyone`.
+    func countRoleMembers() -> GuildPlan {
+        var counts: [RoleID: Int] = [:]
+        for entry in members.values {
+            for id in entry.member.roles { counts[id, default: 0] += 1 }
+        }
+        let fields = orderedRoles.filter { !$0.isEveryone }.map {
+            JSONObject.Member(key: $0.id.description, value: JSON(counts[$0.id] ?? 0))
+        }
+        return GuildPlan(reply: .ok { $0.json(.object(JSONObject(fields))) })
+    }
+
+    /// Complains of each id in a body's list that is no role of the guild.
+    func refuseUnknown(_ ids: [RoleID], _ key: String, _ reader: inout BodyReader) {
+        for (index, id) in ids.enumerated() where roles[id] == nil {
+            reader.errors.add([key, String(index)], code: "ROLE_INVALID", message: "No such role of the guild.")
+        }
+    }
+
     func createRole(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.manageRoles)
         var reader = request.reader

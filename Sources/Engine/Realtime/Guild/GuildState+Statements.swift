@@ -34,7 +34,7 @@ extension GuildState {
             [.deleteMember(userID, guildID: guild.id)]
                 + (threads.joined[userID].map { [Statement.deleteThreadMember(userID, of: $0.sorted())] } ?? [])
         case .absentMuteSet(let userID, let mute): [.setAbsentMute(mute, of: userID, guildID: guild.id)]
-        case .userChanged: []
+        case .userChanged, .integrationCreated, .integrationDeleted: []
 
         case .banAdded(let ban, _, let moderator): [.insertBan(ban, by: moderator)]
         case .banRemoved(let userID, _): [.deleteBan(userID, guildID: guild.id)]

@@ -40,6 +40,8 @@ package struct GuildState {
     var voiceStartTimes = VoiceStartTimes()
     /// When new members last wrote. Not stored.
     var lastSends: [UserID: Timestamp] = [:]
+    /// Kept while a rule for spam is on. Not stored.
+    var recentMessages = RecentMessages()
 
     /// Numbers of the channels in sets and tables.
     var slots = ChannelSlots()
@@ -64,7 +66,11 @@ package struct GuildState {
         newestMentions = loaded.newestMentions
         for role in loaded.roles { roles[role.id] = role.isEveryone ? Self.everyone(of: role) : role }
         for channel in loaded.channels { insert(channel) }
-        for emoji in loaded.emojis { emojis[emoji.id] = emoji }
+        for var emoji in loaded.emojis {
+            // An older node deletes a role without taking it from the emoji.
+            emoji.roles.removeAll { roles[$0] == nil }
+            emojis[emoji.id] = emoji
+        }
         for sticker in loaded.stickers { stickers[sticker.id] = sticker }
         for entry in loaded.members {
             // A role whose deletion is committed may still stand in a member that was read just before.
@@ -254,6 +260,14 @@ extension GuildState {
         emojis[id] = emoji
         bodies.forgetGuild()
         return expressionsEvent(GuildEmoji.self)
+    }
+
+    /// Takes a deleted role from the emoji. One that had no other is for all members again.
+    mutating func removeFromEmojis(_ roleID: RoleID) -> [GuildEvent] {
+        let restricted = emojis.values.filter { $0.roles.contains(roleID) }.map(\.id)
+        for id in restricted { emojis[id]?.roles.removeAll { $0 == roleID } }
+        bodies.forgetGuild()
+        return restricted.isEmpty ? [] : [expressionsEvent(GuildEmoji.self)]
     }
 
     mutating func setSticker(_ id: Snowflake, to sticker: Sticker?) -> GuildEvent {

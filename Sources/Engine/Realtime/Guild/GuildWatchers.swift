@@ -16,6 +16,9 @@ package struct GuildWatchers {
     /// Whether the member listens, or has listened.
     package func contains(_ userID: UserID) -> Bool { firstCounted[userID] != nil }
 
+    /// Whether the member listens now.
+    func isListening(_ userID: UserID) -> Bool { counts.values.contains { $0[userID] != nil } }
+
     /// Whether all of these members were counted when each of the events was given out, so that changes of access among them
     /// name whom they concern.
     package func knew(_ users: [UserID], at events: [StreamEvent]) -> Bool {

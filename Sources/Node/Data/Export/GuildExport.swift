@@ -72,7 +72,10 @@ final class GuildExport {
         layout["version"] = JSON(ExportFormat.layoutVersion)
         layout["channels"] = .array(channels.map { channel in JSON.written { channel.write(to: &$0) } })
         layout["emojis"] = .array(
-            loaded.emojis.map { exported(Emoji(id: $0.id, name: $0.name, animated: $0.animated)) })
+            loaded.emojis.map { emoji in
+                exported(Emoji(id: emoji.id, name: emoji.name, animated: emoji.animated))
+                    .overlaid(with: ["roles": .array(emoji.roles.map { JSON($0) })])
+            })
         layout["stickers"] = .array(
             loaded.stickers.map {
                 exported($0.item).overlaid(with: ["tags": .string($0.tags), "description": Self.text($0.description)])

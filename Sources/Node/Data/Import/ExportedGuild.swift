@@ -33,6 +33,8 @@ final class ExportedGuild {
     var stickers: [JSON] = []
     private(set) var people: [UserID: (author: ImportedAuthor, avatar: Picture?, hasRoles: Bool)] = [:]
     private(set) var emojis: [EmojiID: (emoji: Emoji, picture: Picture?, uses: Int)] = [:]
+    /// The roles that may use an emoji, as the layout file lists them.
+    private(set) var emojiRoles: [EmojiID: Set<RoleID>] = [:]
     private(set) var stretches: [ChannelID: [Stretch]] = [:]
     private(set) var webhookPictures: [ChannelID: Set<Picture>] = [:]
     /// A sum, so that the names and the order of files do not matter.
@@ -98,6 +100,9 @@ final class ExportedGuild {
         guard let id = json["id"]?.snowflakeValue, let emoji = Emoji(exported: json) else { return }
         let picture = Picture(json["imageUrl"]?.stringValue, in: file)
         emojis[id, default: (emoji, picture, 0)].uses += 1
+        for role in json.elements("roles").compactMap(\.snowflakeValue) where layout.roles[role] != nil {
+            emojiRoles[id, default: []].insert(role)
+        }
         if let picture, !ExportFolder.isOnWeb(picture.address) { emojis[id]?.picture = picture }
     }
 

@@ -204,9 +204,9 @@ final class GuildImport {
                 report.problem(
                     media.folder.name(of: picture.file), "emoji \(name) skipped: a guild has at most \(rows.count)")
             } else if let isAnimated = try await media.emoji(picture, id: id, name: name) {
-                rows.append(
-                    .putEmoji(
-                        GuildEmoji(id: id, guildID: guildID, name: name, animated: isAnimated, creatorID: owner.id)))
+                var emoji = GuildEmoji(id: id, guildID: guildID, name: name, animated: isAnimated, creatorID: owner.id)
+                emoji.roles = survey.emojiRoles[id]?.sorted() ?? []
+                rows.append(.putEmoji(emoji))
             }
         }
         return rows

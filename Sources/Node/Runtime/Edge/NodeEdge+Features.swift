@@ -27,6 +27,9 @@ extension NodeEdge {
             GuildFeature(services: services),
             StickerFeature(services: services, database: database),
             MemberFeature(services: services),
+            PruneFeature(services: services, database: database) { [realtime = engine.realtime] before, limit in
+                try await realtime.users(connectedTo: Int(node), before: before, limit: limit)
+            },
             ChannelFeature(services: services),
             ThreadFeature(services: services),
             VoiceFeature(services: services),

@@ -241,6 +241,10 @@ class Names:
         return Dashboard(self.member, self.application).sign_in(self.stranger, "guilds.join").tokens["access_token"]
 
     @per()
+    def spare_bot(self):
+        return self.boss.make_bot(self.guild, 0).id
+
+    @per()
     def spare_guild(self):
         return self.create("/guilds", {"name": "Spare"})
 

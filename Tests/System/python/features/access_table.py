@@ -180,10 +180,10 @@ ENTRIES = [
             "", "/channels", "/roles", "/members/{user}", "/emojis", "/emojis/{emoji}", "/threads/active",
             "/application-command-index", "/imported-authors", "/author-claims", "/stickers", "/stickers/{sticker}",
             "/soundboard-sounds", "/scheduled-events",
-            "/regions")),
+            "/regions", "/roles/{role}", "/roles/member-counts", "/preview")),
         *(entry(f"GET {G}{path}", STAFF) for path in (
             "/bans", "/safety", "/webhooks", "/reports", "/auto-moderation/rules", "/auto-moderation/rules/{rule}", "/templates",
-            "/integrations", "/vanity-url")),
+            "/integrations", "/vanity-url", "/prune")),
         entry(f"GET {G}/audit-logs", STAFF, shows=AS_DISCORD),
         entry(f"GET {G}/invites", STAFF, shows=AS_DISCORD),
         entry(f"GET {G}/bans/{{user}}", STAFF, user="banned"),
@@ -222,10 +222,13 @@ ENTRIES = [
         entry(f"PATCH {G}/safety", STAFF, {"new_member_mentions": 5}),
         entry(f"PUT {G}/lockdown", STAFF, {"joined_within_minutes": 0}),
         entry(f"DELETE {G}/lockdown", STAFF),
+        entry(f"PUT {G}/incident-actions", STAFF, {"invites_disabled_until": None}),
+        entry(f"POST {G}/prune", STAFF, {}),
         entry("DELETE /invites/{code}", STAFF),
         entry(f"PUT {G}/members/{{user}}", WRITE, {"access_token": "{join_token}"}, user="newcomer", by="bot"),
         entry("POST /oauth2/authorize", STAFF, {"guild_id": "{guild}", "permissions": "0", "authorize": True},
               query="client_id={spare_app}&scope=bot"),
+        entry(f"DELETE {G}/integrations/{{integration}}", STAFF, integration="spare_bot"),
         entry(f"GET {COMMANDS}", VIEW, by="bot", filters=True),
         entry(f"GET {COMMANDS}/{{command}}", VIEW, by="bot"),
         entry(f"POST {COMMANDS}", VIEW, {**COMMAND, "name": "pong"}, by="bot"),
@@ -239,6 +242,7 @@ ENTRIES = [
         entry(f"DELETE {G}/imported-authors/{{author}}/claims/{{user}}", VIEW, user="me"),
         entry(f"POST {G}/imported-authors/{{author}}/claims/{{user}}/confirm", VIEW, by="owner"),
         entry(f"DELETE {G}/bans/{{user}}", STAFF, user="banned"),
+        entry(f"POST {G}/bulk-ban", STAFF, {"user_ids": ["{banned}"]}),
         entry(f"DELETE {G}/members/{{user}}", STAFF),
         entry(f"PUT {G}/bans/{{user}}", STAFF, {})),
     *at([*GUILD_CHATS, VOICE, STAGE], entry(f"DELETE {C}", STAFF)),
@@ -257,9 +261,9 @@ LAST_ENTRIES = [
 EVENTS = [
     ([GUILD], VIEW, """GUILD_CREATE GUILD_UPDATE GUILD_DELETE GUILD_ROLE_CREATE GUILD_ROLE_UPDATE GUILD_ROLE_DELETE GUILD_MEMBER_ADD
         GUILD_MEMBER_UPDATE GUILD_MEMBER_REMOVE GUILD_MEMBERS_CHUNK GUILD_BAN_ADD GUILD_BAN_REMOVE GUILD_EMOJIS_UPDATE PRESENCE_UPDATE
-        GUILD_STICKERS_UPDATE SOUNDBOARD_SOUNDS"""),
+        GUILD_STICKERS_UPDATE SOUNDBOARD_SOUNDS GUILD_INTEGRATIONS_UPDATE"""),
     ([GUILD], STAFF, """GUILD_AUDIT_LOG_ENTRY_CREATE AUTO_MODERATION_RULE_CREATE AUTO_MODERATION_RULE_UPDATE
-        AUTO_MODERATION_RULE_DELETE AUTO_MODERATION_ACTION_EXECUTION REPORT_UPDATE"""),
+        AUTO_MODERATION_RULE_DELETE AUTO_MODERATION_ACTION_EXECUTION REPORT_UPDATE INTEGRATION_CREATE INTEGRATION_DELETE"""),
     ([GUILD, *CHANNELS], VIEW, """CHANNEL_CREATE CHANNEL_UPDATE CHANNEL_DELETE CHANNEL_PINS_UPDATE CHANNEL_RECIPIENT_ADD
         CHANNEL_RECIPIENT_REMOVE MESSAGE_CREATE MESSAGE_UPDATE MESSAGE_DELETE MESSAGE_DELETE_BULK MESSAGE_REACTION_ADD
         MESSAGE_REACTION_REMOVE MESSAGE_REACTION_REMOVE_ALL MESSAGE_REACTION_REMOVE_EMOJI MESSAGE_POLL_VOTE_ADD MESSAGE_POLL_VOTE_REMOVE
@@ -296,6 +300,7 @@ EXEMPT = {
     "It concerns only the caller's own application.": """
         /applications /applications/@me /applications/{application} /applications/{application}/bot /applications/{application}/bot/reset
         /applications/{application}/commands /applications/{application}/commands/{command} /oauth2/applications/@me
+        /applications/{application}/emojis /applications/{application}/emojis/{emoji}
         /applications/{application}/secret /oauth2/@me /oauth2/token /oauth2/token/revoke APPLICATION_COMMAND_PERMISSIONS_UPDATE""",
     "It is the same for everybody.": "/gateway /gateway/bot /gifs/provider /gifs/search /openapi.json /users/{user} ANNOUNCEMENT_UPDATE",
     "Its token or code is the permission, and no member owns that.": """
@@ -303,7 +308,7 @@ EXEMPT = {
         /webhooks/{webhook}/{token}/messages/{message} /interactions/{interaction}/{token}/callback""",
     "It is for the server's administrators; test_access.py tries every such route without that right.": "/admin/*",
     "Flux lacks the feature, so the response is always empty.": """
-        /applications/{application}/emojis /applications/{application}/entitlements /applications/{application}/skus
+        /sticker-packs/{pack} /applications/{application}/entitlements /applications/{application}/skus
         /applications/{application}/role-connections/metadata /soundboard-default-sounds /sticker-packs /voice/regions op:14""",
     "It answers the caller's own request, which has an entry.": """
         INTERACTION_CREATE INTERACTION_SUCCESS INTERACTION_FAILURE INTERACTION_MODAL_CREATE APPLICATION_COMMAND_AUTOCOMPLETE_RESPONSE

@@ -84,6 +84,10 @@ class World:
         return self.owner.post(f"/guilds/{self.guild}/emojis", {"name": "wave", "image": self.image})["id"]
 
     @functools.cached_property
+    def application_emoji(self):
+        return self.bot.post(f"/applications/{self.application}/emojis", {"name": "wave", "image": self.image})["id"]
+
+    @functools.cached_property
     def sticker(self):
         return self.owner.post(f"/guilds/{self.guild}/stickers", {"name": "wave", "tags": "wave", "file": self.image})["id"]
 
@@ -229,8 +233,10 @@ BODIES = {
     "POST /read-states/ack-bulk": lambda w: {"read_states": [{"channel_id": w.channel, "message_id": w.message}]},
     "POST /guilds": lambda w: {"name": "Club", "roles": [{"id": 1}], "channels": [{"name": "talk", "permission_overwrites": []}]},
     "PATCH /guilds/{guild}": lambda w: {"name": "Club", "features": ["COMMUNITY"]},
-    "POST /guilds/{guild}/emojis": lambda w: {"name": fresh(), "image": w.image},
-    "PATCH /guilds/{guild}/emojis/{emoji}": lambda w: {"name": fresh()},
+    "POST /guilds/{guild}/emojis": lambda w: {"name": fresh(), "image": w.image, "roles": [w.role]},
+    "PATCH /guilds/{guild}/emojis/{emoji}": lambda w: {"name": fresh(), "roles": [w.role]},
+    "POST /applications/{application}/emojis": lambda w: {"name": fresh(), "image": w.image},
+    "PATCH /applications/{application}/emojis/{emoji}": lambda w: Valid({"name": fresh()}, path={"emoji": w.application_emoji}),
     "POST /guilds/{guild}/stickers": lambda w: {"name": fresh(), "tags": "wave", "description": "Text", "file": w.image},
     "PATCH /guilds/{guild}/stickers/{sticker}": lambda w: {"name": fresh(), "tags": "wave", "description": "Text"},
     "POST /channels/{channel}/invites": lambda w: {"max_age": 60},
@@ -250,6 +256,9 @@ BODIES = {
     "PATCH /guilds/{guild}/roles": lambda w: [{"id": w.role, "position": 1}],
     "PATCH /guilds/{guild}/roles/{role}": lambda w: {"name": "Role"},
     "PUT /guilds/{guild}/bans/{user}": lambda w: Valid({"delete_message_seconds": 0}, path={"user": w.friend}),
+    "POST /guilds/{guild}/bulk-ban": lambda w: Valid({"user_ids": ["1"], "delete_message_seconds": 0}, refusal=400),
+    "POST /guilds/{guild}/prune": lambda w: {"days": 7, "include_roles": [w.role], "reason": "Away"},
+    "PUT /guilds/{guild}/incident-actions": lambda w: {"invites_disabled_until": "2020-01-01T00:00:00Z"},
     "POST /channels/{channel}/messages": lambda w: MESSAGE,
     "PATCH /channels/{channel}/messages/{message}": lambda w: MESSAGE,
     "POST /channels/{channel}/messages/bulk-delete": lambda w: {"messages": [str(int(w.message) + step) for step in (1, 2)]},
@@ -308,6 +317,8 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /guilds/{guild}/channels /guilds/{guild}/emojis /guilds/{guild}/emojis/{emoji} /guilds/{guild}/imported-authors
         /guilds/{guild}/integrations /guilds/{guild}/invites /guilds/{guild}/members /guilds/{guild}/members/search
         /guilds/{guild}/members/{user} /guilds/{guild}/messages/search /guilds/{guild}/regions /guilds/{guild}/reports /guilds/{guild}/roles
+        /guilds/{guild}/roles/{role} /guilds/{guild}/roles/member-counts /guilds/{guild}/preview /guilds/{guild}/prune /sticker-packs/{pack}
+        /applications/{application}/emojis/{emoji}
         /guilds/{guild}/safety /guilds/{guild}/scheduled-events /guilds/{guild}/soundboard-sounds /guilds/{guild}/stickers
         /guilds/{guild}/stickers/{sticker} /stickers/{sticker} /guilds/{guild}/gifs /gifs/provider /gifs/search
         /guilds/{guild}/templates /guilds/{guild}/threads/active /channels/{channel}/threads/active
@@ -335,7 +346,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /channels/{channel}/permissions/{overwrite} /channels/{channel}/pins/{message} /channels/{channel}/recipients/{user}
         /channels/{channel}/thread-members/{user} /guilds/{guild} /guilds/{guild}/auto-moderation/rules/{rule} /guilds/{guild}/bans/{user}
         /guilds/{guild}/emojis/{emoji} /guilds/{guild}/imported-authors/{author}/claims/{user} /guilds/{guild}/lockdown
-        /guilds/{guild}/stickers/{sticker}
+        /guilds/{guild}/stickers/{sticker} /guilds/{guild}/integrations/{integration} /applications/{application}/emojis/{emoji}
         /guilds/{guild}/members/{user} /guilds/{guild}/members/{user}/roles/{role} /guilds/{guild}/roles/{role} /invites/{code}
         /stage-instances/{channel} /users/@me/guilds/{guild} /users/@me/notices/{notice} /users/@me/push /users/@me/relationships/{user}
         /users/@me/mentions/{message} /users/@me/saved-messages/{channel}/{message} /oauth2/tokens/{application}

@@ -62,6 +62,8 @@ class World:
             "command": made(f"/applications/{bot.id}/commands", command),
             ("command", "/guilds/"): made(f"/applications/{bot.id}/guilds/{guild}/commands", command),
             ("emoji", "/emojis"): made(f"/guilds/{guild}/emojis", {"name": "wave", "image": f"data:image/png;base64,{picture}"}),
+            ("emoji", "{application}/emojis"):
+                made(f"/applications/{bot.id}/emojis", {"name": "wave", "image": f"data:image/png;base64,{picture}"}),
             ("emoji", "/reactions"): "%F0%9F%91%8D",
             ("message", "/polls/"): made(messages, {"poll": poll}),
             ("message", "/reports"): made(messages, {"content": "Spam"}, member),

@@ -41,3 +41,18 @@ def test_emoji_and_pictures(club):
     assert owner.patch(f"{guild}/emojis/{emoji}", {"name": "other"})["name"] == "other"
     owner.delete(f"{guild}/emojis/{emoji}")
     assert owner.get(f"{guild}/emojis") == []
+
+
+def test_one_role_the_counts_of_roles_and_the_preview(club, person):
+    owner, member, stranger, guild = club.owner, club.member, person(), f"/guilds/{club.guild}"
+    empty, crew = (owner.post(f"{guild}/roles", {"name": name}) for name in ("Empty", "Crew"))
+    owner.put(f"{guild}/members/{member.id}/roles/{crew['id']}")
+    assert member.get(f"{guild}/roles/{crew['id']}") == crew
+    assert member.refusal("GET", f"{guild}/roles/1") == (404, 10011)
+    assert member.get(f"{guild}/roles/member-counts") == {crew["id"]: 1, empty["id"]: 0}
+    assert member.refusal("GET", "/sticker-packs/1") == (404, 10061)
+
+    assert member.get(f"{guild}/preview")["approximate_member_count"] == 2
+    assert stranger.refusal("GET", f"{guild}/preview") == stranger.refusal("GET", "/guilds/1/preview") == (404, 10004)
+    owner.patch(guild, {"features": ["DISCOVERABLE"]})
+    assert stranger.get(f"{guild}/preview")["name"] == "Club"

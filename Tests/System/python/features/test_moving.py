@@ -213,6 +213,7 @@ def test_an_exported_guild_is_the_same_on_a_fresh_server(cluster, own_cluster, p
     owner.patch(place, {"name": "../Club: 山", "description": "Up", "icon": f"data:image/png;base64,{PICTURE}", "system_channel_id": old.talk})
     role = owner.post(f"{place}/roles", {"name": "Board", "permissions": "8192", "hoist": True, "color": 5})["id"]
     owner.put(f"{place}/members/{member.id}/roles/{role}")
+    owner.patch(f"{place}/emojis/{old.emoji}", {"roles": [role]})
     board = owner.post(f"{place}/channels", {"name": "board", "rate_limit_per_user": 5, "permission_overwrites": [
         {"id": old.guild, "type": 0, "deny": "1024"}, {"id": member.id, "type": 1, "allow": "1024"}]})["id"]
     owner.post(f"{place}/channels", {"name": "voice", "type": 2, "user_limit": 4})

@@ -40,16 +40,16 @@ def test_the_audit_log(club):
     owner.put(f"{guild}/bans/{member.id}")
 
     entries = log(club, after=0)
-    assert [entry["action_type"] for entry in entries] == [10, 40, 30, 28, 11, 30, 25, 13, 74, 72, 73, 24, 22]
-    for entry in entries[4:]:
+    assert [entry["action_type"] for entry in entries] == [10, 40, 30, 28, 80, 11, 30, 25, 13, 74, 72, 73, 24, 22]
+    for entry in entries[5:]:
         assert bot.expect("GUILD_AUDIT_LOG_ENTRY_CREATE") == entry
     [renamed] = log(club, action_type=11)
     assert (renamed["user_id"], renamed["target_id"], renamed["reason"]) == (owner.id, club.channel, "schöner")
     assert renamed["changes"] == [{"key": "name", "old_value": "talk", "new_value": "chat"}]
-    assert entries[6]["changes"] == [{"key": "$add", "new_value": [{"id": role, "name": "Crew"}]}]
-    assert (entries[9]["target_id"], entries[9]["options"]) == (member.id, {"channel_id": club.channel, "count": "1"})
-    assert log(club, before=renamed["id"], limit=2) == [entries[3], entries[2]]
-    assert log(club, user_id=member.id) == [entries[11]]
+    assert entries[7]["changes"] == [{"key": "$add", "new_value": [{"id": role, "name": "Crew"}]}]
+    assert (entries[10]["target_id"], entries[10]["options"]) == (member.id, {"channel_id": club.channel, "count": "1"})
+    assert log(club, before=renamed["id"], limit=2) == [entries[4], entries[3]]
+    assert log(club, user_id=member.id) == [entries[12]]
 
 
 def test_filters_check_every_part_of_sends_and_edits(club):
@@ -98,7 +98,7 @@ def test_bad_rules_name_their_field(club):
     assert club.member.refusal("GET", rules) == club.member.refusal("POST", rules, rule()) == (403, 50013)
     club.owner.post(rules, rule(trigger=5))
     for body, path in [
-        ({}, "name"), (rule(trigger=4), "trigger_type"), (rule(trigger=5), "trigger_type"), (rule([]), "actions"),
+        ({}, "name"), (rule(trigger=6), "trigger_type"), (rule(trigger=5), "trigger_type"), (rule([]), "actions"),
         (rule([{"type": 3}]), "actions.0.metadata"), ({**rule(), "exempt_roles": ["1"]}, "exempt_roles"),
         (rule([{"type": 2, "metadata": {"channel_id": "1"}}]), "actions.0.metadata.channel_id"),
         (rule(keyword_filter=["a", "**"]), "trigger_metadata.keyword_filter.1"),

@@ -27,6 +27,13 @@ extension RealtimeServices {
         return plan.reply
     }
 
+    /// An owner of wire version 6 or less knows no integrations. Libraries ask unprompted, so they get the empty list of those versions.
+    func listIntegrationsBesideOlderOwner(for caller: Caller, in guildID: GuildID) async throws -> CommandReply {
+        let access = try await guild(guildID).perform(GuildCommand(caller: caller, operation: .access(.none)))
+        try MemberAccess(access).require(.manageGuild)
+        return .ok { $0.json([]) }
+    }
+
     private func plan(_ command: GuildCommand, of state: inout GuildState, _ stored: StoredIntegrations)
         throws(APIError) -> (GuildPlan, [AuditEntry])
     {

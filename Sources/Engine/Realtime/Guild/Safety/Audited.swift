@@ -1,4 +1,5 @@
 import FluxCore
+import FluxStore
 
 /// A value whose changes the audit log shows, by some keys of its object.
 protocol Audited {
@@ -12,9 +13,9 @@ extension Guild: Audited {
         "system_channel_id",
         "system_channel_flags", "rules_channel_id", "public_updates_channel_id", "verification_level",
         "default_message_notifications",
-        "explicit_content_filter", "preferred_locale", "features",
+        "explicit_content_filter", "preferred_locale", "features", "invites_disabled_until", "dms_disabled_until",
     ]
-    var auditedObject: JSON { .written { write(to: &$0, roles: []) } }
+    var auditedObject: JSON { JSON.written { write(to: &$0, roles: []) }.overlaid(with: .written(incidents.write)) }
 }
 
 extension Channel: Audited {
@@ -44,8 +45,15 @@ extension Role: Audited {
 }
 
 extension GuildEmoji: Audited {
-    static let auditedKeys = ["name"]
-    var auditedObject: JSON { .written { write(to: &$0) } }
+    static let auditedKeys = ["name", "roles"]
+    var auditedObject: JSON {
+        ["name": .string(name), "roles": roles.isEmpty ? .null : .array(roles.map { JSON($0) })]
+    }
+}
+
+extension BotIntegration: Audited {
+    static let auditedKeys = ["name", "type"]
+    var auditedObject: JSON { json }
 }
 
 extension Sticker: Audited {

@@ -1,5 +1,6 @@
 import FluxCommands
 import FluxCore
+import FluxStore
 
 /// Derives audit entries from a plan's changes, so that no operation can forget its entry.
 extension GuildState {
@@ -81,6 +82,8 @@ extension GuildState {
                     action: .commandPermissionUpdate, target: new.id, changes: new.auditChanges(from: old),
                     options: ["application_id": JSON(new.applicationID)])
             ]
+        case .integrationCreated(let new): difference(.integrationCreate, new.bot.id, nil, new)
+        case .integrationDeleted(let old): difference(.integrationDelete, old.bot.id, old, nil)
         case .guildCreated, .guildDeleted, .userChanged, .inviteUsed, .threadJoined, .threadLeft, .audited,
             .absentMuteSet:
             []
@@ -132,7 +135,7 @@ extension GuildOperation {
     /// The overwrites that go with the member need no entries of their own.
     fileprivate var removesMember: Bool {
         switch self {
-        case .kick, .ban: true
+        case .kick, .ban, .bulkBan, .prune, .deleteIntegration: true
         default: false
         }
     }

@@ -22,9 +22,7 @@ extension GuildState {
     private mutating func arrival(ofUntrusted userID: UserID) -> Timestamp? {
         guard let member = members[userID]?.member, !botIDs.contains(userID),
             member.flags & Member.bypassesVerification == 0,
-            permissions(of: userID).isDisjoint(with: [
-                .manageGuild, .manageMessages, .moderateMembers, .kickMembers, .banMembers,
-            ])
+            permissions(of: userID).isDisjoint(with: .moderating)
         else { return nil }
         return member.joinedAt
     }
@@ -42,10 +40,19 @@ extension GuildState {
         if safety.pauseSeconds > 0, isLimited(userID, at: now()) { lastSends[userID] = now() }
     }
 
+    /// Remembers an accepted message while a rule looks for repeats.
+    mutating func remember(_ message: Message, at now: @autoclosure () -> Timestamp) {
+        guard filters.contains(where: { $0.rule.trigger == .spam && $0.rule.isEnabled }) else { return }
+        recentMessages.record(message, at: now())
+    }
+
     mutating func screen(_ message: Message, isNew: Bool, at now: Timestamp) -> Verdict {
         let (userID, text) = (message.authorID, message.screenedText)
         let mentions = message.mentions.count + message.mentionRoles.count
-        var verdict = verdict(on: text, mentions: mentions, by: userID, in: message.channelID)
+        var verdict = verdict(on: text, mentions: mentions, by: userID, in: message.channelID) { state in
+            isNew && state.recentMessages.isRepeat(message, at: now)
+                || state.advertisesToEveryone(message, at: now)
+        }
         guard verdict.refusal == nil, isLimited(userID, at: now) else { return verdict }
         if !safety.allowsLinks, Self.mayHaveLink(text) || message.linksToFiles {
             verdict.refusal = .blocked("New members cannot post links yet.")
@@ -68,15 +75,24 @@ extension GuildState {
         else { throw .titleBlocked }
     }
 
+    /// A link for `@everyone` or `@here` from somebody who may not notify them: the usual message of a stolen account.
+    private mutating func advertisesToEveryone(_ message: Message, at now: Timestamp) -> Bool {
+        ScannedMentions(scanning: message.content).everyone
+            && !permissions(of: message.authorID, in: message.channelID, at: now).contains(.mentionEveryone)
+            && Self.mayHaveLink(message.content)
+    }
+
     /// True also for a text that is too long to check.
     private static func mayHaveLink(_ text: String) -> Bool {
         var steps = RuleFilter.stepLimit
         return FoldedText(text, steps: &steps).map { $0.link(outside: []) != nil } ?? true
     }
 
-    private mutating func verdict(on text: String, mentions: Int, by userID: UserID, in channelID: ChannelID)
-        -> Verdict
-    {
+    /// - Parameter isSpam: the signs of spam that the text alone does not show.
+    private mutating func verdict(
+        on text: String, mentions: Int, by userID: UserID, in channelID: ChannelID,
+        isSpam: (inout GuildState) -> Bool = { _ in false }
+    ) -> Verdict {
         var verdict = Verdict()
         guard let held = members[userID]?.member.roles, !botIDs.contains(userID),
             !permissions(of: userID).contains(.manageGuild)
@@ -90,8 +106,9 @@ extension GuildState {
             guard !rule.exemptRoles.contains(where: { $0 == guild.id || held.contains($0) }),
                 !rule.exemptChannels.contains(where: { places.contains($0) })
             else { continue }
-            if folded == nil, rule.trigger == .keyword { folded = FoldedText(text, steps: &steps) }
-            let match = filter.match(folded ?? FoldedText(""), mentions: mentions, steps: &steps)
+            if folded == nil, rule.trigger != .mentions { folded = FoldedText(text, steps: &steps) }
+            var match = filter.match(folded ?? FoldedText(""), mentions: mentions, steps: &steps)
+            if match == nil, rule.trigger == .spam, isSpam(&self) { match = RuleFilter.Match() }
             guard steps >= 0 else {
                 return Verdict(
                     hits: verdict.hits, refusal: .blocked("The message is too long for this guild's filters."))

@@ -59,6 +59,13 @@ extension GuildState {
         return [left, goneEvent(thread, for: .users([userID]))]
     }
 
+    /// One event for all who have left the guild together.
+    mutating func remove(formerMembers userIDs: [UserID], fromThread id: ChannelID) -> [GuildEvent] {
+        for userID in userIDs { threads.leave(id, userID) }
+        guard let thread = threads[id], threads.active.contains(id) else { return [] }
+        return [membersEvent(of: thread, removed: userIDs)]
+    }
+
     /// For the thread's members and for bots only, so that a join costs a large channel nothing.
     private mutating func membersEvent(of thread: Channel, added: [UserID] = [], removed: [UserID] = []) -> GuildEvent {
         var readers = botIDs.filter { sees($0, thread) }

@@ -5,8 +5,8 @@ extension Statement {
     /// what others keep about the person.
     public static func forgetPerson(_ userID: UserID) -> Statement { Statement(forgetPersonQuery, [.id(userID)]) }
 
-    /// Replaces a deleted account in the rows that expire by themselves: interactions, ephemeral messages and commands' replies. It
-    /// reads these tables whole, so it is not for a lane.
+    /// Replaces a deleted account in the rows that expire by themselves: `last_seen`, interactions, ephemeral messages and commands'
+    /// replies. It reads these tables whole, so it is not for a lane.
     public static func forgetRecentCopies(of userID: UserID) -> Statement {
         Statement(forgetRecentCopiesQuery, [.id(userID)])
     }
@@ -16,6 +16,8 @@ extension Statement {
         """
         WITH person AS (
             SELECT id::text AS key, username, convert_to('"id":"' || id || '"', 'UTF8') AS mark FROM users WHERE id = $1
+        ), seen AS (
+            DELETE FROM last_seen WHERE user_id = $1
         ), interactions AS (
             UPDATE interactions SET metadata = blank_users(metadata, key, username) FROM person
             WHERE position(mark IN metadata) > 0

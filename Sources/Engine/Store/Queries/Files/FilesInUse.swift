@@ -24,8 +24,9 @@ public struct FilesInUse: Sendable {
             keys.insert(try row.text(0))
         }
         // A backup also reads databases that have not been upgraded.
-        if try await database.run(Statement(Queries.hasStickers)).first?.bool(0) == true {
-            for row in try await database.run(Statement(Queries.stickers)) { keys.insert(try row.text(0)) }
+        for (table, query) in Queries.laterTables
+        where try await database.run(Statement(Queries.hasTable, [.text(table)])).first?.bool(0) == true {
+            for row in try await database.run(Statement(query)) { keys.insert(try row.text(0)) }
         }
         return keys
     }
@@ -66,8 +67,10 @@ public struct FilesInUse: Sendable {
 
         static let others = PreparedQuery("filesInUse.others", otherKeys)
 
-        static let hasStickers = PreparedQuery("filesInUse.hasStickers", "SELECT to_regclass('stickers') IS NOT NULL")
-        static let stickers = PreparedQuery("filesInUse.stickers", "SELECT format('emojis/%s', id) FROM stickers")
+        static let hasTable = PreparedQuery("filesInUse.hasTable", "SELECT to_regclass($1) IS NOT NULL", [.text])
+        static let laterTables = ["stickers", "application_emojis"].map { table in
+            (table, PreparedQuery("filesInUse.\(table)", "SELECT format('emojis/%s', id) FROM \(table)"))
+        }
 
         static let sample = PreparedQuery(
             "filesInUse.sample",

@@ -8,6 +8,7 @@ extension Statement {
             Queries.put,
             [
                 .id(emoji.guildID), .id(emoji.id), .id(emoji.creatorID), .bool(emoji.animated), .text(emoji.name),
+                .ids(emoji.roles),
             ])
     }
 
@@ -20,9 +21,9 @@ extension Statement {
         static let put = PreparedQuery(
             "emojis.put",
             """
-            INSERT INTO emojis (guild_id, id, creator_id, animated, name) VALUES ($1, $2, $3, $4, $5)
-            ON CONFLICT (guild_id, id) DO UPDATE SET name = excluded.name
-            """, [.int8, .int8, .int8, .bool, .text])
+            INSERT INTO emojis (guild_id, id, creator_id, animated, name, roles) VALUES ($1, $2, $3, $4, $5, $6)
+            ON CONFLICT (guild_id, id) DO UPDATE SET name = excluded.name, roles = excluded.roles
+            """, [.int8, .int8, .int8, .bool, .text, .int8Array])
 
         static let delete = PreparedQuery(
             "emojis.delete", "DELETE FROM emojis WHERE guild_id = $1 AND id = $2", [.int8, .int8])

@@ -9,7 +9,8 @@ extension Statement {
 
     /// The guild's whole new state.
     public static func updateGuild(_ guild: Guild) -> Statement {
-        Statement(Queries.update, guildParameters(guild))
+        let pauses = [guild.incidents.invitesDisabledUntil, guild.incidents.directMessagesDisabledUntil]
+        return Statement(Queries.update, guildParameters(guild) + pauses.map { SQLValue.timestamp($0) })
     }
 
     /// The guild is gone at once for every reader, and its invites with it; the rest of its rows is removed little by
@@ -56,9 +57,10 @@ extension Statement {
             UPDATE guilds SET owner_id = $2, afk_channel_id = $3, system_channel_id = $4, rules_channel_id = $5,
                 public_updates_channel_id = $6, afk_timeout = $7, system_channel_flags = $8, verification_level = $9,
                 default_message_notifications = $10, explicit_content_filter = $11, nsfw_level = $12, name = $13,
-                icon = $14, splash = $15, banner = $16, description = $17, preferred_locale = $18, features = $19
+                icon = $14, splash = $15, banner = $16, description = $17, preferred_locale = $18, features = $19,
+                invites_disabled_until = $20, dms_disabled_until = $21
             WHERE id = $1
-            """, types)
+            """, types + [.timestamptz, .timestamptz])
 
         static let setVersion = PreparedQuery(
             "guilds.setVersion", "UPDATE guilds SET version = $2 WHERE id = $1", [.int8, .int8])

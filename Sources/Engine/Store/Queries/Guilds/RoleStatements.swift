@@ -20,7 +20,7 @@ extension Statement {
             [.id(guildID), .ids(ordered.map(\.key)), .intArray(ordered.map { Int64($0.value) })])
     }
 
-    /// The role goes, with its overwrites, and out of the list of every member who has it.
+    /// The role goes, with its overwrites, and out of the list of every member and emoji that has it.
     public static func deleteRole(_ id: RoleID, guildID: GuildID) -> Statement {
         Statement(Queries.delete, [.id(guildID), .id(id)])
     }
@@ -67,7 +67,8 @@ extension Statement {
             "roles.delete",
             """
             WITH gone AS (DELETE FROM roles WHERE guild_id = $1 AND id = $2),
-                opened AS (DELETE FROM overwrites WHERE guild_id = $1 AND target_id = $2)
+                opened AS (DELETE FROM overwrites WHERE guild_id = $1 AND target_id = $2),
+                freed AS (UPDATE emojis SET roles = array_remove(roles, $2) WHERE guild_id = $1 AND $2 = ANY (roles))
             UPDATE members SET roles = array_remove(roles, $2) WHERE guild_id = $1 AND $2 = ANY (roles)
             """, [.int8, .int8])
     }

@@ -121,7 +121,10 @@ public struct ImportRun: Sendable {
 
         static let emojis = PreparedQuery(
             "imports.emojis",
-            "SELECT ARRAY(SELECT id FROM emojis WHERE id = ANY ($1) UNION SELECT id FROM stickers WHERE id = ANY ($1))",
+            """
+            SELECT ARRAY(SELECT id FROM emojis WHERE id = ANY ($1) UNION SELECT id FROM stickers WHERE id = ANY ($1)
+                UNION SELECT id FROM application_emojis WHERE id = ANY ($1))
+            """,
             [.int8Array])
 
         static let leave = PreparedQuery(

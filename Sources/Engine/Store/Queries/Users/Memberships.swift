@@ -76,12 +76,17 @@ public struct Memberships: Sendable {
         return mutual
     }
 
-    /// A custom emoji of one of the person's guilds; nil if there is none.
+    /// A custom emoji of one of the person's guilds; nil if there is none that they may use.
     public func emoji(_ id: EmojiID, of userID: UserID) async throws(StoreError) -> GuildEmoji? {
         guard let row = try await database.run(Statement(Queries.emoji, [.id(id), .id(userID)])).first else {
             return nil
         }
         return try EmojiRow.read(row)
+    }
+
+    /// Those of the emoji that are reserved for roles which the user lacks, or for another bot.
+    public func emojis(among ids: Set<EmojiID>, deniedTo userID: UserID) async throws(StoreError) -> Set<EmojiID> {
+        Set(try await database.run(Statement(Queries.deniedEmojis, [.ids(ids), .id(userID)])).first?.ids(0) ?? [])
     }
 
     /// One member with the account.
@@ -150,8 +155,17 @@ public struct Memberships: Sendable {
             "memberships.emoji",
             """
             SELECT \(EmojiRow.columns) FROM members m JOIN emojis e ON e.guild_id = m.guild_id AND e.id = $1
-            WHERE m.user_id = $2 LIMIT 1
+            WHERE m.user_id = $2 AND \(EmojiRow.isUsable) LIMIT 1
             """, [.int8, .int8])
+
+        static let deniedEmojis = PreparedQuery(
+            "memberships.deniedEmojis",
+            """
+            SELECT ARRAY(
+                SELECT e.id FROM emojis e WHERE e.id = ANY ($1) AND e.roles <> '{}' AND NOT EXISTS (
+                    SELECT FROM members m WHERE m.guild_id = e.guild_id AND m.user_id = $2 AND \(EmojiRow.isUsable))
+                UNION ALL SELECT id FROM application_emojis WHERE id = ANY ($1) AND application_id <> $2)
+            """, [.int8Array, .int8])
 
         static let member = PreparedQuery(
             "memberships.member",

@@ -8,11 +8,13 @@ public struct ApplicationFeature: Feature {
     public let tag = "Applications"
     private let applications: ApplicationService
 
+    private let emojis: ApplicationEmojis
     private let endpoints: InteractionEndpoints
     private let services: Services
     private let system: AccountSystem
 
     public init(services: Services, database: Database, system: AccountSystem, outgoing: OutgoingHTTP) {
+        emojis = ApplicationEmojis(database)
         endpoints = InteractionEndpoints(outgoing: outgoing)
         applications = ApplicationService(
             database: database, system: system, owners: services.owners, directory: services.directory)
@@ -52,6 +54,7 @@ public struct ApplicationFeature: Feature {
         ) { try await updateByBot($0) }
         ownerRoutes
         botRoutes
+        ApplicationEmojiRoutes(services: services, applications: applications, emojis: emojis).routes
         absentRoutes
         AuthorizationRoutes(applications: applications, services: services, system: system).routes
     }
@@ -91,7 +94,6 @@ public struct ApplicationFeature: Feature {
 
     /// Libraries ask for these lists, of which Flux has no entries.
     @RouteBuilder private var absentRoutes: [Route] {
-        absent("emojis", "List an application's emoji", ["items": []], ["items": .emptyList])
         absent("role-connections/metadata", "List role connection metadata")
         absent("entitlements", "List entitlements")
         absent("skus", "List SKUs")

@@ -14,11 +14,11 @@ struct EmojiRoutes {
         }
         Route(
             .post, "/guilds/{guild}/emojis", "Create an emoji", access: .user, limit: .guildChange,
-            body: ["name": .emojiName, "image": .imageData], responses: [201: .guildEmoji]
+            body: ["name": .emojiName, "image": .imageData, "roles?": .emojiRoles], responses: [201: .guildEmoji]
         ) { try await create($0) }
         Route(
             .patch, "/guilds/{guild}/emojis/{emoji}", "Rename an emoji", access: .user, limit: .guildChange,
-            body: ["name?": .emojiName], response: .guildEmoji
+            body: ["name?": .emojiName, "roles?": .emojiRoles], response: .guildEmoji
         ) { request in
             try await services.perform(
                 .updateEmoji(request.id("emoji")), on: request.id("guild"), request, body: request.json())

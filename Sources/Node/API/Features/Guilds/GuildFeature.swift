@@ -27,6 +27,9 @@ public struct GuildFeature: Feature {
             let withCounts = try request.query.flag("with_counts") ?? false
             return try await services.perform(.get(withCounts: withCounts), on: request.id("guild"), request)
         }
+        Route(.get, "/guilds/{guild}/preview", "Get a guild's preview", access: .user, response: .guildPreview) {
+            try await services.perform(.preview, on: $0.id("guild"), $0)
+        }
         Route(
             .patch, "/guilds/{guild}", "Change a guild", access: .user, limit: .guildChange,
             body: .all(
@@ -44,6 +47,15 @@ public struct GuildFeature: Feature {
         }
         Route(.post, "/guilds/{guild}/delete", "Delete a guild by POST", access: .user, limit: .guildChange) {
             try await services.perform(.delete, on: $0.id("guild"), $0)
+        }
+        Route(.get, "/guilds/{guild}/integrations", "List integrations", access: .user, response: .list(.integration)) {
+            try await services.perform(.listIntegrations, on: $0.id("guild"), $0)
+        }
+        Route(
+            .delete, "/guilds/{guild}/integrations/{integration}", "Remove an integration", access: .user,
+            limit: .guildChange
+        ) { request in
+            try await services.perform(.deleteIntegration(request.id("integration")), on: request.id("guild"), request)
         }
         EmojiRoutes(services: services).routes
         InviteRoutes(services: services).routes

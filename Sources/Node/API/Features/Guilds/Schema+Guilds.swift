@@ -22,10 +22,26 @@ extension Schema {
             .guildBrief, .guildOptions,
             [
                 "owner_id": .id, "splash": .imageHash, "roles": .list(.role), "emojis": .list(.guildEmoji),
-                "stickers": .list(.sticker), "max_members": .integer,
+                "stickers": .list(.sticker), "max_members": .integer, "incidents_data": .nullable(.incidentActions),
             ]))
+    static let guildPreview = named(
+        "GuildPreview",
+        [
+            "id": .id, "name": .text, "icon": .imageHash, "splash": .imageHash, "description": .nullable(.text),
+            "features": .list(.text), "emojis": .list(.guildEmoji), "stickers": .list(.sticker),
+            "approximate_member_count": .integer, "approximate_presence_count": .integer,
+        ])
+    static let integration = named(
+        "Integration",
+        [
+            "id": .id, "type": .choice("discord"), "name": .text, "enabled": .bool, "scopes": .list(.text),
+            "account": ["id": .id, "name": .text],
+            "application": ["id": .id, "name": .text, "icon": .imageHash, "description": .text, "bot": .user],
+        ])
     static let guildEmoji = named(
-        "GuildEmoji", ["id": .id, "name": .text, "animated": .bool, "available": .bool, "user?": .user])
+        "GuildEmoji",
+        ["id": .id, "name": .text, "animated": .bool, "available": .bool, "roles": .list(.id), "user?": .user])
+    static let emojiRoles: Schema = .nullable(.list(.id, 0, 250))
     static let emojiName: Schema = .matching("^[A-Za-z0-9_]{2,32}$")
     static let invite = named(
         "Invite",

@@ -25,6 +25,13 @@ struct BanRoutes {
             try await services.perform(
                 .ban(request.id("user")), on: request.id("guild"), request, body: body(ofBan: request))
         }
+        Route(
+            .post, "/guilds/{guild}/bulk-ban", "Ban several users", access: .user, limit: .guildChange,
+            body: ["user_ids": .list(.id, 1, 200), "delete_message_seconds?": .range(0, 604_800)],
+            response: ["banned_users": .list(.id), "failed_users": .list(.id)]
+        ) { request in
+            try await services.perform(.bulkBan, on: request.id("guild"), request, body: request.json())
+        }
         Route(.delete, "/guilds/{guild}/bans/{user}", "Lift a ban", access: .user, limit: .guildChange) { request in
             try await services.perform(.unban(request.id("user")), on: request.id("guild"), request)
         }

@@ -10,6 +10,14 @@ struct RoleRoutes {
             try await services.perform(.listRoles, on: request.id("guild"), request)
         }
         Route(
+            .get, "/guilds/{guild}/roles/member-counts", "Count the members of roles", access: .user, response: .object
+        ) { request in
+            try await services.perform(.roleMemberCounts, on: request.id("guild"), request)
+        }
+        Route(.get, "/guilds/{guild}/roles/{role}", "Get a role", access: .user, response: .role) { request in
+            try await services.perform(.role(request.id("role")), on: request.id("guild"), request)
+        }
+        Route(
             .post, "/guilds/{guild}/roles", "Create a role", access: .user, limit: .guildChange, body: .roleEdit,
             response: .role
         ) { request in

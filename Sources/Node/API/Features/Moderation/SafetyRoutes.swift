@@ -1,7 +1,7 @@
 import FluxCommands
 import FluxCore
 
-/// Moderation rules, limits for new members and the lockdown.
+/// Moderation rules, limits for new members, the lockdown and incident actions.
 struct SafetyRoutes {
     let services: Services
 
@@ -36,6 +36,12 @@ struct SafetyRoutes {
         Route(
             .delete, "/guilds/{guild}/lockdown", "End a lockdown", access: .user, limit: .guildChange, response: .safety
         ) { try await perform(.endLockdown, $0) }
+        Route(
+            .put, "/guilds/{guild}/incident-actions", "Pause invites and direct messages", access: .user,
+            limit: .guildChange, body: .incidentActions, response: .incidentActions
+        ) { request in
+            try await services.perform(.setIncidentActions, on: request.id("guild"), request, body: request.json())
+        }
     }
 
     private func perform(_ operation: SafetyOperation, rule: Snowflake? = nil, _ request: APIRequest) async throws

@@ -16,9 +16,10 @@ extension Schema {
     static let ruleTrigger = named(
         "RuleTrigger",
         [
-            "keyword_filter?": .list(.string(1, 60), 0, 1000), "allow_list?": .list(.string(1, 60), 0, 100),
+            "keyword_filter?": .list(.string(1, 60), 0, 1000), "allow_list?": .list(.string(1, 60), 0, 1000),
             "regex_patterns?": .list(.string(1, 260), 0, 10), "block_links?": .bool,
             "allowed_domains?": .list(.string(1, 253), 0, 100), "mention_total_limit?": .range(0, 50),
+            "presets?": .list(.range(1, 3), 0, 3),
         ])
     static let ruleEdit = named(
         "RuleEdit",
@@ -31,7 +32,10 @@ extension Schema {
         "NewRule",
         .all(
             .ruleEdit,
-            ["name": .text, "event_type": .choice(1), "trigger_type": .choice(1, 5), "actions": .list(.ruleAction)]))
+            [
+                "name": .text, "event_type": .choice(1), "trigger_type": .choice(1, 3, 4, 5),
+                "actions": .list(.ruleAction),
+            ]))
     static let rule = named("Rule", .all(.newRule, ["id": .id, "guild_id": .id, "creator_id": .id]))
     static let newMemberLimits = named(
         "NewMemberLimits",
@@ -40,6 +44,8 @@ extension Schema {
             "new_member_mentions?": .range(0, 100), "new_member_pause?": .range(0, 3600),
         ])
     static let safety = named("Safety", .all(.newMemberLimits, ["lockdown_from": .nullable(.time)]))
+    static let incidentActions = named(
+        "IncidentActions", ["invites_disabled_until?": .nullable(.time), "dms_disabled_until?": .nullable(.time)])
     static let reportQueue: Schema = .choice("guild", "server")
     static let reportState: Schema = .choice("open", "resolved", "dismissed")
     static let newReport = named(

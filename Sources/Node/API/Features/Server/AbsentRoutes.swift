@@ -9,6 +9,10 @@ struct AbsentRoutes {
     @RouteBuilder var routes: [Route] {
         fixed("/voice/regions", "List voice regions")
         fixed("/sticker-packs", "List sticker packs", ["sticker_packs": []], ["sticker_packs": .emptyList])
+        Route(.get, "/sticker-packs/{pack}", "Get a sticker pack", access: .user, response: .object) { request in
+            _ = try request.id("pack")
+            throw APIError(status: 404, code: 10061, message: "Unknown Sticker Pack")
+        }
         fixed("/soundboard-default-sounds", "List default sounds")
         Route(
             .get, "/users/@me/connections", "List connected accounts", access: .person, scope: .connections,
@@ -18,7 +22,6 @@ struct AbsentRoutes {
         ofGuild("scheduled-events", "List scheduled events")
         ofGuild("regions", "List a guild's voice regions")
         ofGuild("templates", "List templates", needs: .manageGuild)
-        ofGuild("integrations", "List integrations", needs: .manageGuild)
         ofGuild(
             "vanity-url", "Get the vanity URL", needs: .manageGuild, ["code": nil, "uses": 0],
             ["code": .null, "uses": .integer])

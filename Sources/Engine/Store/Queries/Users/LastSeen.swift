@@ -1,0 +1,65 @@
+import FluxCore
+
+/// When people last used the server. A trigger records each login and token refresh, and every node records who is connected to it.
+public struct LastSeen: Sendable {
+    /// How often a node records its connections, in seconds.
+    public static let intervalSeconds: Int64 = 15 * 60
+    /// A record is renewed at every second interval, so it is up to three intervals old. Somebody is inactive only this much later.
+    private static let marginSeconds = 4 * intervalSeconds
+    /// Longer than any prune looks back.
+    private static let keptSeconds: Int64 = 31 * 86_400
+
+    private let database: Database
+
+    public init(_ database: Database) { self.database = database }
+
+    /// Records that these users are here.
+    public func record(_ userIDs: [UserID], at now: Timestamp) async throws(StoreError) {
+        let recent = now.adding(seconds: -2 * Self.intervalSeconds)
+        try await database.run(Statement(Queries.record, [.ids(userIDs), .timestamp(now), .timestamp(recent)]))
+    }
+
+    /// A page of the members who have neither joined nor been seen since `moment`, by growing id.
+    public func inactiveMembers(of guildID: GuildID, since moment: Timestamp, after: UserID, limit: Int)
+        async throws(StoreError) -> [UserID]
+    {
+        let seenBefore = moment.adding(seconds: -Self.marginSeconds)
+        let statement = Statement(Queries.inactive, [.id(guildID), .id(after), .timestamp(seenBefore), .int(limit)])
+        return try await database.run(statement).first?.ids(0) ?? []
+    }
+
+    /// Forgets the records that no prune needs, a piece at a time.
+    public func purge(at now: Timestamp) async throws(StoreError) {
+        let piece = Statement(
+            Queries.purge, [.timestamp(now.adding(seconds: -Self.keptSeconds)), .int(Maintenance.pieceSize)])
+        while try await database.run(piece).count == Maintenance.pieceSize, !Task.isCancelled {}
+    }
+
+    enum Queries {
+        // In one order, so that two nodes cannot deadlock.
+        static let record = PreparedQuery(
+            "lastSeen.record",
+            """
+            INSERT INTO last_seen SELECT id, $2 FROM unnest($1) AS id
+            WHERE NOT EXISTS (SELECT FROM last_seen WHERE user_id = id AND seen_at > $3) ORDER BY id
+            ON CONFLICT (user_id) DO UPDATE SET seen_at = greatest(last_seen.seen_at, $2)
+            """, [.int8Array, .timestamptz, .timestamptz], repeatable: true)
+
+        static let inactive = PreparedQuery(
+            "lastSeen.inactive",
+            """
+            SELECT ARRAY(
+                SELECT m.user_id FROM members m WHERE m.guild_id = $1 AND m.user_id > $2
+                    AND greatest(m.joined_at, (SELECT seen_at FROM last_seen WHERE user_id = m.user_id)) < $3
+                ORDER BY m.user_id LIMIT $4)
+            """, [.int8, .int8, .timestamptz, .int4])
+
+        static let purge = PreparedQuery(
+            "lastSeen.purge",
+            """
+            DELETE FROM last_seen WHERE user_id IN (
+                SELECT user_id FROM last_seen WHERE seen_at < $1 LIMIT $2 FOR UPDATE SKIP LOCKED)
+            RETURNING 1
+            """, [.timestamptz, .int4])
+    }
+}
