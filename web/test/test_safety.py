@@ -1,4 +1,6 @@
-"""A profile in one community, filters, the lockdown and the audit log."""
+"""A profile in one community, and the moderators' settings."""
+
+import base64
 
 from playwright.sync_api import expect
 from support.evening import say, shown
@@ -86,3 +88,57 @@ def test_a_moderator_filters_locks_down_and_reads_the_log(server, people):
     look(ada, "audit")
     page.get_by_label("Action", exact=True).select_option(label="created an AutoMod rule")
     expect(page.locator(".audit-entries > li")).to_have_count(1)
+
+
+def test_a_moderator_pauses_invites_and_uses_the_built_in_filters(server, people):
+    ada, lin, guild, channel = club(server, people)
+    page = ada.go(f"/channels/{guild}/{channel}")
+    for is_on in (True, False):
+        page.get_by_role("button", name="Community menu").click()
+        page.get_by_role("menuitem", name="Security actions").click()
+        expect(page.get_by_text("Paused until")).to_have_count(0 if is_on else 1)
+        page.get_by_role("switch", name="Pause invites").set_checked(is_on)
+        look(ada, "security-actions")
+        page.get_by_role("button", name="Save").click()
+        expect(page.get_by_role("dialog")).to_be_hidden()
+        assert bool(ada.call("GET", f"/guilds/{guild}")["incidents_data"]) == is_on
+
+    ada.go(f"/channels/{guild}/settings/filters")
+    for name in ("Block suspected spam content", "Block commonly flagged words"):
+        page.get_by_role("button", name=name, exact=True).click()
+        look(ada, name.split()[1])
+        page.get_by_role("button", name="Save").click()
+        expect(page.get_by_role("button", name=f"Edit {name}")).to_be_visible()
+    say(lin, "bullshit", Mouse())
+    expect(shown(lin, "blocked by automatic moderation")).to_be_visible()
+
+
+def test_a_moderator_reserves_an_emoji_removes_a_bot_and_prunes(server, people):
+    ada, lin, guild, channel = club(server, people)
+    image = "data:image/png;base64," + base64.b64encode(png(32, 32)).decode()
+    ada.call("POST", f"/guilds/{guild}/roles", {"name": "Patrons"})
+    for name in ("hut_gold", "hut_plain"):
+        ada.call("POST", f"/guilds/{guild}/emojis", {"name": name, "image": image})
+    lin.page.get_by_role("textbox").or_(lin.page.get_by_role("combobox")).first.press_sequentially(":hut_")
+    expect(lin.page.get_by_role("option").filter(has_text="hut_")).to_have_count(2)
+    page = ada.go(f"/channels/{guild}/settings/emoji")
+    page.get_by_role("button", name="Roles for hut_gold").click()
+    page.get_by_role("switch", name="Patrons").check()
+    look(ada, "emoji-roles")
+    page.get_by_role("button", name="Save").click()
+    expect(lin.page.get_by_role("option").filter(has_text="hut_")).to_have_count(1)
+
+    bot = ada.call("POST", "/applications", {"name": "Butler", "description": "Serves tea"})["id"]
+    ada.call("POST", f"/oauth2/authorize?client_id={bot}&scope=bot", {"guild_id": guild, "authorize": True})
+    page.get_by_role("link", name="Integrations").click()
+    expect(page.get_by_text("Serves tea")).to_be_visible()
+    look(ada, "integrations")
+    page.get_by_role("button", name="Remove app").click()
+    page.get_by_role("dialog").get_by_role("button", name="Remove app").click()
+    expect(page.get_by_text("This community has no bots.")).to_be_visible()
+
+    page.get_by_role("link", name="Members").click()
+    page.get_by_role("button", name="Prune members").click()
+    expect(page.get_by_text("Pruning will kick 0 members.")).to_be_visible()
+    expect(page.get_by_role("button", name="Prune", exact=True)).to_be_disabled()
+    look(ada, "prune")

@@ -37,6 +37,7 @@ export const permissionGroups: readonly {
     id: "run",
     names: [
       "viewAuditLog",
+      "createEmoji",
       "manageEmoji",
       "manageWebhooks",
       "manageChannels",

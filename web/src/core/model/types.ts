@@ -110,6 +110,12 @@ export interface Emoji {
   animated?: boolean;
 }
 
+export interface GuildEmoji extends Emoji {
+  id: Id;
+  /** Who may use it; none means every member. */
+  roles?: Id[];
+}
+
 /** What a message keeps of a sticker. */
 export interface StickerItem {
   id: Id;
@@ -132,7 +138,9 @@ export interface Guild {
   owner_id: Id;
   system_channel_id: Id | null;
   features: string[];
-  emojis: (Emoji & { id: Id })[];
+  emojis: GuildEmoji[];
+  /** When the pauses of invites and direct messages end. */
+  incidents_data?: { invites_disabled_until: string | null; dms_disabled_until: string | null } | null;
   /** A snapshot of an older version lacks them. */
   stickers?: Sticker[];
   member_count?: number;

@@ -3,6 +3,7 @@ import { type Channel, ChannelType, type Id, type User } from "../../core/model/
 import { Computed } from "../../core/reactive";
 import { client } from "../../core/start";
 import { emojiIndex } from "../emoji/load";
+import { usableEmoji } from "../emoji/usable";
 import type { Candidate } from "./autocomplete";
 import type { MentionNames } from "./wire";
 
@@ -52,7 +53,7 @@ export function mentionablesIn(channel: Id): Computed<Mentionables> {
             .get()
             .concat(guild ?? [])
             .reverse()
-            .flatMap((id) => (store.guilds.get(id)?.emojis ?? []).map((emoji) => [emoji.name, emoji] as const)),
+            .flatMap((id) => usableEmoji(id).map((emoji) => [emoji.name, emoji] as const)),
         ),
         character: (name) => emojiIndex.get()?.character(name),
       },

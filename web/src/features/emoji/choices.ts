@@ -4,6 +4,7 @@ import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import type { EmojiIndex, Entry } from "./emoji-index";
 import { searchTerms, withTone } from "./forms";
+import { usableEmoji } from "./usable";
 
 /** An emoji as the picker shows it. `emoji`: the character, or `name:id` for one that a community has made. */
 export interface EmojiOption {
@@ -34,9 +35,8 @@ export function customEmoji(
   const guilds = mayUseOthers ? [...new Set([...(guild ? [guild] : []), ...order])] : guild ? [guild] : [];
   return guilds.flatMap((id) => {
     const found = store.guilds.get(id);
-    if (!found || found.emojis.length === 0) return [];
-    const emoji = found.emojis.map(({ name, id }) => ({ emoji: `${name}:${id}`, name, short: name, id }));
-    return [{ guild: id, name: found.name, emoji }];
+    const emoji = usableEmoji(id).map(({ name, id }) => ({ emoji: `${name}:${id}`, name, short: name, id }));
+    return found && emoji.length > 0 ? [{ guild: id, name: found.name, emoji }] : [];
   });
 }
 

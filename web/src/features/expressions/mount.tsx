@@ -56,7 +56,7 @@ contribute("message-menu", ({ message }) => {
   return [gif && { label: isFavorite(gif) ? t.unfavorite : t.favorite, icon: "star", run: () => toggleFavorite(gif) }];
 });
 contribute("guild-settings", ({ guild }) => [
-  Boolean(client.store.permissions({ guild }) & Permission.manageEmoji) && {
+  Boolean(client.store.permissions({ guild }) & (Permission.createEmoji | Permission.manageEmoji)) && {
     id: "stickers",
     label: getStrings(expressionStrings).stickers,
     icon: icons.stickers,

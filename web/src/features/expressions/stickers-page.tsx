@@ -7,13 +7,15 @@ import { openDialog } from "../../ui/dialog-host";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
+import { useEditable } from "../emoji/editable";
 import { stickerPath } from "../files/stickers";
 import { StickerForm } from "./sticker-form";
 
 /** A community's stickers. The list follows GUILD_STICKERS_UPDATE. */
 export function StickersPage({ guild }: { guild: Id }) {
   const t = useStrings(stickerSettingsStrings);
-  const stickers = useValue(() => client.store.guilds.get(guild)?.stickers, [guild]) ?? [];
+  const all = useValue(() => client.store.guilds.get(guild)?.stickers, [guild]) ?? [];
+  const stickers = useEditable(guild, "stickers", all);
   const edit = (sticker?: Sticker) =>
     openDialog((close) => <StickerForm guild={guild} sticker={sticker} onClose={close} />);
   const remove = ({ id, name }: Sticker) =>

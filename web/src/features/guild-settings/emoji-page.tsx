@@ -1,40 +1,44 @@
 import { useState } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
 import { optimistic } from "../../core/actions";
-import type { Emoji, Guild, Id } from "../../core/model/types";
+import type { Guild, GuildEmoji, Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { IconButton } from "../../ui/button";
+import { ConfirmDialog } from "../../ui/dialog";
+import { openDialog } from "../../ui/dialog-host";
 import { PictureField } from "../../ui/picture-field";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
-
-type OwnEmoji = Emoji & { id: Id };
+import { useEditable } from "../emoji/editable";
+import { RoleSwitches } from "./role-switches";
+import { useRoles } from "./roles-page";
 
 /** The community's own emoji. */
 export function EmojiPage({ guild }: { guild: Guild }) {
   const t = useStrings(guildSettingsStrings);
+  const editable = useEditable(guild.id, "emojis", guild.emojis);
   const path = `/guilds/${guild.id}/emojis`;
-  const event = (emojis: readonly OwnEmoji[]) => ["GUILD_EMOJIS_UPDATE", { guild_id: guild.id, emojis }] as const;
-  const change = (next: OwnEmoji[], ask: () => Promise<unknown>) => optimistic([event(next)], [event(now())], ask);
+  const event = (emojis: readonly GuildEmoji[]) => ["GUILD_EMOJIS_UPDATE", { guild_id: guild.id, emojis }] as const;
+  const change = (next: GuildEmoji[], ask: () => Promise<unknown>) => optimistic([event(next)], [event(now())], ask);
   const now = () => client.store.guilds.peek(guild.id)?.emojis ?? [];
   const add = (image: string | null) =>
     image &&
     tryOrToast(t.notAdded, async () => {
-      const emoji = await client.api.post<OwnEmoji>(path, { name: freeName(now()), image });
+      const emoji = await client.api.post<GuildEmoji>(path, { name: freeName(now()), image });
       client.applyOptimistic(...event([...now().filter(({ id }) => id !== emoji.id), emoji]));
     });
-  const remove = (emoji: OwnEmoji) =>
+  const remove = (emoji: GuildEmoji) =>
     tryOrToast(t.notDeleted, () =>
       change(
         now().filter(({ id }) => id !== emoji.id),
         () => client.api.delete(`${path}/${emoji.id}`),
       ),
     );
-  const rename = (emoji: OwnEmoji, name: string) =>
+  const edit = (emoji: GuildEmoji, changes: { name: string } | { roles: Id[] }) =>
     tryOrToast(t.notKept, () =>
       change(
-        now().map((one) => (one.id === emoji.id ? { ...one, name } : one)),
-        () => client.api.patch(`${path}/${emoji.id}`, { name }),
+        now().map((one) => (one.id === emoji.id ? { ...one, ...changes } : one)),
+        () => client.api.patch(`${path}/${emoji.id}`, changes),
       ),
     );
   return (
@@ -50,12 +54,26 @@ export function EmojiPage({ guild }: { guild: Guild }) {
       >
         {null}
       </PictureField>
-      {guild.emojis.length === 0 && <p>{t.noEmoji}</p>}
+      {editable.length === 0 && <p>{t.noEmoji}</p>}
       <ul className="own-emoji">
-        {guild.emojis.map((emoji) => (
+        {editable.map((emoji) => (
           <li key={emoji.id}>
             <img src={`/emojis/${emoji.id}.webp?size=96`} alt="" />
-            <NameField emoji={emoji} onRename={(name) => rename(emoji, name)} />
+            <NameField emoji={emoji} onRename={(name) => edit(emoji, { name })} />
+            <IconButton
+              icon={emoji.roles?.length ? "lock" : "members"}
+              label={t.emojiRoles(emoji.name)}
+              onClick={() =>
+                openDialog((close) => (
+                  <RolesDialog
+                    guild={guild.id}
+                    emoji={emoji}
+                    onSave={(roles) => edit(emoji, { roles })}
+                    onClose={close}
+                  />
+                ))
+              }
+            />
             <IconButton icon="delete" label={t.removeEmoji(emoji.name)} onClick={() => remove(emoji)} />
           </li>
         ))}
@@ -64,7 +82,27 @@ export function EmojiPage({ guild }: { guild: Guild }) {
   );
 }
 
-function NameField({ emoji, onRename }: { emoji: OwnEmoji; onRename(name: string): void }) {
+interface RolesDialogProps {
+  guild: Id;
+  emoji: GuildEmoji;
+  onSave(roles: Id[]): Promise<boolean>;
+  onClose(): void;
+}
+
+function RolesDialog({ guild, emoji, onSave, onClose }: RolesDialogProps) {
+  const t = useStrings(guildSettingsStrings);
+  const roles = useRoles(guild);
+  const [chosen, setChosen] = useState(emoji.roles ?? []);
+  const save = () => onSave(roles.map(({ id }) => id).filter((id) => chosen.includes(id)));
+  return (
+    <ConfirmDialog title={t.emojiRoles(emoji.name)} confirmLabel={t.saveRoles} onConfirm={save} onClose={onClose}>
+      <p>{t.emojiRolesText}</p>
+      <RoleSwitches label={t.roles} roles={roles} chosen={chosen} onChange={setChosen} />
+    </ConfirmDialog>
+  );
+}
+
+function NameField({ emoji, onRename }: { emoji: GuildEmoji; onRename(name: string): void }) {
   const t = useStrings(guildSettingsStrings);
   const [name, setName] = useState(emoji.name);
   const keep = () => {
@@ -84,7 +122,7 @@ function NameField({ emoji, onRename }: { emoji: OwnEmoji; onRename(name: string
 }
 
 /** A name that no other emoji has, until the person gives it a better one. */
-function freeName(emoji: readonly OwnEmoji[]): string {
+function freeName(emoji: readonly GuildEmoji[]): string {
   const taken = new Set(emoji.map(({ name }) => name));
   for (let number = emoji.length + 1; ; number += 1) if (!taken.has(`emoji_${number}`)) return `emoji_${number}`;
 }

@@ -13,6 +13,7 @@ import { useContributions } from "../slots/slots";
 import { BansPage } from "./bans-page";
 import { ChannelsPage } from "./channels-page";
 import { EmojiPage } from "./emoji-page";
+import { IntegrationsPage } from "./integrations-page";
 import { InvitesPage } from "./invites-page";
 import { MembersPage } from "./members-page";
 import { OverviewPage } from "./overview-page";
@@ -71,7 +72,7 @@ export function GuildSettings({ guild: id, page, item, home, tools }: GuildSetti
               icon: "text",
               view: () => <ChannelsPage guild={guild} item={item} />,
             },
-            may(manageEmoji) && {
+            may(manageEmoji | Permission.createEmoji) && {
               id: "emoji",
               label: t.emoji,
               icon: "emoji",
@@ -82,6 +83,12 @@ export function GuildSettings({ guild: id, page, item, home, tools }: GuildSetti
               label: t.invites,
               icon: "link",
               view: () => <InvitesPage guild={guild} />,
+            },
+            may(manageGuild) && {
+              id: "integrations",
+              label: t.integrations,
+              icon: "bot",
+              view: () => <IntegrationsPage guild={id} />,
             },
             ...contributed,
           ]),

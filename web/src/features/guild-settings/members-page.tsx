@@ -1,11 +1,14 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
+import { pruneStrings } from "strings/prune";
 import { serverNow } from "../../core/clock";
 import { formatLongDate } from "../../core/i18n/times";
-import { isTimedOut } from "../../core/model/permissions";
+import { isTimedOut, Permission } from "../../core/model/permissions";
 import type { Guild, Id, Member } from "../../core/model/types";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
+import { Button } from "../../ui/button";
+import { openDialog } from "../../ui/dialog-host";
 import { Select } from "../../ui/field";
 import { Link } from "../../ui/link";
 import { SizedList } from "../../ui/sized-list";
@@ -13,6 +16,7 @@ import { useStrings } from "../../ui/strings";
 import { roleColorProps } from "../../ui/tint";
 import { useValue } from "../../ui/value";
 import { MemberAvatar } from "../avatars/member-avatar";
+import { PruneDialog } from "./prune-dialog";
 import { useRoles } from "./roles-page";
 
 interface MembersPageProps {
@@ -21,12 +25,16 @@ interface MembersPageProps {
   tools(user: Id): ReactNode;
 }
 
+const toPrune = Permission.manageGuild | Permission.kickMembers;
+
 /** All members, to be searched by name and role. */
 export function MembersPage({ guild, tools }: MembersPageProps) {
   const t = useStrings(guildSettingsStrings);
   const [query, setQuery] = useState("");
   const [role, setRole] = useState<Id>("");
   const roles = useRoles(guild.id);
+  const prune = useStrings(pruneStrings);
+  const mayPrune = useValue(() => (client.store.permissions({ guild: guild.id }) & toPrune) === toPrune, [guild.id]);
   const isLarge = Boolean(guild.large);
   useEffect(() => {
     if (!isLarge) return;
@@ -60,6 +68,17 @@ export function MembersPage({ guild, tools }: MembersPageProps) {
           options={[{ value: "", label: t.allMembers }, ...roles.map(({ id, name }) => ({ value: id, label: name }))]}
         />
       </div>
+      {mayPrune && (
+        <div className="start-line">
+          <Button
+            kind="plain"
+            icon="leave"
+            onClick={() => openDialog((close) => <PruneDialog guild={guild} onClose={close} />)}
+          >
+            {prune.title}
+          </Button>
+        </div>
+      )}
       {members.length === 0 && <p>{t.noMember}</p>}
       <SizedList
         label={t.members}

@@ -95,7 +95,8 @@ export function RoleForm({ guild, role }: { guild: Guild; role: Role }) {
             {names.map((one) => {
               const { name: label, hint: meaning } = said.names[one];
               const isOn = Boolean(bits & Permission[one]);
-              const isLacking = !(mine & Permission[one]) && !isOn;
+              const granting = Permission[one] | (one === "createEmoji" ? Permission.manageEmoji : 0n);
+              const isLacking = !(mine & granting) && !isOn;
               return (
                 <Switch
                   key={one}

@@ -10,6 +10,7 @@ import { Button } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { MenuButton } from "../../ui/menu";
+import { useQuery } from "../../ui/query";
 import { navigate } from "../../ui/router";
 import { type DropPosition, reorder, useSortable } from "../../ui/sortable";
 import { useStrings } from "../../ui/strings";
@@ -46,7 +47,7 @@ function RoleList({ guild }: { guild: Guild }) {
   const roles = useRoles(guild.id);
   const rank = useRank(guild);
   const mine = useValue(() => client.store.permissions({ guild: guild.id }), [guild.id]);
-  const counts = useValue(() => countsOf(guild), [guild]);
+  const counts = useCounts(guild);
   const place = (id: Id) => routePath({ at: "guild-settings", guild: guild.id, page: "roles", item: id });
   const isBelow = (id: Id) => (roles.find((role) => role.id === id)?.position ?? Number.POSITIVE_INFINITY) < rank;
   const move = (id: Id, spot: DropPosition, other: Id) => {
@@ -117,9 +118,19 @@ function RoleList({ guild }: { guild: Guild }) {
   );
 }
 
-/** How many members have each role; unknown where not all members are. */
-function countsOf(guild: Guild): Readonly<Record<Id, number>> | undefined {
-  if (guild.large) return undefined;
+/** How many members have each role. The client knows all members only of a small community. */
+function useCounts(guild: Guild): Readonly<Record<Id, number>> | undefined {
+  const path = `/guilds/${guild.id}/roles/member-counts`;
+  const known = useValue(() => (guild.large ? undefined : countsOf(guild)), [guild]);
+  const { data } = useQuery(
+    `${path}/${guild.large}`,
+    async (signal) => (guild.large ? client.api.get<Record<Id, number>>(path, {}, signal) : {}),
+    0,
+  );
+  return known ?? data;
+}
+
+function countsOf(guild: Guild): Readonly<Record<Id, number>> {
   const counts: Record<Id, number> = {};
   for (const { roles } of client.store.members(guild.id).values()) {
     for (const role of roles) counts[role] = (counts[role] ?? 0) + 1;

@@ -26,6 +26,7 @@ const settings =
   Permission.manageGuild |
   Permission.manageRoles |
   Permission.manageChannels |
+  Permission.createEmoji |
   Permission.manageEmoji |
   Permission.viewAuditLog |
   Permission.kickMembers |

@@ -112,7 +112,7 @@ function Row({ guild, entry, users }: { guild: Id; entry: Entry; users: User[] }
     named?.old_value ??
     (entry.action_type !== 1 && nameOf(entry.target_id ?? ""));
   const facts = [
-    ...["channel_id", "role_name", "count"]
+    ...["channel_id", "role_name", "count", "members_removed", "delete_member_days"]
       .filter((key) => key in options)
       .map((key) => [key, say(key, options[key])] as const),
     ...changes.map(

@@ -8,10 +8,10 @@ import { openDialog } from "../../../ui/dialog-host";
 import { useQuery } from "../../../ui/query";
 import { useStrings } from "../../../ui/strings";
 import { tryOrToast } from "../../../ui/toast";
-import type { Rule } from "./rule";
+import { type Rule, Trigger } from "./rule";
 import { RuleDialog } from "./rule-dialog";
 
-/** The community's filters for words, links and mentions. */
+/** The community's filters for words, links, spam and mentions. */
 export function FiltersPage({ guild }: { guild: Id }) {
   const t = useStrings(safetyStrings);
   const path = `/guilds/${guild}/auto-moderation/rules`;
@@ -51,11 +51,32 @@ export function FiltersPage({ guild }: { guild: Id }) {
         </ul>
       )}
       <div className="start-line">
-        <Button icon="add" disabled={count(1) >= 6} onClick={() => edit({ trigger_type: 1 })}>
+        <Button icon="add" disabled={count(Trigger.words) >= 6} onClick={() => edit({ trigger_type: Trigger.words })}>
           {t.newWords}
         </Button>
-        <Button kind="plain" icon="mention" disabled={count(5) >= 1} onClick={() => edit({ trigger_type: 5 })}>
+        <Button
+          kind="plain"
+          icon="mention"
+          disabled={count(Trigger.mentions) >= 1}
+          onClick={() => edit({ trigger_type: Trigger.mentions })}
+        >
           {t.newMentions}
+        </Button>
+        <Button
+          kind="plain"
+          icon="warning"
+          disabled={count(Trigger.spam) >= 1}
+          onClick={() => edit({ trigger_type: Trigger.spam, name: t.newSpam })}
+        >
+          {t.newSpam}
+        </Button>
+        <Button
+          kind="plain"
+          icon="flag"
+          disabled={count(Trigger.presets) >= 1}
+          onClick={() => edit({ trigger_type: Trigger.presets, name: t.newPresets })}
+        >
+          {t.newPresets}
         </Button>
       </div>
     </div>

@@ -12,7 +12,7 @@ import { Field, Select, Switch, TextField } from "../../../ui/field";
 import { useStrings } from "../../../ui/strings";
 import { useValue } from "../../../ui/value";
 import { DurationSelect } from "./duration-select";
-import { bodyOf, formOf, type List, lines, type Rule } from "./rule";
+import { bodyOf, formOf, type List, lines, presets, type Rule, Trigger } from "./rule";
 
 interface RuleProps {
   guild: Id;
@@ -32,7 +32,16 @@ export function RuleDialog({ guild, path, rule, onClose }: RuleProps) {
   const [fault, setFault] = useState<string>();
   const [isSaving, setSaving] = useState(false);
   const change = (part: Partial<typeof form>) => setForm({ ...form, ...part });
-  const hasWords = rule.trigger_type === 1;
+  const trigger = rule.trigger_type ?? Trigger.words;
+  const [hasWords, hasPresets, hasMentions] = [Trigger.words, Trigger.presets, Trigger.mentions].map(
+    (one) => one === trigger,
+  );
+  const titles = {
+    [Trigger.words]: t.newWords,
+    [Trigger.spam]: t.newSpam,
+    [Trigger.presets]: t.newPresets,
+    [Trigger.mentions]: t.newMentions,
+  };
 
   /** The field or the entry that the server refused. */
   const culprit = (error: unknown) => {
@@ -79,7 +88,7 @@ export function RuleDialog({ guild, path, rule, onClose }: RuleProps) {
       </fieldset>
     );
   return (
-    <Dialog title={hasWords ? t.newWords : t.newMentions} wide ignoreBackdrop onClose={onClose} onSubmit={save}>
+    <Dialog title={titles[trigger]} wide ignoreBackdrop onClose={onClose} onSubmit={save}>
       <Field
         label={fields.name}
         value={form.name}
@@ -89,9 +98,28 @@ export function RuleDialog({ guild, path, rule, onClose }: RuleProps) {
         dir="auto"
         data-autofocus
       />
-      {hasWords ? (
-        listField("keyword_filter", t.keywordHint)
-      ) : (
+      {hasWords && listField("keyword_filter", t.keywordHint)}
+      {trigger === Trigger.spam && <p>{t.spamText}</p>}
+      {hasPresets && (
+        <fieldset className="field">
+          <legend>{t.presetsText}</legend>
+          <div className="options">
+            {presets.map((name, index) => (
+              <Switch
+                key={name}
+                label={t[name]}
+                checked={form.presets.includes(index + 1)}
+                onChange={(isOn) =>
+                  change({
+                    presets: isOn ? [...form.presets, index + 1] : form.presets.filter((one) => one !== index + 1),
+                  })
+                }
+              />
+            ))}
+          </div>
+        </fieldset>
+      )}
+      {hasMentions && (
         <Field
           label={t.mentions}
           type="number"
@@ -127,7 +155,7 @@ export function RuleDialog({ guild, path, rule, onClose }: RuleProps) {
             .map(({ id, name }) => ({ value: id, label: `#${name}` })),
         ]}
       />
-      {Boolean(permissions & Permission.timeOutMembers) && (
+      {(hasWords || hasMentions) && Boolean(permissions & Permission.timeOutMembers) && (
         <DurationSelect
           label={t.timeOut}
           seconds={form.timeOut}
@@ -138,7 +166,7 @@ export function RuleDialog({ guild, path, rule, onClose }: RuleProps) {
       <details className="rule-more">
         <summary>{t.advanced}</summary>
         {hasWords && listField("regex_patterns")}
-        {hasWords && listField("allow_list")}
+        {(hasWords || hasPresets) && listField("allow_list")}
         {exemptions("exempt_roles", roles)}
         {exemptions("exempt_channels", channels)}
       </details>

@@ -3,14 +3,22 @@ import type { Id } from "../../../core/model/types";
 const lists = ["keyword_filter", "regex_patterns", "allow_list", "allowed_domains"] as const;
 export type List = (typeof lists)[number];
 
+/** The values of `trigger_type`. */
+export const Trigger = { words: 1, spam: 3, presets: 4, mentions: 5 } as const;
+/** The built-in word lists, by their numbers from 1. */
+export const presets = ["profanity", "sexualContent", "slurs"] as const;
+
 /** An auto-moderation rule. */
 export interface Rule {
   id: Id;
   name: string;
   enabled: boolean;
-  /** 1: words and links; 5: mentions. */
-  trigger_type: 1 | 5;
-  trigger_metadata: Partial<Record<List, string[]>> & { block_links?: boolean; mention_total_limit?: number };
+  trigger_type: (typeof Trigger)[keyof typeof Trigger];
+  trigger_metadata: Partial<Record<List, string[]>> & {
+    block_links?: boolean;
+    mention_total_limit?: number;
+    presets?: number[];
+  };
   actions: { type: number; metadata: { custom_message?: string; channel_id?: Id; duration_seconds?: number } }[];
   exempt_roles: Id[];
   exempt_channels: Id[];
@@ -41,6 +49,7 @@ export function formOf({
     texts: Object.fromEntries(lists.map((list) => [list, metadata[list]?.join("\n") ?? ""])) as Record<List, string>,
     links: metadata.block_links ?? false,
     mentions: metadata.mention_total_limit ?? 10,
+    presets: metadata.presets ?? presets.map((_, index) => index + 1),
     blocks: !actions || Boolean(block),
     explanation: block?.custom_message ?? "",
     alert: alert?.channel_id ?? "",
@@ -48,11 +57,12 @@ export function formOf({
   };
 }
 
-/** The request for a form. The server passes over the metadata of the other trigger. */
+/** The request for a form. The server passes over the metadata of the other triggers. */
 export function bodyOf({
   texts,
   links,
   mentions,
+  presets,
   blocks,
   explanation,
   alert,
@@ -66,6 +76,7 @@ export function bodyOf({
       ...Object.fromEntries(lists.map((list) => [list, lines(texts[list])])),
       block_links: links,
       mention_total_limit: mentions,
+      presets,
     },
     actions: [
       blocks && { type: 1, metadata: { custom_message: explanation } },

@@ -1,15 +1,19 @@
 import { fieldStrings } from "strings/field";
 import { safetyStrings } from "strings/safety";
+import { securityActionsStrings } from "strings/securityActions";
 import { errorMessage } from "../../../core/i18n/error-messages";
 import { formatDateTime } from "../../../core/i18n/times";
 import type { Id } from "../../../core/model/types";
 import { client } from "../../../core/start";
+import { Button } from "../../../ui/button";
+import { openDialog } from "../../../ui/dialog-host";
 import { Field, Switch } from "../../../ui/field";
 import { UnsavedBar, useFormEdits } from "../../../ui/form-edits";
 import { useQuery } from "../../../ui/query";
 import { useStrings } from "../../../ui/strings";
 import { tryOrToast } from "../../../ui/toast";
 import { DurationSelect } from "./duration-select";
+import { SecurityActions } from "./security-actions";
 
 interface Safety {
   new_member_minutes: number;
@@ -23,6 +27,7 @@ interface Safety {
 /** The switch against a raid and, for those who manage the community, the limits for new members. */
 export function SafetyPage({ guild, manages }: { guild: Id; manages: boolean }) {
   const t = useStrings(safetyStrings);
+  const actions = useStrings(securityActionsStrings);
   const [path, lockdown] = [`/guilds/${guild}/safety`, `/guilds/${guild}/lockdown`];
   const { data, error } = useQuery(path, (signal) => client.api.get<Safety>(path, {}, signal), 0);
   const change = (request: () => Promise<unknown>) =>
@@ -38,6 +43,17 @@ export function SafetyPage({ guild, manages }: { guild: Id; manages: boolean }) 
             checked={Boolean(data.lockdown_from)}
             onChange={(isOn) => change(() => (isOn ? client.api.put(lockdown, {}) : client.api.delete(lockdown)))}
           />
+        </div>
+      )}
+      {manages && (
+        <div className="start-line">
+          <Button
+            kind="plain"
+            icon="lock"
+            onClick={() => openDialog((close) => <SecurityActions guild={guild} onClose={close} />)}
+          >
+            {actions.title}
+          </Button>
         </div>
       )}
       {data && manages && (

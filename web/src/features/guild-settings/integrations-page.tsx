@@ -1,0 +1,55 @@
+import { guildSettingsStrings } from "strings/guildSettings";
+import { errorMessage } from "../../core/i18n/error-messages";
+import type { Id, User } from "../../core/model/types";
+import { client } from "../../core/start";
+import { Avatar } from "../../ui/avatar";
+import { ConfirmButton } from "../../ui/confirm-button";
+import { useQuery } from "../../ui/query";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
+
+interface Integration {
+  id: Id;
+  name: string;
+  application: { description: string; bot: User };
+}
+
+/** The community's bots. */
+export function IntegrationsPage({ guild }: { guild: Id }) {
+  const t = useStrings(guildSettingsStrings);
+  const path = `/guilds/${guild}/integrations`;
+  const { data, error } = useQuery(path, (signal) => client.api.get<Integration[]>(path, {}, signal), 0);
+  const remove = (id: Id) =>
+    tryOrToast(t.notDeleted, async () => {
+      await client.api.delete(`${path}/${id}`);
+      client.queries.invalidate(path);
+    });
+  return (
+    <div className="sheet">
+      {error && !data && <p role="alert">{errorMessage(error)}</p>}
+      {data?.length === 0 && <p>{t.noIntegrations}</p>}
+      {data && data.length > 0 && (
+        <ul className="options">
+          {data.map(({ id, name, application }) => (
+            <li className="option" key={id}>
+              <Avatar user={application.bot} />
+              <span dir="auto">
+                <b>{name}</b>
+                <small>{application.description}</small>
+              </span>
+              <ConfirmButton
+                icon="delete"
+                label={t.removeApp}
+                title={t.removeAppTitle(name)}
+                danger
+                onConfirm={() => remove(id)}
+              >
+                <p>{t.removeAppText}</p>
+              </ConfirmButton>
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}

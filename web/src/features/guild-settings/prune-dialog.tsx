@@ -1,0 +1,63 @@
+import { useState } from "react";
+import { pruneStrings } from "strings/prune";
+import { errorMessage } from "../../core/i18n/error-messages";
+import type { Guild, Id } from "../../core/model/types";
+import { client } from "../../core/start";
+import { Button } from "../../ui/button";
+import { Dialog } from "../../ui/dialog";
+import { RadioGroup } from "../../ui/field";
+import { useQuery } from "../../ui/query";
+import { useStrings } from "../../ui/strings";
+import { toast, tryOrToast } from "../../ui/toast";
+import { RoleSwitches } from "./role-switches";
+import { useRank, useRoles } from "./roles-page";
+
+/** Kicks the members who have not been seen for some days. It says how many those are before it can be confirmed. */
+export function PruneDialog({ guild, onClose }: { guild: Guild; onClose(): void }) {
+  const t = useStrings(pruneStrings);
+  const rank = useRank(guild);
+  const roles = useRoles(guild.id).filter(({ position }) => position < rank);
+  const [days, setDays] = useState("30");
+  const [included, setIncluded] = useState<Id[]>([]);
+  const [isPruning, setPruning] = useState(false);
+  const path = `/guilds/${guild.id}/prune`;
+  const { data, error } = useQuery(
+    `${path}/${days}/${included}`,
+    (signal) => client.api.get<{ pruned: number }>(path, { days, include_roles: included.join() }, signal),
+    0,
+  );
+  const prune = async () => {
+    setPruning(true);
+    await tryOrToast(t.failed, async () => {
+      const { pruned } = await client.api.post<{ pruned: number }>(path, {
+        days: Number(days),
+        include_roles: included,
+      });
+      toast(t.done(pruned));
+      onClose();
+      client.queries.invalidate(path);
+    });
+    setPruning(false);
+  };
+  return (
+    <Dialog title={t.title} onClose={onClose}>
+      <RadioGroup
+        label={t.lastSeen}
+        value={days}
+        onChange={setDays}
+        options={[7, 30].map((count) => ({ value: String(count), label: t.daysAgo(count) }))}
+      />
+      <RoleSwitches label={t.include} roles={roles} chosen={included} onChange={setIncluded} />
+      <output>{data ? t.effect(data.pruned) : error ? errorMessage(error) : t.counting}</output>
+      <p>{t.text}</p>
+      <div className="answers">
+        <Button kind="plain" onClick={onClose} data-autofocus>
+          {t.cancel}
+        </Button>
+        <Button kind="hard" disabled={!data?.pruned} busy={isPruning} onClick={prune}>
+          {t.confirm}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}
