@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import subprocess
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -10,6 +11,7 @@ import pytest
 from conftest import start
 from playwright.sync_api import expect
 from support.hands import Keys, Mouse
+from support.pictures import png
 from test_daily import look
 
 # The DER header of an Ed25519 public key (RFC 8410).
@@ -173,3 +175,41 @@ def test_commands(server, people, bot):
     his.keyboard.press("Enter")
     expect(hers.get_by_role("switch", name="@everyone")).not_to_be_checked()
     expect(his.get_by_role("log")).to_contain_text("used /weather")
+
+
+def test_a_layout_with_files(server, people):
+    ada = people("ada", server.nodes[0])
+    ada.register()
+    guild = ada.call("POST", "/guilds", {"name": "Club"})["id"]
+    channel = ada.call("GET", f"/guilds/{guild}/channels")[0]["id"]
+    hook = ada.call("POST", f"/channels/{channel}/webhooks", {"name": "Ranger"})
+    lake, hut = ({"media": {"url": f"attachment://{name}.png"}, "description": f"The {name}"} for name in ("lake", "hut"))
+    layout = [{"type": 17, "accent_color": 0x1B8A4B, "components": [
+        {"type": 9, "components": [{"type": 10, "content": "## Saturday\nTo the lake"}], "accessory": {"type": 11, **hut}},
+        {"type": 12, "items": [lake, {**hut, "spoiler": True}]}, {"type": 14, "spacing": 2},
+        {"type": 13, "file": {"url": "attachment://way.gpx"}}]},
+        {"type": 17, "spoiler": True, "components": [{"type": 10, "content": "There is cake"}]}]
+    files = {"lake.png": png(400, 300), "hut.png": png(300, 400), "way.gpx": b"x" * 2_000}
+    parts = {f"files[{n}]": {"name": name, "mimeType": "application/octet-stream", "buffer": content} for n, (name, content) in enumerate(files.items())}
+    page = ada.go(f"/channels/{guild}/{channel}")
+    sent = page.request.post(f"{server.nodes[0].url}/api/webhooks/{hook['id']}/{hook['token']}?wait=true&with_components=true",
+                             multipart={"payload_json": json.dumps({"flags": 1 << 15, "components": layout}), **parts}).json()
+    expect(page.locator(".components .file")).to_contain_text(re.compile(r"way\.gpx2"))
+    expect(page.locator(".components .picture.covered")).to_have_count(1)
+    look(ada, "layout")
+    page.get_by_role("button", name="Spoiler", exact=True).last.click()
+    expect(page.locator(".component-spoiler")).to_have_count(0)
+    page.get_by_role("button", name="The lake").click()
+    expect(page.get_by_role("dialog")).to_be_visible()
+    page.keyboard.press("Escape")
+
+    # A reply quotes its text, and a forward shows all of it.
+    reference = {"message_id": sent["id"], "channel_id": channel}
+    ada.call("POST", f"/channels/{channel}/messages", {"content": "Count me in", "message_reference": reference})
+    reply = page.get_by_role("article").filter(has_text="Count me in")
+    expect(reply).to_contain_text("To the lake")
+    expect(reply).not_to_contain_text("cake")
+    ada.call("POST", f"/channels/{channel}/messages", {"message_reference": {**reference, "type": 1}})
+    expect(page.locator(".components.forwarded").get_by_role("link", name="way.gpx", exact=True)).to_be_visible()
+    page.set_viewport_size({"width": 390, "height": 800})
+    look(ada, "layout-forwarded")

@@ -168,6 +168,8 @@ export interface Attachment extends Partial<Recording> {
   height?: number;
   /** A ThumbHash in base64: what shows until the picture has loaded. */
   placeholder?: string;
+  title?: string;
+  flags?: number;
 }
 
 export interface Reaction {
@@ -184,7 +186,7 @@ export interface Embed {
   color?: number;
   timestamp?: string;
   footer?: { text: string; icon_url?: string; proxy_icon_url?: string };
-  image?: { url: string; proxy_url?: string; width?: number; height?: number };
+  image?: { url: string; proxy_url?: string; width?: number; height?: number; description?: string };
   thumbnail?: { url: string; proxy_url?: string; width?: number; height?: number };
   video?: { url: string; proxy_url?: string; width?: number; height?: number };
   provider?: { name: string; url?: string };
@@ -240,7 +242,10 @@ export interface Message {
   referenced_message?: Message | null;
   /** The content of a forwarded message. */
   message_snapshots?: {
-    message: Pick<Message, "content" | "attachments" | "embeds" | "sticker_items" | "timestamp" | "flags">;
+    message: Pick<
+      Message,
+      "content" | "attachments" | "embeds" | "components" | "sticker_items" | "timestamp" | "flags"
+    >;
   }[];
   /** The command that a bot answers. */
   interaction?: { name: string; user: User };
@@ -258,9 +263,17 @@ export function isUserMessage({ type }: Message): boolean {
   return type === MessageType.plain || type === MessageType.reply || (type >= 20 && type !== MessageType.pollResult);
 }
 
-/** A message's text: its content, or its poll's question. */
-export function textOf(message: { content: string; poll?: { question: { text?: string | null } } }): string {
-  return message.content || message.poll?.question.text || "";
+/** A message, or one of its components. */
+interface Worded {
+  content?: string;
+  poll?: { question: { text?: string | null } };
+  components?: Worded[];
+  spoiler?: boolean;
+}
+
+/** A message's text: its content, its poll's question, or the texts of its layout that are no spoilers. */
+export function textOf({ content, poll, components = [], spoiler }: Worded): string {
+  return content || poll?.question.text || (spoiler ? "" : components.map(textOf).filter(Boolean).join("\n"));
 }
 
 export type Status = "online" | "idle" | "dnd" | "offline";

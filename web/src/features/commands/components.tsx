@@ -6,15 +6,15 @@ import { Button } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { hexColor } from "../../ui/tint";
-import { pathOf, resized } from "../files/path";
 import { Markdown } from "../markdown/markdown";
 import { UserLink } from "../markdown/user-link";
 import type { Slots } from "../slots/slots";
 import { OptionEmoji } from "./combobox";
 import { defaultValueOf, inputOfComponent, type Value, validateInput } from "./inputs";
+import { FileComponent, Gallery, Media, Spoiler } from "./media";
 import { MenuField } from "./menu-field";
 import { performOrToast } from "./perform";
-import { type Component, ComponentType, InteractionType, type Picture } from "./types";
+import { type Component, ComponentType, InteractionType } from "./types";
 
 type BotComponentProps = Slots["message"] & { part: Component };
 
@@ -33,11 +33,12 @@ export function Thinking({ message }: Slots["message"]) {
   return <p className="component-thinking">{isOver ? t.silent : t.thinking}</p>;
 }
 
-/** The buttons, menus and layout of a message. */
+/** The buttons, menus and layout of a message, or of the one that it forwards. */
 export function Components(props: Slots["message"]) {
+  const forwarded = props.message.message_snapshots?.[0]?.message.components;
   return (
-    <div className="components">
-      {props.message.components?.map((part) => (
+    <div className={forwarded ? "components forwarded" : "components"}>
+      {(forwarded ?? props.message.components)?.map((part) => (
         <ComponentView key={part.id} {...props} part={part} />
       ))}
     </div>
@@ -55,6 +56,9 @@ function send({ message, guild, part }: BotComponentProps, values?: Value): Prom
 
 function ComponentView(props: BotComponentProps): ReactNode {
   const { part, guild, message } = props;
+  // In a forward, no bot would hear of a click.
+  if (message.message_snapshots && part.custom_id && !part.disabled)
+    return <ComponentView {...props} part={{ ...part, disabled: true }} />;
   const inside = part.components?.map((one) => <ComponentView key={one.id} {...props} part={one} />);
   switch (part.type) {
     case ComponentType.row:
@@ -73,25 +77,11 @@ function ComponentView(props: BotComponentProps): ReactNode {
     case ComponentType.thumbnail:
       return <Media {...part} />;
     case ComponentType.gallery:
-      return (
-        <div className="component-row">
-          {part.items?.map((item, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: pictures have no ids and never change places
-            <Media key={index} {...item} />
-          ))}
-        </div>
-      );
-    case ComponentType.file: {
-      const path = pathOf(part.file?.url ?? "");
-      return (
-        <a className="button plain" href={path} download>
-          <Icon name="download" />
-          {decodeURIComponent(path.slice(path.lastIndexOf("/") + 1))}
-        </a>
-      );
-    }
+      return <Gallery items={part.items ?? []} />;
+    case ComponentType.file:
+      return <FileComponent {...part} />;
     case ComponentType.separator:
-      return part.divider ? <hr /> : <div />;
+      return <hr className={`${part.divider ? "" : "unseen"} ${part.spacing === 2 ? "large" : ""}`} />;
     case ComponentType.container: {
       const color = typeof part.accent_color === "number" ? hexColor(part.accent_color) : undefined;
       return (
@@ -169,41 +159,5 @@ function ComponentMenu(props: BotComponentProps) {
         </Button>
       )}
     </>
-  );
-}
-
-/** Only `proxy_url` is loaded, because `url` would tell its owner who reads here. A picture that the server cannot get is a link. */
-function Media({ media, description, spoiler }: Picture) {
-  const t = useStrings(commandStrings);
-  const [broken, setBroken] = useState<string>();
-  if (!media || !URL.canParse(media.url)) return null;
-  const proxy = media.proxy_url === broken ? undefined : media.proxy_url;
-  return (
-    <Spoiler isOn={spoiler}>
-      <a href={proxy ? pathOf(proxy) : media.url} target="_blank" rel="noopener noreferrer">
-        {proxy ? (
-          <img
-            className="component-picture"
-            src={resized(proxy, { width: 800, height: 600 })}
-            alt={description || t.picture}
-            onError={() => setBroken(proxy)}
-          />
-        ) : (
-          t.pictureOn(new URL(media.url).host)
-        )}
-      </a>
-    </Spoiler>
-  );
-}
-
-function Spoiler({ isOn, children }: { isOn: boolean | undefined; children: ReactNode }) {
-  const t = useStrings(commandStrings);
-  return isOn ? (
-    <details>
-      <summary>{t.spoiler}</summary>
-      {children}
-    </details>
-  ) : (
-    children
   );
 }

@@ -76,6 +76,7 @@ export function InputField(props: InputProps) {
         <Field
           {...around}
           type="file"
+          accept={input.file_types?.map((type) => (type.startsWith(".") ? type : `${type}/*`)).join()}
           multiple={(input.max_values ?? 1) > 1}
           onInput={(event) => onChange([...(event.currentTarget.files ?? [])])}
         />

@@ -7,7 +7,10 @@ export type Source = "users" | "roles" | "channels";
 
 /** One field of a form. The options of commands, the fields of modals and the menus of messages all become this. */
 export interface Input
-  extends Pick<Option, "autocomplete" | "channel_types" | "min_value" | "max_value" | "min_length" | "max_length">,
+  extends Pick<
+      Option,
+      "autocomplete" | "channel_types" | "min_value" | "max_value" | "min_length" | "max_length" | "file_types"
+    >,
     Pick<Component, "required" | "disabled" | "placeholder" | "min_values" | "max_values"> {
   key: string;
   kind: "text" | "paragraph" | "integer" | "number" | "menu" | "boxes" | "switch" | "files";
@@ -82,7 +85,7 @@ export function inputOfComponent(outer: Component): Input {
     key: field.custom_id ?? "",
     kind,
     label,
-    hint: outer.description,
+    hint: outer.description ?? undefined,
     choices: field.options,
     sources,
   };

@@ -57,7 +57,7 @@ function UserCommands({ user, guild, onClose }: Slots["person"]) {
 
 // Not lazy: Enter would send the command as a message while the code loads.
 mount("composer", CommandPicker, ({ text }) => text.startsWith("/"));
-mount("message", Components, ({ message }) => message.components?.length);
+mount("message", Components, ({ message }) => (message.message_snapshots?.[0]?.message ?? message).components?.length);
 mount("message", Thinking, ({ message }) => message.flags & loadingFlag);
 mount("person", UserCommands);
 contribute("message-menu", ({ message, guild }) =>

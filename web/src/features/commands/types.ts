@@ -1,4 +1,4 @@
-import type { Emoji, Id, User } from "../../core/model/types";
+import type { Attachment, Emoji, Id, User } from "../../core/model/types";
 
 export const CommandType = { slash: 1, user: 2, message: 3 } as const;
 export const InteractionType = { command: 2, component: 3, autocomplete: 4, modal: 5 } as const;
@@ -60,6 +60,8 @@ export interface Option extends Named {
   max_value?: number;
   min_length?: number;
   max_length?: number;
+  /** Groups such as `image`, and extensions with their dot. */
+  file_types?: string[];
 }
 
 export interface Command extends Named {
@@ -76,13 +78,17 @@ export interface Index {
 }
 
 export interface Picture {
-  media?: { url: string; proxy_url?: string };
-  description?: string;
+  media?: Pick<Attachment, "url" | "proxy_url" | "content_type" | "width" | "height" | "placeholder"> & {
+    attachment_id?: Id;
+  };
+  description?: string | null;
   spoiler?: boolean;
 }
 
 /** A component of a message or a modal. Its `type` says which members it has. */
-export interface Component extends Picture, Pick<Option, "required" | "channel_types" | "min_length" | "max_length"> {
+export interface Component
+  extends Picture,
+    Pick<Option, "required" | "channel_types" | "min_length" | "max_length" | "file_types"> {
   type: number;
   id: number;
   custom_id?: string;
@@ -104,8 +110,11 @@ export interface Component extends Picture, Pick<Option, "required" | "channel_t
   content?: string;
   items?: Picture[];
   file?: { url: string };
+  name?: string | null;
+  size?: number | null;
   divider?: boolean;
-  accent_color?: number;
+  spacing?: number;
+  accent_color?: number | null;
 }
 
 export interface Choice {

@@ -4,7 +4,7 @@ import { getStrings } from "../../core/i18n/strings";
 import type { Message } from "../../core/model/types";
 import { client } from "../../core/start";
 import { toast, tryOrToast } from "../../ui/toast";
-import { isSpoiler } from "../files/kind";
+import { isCovered } from "../files/kind";
 import { fromListed, type Gif, parseFavorites } from "./gif";
 
 /** They share the 64 KiB of a person's settings, at about 350 bytes each. */
@@ -26,7 +26,7 @@ export function toggleFavorite(gif: Gif): void {
 /** A message's first GIF: an attachment, or the preview of a link. */
 export function gifOf({ attachments, embeds }: Message): Gif | undefined {
   const pictures = [
-    ...attachments.filter(({ filename }) => !isSpoiler(filename)),
+    ...attachments.filter((file) => !isCovered(file)),
     ...embeds.flatMap(({ image, thumbnail }) => image ?? thumbnail ?? []),
   ];
   for (const { url, proxy_url, width, height } of pictures) {

@@ -6,7 +6,7 @@ import { openDialog } from "../../ui/dialog-host";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { tooltip } from "../../ui/tooltip";
-import { fitWithin, isSpoiler, kindOf, needsCopy } from "./kind";
+import { fitWithin, isCovered, kindOf, needsCopy } from "./kind";
 import { pathOf, sources } from "./path";
 import { formatBytes } from "./size";
 
@@ -58,7 +58,7 @@ interface PictureProps {
 function Picture({ file, isAlone, onOpen }: PictureProps) {
   const t = useStrings(fileStrings);
   const [state, setState] = useState<"loading" | "there" | "missing">("loading");
-  const [isHidden, setHidden] = useState(isSpoiler(file.filename));
+  const [isHidden, setHidden] = useState(isCovered(file));
   const { width: fullWidth = 1, height: fullHeight = 1 } = file;
   const box = isAlone ? maxSize : fullWidth > fullHeight ? wide : tall;
   const { width, height } = fitWithin(fullWidth, fullHeight, box);
@@ -104,7 +104,7 @@ function Picture({ file, isAlone, onOpen }: PictureProps) {
 
 function Other({ file }: { file: Attachment }) {
   const t = useStrings(fileStrings);
-  const [isHidden, setHidden] = useState(isSpoiler(file.filename));
+  const [isHidden, setHidden] = useState(isCovered(file));
   const kind = kindOf(file);
   const { width, height } = fitWithin(file.width || 16, file.height || 9, maxSize);
   const size = file.width ? { width, aspectRatio: `${width} / ${height}` } : { aspectRatio: "16 / 9" };
@@ -164,7 +164,7 @@ function FileCard({ file }: { file: Attachment }) {
       <Icon name="file" />
       <div>
         <a href={file.url} target="_blank" rel="noopener noreferrer" download={file.filename} dir="auto">
-          {file.filename}
+          {file.title ?? file.filename}
         </a>
         <small>{file.description ?? formatBytes(file.size)}</small>
       </div>

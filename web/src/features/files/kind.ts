@@ -32,6 +32,10 @@ export function byType(type: string): Kind {
 const spoilerPrefix = "SPOILER_";
 
 export const isSpoiler = (name: string): boolean => name.startsWith(spoilerPrefix);
+/** Bots mark a spoiler by this flag of an attachment. */
+export const spoilerFlag = 8;
+export const isCovered = ({ filename, flags = 0 }: Attachment): boolean =>
+  (flags & spoilerFlag) > 0 || isSpoiler(filename);
 export const withSpoilerPrefix = (name: string, covered: boolean): string =>
   (covered ? spoilerPrefix : "") + (isSpoiler(name) ? name.slice(spoilerPrefix.length) : name);
 

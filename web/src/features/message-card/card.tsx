@@ -1,7 +1,7 @@
 import { type Ref, useState } from "react";
 import { messageStrings } from "strings/message";
 import { formatDateTime } from "../../core/i18n/times";
-import { type Channel, type Id, isByWebhook, type Message, RelationshipType } from "../../core/model/types";
+import { type Channel, type Id, isByWebhook, type Message, RelationshipType, textOf } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Avatar } from "../../ui/avatar";
 import { Icon } from "../../ui/icon";
@@ -40,10 +40,10 @@ export function MessageCard({ message, guild, title, bodyRef }: CardProps) {
   );
   if (isBlocked && !isUnfolded) return <div className="message-card">{toggle}</div>;
   const shown = [
-    message.content,
-    message.poll?.question.text,
+    textOf(message),
+    message.content && message.poll?.question.text,
     ...message.embeds.flatMap((embed) => [embed.title, embed.description]),
-    ...(message.message_snapshots ?? []).map((snapshot) => snapshot.message.content),
+    ...(message.message_snapshots ?? []).map((snapshot) => textOf(snapshot.message)),
   ];
   return (
     <div className="message-card">

@@ -73,7 +73,7 @@ function SmallPicture({ proxy, className }: { proxy: string | undefined; classNa
 }
 
 /** Only `proxy_url` is loaded, because `url` would tell its owner who reads here. A picture that the server cannot get is a link. */
-function EmbedPicture({ url, proxy_url: proxy, width, height }: NonNullable<Embed["image"]>) {
+function EmbedPicture({ url, proxy_url: proxy, width, height, description = "" }: NonNullable<Embed["image"]>) {
   const t = useStrings(messageStrings);
   const [broken, setBroken] = useState<string>();
   if (!URL.canParse(url)) return null;
@@ -85,5 +85,5 @@ function EmbedPicture({ url, proxy_url: proxy, width, height }: NonNullable<Embe
     );
   // One size, because a copy of a small picture is not enlarged, and `srcset` would show it at half its size.
   const source = resized(proxy, { width: 800, height: 600 });
-  return <img src={source} alt="" width={width} height={height} onError={() => setBroken(proxy)} />;
+  return <img src={source} alt={description} width={width} height={height} onError={() => setBroken(proxy)} />;
 }

@@ -31,7 +31,7 @@ function ReadableMessage({ channel, id }: { channel: Channel; id: Id }) {
     const { author } = message;
     const isKnown = !isByWebhook(message) && store.users.get(author.id);
     const name = isKnown ? store.nameOf(author.id, channel.guild_id) : author.global_name || author.username;
-    const text = textOf(message) || (message.message_snapshots?.[0]?.message.content ?? "");
+    const text = textOf(message) || textOf(message.message_snapshots?.[0]?.message ?? {});
     return { name, text: excerpt(text, namesIn(channel.guild_id), 300) };
   }, [message, channel]);
   if (!message || !shown || !(shown.text || message.attachments.length > 0)) return null;
