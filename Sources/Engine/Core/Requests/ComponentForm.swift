@@ -3,8 +3,6 @@
 struct ComponentForm {
     /// Whether it reads a modal, whose rows hold text inputs and whose menus may be required.
     var isModal = false
-    /// Whether it lets repeated option values and defaults of another kind pass, as earlier builds did.
-    private var isStored = false
     private var count = 0
     /// Unicode scalar values of all texts.
     private var characters = 0
@@ -13,9 +11,8 @@ struct ComponentForm {
 
     /// Nil where the key is missing; an empty array where it is null.
     /// - Parameter isLayout: whether the message has `IS_COMPONENTS_V2`.
-    static func list(from reader: inout BodyReader, isLayout: Bool, isStored: Bool = false) -> JSON? {
+    static func list(from reader: inout BodyReader, isLayout: Bool) -> JSON? {
         var form = ComponentForm()
-        form.isStored = isStored
         let kinds: [ComponentKind] = isLayout ? ComponentKind.inContainers + [.container] : [.row]
         let count = isLayout ? MessageLimits.components : MessageLimits.rows
         let field = reader.parts("components", count: 0...count) { form.read(kinds, &$0) }
@@ -150,15 +147,12 @@ struct ComponentForm {
     private mutating func menu(_ kind: ComponentKind, _ reader: inout BodyReader) -> KeyValuePairs<String, JSON?> {
         let customID = requiredCustomID(&reader)
         let options = kind == .stringMenu ? reader.require("options", options(&reader)) : nil
-        let chosen = kind == .stringMenu ? nil : defaults(of: kind, &reader).value
+        let chosen = kind == .stringMenu ? nil : defaults(&reader).value
         let channels = kind == .channelMenu ? reader.channelKinds() : nil
         let fewest = reader.integer("min_values", in: 0...25).value ?? 1
         let most = reader.integer("max_values", in: 1...25).value ?? 1
         if fewest > most {
             reader.refuse("min_values", code: "NUMBER_TYPE_MAX", message: "Must not be greater than max_values.")
-        }
-        if isModal, reader.bool("disabled").value == true {
-            reader.refuse("disabled", code: "BASE_TYPE_INVALID", message: "A modal cannot have disabled components.")
         }
         return [
             "custom_id": customID, "options": options.map(JSON.array), "channel_types": channels,
@@ -168,17 +162,10 @@ struct ComponentForm {
     }
 
     func options(_ reader: inout BodyReader, count: ClosedRange<Int> = 1...25) -> BodyField<[JSON]> {
-        var values: Set<[UInt8]> = []
-        return reader.parts("options", count: count) { option in
-            let value = option.require("value", option.text("value", length: 1...100))
-            if let value, !isStored, !values.insert(Array(value.utf8)).inserted {
-                option.refuse(
-                    "value", code: "SELECT_COMPONENT_OPTION_VALUE_DUPLICATED",
-                    message: "The specified option value is already used")
-            }
-            return JSON(members: [
+        reader.parts("options", count: count) { option in
+            JSON(members: [
                 "label": option.require("label", option.text("label", length: 1...100)).map(JSON.string),
-                "value": value.map(JSON.string),
+                "value": option.require("value", option.text("value", length: 1...100)).map(JSON.string),
                 "description": option.text("description", length: 0...100).json,
                 "emoji": option.emoji("emoji").value, "default": flag("default", &option),
             ])
@@ -186,16 +173,12 @@ struct ComponentForm {
     }
 
     /// Who or what is chosen in a menu before anybody has.
-    private func defaults(of menu: ComponentKind, _ reader: inout BodyReader) -> BodyField<[JSON]> {
-        let kinds =
-            [.userMenu: ["user"], .roleMenu: ["role"], ComponentKind.channelMenu: ["channel"]][menu] ?? [
-                "user", "role",
-            ]
-        return reader.parts("default_values", count: 0...25) { value in
+    private func defaults(_ reader: inout BodyReader) -> BodyField<[JSON]> {
+        reader.parts("default_values", count: 0...25) { value in
             let kind = value.require("type", value.string("type", length: 1...16))
-            if let kind, !(isStored ? ["user", "role", "channel"] : kinds).contains(kind) {
-                let choices = kinds.map { "'\($0)'" }.joined(separator: ", ")
-                value.refuse("type", code: "BASE_TYPE_CHOICES", message: "Value must be one of {\(choices)}.")
+            if let kind, !["user", "role", "channel"].contains(kind) {
+                value.refuse(
+                    "type", code: "BASE_TYPE_CHOICES", message: "Value must be one of {'user', 'role', 'channel'}.")
             }
             return JSON(members: [
                 "id": value.require("id", value.snowflake("id")).map { JSON($0) }, "type": kind.map(JSON.string),

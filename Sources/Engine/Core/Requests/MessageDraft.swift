@@ -82,7 +82,6 @@ public struct MessageDraft: Sendable, Equatable {
         if flags & MessageLimits.voiceFlag != 0 {
             recording = json.elements("attachments").first.flatMap(VoiceRecording.init)
         }
-        reader.refuseUnsupported("shared_client_theme", lacking: "shared themes")
         try reader.finish()
     }
 

@@ -13,8 +13,6 @@ public struct MessageEdit: Sendable, Equatable {
     public var flags: Int?
     /// Only the answer that replaces a loading message may bring one.
     public var poll: PollForm?
-    /// Stickers cannot change, so these must be none or the present ones.
-    package var stickerIDs: [Snowflake] = []
 
     public init(
         content: String? = nil, embeds: JSON? = nil, allowedMentions: AllowedMentions? = nil, components: JSON? = nil,
@@ -32,10 +30,7 @@ public struct MessageEdit: Sendable, Equatable {
     /// - Parameters:
     ///   - messageFlags: those that the message has.
     ///   - contentLimit: the most Unicode scalar values of its text.
-    ///   - isStored: whether it comes from an export, which may hold menus that only earlier builds accepted.
-    public init(json: JSON, messageFlags: Int = 0, contentLimit: Int = MessageLimits.content, isStored: Bool = false)
-        throws(APIError)
-    {
+    public init(json: JSON, messageFlags: Int = 0, contentLimit: Int = MessageLimits.content) throws(APIError) {
         var reader = BodyReader(json)
         switch reader.string("content", length: 0...contentLimit) {
         case .absent: content = nil
@@ -45,13 +40,10 @@ public struct MessageEdit: Sendable, Equatable {
         embeds = EmbedForm.list(from: &reader)
         allowedMentions = AllowedMentions.read(from: &reader)
         flags = reader.integer("flags", in: 0...Int(Int32.max)).value.map { Self.flags($0, of: messageFlags) }
-        components = MessageFields.components(from: &reader, flags: flags ?? messageFlags, isStored: isStored)
+        components = MessageFields.components(from: &reader, flags: flags ?? messageFlags)
         attachments = AttachmentPlaceholder.list(from: &reader)
-        stickerIDs = reader.snowflakes("sticker_ids", count: 0...MessageLimits.stickers).value ?? []
-        let isLoading = messageFlags & MessageLimits.loadingFlag != 0
-        if isLoading { poll = PollForm.read(from: &reader) }
+        if messageFlags & MessageLimits.loadingFlag != 0 { poll = PollForm.read(from: &reader) }
         try reader.finish()
-        if !isLoading, json["poll"]?.objectValue?.isEmpty == false { throw .pollCannotBeEdited }
     }
 
     /// An edit hides or shows the embeds, and makes a message one of components for good. It changes no other flag.

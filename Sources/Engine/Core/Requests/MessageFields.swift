@@ -38,9 +38,9 @@ enum MessageFields {
 
     /// Nil where the key is missing; an empty array where it is null.
     /// - Parameter flags: those that the message will have.
-    static func components(from reader: inout BodyReader, flags: Int, isStored: Bool = false) -> JSON? {
+    static func components(from reader: inout BodyReader, flags: Int) -> JSON? {
         let isLayout = flags & MessageLimits.componentsFlag != 0
-        guard let json = ComponentForm.list(from: &reader, isLayout: isLayout, isStored: isStored) else { return nil }
+        guard let json = ComponentForm.list(from: &reader, isLayout: isLayout) else { return nil }
         if json != .array([]), json.encoded().count > MessageLimits.componentBytes {
             reader.refuse(
                 "components", code: "MAX_SIZE_EXCEEDED",

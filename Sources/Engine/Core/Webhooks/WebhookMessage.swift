@@ -20,12 +20,7 @@ public struct WebhookMessage: Sendable, Equatable {
                 "components", code: "COMPONENT_INTERACTIVE_NOT_ALLOWED",
                 message: "Only an application's webhook can send buttons without a link, and menus.")
         }
-        reader.refuseUnsupported("applied_tags", lacking: "forums")
-        let threadName = reader.optionalName("thread_name", 1...100).value
         try reader.finish()
-        guard threadName == nil else {
-            throw APIError(status: 400, code: 220_003, message: "Webhooks can only create threads in forum channels")
-        }
         self.body = .object(body)
     }
 

@@ -72,7 +72,10 @@ extension ChannelActor {
         _ id: MessageID, _ command: ChannelCommand, attachments: [Attachment], as admitted: AdmittedSender
     ) async throws -> CommandReply {
         var draft = try MessageDraft(json: command.body, contentLimit: services.settings.rules().messageLength)
-        guard draft.poll == nil else { throw APIError.ephemeralPoll }
+        guard draft.poll == nil else {
+            throw APIError.form(
+                ["poll"], code: "BASE_TYPE_INVALID", message: "An ephemeral message cannot have a poll.")
+        }
         var reference = ResolvedReference.missing
         if let wanted = draft.reference, wanted.kind == .reply {
             do { reference = try await answered(wanted.messageID) } catch { throw APIError.notCommitted }

@@ -93,10 +93,6 @@ extension GuildState {
             .apply(to: &guild.defaultMessageNotifications, default: 0)
         reader.choice("explicit_content_filter", of: [0, 1, 2]).apply(to: &guild.explicitContentFilter, default: 0)
         reader.string("preferred_locale", length: 2...16).apply(to: &guild.preferredLocale, default: "en-US")
-        reader.refuseUnsupported("discovery_splash", lacking: "discovery")
-        reader.refuseUnsupported("home_header", lacking: "server guide")
-        reader.refuseUnsupported("premium_progress_bar_enabled", lacking: "boosts")
-        reader.refuseUnsupported("safety_alerts_channel_id", lacking: "channel for safety alerts")
     }
 
     func deleteGuild(_ actor: ActingMember) throws(APIError) -> GuildPlan {

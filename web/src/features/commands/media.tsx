@@ -32,14 +32,14 @@ export function Gallery({ items }: { items: readonly Picture[] }) {
   );
 }
 
-/** A file to download, whatever its type. */
+/** A file to download, whatever its type. Forwards from older builds lack its name and size. */
 export function FileComponent({ id, file, name, size, spoiler }: Component) {
   const url = file?.url ?? "";
   const card = {
     id: `${id}`,
     url,
-    filename: name ?? nameIn(url),
-    size: size ?? 0,
+    filename: name ?? decodeURIComponent(nameIn(url)),
+    size: size ?? -1,
     content_type: "application/octet-stream",
   };
   return (

@@ -58,7 +58,8 @@ interface PictureProps {
 function Picture({ file, isAlone, onOpen }: PictureProps) {
   const t = useStrings(fileStrings);
   const [state, setState] = useState<"loading" | "there" | "missing">("loading");
-  const [isHidden, setHidden] = useState(isCovered(file));
+  const [isShown, setShown] = useState(false);
+  const isHidden = isCovered(file) && !isShown;
   const { width: fullWidth = 1, height: fullHeight = 1 } = file;
   const box = isAlone ? maxSize : fullWidth > fullHeight ? wide : tall;
   const { width, height } = fitWithin(fullWidth, fullHeight, box);
@@ -81,7 +82,7 @@ function Picture({ file, isAlone, onOpen }: PictureProps) {
       className={`picture ${state} ${isHidden ? "covered" : ""}`}
       style={style}
       aria-label={isHidden ? t.covered : name}
-      onClick={() => (isHidden ? setHidden(false) : onOpen())}
+      onClick={() => (isHidden ? setShown(true) : onOpen())}
     >
       {state === "loading" && file.placeholder && (
         <Boundary onError={() => {}}>
@@ -104,7 +105,8 @@ function Picture({ file, isAlone, onOpen }: PictureProps) {
 
 function Other({ file }: { file: Attachment }) {
   const t = useStrings(fileStrings);
-  const [isHidden, setHidden] = useState(isCovered(file));
+  const [isShown, setShown] = useState(false);
+  const isHidden = isCovered(file) && !isShown;
   const kind = kindOf(file);
   const { width, height } = fitWithin(file.width || 16, file.height || 9, maxSize);
   const size = file.width ? { width, aspectRatio: `${width} / ${height}` } : { aspectRatio: "16 / 9" };
@@ -114,7 +116,7 @@ function Other({ file }: { file: Attachment }) {
         type="button"
         className="file covered"
         style={kind === "video" ? size : undefined}
-        onClick={() => setHidden(false)}
+        onClick={() => setShown(true)}
       >
         <Icon name="eye" />
         {t.covered}
@@ -164,9 +166,9 @@ function FileCard({ file }: { file: Attachment }) {
       <Icon name="file" />
       <div>
         <a href={file.url} target="_blank" rel="noopener noreferrer" download={file.filename} dir="auto">
-          {file.title ?? file.filename}
+          {file.filename}
         </a>
-        <small>{file.description ?? formatBytes(file.size)}</small>
+        <small>{file.description ?? file.title ?? (file.size >= 0 && formatBytes(file.size))}</small>
       </div>
       <a className="tool" href={file.url} download={file.filename} {...tooltip(t.download(file.filename))}>
         <Icon name="download" />

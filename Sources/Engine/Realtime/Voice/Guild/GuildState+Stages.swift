@@ -23,9 +23,6 @@ extension GuildState {
         var reader = request.reader
         let field = reader.name("topic", VoiceLimits.topic)
         let topic = field.value ?? old?.topic ?? reader.require("topic", field) ?? ""
-        reader.refuseUnsupported("privacy_level", lacking: "public stages", usual: [2])
-        reader.refuseUnsupported("send_start_notification", lacking: "notifications of stages")
-        reader.refuseUnsupported("guild_scheduled_event_id", lacking: "scheduled events")
         try reader.finish()
         let stageID = if let old { old.id } else { try request.mint() }
         let stage = StageInstance(id: stageID, guildID: id, channelID: channelID, topic: topic)

@@ -13,11 +13,7 @@ struct DirectMessageRoutes {
             .post, "/users/@me/channels", "Open a direct conversation", access: .user,
             body: .either(["recipient_id": .id], ["recipients": .list(.id, 1, 9)]), response: .channel
         ) { request in
-            let body = try await request.json()
-            var reader = BodyReader(body)
-            reader.refuseUnsupported("access_tokens", "nicks", lacking: "group DMs that applications make")
-            try reader.finish()
-            return try await services.perform(.openDirectMessage, request, body: body)
+            try await services.perform(.openDirectMessage, request, body: request.json())
         }
         Route(
             .put, "/channels/{channel}/recipients/{user}", "Add a recipient", access: .person, limit: .guildChange
