@@ -78,6 +78,9 @@ import Testing
             ["blocks": [image], "attachments": [["blocks": [image, image]]]], contentLimit: 10)
         let embed: JSON = ["image": ["url": "https://a.example/i", "description": "Graph"]]
         #expect(body["embeds"] == [embed, embed, embed])
+        let full = try SlackPayload.message(
+            ["blocks": .array(Array(repeating: image, count: 10)), "attachments": [["text": "Full"]]], contentLimit: 10)
+        #expect(full.elements("embeds").count == 10 && full.elements("embeds").last == ["description": "Full"])
     }
 
     @Test func longAttachmentsAreCutToFit() throws {

@@ -27,7 +27,6 @@ struct CommandForm {
         command["nsfw"] = .bool(reader.bool("nsfw").value ?? false)
         command["contexts"] = numbers("contexts", in: 0...2, &reader) ?? .null
         command["integration_types"] = numbers("integration_types", in: 0...1, &reader) ?? [0]
-        reader.refuseUnsupported("handler", lacking: "activities")
         if characters > Self.characterLimit {
             reader.refuse(
                 code: "APPLICATION_COMMAND_TOO_LARGE", message: "Command exceeds maximum size (\(Self.characterLimit))")

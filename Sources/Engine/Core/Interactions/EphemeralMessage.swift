@@ -25,7 +25,6 @@ public struct EphemeralMessage: Sendable {
     public mutating func apply(_ change: JSON, adding new: [Attachment], contentLimit: Int) throws(APIError) {
         let edit = try MessageEdit(
             json: change, messageFlags: shown["flags"]?.intValue ?? 0, contentLimit: contentLimit)
-        guard edit.poll == nil else { throw .ephemeralPoll }
         body = body.overlaid(with: change.keeping(Self.editable))
         if let flags = edit.flags { body = body.overlaid(with: ["flags": JSON(flags)]) }
         if let listed = edit.attachments {
@@ -38,9 +37,4 @@ public struct EphemeralMessage: Sendable {
                 message: "Must be \(MessageLimits.attachments) or fewer in length.")
         }
     }
-}
-
-extension APIError {
-    package static let ephemeralPoll = form(
-        ["poll"], code: "BASE_TYPE_INVALID", message: "An ephemeral message cannot have a poll.")
 }

@@ -93,7 +93,8 @@ public struct RuleFilter: Sendable {
 extension Message {
     /// All that readers see of the message, a part on each line: content, embeds, components, poll, forwards and file names.
     public var screenedText: String {
-        var parts = [content] + attachments.flatMap { [$0.filename, $0.description ?? ""] }
+        var parts =
+            [content] + attachments.flatMap { [$0.filename, $0.description ?? ""] + [$0.title].compactMap(\.self) }
         func gather(_ json: JSON) {
             for element in json.arrayValue ?? [] { gather(element) }
             for member in json.objectValue?.members ?? [] {

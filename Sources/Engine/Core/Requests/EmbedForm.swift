@@ -3,6 +3,8 @@
 struct EmbedForm {
     /// How many characters all embeds show.
     private var characters = 0
+    /// How many characters the descriptions of pictures may still have. They are cut beyond that.
+    private var altTextRoom = 2_000
 
     /// Nil where the key is missing; an empty array where it is null. An embed that shows nothing is left out.
     static func list(from reader: inout BodyReader) -> JSON? {
@@ -28,10 +30,10 @@ struct EmbedForm {
             ]
         }
         for key in ["image", "thumbnail"] {
-            embed[key] = part(key, showing: "url", &reader) { _, picture in
+            embed[key] = part(key, showing: "url", &reader) { form, picture in
                 [
                     "url": picture.optionalMedia("url").json,
-                    "description": picture.text("description", length: 0...4096).json,
+                    "description": form.altText(&picture),
                 ]
             }
         }
@@ -76,6 +78,12 @@ struct EmbedForm {
     /// Nil where there is none, or an empty one.
     private mutating func text(_ key: String, _ limit: Int, _ reader: inout BodyReader) -> JSON? {
         counted(reader.text(key, length: 0...limit).value.flatMap { $0.isEmpty ? nil : $0 })
+    }
+
+    private mutating func altText(_ picture: inout BodyReader) -> JSON? {
+        let text = EmbedFitter.cut(picture.json("description").value?.stringValue, altTextRoom)
+        altTextRoom -= text?.unicodeScalars.count ?? 0
+        return text.map(JSON.string)
     }
 
     private mutating func requiredText(_ key: String, _ limit: Int, _ reader: inout BodyReader) -> JSON? {

@@ -5,8 +5,10 @@ extension Message {
         flags & MessageLimits.componentsFlag == 0 ? components : .array((components.arrayValue ?? []).map(shown))
     }
 
-    /// The text displays in a message object's `components`, line by line.
-    package static func text(ofComponents components: JSON) -> String { ComponentForm.text(of: components) }
+    /// The text displays in a message object's `components`, line by line, without those in spoilers. Only an outermost container can be one.
+    package static func text(ofComponents components: JSON) -> String {
+        ComponentForm.text(of: .array((components.arrayValue ?? []).filter { $0["spoiler"] != true }))
+    }
 
     private func shown(_ component: JSON) -> JSON {
         switch ComponentKind(of: component) {

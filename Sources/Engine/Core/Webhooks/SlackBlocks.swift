@@ -48,7 +48,7 @@ struct SlackBlocks {
                 ["text": block["title"] ?? .null, "url": block["title_url"] ?? block["video_url"] ?? .null]
             ])
         case "markdown":
-            return block["text"]?.stringValue
+            return texts.markdown(block["text"], hasEmphasis: false)
         case "rich_text":
             return texts.rich(block)
         case "table":

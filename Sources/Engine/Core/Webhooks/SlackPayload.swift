@@ -13,12 +13,18 @@ public enum SlackPayload {
         let blocks = SlackBlocks(listed, &texts)
         // Beside blocks, Slack uses the text for notifications only.
         let content = SlackBlocks.joined([blocks.text == nil || blocks.isIncomplete ? text : nil, blocks.text])
-        let embeds =
-            blocks.pictures.map { JSON(members: [$0.key: $0.value]) }
-            + attachments.prefix(MessageLimits.embeds).flatMap { self.embeds($0, &texts, &fitter) }
+        let attached = attachments.prefix(MessageLimits.embeds).map { self.embeds($0, &texts, &fitter) }
+        // Each attachment has its embed, and pictures share the rest.
+        var room = MessageLimits.embeds - attached.count
+        var embeds = blocks.pictures.prefix(room).map { JSON(members: [$0.key: $0.value]) }
+        room -= embeds.count
+        for list in attached {
+            embeds += list.prefix(1 + room)
+            room -= min(room, list.count - 1)
+        }
         return JSON(members: [
             "content": mentioning(texts, in: content, limit: contentLimit).map(JSON.string),
-            "embeds": .array(Array(embeds.prefix(MessageLimits.embeds))),
+            "embeds": .array(embeds),
             "username": EmbedFitter.cut(payload["username"]?.stringValue, Webhook.nameLength.upperBound).map(
                 JSON.string),
             "avatar_url": EmbedFitter.link(payload["icon_url"]),

@@ -102,9 +102,6 @@ extension ChannelActor {
     private func apply(
         _ edit: MessageEdit, to message: Message, new: [Attachment], permissions: Permissions, repliedTo: User?
     ) throws(APIError) -> Message {
-        guard edit.stickerIDs.isEmpty || Set(edit.stickerIDs) == Set(message.stickerIDs) else {
-            throw .form(["sticker_ids"], code: "BASE_TYPE_INVALID", message: "A message's stickers cannot be changed.")
-        }
         var changed = message
         // Those of an edit that is made again are there.
         let new = new.filter { file in !message.attachments.contains { $0.id == file.id } || edit.attachments != nil }

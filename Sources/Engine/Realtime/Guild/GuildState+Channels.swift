@@ -169,13 +169,6 @@ extension GuildState {
         }
         reader.integer("default_thread_rate_limit_per_user", in: GuildLimits.slowmode)
             .apply(to: &channel.threadDefaults.slowmodeSeconds, default: 0)
-        reader.refuseUnsupported("rtc_region", lacking: "voice regions")
-        reader.refuseUnsupported("video_quality_mode", lacking: "fixed video quality", usual: [1])
-        reader.refuseUnsupported("flags", lacking: "channel flags")
-        reader.refuseUnsupported(
-            "available_tags", "default_reaction_emoji", "default_sort_order", "default_forum_layout",
-            "default_tag_setting",
-            lacking: "forums", usual: [["emoji_id": nil, "emoji_name": nil], "match_some"])
     }
 
     private func readParent(of channel: Channel, _ reader: inout BodyReader) -> BodyField<ChannelID> {

@@ -16,10 +16,11 @@ extension GuildState {
             maxAge: reader.integer("max_age", in: GuildLimits.inviteAge).value ?? 86_400,
             temporary: reader.bool("temporary").value ?? false, createdAt: request.now)
         let isUnique = reader.bool("unique").value ?? false
-        reader.refuseUnsupported("role_ids", lacking: "invites that give roles")
-        reader.refuseUnsupported(
-            "target_type", "target_user_id", "target_application_id", lacking: "invites to streams or activities")
-        reader.refuseUnsupported("target_users_file", lacking: "invites for listed users")
+        // Ignoring it would let everybody in.
+        if let listed = request.body["target_users_file"], !listed.isNull, listed != "" {
+            reader.refuse(
+                "target_users_file", code: "BASE_TYPE_INVALID", message: "This server has no invites for listed users.")
+        }
         try reader.finish()
         if !isUnique, let same = reusable(like: invite, at: request.now) {
             return GuildPlan(reply: .ok { write(same, to: &$0, request, counts: true) })

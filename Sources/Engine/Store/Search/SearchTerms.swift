@@ -26,7 +26,8 @@ struct SearchTerms {
     /// Nil for a system message.
     init?(_ message: Message) {
         guard message.kind.isSentByPeople else { return nil }
-        var texts = [message.content] + message.attachments.flatMap { [$0.filename, $0.description ?? ""] }
+        var texts =
+            [message.content] + message.attachments.flatMap { [$0.filename, $0.description ?? "", $0.title ?? ""] }
         for json in [message.embeds, message.components, message.snapshots, message.poll ?? .null] {
             Self.collectTexts(of: json, into: &texts)
         }

@@ -25,8 +25,6 @@ struct RequestPath {
                 isDiscontinued = ["3", "4", "5"].contains(number)
                 if version != nil { rest = rest[number.endIndex...] }
             }
-            // Deprecated, but in every version.
-            if rest.hasSuffix("/members/@me/nick") { rest = rest.dropLast("/nick".count) }
             path = "/api" + (version ?? .unnamed).upgraded(path: rest)
         }
         canonical = String(path + target[end...])

@@ -211,7 +211,7 @@ final class MessageImport {
             ExportFolder.isOnWeb(address) ? address : try await number(of: address).map { "\(scheme)\($0)" }
         }
         do {
-            let edit = try MessageEdit(json: [key: numbered], messageFlags: message.flags, isStored: true)
+            let edit = try MessageEdit(json: [key: numbered], messageFlags: message.flags)
             let addressed = await (edit[keyPath: field] ?? []).changingAddresses { address in
                 Int(address.trimmingPrefix(scheme)).map { inner[$0].file.url(base: "", channelID: message.channelID) }
                     ?? address

@@ -1,4 +1,4 @@
-"""A field of Discord's API takes effect, or is refused under its name."""
+"""The less common fields of Discord's API."""
 import json
 
 import pytest
@@ -15,28 +15,21 @@ def upload(client, path, body, *names):
     return client.post(path, data={"payload_json": json.dumps(body)}, files={f"files[{n}]": (name, b"12345") for n, name in enumerate(names)})
 
 
-def test_what_flux_lacks_is_refused_unless_it_is_not_set(club):
+def test_a_field_without_effect_is_refused_only_if_it_is_a_restriction(club):
     owner, guild, channel = club.owner, f"/guilds/{club.guild}", f"/channels/{club.channel}"
-    stage, message = owner.post(f"{guild}/channels", {"name": "stage", "type": 13})["id"], owner.send(club.channel, "Hello")["id"]
-    hook = owner.post(f"{channel}/webhooks", {"name": "Hook"})
-    hook = f"/webhooks/{hook['id']}/{hook['token']}"
-    for method, path, usual, lacking in [
-        ("PATCH", guild, {"region": "deprecated"}, {"home_header": "x", "premium_progress_bar_enabled": True, "safety_alerts_channel_id": club.channel}),
-        ("PATCH", channel, {"video_quality_mode": 1}, {"rtc_region": "rome", "flags": 16, "available_tags": [{"name": "a"}], "default_forum_layout": 1}),
-        ("POST", f"{channel}/invites", {}, {"role_ids": [club.guild], "target_type": 1, "target_user_id": owner.id}),
-        ("POST", f"{channel}/threads", {"name": "Side"}, {"message": {"content": "First"}, "applied_tags": ["1"]}),
-        ("POST", f"{channel}/messages", {"content": "Hi"}, {"shared_client_theme": {"colors": []}}),
-        ("PATCH", f"{channel}/messages/{message}", {"content": "Hi"}, {"sticker_ids": ["1"]}),
-        ("POST", "/stage-instances", {"channel_id": stage, "topic": "Talk", "privacy_level": 2}, {"send_start_notification": True}),
-        ("POST", "/users/@me/channels", {"recipient_id": club.member.id}, {"access_tokens": ["x"], "nicks": {"1": "a"}}),
-        ("POST", hook, {"content": "Hi"}, {"applied_tags": ["1"]}),
-    ]:
-        assert refused(owner, method, path, usual | lacking) == set(lacking)
-        owner.call(method, path, usual | {key: type(value)() for key, value in lacking.items()})
+    room = owner.post(f"{guild}/channels", {"name": "room", "type": 2, "rtc_region": "rome", "video_quality_mode": 2})
+    assert (room["rtc_region"], room["video_quality_mode"]) == (None, 1)
+    assert owner.patch(guild, {"premium_progress_bar_enabled": True})["premium_progress_bar_enabled"] is False
+    assert refused(owner, "POST", f"{channel}/invites", {"target_users_file": owner.id}) == {"target_users_file"}
+    owner.post(f"{channel}/invites", {"target_users_file": None})
     owner.patch(channel, owner.get(channel))
     owner.patch(guild, owner.get(guild))
-    assert owner.refusal("POST", hook, {"content": "Hi", "thread_name": "Post"}) == (400, 220003)
-    assert owner.refusal("PATCH", f"{channel}/messages/{message}", {"poll": {"question": {"text": "?"}}}) == (400, 520003)
+
+
+def test_the_descriptions_of_pictures_are_cut(club):
+    picture = {"url": "https://example.org/a.png", "description": "a" * 1_500}
+    embeds = club.owner.send(club.channel, "", embeds=[{"image": picture}] * 3)["embeds"]
+    assert [len(one["image"].get("description", "")) for one in embeds] == [1_500, 500, 0]
 
 
 def test_new_threads_have_their_channels_defaults(club):
@@ -90,6 +83,3 @@ def test_a_layout_describes_its_files(club):
     assert (box["accent_color"], file["name"], file["size"], own["description"]) == (None, "log.txt", 5, None)
     assert own["media"] == file["file"] and f"/{own['media']['attachment_id']}/" in own["media"]["proxy_url"]
     assert outside["media"]["id"].isdigit() and "attachment_id" not in outside["media"]
-    for menu in [{"type": 3, "options": [{"label": "A", "value": "a"}] * 2}, {"type": 5, "default_values": [{"id": "1", "type": "role"}]}]:
-        row = {"type": 1, "components": [{"custom_id": "menu", **menu}]}
-        assert refused(club.owner, "POST", f"/channels/{club.channel}/messages", {"components": [row]}) == {"components"}

@@ -59,6 +59,7 @@ def test_an_edit_with_a_file_passes_every_check(club):
     assert member.refusal("PATCH", path(poll), **with_file({"flags": 0})) == (400, 520003)
     word_filter(club)
     assert member.refusal("PATCH", path(own), **with_file({"flags": 0}, "casino.txt")) == FILTERED
+    assert member.refusal("PATCH", path(own), **with_file({"attachments": [{"id": 0, "title": "casino"}]})) == FILTERED
     assert member.patch(path(own), **with_file({"flags": 0}))["edited_timestamp"]
 
 

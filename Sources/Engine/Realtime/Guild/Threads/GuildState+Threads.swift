@@ -79,7 +79,6 @@ extension GuildState {
             parent.threadDefaults.idleMinutes, parent.threadDefaults.slowmodeSeconds
         )
         Self.readFields(of: &channel, &details, &reader, defaults: parent.threadDefaults)
-        reader.refuseUnsupported("message", lacking: "forums")
         try reader.finish()
         try screen(title: channel.name, by: userID, in: parentID, at: now)
         if let messageID, self.channel(messageID) != nil { throw .threadExists }
@@ -108,7 +107,6 @@ extension GuildState {
             .apply(to: &channel.slowmodeSeconds, default: defaults.slowmodeSeconds)
         reader.choice("auto_archive_duration", of: ThreadDetails.idleChoices)
             .apply(to: &details.idleMinutes, default: defaults.idleMinutes)
-        reader.refuseUnsupported("applied_tags", "flags", lacking: "forums")
         if channel.kind == .privateThread { reader.bool("invitable").apply(to: &details.isInvitable, default: true) }
     }
 

@@ -29,6 +29,8 @@ public struct AuthorMove: Sendable {
                     [
                         .id(channel), .id(last), .id(placeholder), .id(claimant),
                         .text(SearchTerms.Tag.author(placeholder)), .text(SearchTerms.Tag.author(claimant)),
+                        .text(SearchFilter.repliesToUser(placeholder).term),
+                        .text(SearchFilter.repliesToUser(claimant).term),
                     ]),
             ])
             guard let row = answers[2].first, let end = try row.optionalID(0) else { return hasWritten }
@@ -54,7 +56,8 @@ public struct AuthorMove: Sendable {
         "authorMove.overtakeIndexing",
         """
         INSERT INTO search_cursors AS s (channel_id, message_id, log_seq, version, is_built) VALUES ($1, 0, 0, 1, false)
-        ON CONFLICT (channel_id) DO UPDATE SET version = s.version + 1, forms_version = s.forms_version + 1
+        ON CONFLICT (channel_id) DO UPDATE SET version = s.version + 1, forms_version = s.forms_version + 1,
+            tags_version = s.tags_version + 1
         """, [.int8])
 
     private static let moveQuery = PreparedQuery(
@@ -67,8 +70,11 @@ public struct AuthorMove: Sendable {
         ), moved AS (
             UPDATE messages SET author_id = $4 WHERE channel_id = $1 AND id = ANY ((SELECT ids FROM piece)::bigint[])
         ), indexed AS (
-            UPDATE search_entries SET terms = ts_delete(terms, $5) || $6::tsvector
-            WHERE channel_id = $1 AND message_id = ANY ((SELECT ids FROM piece)::bigint[])
+            UPDATE search_entries SET terms = ts_delete(terms, ARRAY[$5, $7])
+                || CASE WHEN message_id = ANY ((SELECT ids FROM piece)::bigint[]) THEN $6 ELSE '' END::tsvector
+                || CASE WHEN terms @@ $7::tsquery THEN $8 ELSE '' END::tsvector
+            WHERE channel_id = $1 AND message_id > $2 AND message_id <= (SELECT last FROM piece)
+                AND (message_id = ANY ((SELECT ids FROM piece)::bigint[]) OR terms @@ $7::tsquery)
         ), taken AS (
             DELETE FROM reactions
             WHERE channel_id = $1 AND message_id > $2 AND message_id <= (SELECT last FROM piece) AND user_id = $3 RETURNING *
@@ -77,7 +83,7 @@ public struct AuthorMove: Sendable {
             SELECT $1, message_id, $4, seq, emoji_animated, emoji FROM taken ON CONFLICT DO NOTHING
         )
         SELECT last, has_written FROM piece
-        """, [.int8, .int8, .int8, .int8, .text, .text])
+        """, [.int8, .int8, .int8, .int8, .text, .text, .text, .text])
 
     private static let finishQuery = PreparedQuery(
         "authorMove.finish", "UPDATE imported_authors SET is_moving = false WHERE guild_id = $1 AND user_id = $2",

@@ -10,8 +10,8 @@ extension SearchQuery {
         self.init()
         content = query["content"] ?? ""
         guard content.unicodeScalars.count <= Self.contentLimit else { throw .tooLong("content", Self.contentLimit) }
-        if try query.integer("slop", in: 0...100) == 0, !content.isEmpty, !content.contains("\"") {
-            content = "\"\(content)\""
+        if try query.integer("slop", in: 0...100) == 0, !content.isEmpty {
+            content = "\"\(content.replacing("\"", with: " "))\""
         }
         authors = try query.filterIDs("author_id")
         mentions = try query.filterIDs("mentions")
