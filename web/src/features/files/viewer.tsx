@@ -10,7 +10,7 @@ import { useRestoreFocus } from "../../ui/popover";
 import { useStrings } from "../../ui/strings";
 import { tooltip } from "../../ui/tooltip";
 import { Blur } from "./blur";
-import { fitWithin, isSpoiler, needsCopy } from "./kind";
+import { fitWithin, isCovered, needsCopy } from "./kind";
 import { resized } from "./path";
 import { noZoom, pan, type Zoom, zoomAt } from "./zoom";
 
@@ -116,8 +116,8 @@ export function Lightbox({ pictures, start, onClose }: LightboxProps) {
   };
 
   if (!picture) return null;
-  const isCovered = isSpoiler(picture.filename) && !revealed.includes(at);
-  const name = isCovered ? covered : picture.description || picture.filename;
+  const isHidden = isCovered(picture) && !revealed.includes(at);
+  const name = isHidden ? covered : picture.description || picture.filename;
   return (
     <dialog
       ref={dialog}
@@ -151,9 +151,9 @@ export function Lightbox({ pictures, start, onClose }: LightboxProps) {
         onDoubleClick={(event) => (zoom.scale > 1 ? setZoom(noZoom) : resize(3, fromMiddle(event)))}
       >
         <Blur hash={picture.placeholder} />
-        {!isCovered && <img src={sourceOf(picture, zoom.scale > 1)} alt={name} draggable={false} />}
+        {!isHidden && <img src={sourceOf(picture, zoom.scale > 1)} alt={name} draggable={false} />}
       </div>
-      {isCovered && (
+      {isHidden && (
         <IconButton
           className="reveal"
           icon="eye"
