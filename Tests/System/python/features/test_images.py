@@ -219,8 +219,8 @@ def test_a_picture_at_discords_host_is_this_servers_if_it_has_it(club):
     proxy = proxied(club.owner, club.channel, f"https://cdn.discordapp.com{path}?size=64")
     assert get(proxy).headers["Location"] == f"{path}?size=64"
     assert seen(str(httpx.URL(proxy).join(get(f"{proxy}?width=32&format=webp").headers["Location"]))) == ("image/webp", 32, 16, RED, BLUE)
-    for path in ["/embed/avatars/3.png", httpx.URL(attach(club, "flag.png", png(4, 2))["url"]).path]:
-        assert get(proxied(club.owner, club.channel, f"https://media.discordapp.net{path}")).headers["Location"] == path
+    path = "/embed/avatars/3.png"
+    assert get(proxied(club.owner, club.channel, f"https://media.discordapp.net{path}")).headers["Location"] == path
 
     hook = club.owner.post(f"/channels/{club.channel}/webhooks", {"name": "Quotes"})
     body = {"content": "As they said", "avatar_url": f"https://cdn.discordapp.com/avatars/{club.owner.id}/{avatar}.webp?size=1024"}

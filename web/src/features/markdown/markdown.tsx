@@ -168,7 +168,7 @@ function MarkdownLink({
   if (isKnown && shown === url) return <ChannelLink id={channel} message={message} />;
   const leave = () => {
     setAsked(false);
-    window.open(url, "_blank", "noopener,noreferrer");
+    window.open(path ?? url, "_blank", "noopener,noreferrer");
   };
   return (
     <>
@@ -176,7 +176,7 @@ function MarkdownLink({
         url={url}
         title={shown === url ? undefined : url}
         onClick={(event) => {
-          if (!asks || path) return;
+          if (!asks || (path && within.at !== "nowhere")) return;
           event.preventDefault();
           setAsked(true);
         }}

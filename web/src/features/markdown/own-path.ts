@@ -3,6 +3,8 @@ import { client } from "../../core/start";
 import { discordPath, isFilePath } from "./discord-path";
 
 const staleAfterMs = 300_000;
+const lookupIntervalMs = 100;
+let nextLookup = 0;
 
 /**
  * The path that a link has on this server. Bots and old messages write Discord's host before this server's ids and codes, so such a
@@ -13,7 +15,7 @@ export function ownPath(url: string): string | undefined {
   const link = new URL(url);
   if (link.origin === location.origin || link.origin === client.store.origin.get()) {
     // Two slashes in front would name another host.
-    return link.pathname.replace(/^\/+/, "/") + link.search;
+    return link.pathname.replace(/^\/+/, "/") + link.search + link.hash;
   }
   const path = discordPath(link);
   return path && isHere(path) ? path : undefined;
@@ -22,7 +24,7 @@ export function ownPath(url: string): string | undefined {
 function isHere(path: string): boolean {
   const { store, api } = client;
   const answers = (ask: (signal: AbortSignal) => Promise<unknown>) =>
-    Boolean(client.queries.get(`is-here${path}`, ask, staleAfterMs).data);
+    Boolean(client.queries.get(`is-here${path}`, (signal) => throttle().then(() => ask(signal)), staleAfterMs).data);
   if (isFilePath(path)) return answers(async (signal) => (await fetch(path, { method: "HEAD", signal })).ok);
   const route = parseRoute(path);
   if (route.at === "channel") {
@@ -32,4 +34,11 @@ function isHere(path: string): boolean {
   if (route.at === "invite") return answers((signal) => api.getPublic(`/invites/${route.code}`, {}, signal));
   const client_id = /^\/oauth2\/.*[?&]client_id=(\d+)/.exec(path)?.[1];
   return Boolean(client_id) && answers((signal) => api.get("/oauth2/authorize", { client_id }, signal));
+}
+
+/** A message full of links must not use up its readers' rate limit. */
+function throttle(): Promise<void> {
+  const now = performance.now();
+  nextLookup = Math.max(now, nextLookup + lookupIntervalMs);
+  return new Promise((done) => setTimeout(done, nextLookup - now));
 }

@@ -29,8 +29,10 @@ struct OwnFile {
         if case .stored(let key) = content, try await storage.open(key, range: nil) == nil { return nil }
     }
 
-    /// Whether it belongs to a message. Such a file may be in quarantine, which only its route checks.
-    var isAttachment: Bool { address.target.hasPrefix("/attachments/") }
+    /// An avatar, icon, banner, emoji or sticker. Attachments are left out, because showing one needs ATTACH_FILES (`FileAddress`).
+    static func picture(at link: WebAddress, _ services: Services) async throws -> OwnFile? {
+        link.target.hasPrefix("/attachments/") ? nil : try await OwnFile(link, services)
+    }
 
     /// Its first bytes: all of them, or more than `count`.
     func start(beyond count: Int) async throws -> [UInt8] {

@@ -83,7 +83,7 @@ actor WebhookAvatars {
 
     private func download(_ url: String) async throws -> [UInt8]? {
         guard let address = WebAddress(url) else { return nil }
-        if let own = try await OwnFile(address, services), !own.isAttachment {
+        if let own = try await OwnFile.picture(at: address, services) {
             let bytes = try await own.start(beyond: Self.sizeLimit)
             return bytes.count <= Self.sizeLimit ? bytes : nil
         }

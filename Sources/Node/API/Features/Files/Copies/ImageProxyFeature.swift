@@ -1,6 +1,7 @@
 import FluxCore
 import FluxPictures
 import HTTPTypes
+import NIOConcurrencyHelpers
 
 /// Serves the outside pictures and videos of embeds (`proxy_url`), so that their hosts learn nothing about the readers.
 ///
@@ -20,6 +21,8 @@ public struct ImageProxyFeature: Feature {
     private let downloads = FairQueue<String>(.init(running: 16, runningPerOwner: 4))
     /// By client address first, because one member can name many hosts.
     private let clients = FairQueue<[UInt8]>(.init(running: 32, runningPerOwner: 8))
+    /// When an address was found to name no picture of this server, because finding that out asks every node.
+    private let foreign = NIOLockedValueBox(GenerationCache<Int, ContinuousClock.Instant>(generationLimit: 4_096))
 
     /// - Parameter signer: nil if the proxy is off.
     public init(services: Services, signer: ProxySigner?, resizer: ImageResizer, outgoing: OutgoingHTTP) {
@@ -39,7 +42,7 @@ public struct ImageProxyFeature: Feature {
         guard let url = signer?.url(try request.text("url"), signedWith: try request.text("signature")),
             let address = WebAddress(url.replacing(" ", with: "%20"))
         else { throw APIError.notFound }
-        if let own = try await OwnFile(address, services) { return Self.redirect(to: own, of: address, request) }
+        if let own = await ownPicture(at: address) { return Self.redirect(to: own, of: address, request) }
         let variant = ImageVariant(request.query)
         let client = request.context.clientAddress.limitingPrefix
         let source = ImageResizer.Source(name: url, lifetime: Self.lifetime) { range in
@@ -60,6 +63,15 @@ public struct ImageProxyFeature: Feature {
         }
         guard let type = MediaType.of(start: try await source.start().bytes) else { throw APIError.notFound }
         return try await response.file(ofType: type, to: request, open: source.open)
+    }
+
+    /// Nil also if the storage cannot tell, because a cached outside picture needs none.
+    private func ownPicture(at address: WebAddress) async -> OwnFile? {
+        let key = address.url.hashValue
+        if let since = foreign.withLockedValue({ $0.find(key) }), .now - since < .seconds(60) { return nil }
+        if let own = try? await OwnFile.picture(at: address, services) { return own }
+        foreign.withLockedValue { $0.insert(.now, for: key) }
+        return nil
     }
 
     /// The size that the reader asks for counts before the one in the address.
