@@ -16,7 +16,8 @@ import { useRank, useRoles } from "./roles-page";
 export function PruneDialog({ guild, onClose }: { guild: Guild; onClose(): void }) {
   const t = useStrings(pruneStrings);
   const rank = useRank(guild);
-  const roles = useRoles(guild.id).filter(({ position }) => position < rank);
+  // Bots are never pruned, so their roles are no choice.
+  const roles = useRoles(guild.id).filter(({ position, managed }) => position < rank && !managed);
   const [days, setDays] = useState("30");
   const [included, setIncluded] = useState<Id[]>([]);
   const [isPruning, setPruning] = useState(false);
