@@ -1,3 +1,4 @@
+import { ApiError } from "../../core/api/api";
 import { parseRoute } from "../../core/routes";
 import { client } from "../../core/start";
 import { discordPath, isFilePath } from "./discord-path";
@@ -23,8 +24,12 @@ export function ownPath(url: string): string | undefined {
 
 function isHere(path: string): boolean {
   const { store, api } = client;
-  const answers = (ask: (signal: AbortSignal) => Promise<unknown>) =>
-    Boolean(client.queries.get(`is-here${path}`, (signal) => throttle().then(() => ask(signal)), staleAfterMs).data);
+  const answers = (ask: (signal: AbortSignal) => Promise<unknown>) => {
+    const lookUp = (signal: AbortSignal) => throttle().then(() => ask(signal));
+    const { data, error } = client.queries.get(`is-here${path}`, lookUp, staleAfterMs);
+    // An application with a private bot is refused, but people may still sign in to it.
+    return Boolean(data) || (error instanceof ApiError && error.status === 403);
+  };
   if (isFilePath(path)) return answers(async (signal) => (await fetch(path, { method: "HEAD", signal })).ok);
   const route = parseRoute(path);
   if (route.at === "channel") {
