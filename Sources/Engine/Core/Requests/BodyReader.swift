@@ -153,10 +153,10 @@ public struct BodyReader: Sendable {
         }
     }
 
-    /// A truth value.
+    /// A truth value. It may be a string, as discord.py sends it for a prune.
     public mutating func bool(_ key: String) -> BodyField<Bool> {
         read(key) { value, reader in
-            guard let truth = value.boolValue else {
+            guard let truth = value.boolValue ?? value.stringValue.flatMap({ Bool($0.lowercased()) }) else {
                 reader.refuse(key, code: "BOOLEAN_TYPE_CONVERT", message: "Must be either true or false.")
                 return nil
             }

@@ -106,6 +106,7 @@ def test_a_prune_removes_only_the_inactive(own_cluster):
     assert [(one["action_type"], one["options"], one["reason"]) for one in log(club, user_id=moderator.id, after=0)] == [
         (21, {"delete_member_days": "30", "members_removed": count}, "tidy") for count in ("1000", "202")]
     assert moderator.post(path, {"compute_prune_count": False}) == {"pruned": None}
+    assert moderator.post(path, {"compute_prune_count": "false"}) == {"pruned": None}, "as discord.py sends it"
     assert lately.id not in members(club)
 
 
