@@ -43,6 +43,9 @@ public struct TLSConfiguration: Sendable {
     /// Whether a server lets the kernel encrypt its output. Where the kernel or the cipher does not allow it, OpenSSL goes on.
     public var usesKernel = false
 
+    /// Whether a server that asks for no certificate sends a TLS 1.3 ticket, with which the client can resume.
+    package var issuesTickets = true
+
     /// A handshake that takes longer ends the connection.
     public var handshakeTimeout: TimeAmount = .seconds(10)
 

@@ -73,7 +73,8 @@ final class TLSContextHandle: @unchecked Sendable {
     private func setTrust(_ configuration: TLSConfiguration) throws(TLSError) {
         switch configuration.role {
         case .server(nil):
-            try check(SSL_CTX_set_num_tickets(pointer, 1) == 1, "the number of tickets")
+            try check(
+                SSL_CTX_set_num_tickets(pointer, configuration.issuesTickets ? 1 : 0) == 1, "the number of tickets")
         case .server(let authorities?):
             try trust(authorities)
             // A resumed session would skip the look at the certificate, and with it a revocation.

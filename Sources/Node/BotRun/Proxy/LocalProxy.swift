@@ -25,6 +25,8 @@ final class LocalProxy: Sendable {
         configuration.applicationProtocols = ["http/1.1"]
         // A program that is busy starting may be slow.
         configuration.handshakeTimeout = .seconds(60)
+        // A client that reads on one thread and writes on another can hang on a ticket (OpenSSL's issue 7967), as Python's websockets does.
+        configuration.issuesTickets = false
         tls = try TLSContext(configuration)
         dialer = try Dialer(settings: settings, notices: notices)
         self.server = server
