@@ -96,10 +96,9 @@ import Testing
             }
             let after = try #require(try await state(of: scene.guild.id, on: node))
             #expect(after.version == before?.version)
-            #expect(after.roles.map(\.name).sorted() == ["@everyone", "app", "new"])
+            #expect(after.roles.map(\.name).sorted() == ["@everyone", "new"])
             #expect(after.channels.map(\.name).sorted() == ["general", "new"])
-            #expect(
-                Set(after.members.map(\.member.userID)) == [scene.owner.userID, scene.bot.userID, scene.banned.userID])
+            #expect(Set(after.members.map(\.member.userID)) == [scene.owner.userID, scene.banned.userID])
             #expect(try await Invites(node.database).list(guildID: scene.guild.id).count == 1)
             // Another request is told the truth.
             var another = GuildCommand(caller: scene.owner, idempotencyKey: 99, operation: .deleteRole(scene.role))
