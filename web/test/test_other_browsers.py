@@ -109,7 +109,7 @@ def test_from_the_first_minute_on(cluster, visitors, engine, tmp_path):
     lin.sees(".file div a", ["notes.txt"])
     ada.press_on("With notes", "Add reaction")
     ada.write("Search emoji", "thumbs up" + ENTER)
-    lin.sees(".reactions button", ["👍1"])
+    lin.sees(".reactions [aria-pressed]", ["👍1"])
     ada.press_on("With notes", "Edit")
     ada.write("Edit message", " and more" + ENTER)
     lin.until(lambda: lin.texts(MESSAGES)[-1], "With notes and more (edited)")
