@@ -53,7 +53,11 @@ import Testing
             let answers = Answers()
             add(0..<200, Counter.addTwice, on: edge, answers)
             try await eventually("they are in flight") { dead.journal.activations == 1 }
+            // The transport drops the link a moment before the loops hear of it, and these calls do not ask for `keepsOrder`.
+            let heard = NIOLockedValueBox(false)
+            edge.system.registerLinkObserver { node in if node == dead.id { heard.withLockedValue { $0 = true } } }
             try await cluster.cut(dead.id, edge.id)
+            try await eventually("the loss is known") { heard.withLockedValue { $0 } }
             add(200..<400, Counter.add, on: edge, answers)
             try await eventually("all wait") { await edge.system.outstandingCallCount() == 400 }
             #expect(answers.count == 0)
