@@ -84,6 +84,10 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case guildIntegrationsUpdate = 81
     case integrationCreate = 82
     case integrationDelete = 83
+    case watchAck = 84
+    case channelUnread = 85
+    case mentionsUpdate = 86
+    case memberListUpdate = 87
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
     public var name: String {
@@ -184,6 +188,10 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
         case .guildIntegrationsUpdate: "GUILD_INTEGRATIONS_UPDATE"
         case .integrationCreate: "INTEGRATION_CREATE"
         case .integrationDelete: "INTEGRATION_DELETE"
+        case .watchAck: "WATCH_ACK"
+        case .channelUnread: "CHANNEL_UNREAD"
+        case .mentionsUpdate: "MENTIONS_UPDATE"
+        case .memberListUpdate: "MEMBER_LIST_UPDATE"
         }
     }
 }
