@@ -26,7 +26,6 @@ import { SideEffects } from "./side-effects";
 import { applyEvent } from "./store/events";
 import { MemoryStore } from "./store/memory-store";
 import { MissingMembers } from "./store/missing-members";
-import { snapshot, snapshotKey } from "./store/snapshot";
 import type { WirePresence } from "./store/wire";
 
 const maintenanceIntervalMs = 10_000;
@@ -34,6 +33,8 @@ const snapshotDelayMs = 2000;
 const snapshotIntervalMs = 30_000;
 /** The message length limit of older nodes, which do not report it. */
 const defaultMessageLength = 2000;
+/** Where the snapshot lies. Another number, when what the store reads from READY changes: then the old one is not read. */
+const snapshotKey = "ready 1";
 const loginKey = "flux.login";
 
 /** Joins the parts of core: what one of them tells goes to the others from here. */
@@ -259,7 +260,7 @@ export class FluxClient implements Client {
     clearTimeout(this.#saveTimer);
     this.#saveTimer = undefined;
     this.#savedAt = Date.now();
-    const ready = snapshot(this.store);
+    const ready = this.#background?.snapshot();
     if (ready) this.#database?.write([{ shelf: "state", put: { key: snapshotKey, ready } }]).catch(() => {});
   }
 
@@ -315,7 +316,7 @@ export class FluxClient implements Client {
     // State that changes all the time is not worth a save of everything.
     if (!/^(MESSAGE|TYPING|PRESENCE|READ_|VOICE)/.test(t)) {
       this.#saveTimer ??= setTimeout(
-        () => this.#saveStore(),
+        () => this.#backgroundLoaded.then(() => this.#saveStore()),
         Math.max(snapshotDelayMs, this.#savedAt + snapshotIntervalMs - Date.now()),
       );
     }

@@ -3,8 +3,6 @@ import { liveTablesOf } from "./live-tables";
 import type { MemoryStore } from "./memory-store";
 import type { GuildCreate, Ready } from "./wire";
 
-/** Where it lies. Another number, when what the store reads from READY changes: then the old one is not read. */
-export const snapshotKey = "ready 1";
 /** This many members of a guild are saved, enough to name recent authors. */
 const maxMembers = 250;
 

@@ -1,11 +1,8 @@
-import { ApiError } from "../../core/api/api";
-import { parseRoute } from "../../core/routes";
+import { Cell } from "../../core/reactive";
 import { client } from "../../core/start";
-import { discordPath, isFilePath } from "./discord-path";
 
-const staleAfterMs = 300_000;
-const lookupIntervalMs = 100;
-let nextLookup = 0;
+/** Loads with the first link to Discord. */
+const discordLinks = new Cell<typeof import("./discord-link") | undefined>(undefined);
 
 /**
  * The path that a link has on this server. Bots and old messages write Discord's host before this server's ids and codes, so such a
@@ -18,32 +15,8 @@ export function ownPath(url: string): string | undefined {
     // Two slashes in front would name another host.
     return link.pathname.replace(/^\/+/, "/") + link.search + link.hash;
   }
-  const path = discordPath(link);
-  return path && isHere(path) ? path : undefined;
-}
-
-function isHere(path: string): boolean {
-  const { store, api } = client;
-  const answers = (ask: (signal: AbortSignal) => Promise<unknown>) => {
-    const lookUp = (signal: AbortSignal) => throttle().then(() => ask(signal));
-    const { data, error } = client.queries.get(`is-here${path}`, lookUp, staleAfterMs);
-    // An application with a private bot is refused, but people may still sign in to it.
-    return Boolean(data) || (error instanceof ApiError && error.status === 403);
-  };
-  if (isFilePath(path)) return answers(async (signal) => (await fetch(path, { method: "HEAD", signal })).ok);
-  const route = parseRoute(path);
-  if (route.at === "channel") {
-    return Boolean(store.guilds.get(route.guild ?? "") ?? store.channels.get(route.channel ?? ""));
-  }
-  if (route.at === "person") return Boolean(store.users.get(route.user));
-  if (route.at === "invite") return answers((signal) => api.getPublic(`/invites/${route.code}`, {}, signal));
-  const client_id = /^\/oauth2\/.*[?&]client_id=(\d+)/.exec(path)?.[1];
-  return Boolean(client_id) && answers((signal) => api.get("/oauth2/authorize", { client_id }, signal));
-}
-
-/** A message full of links must not use up its readers' rate limit. */
-function throttle(): Promise<void> {
-  const now = performance.now();
-  nextLookup = Math.max(now, nextLookup + lookupIntervalMs);
-  return new Promise((done) => setTimeout(done, nextLookup - now));
+  if (!link.host.includes("discord")) return undefined;
+  const loaded = discordLinks.get();
+  if (!loaded) import("./discord-link").then((module) => discordLinks.set(module), console.warn);
+  return loaded?.resolveDiscordLink(link);
 }

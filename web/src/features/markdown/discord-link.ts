@@ -1,0 +1,40 @@
+import { ApiError } from "../../core/api/api";
+import { parseRoute } from "../../core/routes";
+import { client } from "../../core/start";
+import { discordPath, isFilePath } from "./discord-path";
+
+const staleAfterMs = 300_000;
+const lookupIntervalMs = 100;
+let nextLookup = 0;
+
+/** The path of a link to Discord, if what it names is on this server. Read it inside `useValue`. */
+export function resolveDiscordLink(link: URL): string | undefined {
+  const path = discordPath(link);
+  return path && isHere(path) ? path : undefined;
+}
+
+function isHere(path: string): boolean {
+  const { store, api } = client;
+  const answers = (ask: (signal: AbortSignal) => Promise<unknown>) => {
+    const lookUp = (signal: AbortSignal) => throttle().then(() => ask(signal));
+    const { data, error } = client.queries.get(`is-here${path}`, lookUp, staleAfterMs);
+    // An application with a private bot is refused, but people may still sign in to it.
+    return Boolean(data) || (error instanceof ApiError && error.status === 403);
+  };
+  if (isFilePath(path)) return answers(async (signal) => (await fetch(path, { method: "HEAD", signal })).ok);
+  const route = parseRoute(path);
+  if (route.at === "channel") {
+    return Boolean(store.guilds.get(route.guild ?? "") ?? store.channels.get(route.channel ?? ""));
+  }
+  if (route.at === "person") return Boolean(store.users.get(route.user));
+  if (route.at === "invite") return answers((signal) => api.getPublic(`/invites/${route.code}`, {}, signal));
+  const client_id = /^\/oauth2\/.*[?&]client_id=(\d+)/.exec(path)?.[1];
+  return Boolean(client_id) && answers((signal) => api.get("/oauth2/authorize", { client_id }, signal));
+}
+
+/** A message full of links must not use up its readers' rate limit. */
+function throttle(): Promise<void> {
+  const now = performance.now();
+  nextLookup = Math.max(now, nextLookup + lookupIntervalMs);
+  return new Promise((done) => setTimeout(done, nextLookup - now));
+}
