@@ -26,7 +26,7 @@ import Testing
         #expect(state.admit(opcode: 1, at: start) == .perform(.heartbeat))
     }
 
-    @Test(arguments: [3, 4, 8, 100]) func whatNeedsASessionWaitsForIt(opcode: Int) {
+    @Test(arguments: [3, 4, 8, 100, 102]) func whatNeedsASessionWaitsForIt(opcode: Int) {
         var state = opened()
         #expect(state.admit(opcode: opcode, at: start) == .close(.notIdentified))
         let known = GatewayOpcode(rawValue: opcode)!
@@ -51,7 +51,7 @@ import Testing
         #expect(state.admit(opcode: second, at: start) == .close(.alreadyIdentified))
     }
 
-    @Test(arguments: [-1, 0, 5, 7, 9, 10, 11, 12, 13, 15, 30, 32, 42, 44, 99, 101, 102, .max, .min])
+    @Test(arguments: [-1, 0, 5, 7, 9, 10, 11, 12, 13, 15, 30, 32, 42, 44, 99, 101, 103, .max, .min])
     func unknownOpcodes(opcode: Int) {
         var state = attached()
         #expect(state.admit(opcode: opcode, at: start) == .close(.unknownOpcode))
@@ -116,6 +116,14 @@ import Testing
         state = attached()
         for _ in 0..<119 { _ = state.admit(opcode: 3, at: start) }
         #expect(state.admit(opcode: 3, at: start + .seconds(60)) == .perform(.presenceUpdate))
+    }
+
+    @Test func watchedChannelsHaveABudgetOfTheirOwn() {
+        var state = attached()
+        for _ in 0..<300 { #expect(state.admit(opcode: 102, at: start) == .perform(.watch)) }
+        #expect(state.admit(opcode: 3, at: start) == .perform(.presenceUpdate))
+        #expect(state.admit(opcode: 102, at: start + .seconds(9)) == .close(.rateLimited))
+        #expect(state.admit(opcode: 102, at: start + .seconds(10)) == .perform(.watch))
     }
 
     @Test func messagesAndHeartbeatsAreFree() {

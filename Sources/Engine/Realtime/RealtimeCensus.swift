@@ -3,6 +3,8 @@ public struct RealtimeCensus: Sendable {
     public var sessions = 0
     /// Of them, those that wait for their client.
     public var detachedSessions = 0
+    /// The sessions that watch channels.
+    public var watchingSessions = 0
     /// Writes that wait for room in a lane.
     public var waitingForLanes = 0
     /// Bytes of the events that are held for resumes and relays; shared ones count once.
@@ -19,6 +21,7 @@ public struct RealtimeCensus: Sendable {
     init(_ loop: RealtimeLoop) {
         sessions = loop.sessions.count
         detachedSessions = loop.sessions.detachedCount
+        watchingSessions = loop.sessions.watchingCount
         waitingForLanes = loop.gate.waitingCount
         deliveries = loop.registry.deliveries
         batches = loop.relays.batchesHandedOver
@@ -28,6 +31,7 @@ public struct RealtimeCensus: Sendable {
     mutating func add(_ other: RealtimeCensus) {
         sessions += other.sessions
         detachedSessions += other.detachedSessions
+        watchingSessions += other.watchingSessions
         waitingForLanes += other.waitingForLanes
         deliveries += other.deliveries
         batches += other.batches

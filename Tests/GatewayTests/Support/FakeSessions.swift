@@ -131,6 +131,8 @@ final class FakeSession: SessionHandle {
         return body.objectValue != nil
     }
 
+    func watch(_ body: JSON) -> Bool { true }
+
     func updateVoiceState(_ body: JSON) -> Bool { true }
 
     func requestSounds(_ body: JSON) -> Bool { true }

@@ -163,6 +163,17 @@ struct PersonTests {
             #expect(counted.map(\.head.seq) == [9, 12])
             #expect(counted.map(\.head.lastMessageID) == [Fixture.id(9), Fixture.id(12)])
 
+            // A recount: from the stored mark, from a newer one, and where there is nothing to count.
+            func question(_ user: UserID, _ channel: ChannelID, read: UInt64? = nil) -> MentionQuestion {
+                MentionQuestion(
+                    userID: user, channelID: channel, readUpTo: read.map { Fixture.id($0) }, joinedAt: Fixture.id(4))
+            }
+            let recounted = try await readStates.count([
+                question(ada, inGuild), question(ada, Fixture.id(999)), question(ada, inGuild, read: 3),
+                question(Fixture.id(998), inGuild),
+            ])
+            #expect(recounted.map { $0?.count } == [3, nil, 1, nil] && recounted[0]?.head == counted[0].head)
+
             // Each message's number in its own channel; what is in another channel, or nowhere, has none.
             let sequences = try await Messages(database).sequences(of: [
                 (inGuild, Fixture.id(2)), (dm, Fixture.id(11)), (dm, Fixture.id(3)), (inGuild, Fixture.id(99)),

@@ -14,7 +14,7 @@ struct PlanTests {
         MessageReactions.Queries.counts, MessageReactions.Queries.users, MessageReactions.Queries.all,
         MessageReactions.Queries.standing,
         Channels.VoidQueries.sinceFirst, GuildPart.voids.query, Pins.Queries.list, ReadStates.Queries.list,
-        Users.Queries.batch,
+        ReadStates.Queries.count, Users.Queries.batch,
         Users.Queries.named, Users.Queries.search,
         Accounts.Queries.byUsername, Accounts.Queries.byEmail, Logins.Queries.rotate, Logins.Queries.ended,
         Logins.Queries.current, Memberships.Queries.guildIDs, Memberships.Queries.guildsForward,

@@ -231,9 +231,6 @@ extension ChannelActor {
         nonce: NonceTable.Key?, key: NonceTable.Key? = nil, answers: [ChannelWriter<ChannelActorHost>.Answer]
     ) throws(CommitRefusal) {
         try writer.create(message, nonce: nonce, key: key, answers: answers) { shown in
-            if shown.mentionEveryone || !shown.mentions.isEmpty || !shown.mentionRoles.isEmpty {
-                conversation.mentionsSomebody(shown.id, in: channelID)
-            }
             services.measurements.messageAccepted()
             var json = JSONWriter(capacity: 896 + shown.content.utf8.count)
             shown.write(

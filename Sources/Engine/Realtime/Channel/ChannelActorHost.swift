@@ -32,12 +32,15 @@ final class ChannelActorHost: ChannelHost {
 
     func schedule(in milliseconds: Int64, _ work: @escaping () -> Void) { loop.schedule(in: milliseconds, work) }
 
-    func publish(_ kind: EventKind, body: [UInt8], _ head: ChannelHead, about id: MessageID?, lastMessageID: MessageID?)
-    {
+    func publish(
+        _ kind: EventKind, body: [UInt8], _ head: ChannelHead, about id: MessageID?, mentioned: Mentioned?,
+        lastMessageID: MessageID?
+    ) {
         services.measurements.bodyEncoded()
         conversation.advanced(
             head.channelID, lastMessageID: lastMessageID, lastSequence: head.sequence, epoch: head.epoch)
-        conversation.publish(kind, body: body, in: head.channelID, LogMark(sequence: head.sequence, messageID: id))
+        conversation.publish(
+            kind, body: body, in: head.channelID, LogMark(sequence: head.sequence, messageID: id, mentioned: mentioned))
     }
 
     func committed(_ message: Message) {

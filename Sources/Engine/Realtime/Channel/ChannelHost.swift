@@ -14,8 +14,13 @@ package protocol ChannelHost {
     func whenLaneHasRoom(_ retry: @escaping () -> Void)
     func schedule(in milliseconds: Int64, _ work: @escaping () -> Void)
 
-    /// Sends an entry of the log to everyone who listens. - Parameter lastMessageID: of the newest message then.
-    func publish(_ kind: EventKind, body: [UInt8], _ head: ChannelHead, about id: MessageID?, lastMessageID: MessageID?)
+    /// Sends an entry of the log to everyone who listens.
+    /// - Parameters:
+    ///   - mentioned: as in `StreamEvent`.
+    ///   - lastMessageID: of the newest message then.
+    func publish(
+        _ kind: EventKind, body: [UInt8], _ head: ChannelHead, about id: MessageID?, mentioned: Mentioned?,
+        lastMessageID: MessageID?)
     /// A new message is durable.
     func committed(_ message: Message)
     /// A message that somebody sent will never be durable.

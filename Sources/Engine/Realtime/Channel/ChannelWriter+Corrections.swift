@@ -76,7 +76,8 @@ extension ChannelWriter {
             return false
         }
         state.correctionPublished(by: sequence)
-        publish(kind, entry.payload, sequence, about: correction.messageID)
+        let mentioned = kind == .messageDelete ? failedCreates.removeValue(forKey: correction.messageID) : nil
+        publish(kind, entry.payload, sequence, about: correction.messageID, mentioned: mentioned)
         return true
     }
 

@@ -19,6 +19,8 @@ package final class ChannelWriter<Host: ChannelHost> {
     package private(set) var isOver = false { didSet { if isOver { resumeCorrectionWaiters() } } }
     /// Who waits for a new message's outcome: its sender, and repeats of its nonce.
     private var unsettledCreates: [MessageID: [Answer]] = [:]
+    /// Whom the new messages concerned that failed, until their retractions are published.
+    var failedCreates: [MessageID: Mentioned] = [:]
     /// Whether the oldest correction waits: for what it shows to be read, or for room in the lane.
     var correctionsWait = false
     /// Who waits until no correction is queued any more.
@@ -71,7 +73,7 @@ package final class ChannelWriter<Host: ChannelHost> {
         }
         unsettledCreates[message.id] = answers
         state.created(message, nonce: nonce, key: key)
-        publish(.messageCreate, makeBody(message), message.seq, about: message.id)
+        publish(.messageCreate, makeBody(message), message.seq, about: message.id, mentioned: Mentioned(message))
     }
 
     private func finishCreate(
@@ -84,6 +86,7 @@ package final class ChannelWriter<Host: ChannelHost> {
             host.committed(message)
             for answer in answers { answer(.success(message)) }
         case .refused, .withdrawn:
+            failedCreates[message.id] = Mentioned(message)
             if state.createSettled(message, nonce: nonce, key: key, isDurable: false) { retract() }
             if !answers.isEmpty { host.failed(message) }
             let error: APIError = if case .refused = result { .refusedByDatabase } else { .notCommitted }
@@ -115,9 +118,12 @@ package final class ChannelWriter<Host: ChannelHost> {
             if result != .lost { writer.settle(messages, reactions, by: sequence, isDurable: result == .committed) }
             finished(result)
         }
-        for transition in messages {
-            // It may have waited for room, and another change have come before it.
-            let former = active[transition.former.id]?.message ?? transition.former
+        // It may have waited for room, and another change have come before it.
+        let transitions = messages.map {
+            MessageTransition(former: active[$0.former.id]?.message ?? $0.former, message: $0.message)
+        }
+        for transition in transitions {
+            let former = transition.former
             if let message = transition.message {
                 state.edited(message, from: former, by: sequence)
             } else {
@@ -126,7 +132,9 @@ package final class ChannelWriter<Host: ChannelHost> {
         }
         for change in reactions { state.reacted(change, by: sequence) }
         shown()
-        publish(kind, entry.payload, sequence, about: messageID)
+        publish(
+            kind, entry.payload, sequence, about: messageID,
+            mentioned: messages.isEmpty ? nil : Mentioned(changedBy: transitions))
     }
 
     private func settle(
@@ -178,9 +186,12 @@ package final class ChannelWriter<Host: ChannelHost> {
         }
     }
 
-    func publish(_ kind: EventKind, _ body: [UInt8], _ sequence: SequenceNumber, about messageID: MessageID?) {
+    func publish(
+        _ kind: EventKind, _ body: [UInt8], _ sequence: SequenceNumber, about messageID: MessageID?,
+        mentioned: Mentioned?
+    ) {
         let head = ChannelHead(channelID: state.id, sequence: sequence, epoch: state.epoch)
-        host.publish(kind, body: body, head, about: messageID, lastMessageID: state.lastMessageID)
+        host.publish(kind, body: body, head, about: messageID, mentioned: mentioned, lastMessageID: state.lastMessageID)
     }
 }
 

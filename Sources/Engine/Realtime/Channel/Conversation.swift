@@ -33,9 +33,6 @@ protocol Conversation: AnyObject {
     /// The newest message's id and seq changed: what READY and GUILD_CREATE say of the channel.
     func advanced(_ channelID: ChannelID, lastMessageID: MessageID?, lastSequence: SequenceNumber, epoch: Epoch)
 
-    /// A new message notifies somebody.
-    func mentionsSomebody(_ id: MessageID, in channelID: ChannelID)
-
     /// The last pin changed.
     func pinned(_ channelID: ChannelID, at moment: Timestamp?)
 }
@@ -44,6 +41,7 @@ protocol Conversation: AnyObject {
 struct LogMark {
     var sequence: SequenceNumber
     var messageID: MessageID?
+    var mentioned: Mentioned?
 }
 
 /// A person as a conversation knows them.

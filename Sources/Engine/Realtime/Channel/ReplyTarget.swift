@@ -38,6 +38,6 @@ extension StreamEvent {
         }
         return StreamEvent(
             position: position, kind: kind, body: body, audience: audience, intents: intents, subject: subject,
-            control: control, mark: mark)
+            control: control, mark: mark, mentioned: mentioned)
     }
 }

@@ -162,8 +162,6 @@ final class DirectConversation: Conversation {
         value.epoch = epoch
     }
 
-    func mentionsSomebody(_ id: MessageID, in channelID: ChannelID) {}
-
     func pinned(_ channelID: ChannelID, at moment: Timestamp?) { value.lastPinAt = moment }
 
     /// The channel as one of its recipients sees it. Encoded once: what changes in it afterwards, the newest message, comes

@@ -61,7 +61,9 @@ extension GuildActor {
             // No session has a thread among its visible channels.
             if let missed = correction?.missed, let audience = home.state?.audience(of: channelID) {
                 correction?.missed = missed.map {
-                    StreamEvent(kind: $0.kind, body: $0.body, audience: audience, intents: $0.intents, mark: $0.mark)
+                    StreamEvent(
+                        kind: $0.kind, body: $0.body, audience: audience, intents: $0.intents, mark: $0.mark,
+                        mentioned: $0.mentioned)
                 }
             }
             return correction

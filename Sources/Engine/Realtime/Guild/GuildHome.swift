@@ -90,10 +90,10 @@ final class GuildHome: Conversation, @unchecked Sendable {
             GuildCommand(caller: caller, idempotencyKey: .random(in: 1 ... .max), operation: operation, body: body))
     }
 
-    func publish(_ event: GuildEvent, _ mark: StreamMark? = nil) {
+    func publish(_ event: GuildEvent, _ mark: StreamMark? = nil, mentioned: Mentioned? = nil) {
         let next = publisher.next(
             event.kind, body: event.body, audience: event.audience, intents: event.kind.guildIntent ?? [],
-            subject: event.subject, control: event.control.map(forWatchers), mark: mark)
+            subject: event.subject, control: event.control.map(forWatchers), mark: mark, mentioned: mentioned)
         loop.publish(next, of: publisher.key)
     }
 
@@ -135,14 +135,18 @@ final class GuildHome: Conversation, @unchecked Sendable {
                 messageID: entry.messageID)
         }
         if state?.threads[channelID] != nil { count(kind, body: body, inThread: channelID) }
-        publish(GuildEvent(kind, body: body, audience: state?.audience(of: channelID) ?? .nobody), mark)
+        let audience = state?.audience(of: channelID) ?? .nobody
+        var mentioned = entry?.mentioned
+        if kind == .messageCreate {
+            mentioned?.category = audience.channel.flatMap { state?.channels[$0]?.parentID } ?? guildID
+        }
+        if let mentioned, !mentioned.isEmpty { state?.note(mentioned, of: entry?.messageID, in: channelID, at: .now()) }
+        publish(GuildEvent(kind, body: body, audience: audience), mark, mentioned: mentioned)
     }
 
     func advanced(_ channelID: ChannelID, lastMessageID: MessageID?, lastSequence: SequenceNumber, epoch: Epoch) {
         state?.advance(channelID, lastMessageID: lastMessageID, lastSequence: lastSequence, epoch: epoch)
     }
-
-    func mentionsSomebody(_ id: MessageID, in channelID: ChannelID) { state?.newestMentions[channelID] = id }
 
     func pinned(_ channelID: ChannelID, at moment: Timestamp?) {
         state?.withChannel(channelID) { $0.lastPinAt = moment }

@@ -39,6 +39,8 @@ struct GuildOpening {
     var mentions = GuildMentions()
     /// Whether the online members were left out, as the session wished.
     var hasLazyMembers = false
+    /// The member's roles; nil from an owner of wire version 6 or less.
+    var roles: [RoleID]?
 }
 
 extension GuildOpening: WireCodable {
@@ -48,6 +50,7 @@ extension GuildOpening: WireCodable {
         writer.byteArray(body)
         writer.value(mentions)
         if writer.version.rawValue >= 3 { writer.bool(hasLazyMembers) }
+        if writer.version >= .watch { writer.list(roles ?? []) }
     }
 
     init(from reader: inout WireReader) throws(WireError) {
@@ -56,27 +59,33 @@ extension GuildOpening: WireCodable {
         self.init(position: position, visibility: visibility, body: try reader.byteArray())
         if !reader.isAtEnd { mentions = try reader.value() }
         if reader.version.rawValue >= 3 { hasLazyMembers = try reader.bool() }
+        if reader.version >= .watch { roles = try reader.list() }
     }
 }
 
 /// Where in a guild somebody was notified since a member came: only there it has to be counted how often the member was.
-struct GuildMentions: Equatable {
+package struct GuildMentions: Equatable {
     /// Below every id that was given since.
-    var since = MessageID(0)
-    var channels: [ChannelID] = []
+    package var since = MessageID(0)
+    package var channels: [ChannelID] = []
+    /// The heads of those in which the member's count may have changed lately; nil from an owner of wire version 6 or less.
+    package var recent: [ChannelHead]?
 }
 
 extension GuildMentions: WireCodable {
-    func encode(to writer: inout WireWriter) {
+    package func encode(to writer: inout WireWriter) {
         writer.record { writer in
             writer.value(since)
             writer.list(channels)
+            if writer.version >= .watch { writer.list(recent ?? []) }
         }
     }
 
-    init(from reader: inout WireReader) throws(WireError) {
+    package init(from reader: inout WireReader) throws(WireError) {
         self = try reader.record { fields throws(WireError) in
-            GuildMentions(since: try fields.value(), channels: try fields.list())
+            GuildMentions(
+                since: try fields.value(), channels: try fields.list(),
+                recent: fields.version >= .watch ? try fields.list(of: ChannelHead.self) : nil)
         }
     }
 }

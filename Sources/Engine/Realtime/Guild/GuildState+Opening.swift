@@ -3,7 +3,9 @@ import FluxCore
 /// The guild data that a member's session is shown when it opens (protocol 6.6, GUILD_CREATE).
 extension GuildState {
     /// The answer to a session that opens; nil for those who are no members.
-    mutating func opening(_ request: GuildOpeningRequest, at position: StreamPosition) -> GuildOpening? {
+    mutating func opening(_ request: GuildOpeningRequest, at position: StreamPosition, now: Timestamp = .now())
+        -> GuildOpening?
+    {
         let isLazy = request.hasLazyMembers && members.count > request.largeThreshold
         guard !isDeleted,
             let (visibility, body) = opening(
@@ -12,8 +14,9 @@ extension GuildState {
         else { return nil }
         var answer = GuildOpening(
             position: position, visibility: visibility, body: body,
-            mentions: mentions(for: request.userID, in: visibility))
+            mentions: mentions(for: request.userID, in: visibility, at: now))
         answer.hasLazyMembers = isLazy
+        answer.roles = members[request.userID]?.member.roles
         return answer
     }
 
@@ -61,14 +64,25 @@ extension GuildState {
     }
 
     /// The channels in view in which somebody was notified since the member came.
-    func mentions(for userID: UserID, in visibility: ChannelVisibility) -> GuildMentions {
+    package func mentions(for userID: UserID, in visibility: ChannelVisibility, at now: Timestamp) -> GuildMentions {
         guard let member = members[userID]?.member else { return GuildMentions() }
         let arrival = Snowflake.lowest(atMilliseconds: member.joinedAt.milliseconds)
-        return GuildMentions(
-            since: arrival,
-            channels: newestMentions.filter {
-                $0.value > arrival && (visibility.contains($0.key) || follows(userID, thread: $0.key, in: visibility))
-            }.map(\.key))
+        let newest = newestMentions.filter {
+            $0.value > arrival && (visibility.contains($0.key) || follows(userID, thread: $0.key, in: visibility))
+        }
+        let recent = recentMentions.channels(among: newest, of: member, at: now).compactMap(channel).map {
+            ChannelHead(channelID: $0.id, sequence: $0.lastSeq, epoch: $0.epoch)
+        }
+        return GuildMentions(since: arrival, channels: Array(newest.keys), recent: recent)
+    }
+
+    /// A channel has published a new message, an edit or a deletion.
+    package mutating func note(_ mentioned: Mentioned, of id: MessageID?, in channelID: ChannelID, at now: Timestamp) {
+        guard !mentioned.isEmpty else { return }
+        // Ids may run ahead of the clock.
+        let moment = max(id ?? MessageID(0), Snowflake.lowest(atMilliseconds: now.milliseconds + 1))
+        newestMentions[channelID] = max(moment, newestMentions[channelID] ?? moment)
+        recentMentions.append(mentioned, in: channelID, at: moment)
     }
 
     private static let emptyLists: [StaticString] = [

@@ -30,6 +30,7 @@ package struct GuildState {
 
     /// The newest message that notified anybody, of the channels that have one.
     var newestMentions: [ChannelID: MessageID] = [:]
+    var recentMentions = RecentMentions()
     var threads = ThreadTable()
     /// The moderation rules, oldest first.
     var filters: [RuleFilter] = []
@@ -64,6 +65,7 @@ package struct GuildState {
     package init(_ loaded: LoadedGuild, invites: [Invite], bans: [Ban]) {
         guild = loaded.guild
         newestMentions = loaded.newestMentions
+        recentMentions.unknownUpTo = loaded.newestMentions.values.max() ?? Snowflake(0)
         for role in loaded.roles { roles[role.id] = role.isEveryone ? Self.everyone(of: role) : role }
         for channel in loaded.channels { insert(channel) }
         for var emoji in loaded.emojis {

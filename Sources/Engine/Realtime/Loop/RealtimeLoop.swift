@@ -104,6 +104,7 @@ final class RealtimeLoop: @unchecked Sendable {
     func install() {
         verify()
         Self.thread.currentValue = self
+        registry.watching.recounts.onWork = { [unowned self] in recountMentions() }
     }
 
     func verify() { executor.eventLoop.preconditionInEventLoop() }

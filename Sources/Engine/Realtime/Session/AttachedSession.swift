@@ -49,6 +49,12 @@ final class AttachedSession: SessionHandle {
         return request != nil
     }
 
+    func watch(_ body: JSON) -> Bool {
+        guard let request = WatchRequest(body) else { return false }
+        held?.watch(request)
+        return true
+    }
+
     func send(_ body: JSON) -> Bool {
         guard let fields = body.objectValue, let channel = fields["channel_id"]?.snowflakeValue,
             let nonce = fields["nonce"]?.stringValue, (1...25).contains(nonce.unicodeScalars.count)

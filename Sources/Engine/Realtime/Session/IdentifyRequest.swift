@@ -12,6 +12,8 @@ public struct IdentifyRequest: Sendable {
     public var presence: JSON?
     /// Whether large guilds come without their online members (protocol 10.6).
     public var hasLazyMembers = false
+    /// The channels that it watches at first; nil for a session that gets all events (protocol 10.7).
+    public var watch: [ChannelID]?
 
     public init(intents: Intents, largeThreshold: Int, shard: (index: Int, count: Int)?, presence: JSON?) {
         self.intents = intents

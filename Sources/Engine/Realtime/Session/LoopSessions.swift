@@ -27,6 +27,7 @@ final class LoopSessions {
     var count: Int { sessions.count }
     var connectedUsers: [UserID] { sessions.values.compactMap { $0.isDetached ? nil : $0.userID } }
     var detachedCount: Int { sessions.values.reduce(0) { $0 + ($1.isDetached ? 1 : 0) } }
+    var watchingCount: Int { sessions.values.count { $0.watchList != nil } }
     subscript(key: SessionKey) -> Session? { sessions[key] }
 
     // MARK: Identify
@@ -160,6 +161,7 @@ final class LoopSessions {
     struct MovingSession {
         let session: Session
         let places: [Session.Place]
+        let watch: WatchState?
     }
 
     /// Lets a session go to another loop; nil if it is not here, not this user's, or cannot be continued.
@@ -169,14 +171,14 @@ final class LoopSessions {
         guard let session = sessions[key], session.phase == .ready, session.identity.userID == identity.userID,
             session.claim == nil, session.replay(after: sequence) != nil
         else { return nil }
-        let places = session.places
+        let (places, watch) = (session.places, session.watchList?.state)
         session.releaseTransport()?.close(.unknownError)
         sessions[key] = nil
         // From here on whoever looks for it is sent to where it goes, and arrives there after it.
         services.sessions.set(key, loop: target)
         letGo(session)
         session.leaveStreams()
-        return MovingSession(session: session, places: places)
+        return MovingSession(session: session, places: places, watch: watch)
     }
 
     /// Takes in a session from another loop; its streams are continued from where it stood there (I6).
@@ -186,8 +188,10 @@ final class LoopSessions {
         sessions[session.key] = session
         let actor = host(session)
         loop.users.tellAddress(of: session)
+        for place in moving.places { session.subscribe(to: place.key) }
+        session.restore(moving.watch)
         for place in moving.places {
-            guard let subscription = session.subscribe(to: place.key) else { continue }
+            guard let subscription = session.subscriptions[place.key] else { continue }
             if let position = place.position {
                 subscription.continuesFrom = position
                 subscription.visibility = place.visibility

@@ -16,6 +16,8 @@ struct ReadyBody {
     var shard: (index: Int, count: Int)?
     var isBot: Bool
     var userID: UserID
+    /// Whether the session watches channels, as it has asked.
+    var isWatching = false
 
     func encoded() -> [UInt8] {
         // It can be large, so it must not grow by doubling.
@@ -28,6 +30,7 @@ struct ReadyBody {
         writer.field("session_id", sessionID)
         writer.field("resume_gateway_url", resumeURL)
         writer.field("session_type", "normal")
+        if isWatching { writer.field("watch", true) }
         writer.key("guilds")
         writer.beginArray()
         for guild in guilds {

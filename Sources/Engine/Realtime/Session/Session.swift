@@ -44,6 +44,10 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     /// The client's unanswered member requests.
     var members = MemberRequestQueue()
     var lazyMembers = LazyMembers()
+    /// Nil unless it watches channels (protocol 10.7).
+    let watchList: WatchList?
+    /// The last op 102 that came before READY.
+    var earlyWatch: WatchRequest?
     /// Ops 31 and 43 that came before READY.
     var earlyRequests: [InfoRequest] = []
     /// Where the session lives, once it has left the node that its id names.
@@ -73,6 +77,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         self.identity = identity
         self.request = request
         self.loop = loop
+        watchList = request.watch.map { WatchList($0) }
         ring = ReplayRing(maximumCount: limits.replayEvents, maximumCost: limits.replayBytes)
     }
 
@@ -168,7 +173,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     func hearsCrowd(of key: StreamKey) -> Bool {
         guard key.kind == .guild else { return true }
         if identity.isBot, request.intents.isDisjoint(with: [.guildPresences, .guildMembers]) { return false }
-        return lazyMembers.hearsCrowd(of: key.id)
+        return watchList == nil ? lazyMembers.hearsCrowd(of: key.id) : lazyMembers.shown == key.id
     }
 
     /// The client shows this guild's members, in place of those it showed before.
@@ -265,7 +270,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
             unroutedSends: unroutedSends.flatMap { channel, sends in
                 sends.map { SessionState.UnroutedSend(channelID: channel, ticket: $0.ticket, body: $0.body) }
             },
-            memberRequests: members.requests, lazyMembers: lazyMembers)
+            memberRequests: members.requests, lazyMembers: lazyMembers, watch: watchList?.state)
     }
 
     /// Takes over what another node knows of the session. Streams and open requests are taken up by the caller.
@@ -278,6 +283,12 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         presence = state.presence
         lazyMembers = state.lazyMembers
         acknowledgements = state.acknowledgements
+        restore(state.watch)
+    }
+
+    /// Takes over what it watched on another loop or node, once it has subscribed here.
+    func restore(_ watch: WatchState?) {
+        if let watch, let watchList { loop.registry.watching.restore(watch, into: watchList) }
     }
 
     func becameReady() { if phase == .opening { phase = .ready } }

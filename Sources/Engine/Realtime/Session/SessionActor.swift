@@ -87,13 +87,14 @@ distributed actor SessionActor: KeyedActor {
         do {
             guard let ownEvents = session.subscribe(to: .user(session.userID)) else { return }
             session.presence = initialPresence
+            let start = loop.now
             guard var opening = try await openUser() else { return }
             session.isAnnounced = true
             guard session.phase == .opening else { return loop.users.sessionEnded(session, watching: []) }
             let guildIDs = opening.guildIDs.filter(session.serves)
             for id in guildIDs { session.subscribe(to: .guild(id)) }
             let guilds = await openGuilds(guildIDs)
-            await completeReadStates(of: &opening, guilds)
+            let countedUpTo = await completeReadStates(of: &opening, guilds)
             guard session.phase == .opening else {
                 for guild in guilds where guild.answer.opening != nil {
                     loop.users.stopWatching(guild.id, as: session.userID)
@@ -101,8 +102,11 @@ distributed actor SessionActor: KeyedActor {
                 return
             }
             sendReady(opening, guilds: guilds)
+            session.readNotificationSettings(in: opening)
+            let counts = ReadyCounts(opening, age: loop.now - start, countedUpTo: countedUpTo)
             loop.registry.becomeLive(ownEvents, at: opening.position, visibility: nil)
-            for guild in guilds { takeIn(guild.answer, of: guild.id, sinceReady: false) }
+            for guild in guilds { takeIn(guild.answer, of: guild.id, ready: counts) }
+            if let request = session.earlyWatch.take() { session.watch(request) }
             for request in exchange(&session.earlyRequests, with: []) { session.answer(request) }
         } catch let error as APIError where error.code == APIError.unknownUser.code {
             loop.sessions.end(session, with: .authenticationFailed)
@@ -138,7 +142,7 @@ distributed actor SessionActor: KeyedActor {
                 refusals += 1
                 continue
             }
-            return takeIn(answer, of: id, sinceReady: true)
+            return takeIn(answer, of: id, ready: nil)
         }
     }
 
@@ -182,7 +186,8 @@ distributed actor SessionActor: KeyedActor {
         GuildOpeningRequest(
             userID: session.userID, node: loop.services.system.identity.id,
             largeThreshold: session.request.largeThreshold,
-            wantsPresences: !session.identity.isBot || session.request.intents.contains(.guildPresences),
+            wantsPresences: session.identity.isBot
+                ? session.request.intents.contains(.guildPresences) : session.watchList == nil,
             hasLazyMembers: session.request.hasLazyMembers)
     }
 
@@ -218,8 +223,12 @@ distributed actor SessionActor: KeyedActor {
 
     /// Leaves out the channels that the user may not view, where no badge could be cleared, and adds those that they have never opened
     /// and are mentioned in.
-    private func completeReadStates(of opening: inout UserOpening, _ guilds: [(id: GuildID, answer: Answer)]) async {
-        guard let index = opening.sections.firstIndex(where: { $0.name == "read_state" }) else { return }
+    /// - Returns: the id up to which those counts may include messages that are newer than the guilds' snapshots; nil if
+    ///   Postgres could not be asked.
+    private func completeReadStates(of opening: inout UserOpening, _ guilds: [(id: GuildID, answer: Answer)]) async
+        -> MessageID?
+    {
+        guard let index = opening.sections.firstIndex(where: { $0.name == "read_state" }) else { return MessageID(0) }
         let openings = guilds.reduce(into: [GuildID: GuildOpening]()) { $0[$1.id] = $1.answer.opening }
         let known = Set(opening.readStates.map(\.channelID))
         var unopened: [ChannelID: MessageID] = [:]
@@ -229,16 +238,18 @@ distributed actor SessionActor: KeyedActor {
             }
         }
         var counts: [ChannelID: Int] = [:]
+        var countedUpTo: MessageID? = MessageID(0)
         if !unopened.isEmpty {
             let question = UnopenedChannels(userID: session.userID, channels: unopened)
             do { counts = try await loop.services.unopenedMentions.value(of: question) ?? [:] } catch {
                 loop.services.logger.warning("mentions could not be counted: \(error)")
+                countedUpTo = nil
             }
         }
         let isHidden = { (span: ReadStateSpan) in
             span.guildID.flatMap { openings[$0] }.map { !$0.visibility.contains(span.channelID) } ?? false
         }
-        guard !counts.isEmpty || opening.readStates.contains(where: isHidden) else { return }
+        guard !counts.isEmpty || opening.readStates.contains(where: isHidden) else { return countedUpTo }
         opening.sections[index].json = opening.readStates.select(
             from: opening.sections[index].json, where: { !isHidden($0) },
             adding: counts.sorted { $0.key < $1.key }.map { channel, count in
@@ -249,6 +260,8 @@ distributed actor SessionActor: KeyedActor {
                 state.write(to: &writer, lastSeq: nil, epoch: nil)
                 return writer.bytes
             })
+        // The second is for the clock of the guild's owner.
+        return counts.isEmpty ? countedUpTo : .lowest(atMilliseconds: loop.services.clock.wallMilliseconds + 1_000)
     }
 
     private func sendReady(_ opening: UserOpening, guilds: [(id: GuildID, answer: Answer)]) {
@@ -256,7 +269,7 @@ distributed actor SessionActor: KeyedActor {
         let ready = ReadyBody(
             sessionID: session.identifier, resumeURL: session.gatewayURL, opening: opening,
             guilds: guilds.map { ($0.id, $0.answer.opening?.body) }, shard: session.request.shard, isBot: isBot,
-            userID: session.userID)
+            userID: session.userID, isWatching: session.watchList != nil)
         session.unavailableGuilds = Set(guilds.lazy.filter { isBot || $0.answer.opening == nil }.map(\.id))
         session.becameReady()
         session.dispatch(StreamEvent(kind: .ready, body: ready.encoded()))
@@ -266,7 +279,9 @@ distributed actor SessionActor: KeyedActor {
     }
 
     /// Shows the client a guild, unless READY has, and lets its events follow.
-    private func takeIn(_ answer: Answer, of id: GuildID, sinceReady: Bool) {
+    /// - Parameter ready: nil if the guild comes after READY.
+    private func takeIn(_ answer: Answer, of id: GuildID, ready: ReadyCounts?) {
+        let sinceReady = ready == nil
         guard let subscription = session.subscriptions[.guild(id)] else {
             if answer.opening != nil { loop.users.stopWatching(id, as: session.userID) }
             return
@@ -284,6 +299,7 @@ distributed actor SessionActor: KeyedActor {
             } else if sinceReady {
                 dispatchGuild(opening.body)
             }
+            session.prepareWatching(id, opening, ready: ready)
             loop.registry.becomeLive(subscription, at: opening.position, visibility: opening.visibility)
         case .refused where sinceReady:
             session.leaveGuild(id)

@@ -25,6 +25,9 @@ public protocol SessionHandle: AnyObject {
     /// Op 43 with its `d`. - Returns: false if `d` names no guild or no fields (close 4002).
     func requestChannelInfo(_ body: JSON) -> Bool
 
+    /// Op 102 with its `d` (protocol 10.7). - Returns: false if `d` is no list of channels within the limits (close 4002).
+    func watch(_ body: JSON) -> Bool
+
     /// Op 100 with its `d` (protocol 10.2). The answer comes through `SessionTransport.acknowledge`, errors too.
     /// - Returns: false if `d` has no usable channel id or nonce, so that no answer could name it (close 4002).
     func send(_ body: JSON) -> Bool

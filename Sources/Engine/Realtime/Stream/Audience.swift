@@ -12,4 +12,20 @@ public enum Audience: Sendable, Equatable {
     case threadReaders([UserID], parent: ChannelID)
     /// No client: the event only carries a control.
     case nobody
+
+    /// The channel whose permissions count.
+    var channel: ChannelID? {
+        switch self {
+        case .viewers(let channel), .threadReaders(_, let channel): channel
+        case .everyone, .users, .nobody: nil
+        }
+    }
+
+    /// The users whom it names.
+    var users: [UserID]? {
+        switch self {
+        case .users(let users), .threadReaders(let users, _): users
+        case .everyone, .viewers, .nobody: nil
+        }
+    }
 }

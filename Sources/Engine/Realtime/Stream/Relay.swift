@@ -273,7 +273,7 @@ extension StreamEvent {
     func moved(to position: StreamPosition) -> StreamEvent {
         StreamEvent(
             position: position, kind: kind, body: body, audience: audience, intents: intents, subject: subject,
-            control: control, mark: mark)
+            control: control, mark: mark, mentioned: mentioned)
     }
 
     /// The MESSAGE_DELETE that takes back a message of this event's channel.
@@ -281,7 +281,7 @@ extension StreamEvent {
         let guildID = (try? JSON.parse(body))?["guild_id"]?.snowflakeValue
         return StreamEvent(
             kind: .messageDelete, body: Self.retraction(of: messageID, in: channelID, of: guildID), audience: audience,
-            intents: intents, subject: subject)
+            intents: intents, subject: subject, mentioned: mentioned)
     }
 
     /// The body of the MESSAGE_DELETE that takes back a message which was shown and never committed. It is no entry of the log and

@@ -33,6 +33,7 @@ package struct WireStreamEvent: WireCodable, Equatable {
             fields.optional(event.subject)
             fields.optional(event.mark)
             fields.optional(event.control)
+            if fields.version >= .watch { fields.optional(event.mentioned) }
         }
     }
 
@@ -48,7 +49,8 @@ package struct WireStreamEvent: WireCodable, Equatable {
             let control = try fields.optional(StreamControl.self)
             return StreamEvent(
                 position: position, kind: kind, body: body, audience: audience, intents: intents, subject: subject,
-                control: control, mark: mark)
+                control: control, mark: mark,
+                mentioned: fields.version >= .watch ? try fields.optional(Mentioned.self) : nil)
         }
     }
 }

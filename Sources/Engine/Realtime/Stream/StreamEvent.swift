@@ -20,10 +20,22 @@ public final class StreamEvent: Sendable {
     public let control: StreamControl?
     /// The durable part of the event; nil for an event that is sent once and not kept.
     public let mark: StreamMark?
+    /// Whom a message's event concerns beyond its channel's watchers; nil if its owner did not say, and for other events.
+    package let mentioned: Mentioned?
 
-    public init(
+    public convenience init(
         position: StreamPosition = .none, kind: EventKind, body: [UInt8], audience: Audience = .everyone,
         intents: Intents = [], subject: UserID? = nil, control: StreamControl? = nil, mark: StreamMark? = nil
+    ) {
+        self.init(
+            position: position, kind: kind, body: body, audience: audience, intents: intents, subject: subject,
+            control: control, mark: mark, mentioned: nil)
+    }
+
+    package init(
+        position: StreamPosition = .none, kind: EventKind, body: [UInt8], audience: Audience = .everyone,
+        intents: Intents = [], subject: UserID? = nil, control: StreamControl? = nil, mark: StreamMark? = nil,
+        mentioned: Mentioned?
     ) {
         self.position = position
         self.kind = kind
@@ -33,6 +45,7 @@ public final class StreamEvent: Sendable {
         self.subject = subject
         self.control = control
         self.mark = mark
+        self.mentioned = mentioned
         HeldEvents.added(cost)
     }
 
@@ -54,6 +67,6 @@ extension StreamEvent: Equatable {
         one === other
             || one.position == other.position && one.kind == other.kind && one.body == other.body
                 && one.audience == other.audience && one.intents == other.intents && one.subject == other.subject
-                && one.control == other.control && one.mark == other.mark
+                && one.control == other.control && one.mark == other.mark && one.mentioned == other.mentioned
     }
 }

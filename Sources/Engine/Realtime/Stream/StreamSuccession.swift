@@ -67,12 +67,14 @@ package struct StreamSuccession {
         return ChannelCorrection(
             channelID: channelID, standsUpTo: page.rolledBackTo ?? shown?.sequence ?? 0,
             missed: inherited.map { entry in
-                StreamEvent(
+                // The log does not say whose mentions an edit or a deletion changed.
+                let created: Message? = if case .created(let message) = entry.event.body { message } else { nil }
+                return StreamEvent(
                     kind: entry.kind, body: entry.body, audience: .viewers(of: channelID),
                     intents: entry.kind.guildIntent ?? [],
                     mark: .log(
                         ChannelHead(channelID: channelID, sequence: entry.event.seq, epoch: entry.event.epoch),
-                        entry.kind, messageID: nil))
+                        entry.kind, messageID: created?.id), mentioned: created.map { Mentioned($0) })
             })
     }
 }

@@ -9,6 +9,8 @@ package protocol StreamSubscriber: AnyObject {
     func receive(_ run: EventRun)
     /// Whether the subscriber wants this stream's presences and joins. After a change, call `SubscriptionRegistry.regroup`.
     func hearsCrowd(of key: StreamKey) -> Bool
+    /// Nil for a subscriber that gets the events of all its channels (protocol 10.7).
+    var watchList: WatchList? { get }
     /// The subscription is over: the member was removed or the stream ended.
     /// - Parameter isInDoubt: a later owner says that the member was removed than the one that gave the snapshot. That one may have lost
     ///   the stream and not known it: what the subscriber knows from elsewhere may be newer than the removal.
@@ -20,6 +22,7 @@ package protocol StreamSubscriber: AnyObject {
 }
 
 extension StreamSubscriber {
+    package var watchList: WatchList? { nil }
     package func hearsCrowd(of key: StreamKey) -> Bool { true }
     package func receive(_ run: EventRun) { for event in run.events { receive(event) } }
 }
@@ -53,6 +56,8 @@ package final class Subscription {
     /// The group that holds this subscription while it is live, and where in it.
     package var group: SubscriberGroup?
     package var indexInGroup = 0
+    /// Set for a guild's stream if the subscriber has a `watchList`.
+    var watched: WatchedGuild?
 
     package init(subscriber: any StreamSubscriber, key: StreamKey) {
         self.subscriber = subscriber
@@ -62,13 +67,37 @@ package final class Subscription {
 
 /// The live subscribers of a stream on one loop that get the same events.
 package final class SubscriberGroup {
+    /// Which of the events that they may see they want.
+    struct Filter: Equatable {
+        /// Presences and joins.
+        let hearsCrowd: Bool
+        /// The changes and departures of other members. If they watch channels, the joins too.
+        let hearsMembers: Bool
+        /// Whether they get what happens inside a channel from the `WatchRouter`, and not as a group.
+        let isWatching: Bool
+
+        init(_ subscription: Subscription) {
+            hearsCrowd = subscription.subscriber.hearsCrowd(of: subscription.key)
+            hearsMembers = hearsCrowd || subscription.watched?.hearsMembers ?? true
+            isWatching = subscription.watched != nil
+        }
+
+        func admits(_ topic: StreamEvent.Topic, isOfCrowd: Bool) -> Bool {
+            switch topic {
+            case .channel where isWatching: false
+            case .member where isWatching: hearsMembers
+            default: hearsCrowd || !isOfCrowd
+            }
+        }
+    }
+
     package let visibility: ChannelVisibility?
-    let hearsCrowd: Bool
+    let filter: Filter
     package private(set) var members: ContiguousArray<Subscription> = []
 
-    init(visibility: ChannelVisibility?, hearsCrowd: Bool) {
+    init(visibility: ChannelVisibility?, filter: Filter) {
         self.visibility = visibility
-        self.hearsCrowd = hearsCrowd
+        self.filter = filter
     }
 
     package func add(_ subscription: Subscription) {

@@ -3,42 +3,13 @@ import FluxCore
 /// One loop's subscribers of every stream: an event reaches the loop once and is handed to each subscriber here,
 /// without a hop, a task or an allocation per subscriber. Confined to its loop.
 package final class SubscriptionRegistry {
-    private final class StreamSubscribers {
-        /// The last event that reached this loop.
-        var position: StreamPosition
-        /// Where the last change of owners was: how far the relay had come, and where the new owner's part begins.
-        var succession: (from: StreamPosition, start: StreamPosition)?
-        var groups: [SubscriberGroup] = []
-        /// Those that are not live yet.
-        var waiting: [Subscription] = []
-        var byUser: [UserID: [Subscription]] = [:]
-
-        init(position: StreamPosition) { self.position = position }
-
-        var isEmpty: Bool { byUser.isEmpty }
-
-        func group(of subscription: Subscription) -> SubscriberGroup {
-            let (visibility, hearsCrowd) = (
-                subscription.visibility, subscription.subscriber.hearsCrowd(of: subscription.key)
-            )
-            if let group = groups.first(where: { $0.hearsCrowd == hearsCrowd && $0.visibility == visibility }) {
-                return group
-            }
-            let group = SubscriberGroup(visibility: visibility, hearsCrowd: hearsCrowd)
-            groups.append(group)
-            return group
-        }
-
-        func leaveGroup(_ subscription: Subscription) {
-            guard let group = subscription.group else { return }
-            group.remove(subscription)
-            if group.members.isEmpty { groups.removeAll { $0 === group } }
-        }
-    }
-
     private var streams: [StreamKey: StreamSubscribers] = [:]
+    /// Decides for the subscribers that watch channels.
+    package let watching = WatchRouter()
+    private var handedOut: UInt64 = 0
+
     /// How many times an event was handed to a subscriber.
-    package private(set) var deliveries: UInt64 = 0
+    package var deliveries: UInt64 { handedOut + watching.deliveries }
 
     package init() {}
 
@@ -49,10 +20,11 @@ package final class SubscriptionRegistry {
     ) {
         let subscription = Subscription(subscriber: subscriber, key: key)
         let isFirst = streams[key] == nil
-        let stream = streams[key] ?? StreamSubscribers(position: .none)
+        let stream = streams[key] ?? StreamSubscribers()
         streams[key] = stream
         stream.waiting.append(subscription)
         stream.byUser[subscriber.userID, default: []].append(subscription)
+        if key.kind == .guild, let list = subscriber.watchList { watching.add(subscription, of: list, to: stream) }
         return (subscription, isFirst)
     }
 
@@ -65,8 +37,9 @@ package final class SubscriptionRegistry {
         }
         own.remove(at: index)
         stream.byUser[user] = own.isEmpty ? nil : own
+        if subscription.group == nil { stream.waiting.removeAll { $0 === subscription } }
         stream.leaveGroup(subscription)
-        stream.waiting.removeAll { $0 === subscription }
+        if let guild = subscription.watched { watching.remove(guild, from: stream) }
         subscription.phase = .ended
         if stream.isEmpty { streams[subscription.key] = nil }
         return stream.isEmpty
@@ -84,6 +57,7 @@ package final class SubscriptionRegistry {
         if let (from, start) = stream.succession, position > from, position.epoch < start.epoch {
             return subscription.subscriber.subscriptionBroken(subscription.key)
         }
+        if let guild = subscription.watched { watching.takeEarlyAcks(of: guild) }
         for event in buffered { offer(event, to: subscription, in: stream) }
         settle(subscription, in: stream)
     }
@@ -98,6 +72,7 @@ package final class SubscriptionRegistry {
         subscription.snapshotEpoch = position.epoch
         subscription.continuesFrom = nil
         subscription.phase = .ahead(of: position)
+        if let guild = subscription.watched { watching.takeEarlyAcks(of: guild) }
         for event in events { offer(event, to: subscription, in: stream) }
         if let last = events.last, case .ahead = subscription.phase { subscription.phase = .ahead(of: last.position) }
         for event in buffered { offer(event, to: subscription, in: stream) }
@@ -105,11 +80,7 @@ package final class SubscriptionRegistry {
     }
 
     /// The subscriber's answer to `hearsCrowd` has changed.
-    func regroup(_ subscription: Subscription) {
-        guard subscription.group != nil, let stream = streams[subscription.key] else { return }
-        stream.leaveGroup(subscription)
-        stream.group(of: subscription).add(subscription)
-    }
+    func regroup(_ subscription: Subscription) { streams[subscription.key]?.regroup(subscription) }
 
     /// Where a subscription stands: every event up to here has been passed on or was part of the snapshot. Nil while the
     /// snapshot is awaited.
@@ -134,6 +105,9 @@ package final class SubscriptionRegistry {
             else { continue }
             subscription.subscriber.subscriptionBroken(key)
         }
+        if key.kind == .user {
+            for list in subscribers(of: key).compactMap(\.watchList) { watching.forgetWhatWasTold(to: list) }
+        }
         for event in succession.corrections { deliver(event, of: key) }
         stream.position = max(stream.position, succession.start)
         settleWaiting(in: stream)
@@ -148,9 +122,11 @@ package final class SubscriptionRegistry {
                 continue
             }
             var (events, cost) = ([event], event.cost)
+            let topic = stream.watchIndex == nil ? .other : event.topic
             stream.position = event.position
             while cost < EventRun.costLimit, let next = rest.first, next.key == key, next.event.control == nil,
-                next.event.audience == event.audience, next.event.isOfCrowd == event.isOfCrowd
+                next.event.audience == event.audience, next.event.isOfCrowd == event.isOfCrowd,
+                stream.watchIndex == nil || next.event.topic == topic
             {
                 events.append(next.event)
                 cost += next.event.cost
@@ -160,7 +136,7 @@ package final class SubscriptionRegistry {
             for subscription in stream.waiting {
                 for event in events { offer(event, to: subscription, in: stream) }
             }
-            handOut(EventRun(events), to: event.audience, in: stream)
+            handOut(EventRun(events), about: topic, in: stream, of: key)
             settleWaiting(in: stream)
         }
     }
@@ -175,46 +151,65 @@ package final class SubscriptionRegistry {
             perform(control, with: event, in: stream)
             return
         }
-        handOut(EventRun([event]), to: event.audience, in: stream)
+        handOut(EventRun([event]), about: stream.watchIndex == nil ? .other : event.topic, in: stream, of: key)
     }
 
-    private func handOut(_ run: EventRun, to audience: Audience, in stream: StreamSubscribers) {
-        // Made at most once, and only if a subscriber here lacks the channel's history.
-        var withoutReplyTargets: EventRun?
-        func version(for visibility: ChannelVisibility?, in channel: ChannelID) -> EventRun {
-            guard visibility?.hidesHistory(of: channel) == true else { return run }
-            let made = withoutReplyTargets ?? EventRun(run.events.map(\.withoutReplyTarget))
-            withoutReplyTargets = made
-            return made
-        }
-        switch audience {
-        case .everyone:
+    private func handOut(
+        _ run: EventRun, about topic: StreamEvent.Topic, in stream: StreamSubscribers, of key: StreamKey
+    ) {
+        var readers = RunReaders(run)
+        switch run.events[0].audience {
+        case .everyone, .viewers:
             let isOfCrowd = run.events[0].isOfCrowd
-            for group in stream.groups where group.hearsCrowd || !isOfCrowd { handOut(run, to: group) }
-        case .viewers(let channel):
-            for group in stream.groups where group.visibility?.contains(channel) ?? true {
-                handOut(version(for: group.visibility, in: channel), to: group)
+            for group in stream.groups where group.filter.admits(topic, isOfCrowd: isOfCrowd) {
+                if let version = readers.version(for: group.visibility) { handOut(version, to: group) }
             }
-        case .threadReaders(let users, let parent):
-            for user in users {
-                for subscription in stream.byUser[user] ?? [] where subscription.group != nil {
-                    deliveries += UInt64(run.events.count)
-                    subscription.subscriber.receive(version(for: subscription.visibility, in: parent))
-                }
-            }
-        case .users(let users):
+        case .users(let users), .threadReaders(let users, _):
             let goesSingly = run.events.contains { $0.kind.mayNameSession }
+            let mayEndAccess = run.events.contains(where: \.mayEndThreadAccess)
             for user in users {
-                for subscription in stream.byUser[user] ?? [] where subscription.group != nil {
-                    deliveries += UInt64(run.events.count)
+                for subscription in stream.byUser[user] ?? [] {
+                    guard subscription.group?.filter.admits(topic, isOfCrowd: false) == true,
+                        let version = readers.version(for: subscription.visibility)
+                    else { continue }
+                    if mayEndAccess { subscription.watched?.dropUnsafeRecounts() }
+                    handedOut += UInt64(run.events.count)
                     if goesSingly {
-                        for event in run.events { subscription.subscriber.receive(event) }
+                        for event in version.events { subscription.subscriber.receive(event) }
                     } else {
-                        subscription.subscriber.receive(run)
+                        subscription.subscriber.receive(version)
                     }
                 }
             }
         case .nobody:
+            break
+        }
+        passToWatching(run, about: topic, in: stream, of: key)
+    }
+
+    /// Gives the sessions that watch channels what they do not get as a group, and follows what they did get.
+    private func passToWatching(
+        _ run: EventRun, about topic: StreamEvent.Topic, in stream: StreamSubscribers, of key: StreamKey
+    ) {
+        switch topic {
+        case .channel(let channel):
+            if let index = stream.watchIndex { watching.deliver(run, in: channel, of: key.id, index) }
+        case .member:
+            for event in run.events {
+                for guild in event.subject.flatMap({ stream.watchIndex?.sessions(of: [$0]) }) ?? [] {
+                    watching.follow(event, for: guild)
+                    guard let subscription = guild.subscription, subscription.group?.filter.hearsMembers == false
+                    else { continue }
+                    handedOut += 1
+                    subscription.subscriber.receive(event)
+                }
+            }
+        case .other where key.kind == .user:
+            for subscription in stream.byUser[key.id] ?? [] where subscription.group != nil {
+                guard let list = subscription.subscriber.watchList else { continue }
+                for event in run.events { watching.follow(event, for: list) }
+            }
+        case .other:
             break
         }
     }
@@ -236,13 +231,18 @@ package final class SubscriptionRegistry {
     }
 
     private func handOut(_ run: EventRun, to group: SubscriberGroup) {
-        deliveries += UInt64(group.members.count * run.events.count)
+        handedOut += UInt64(group.members.count * run.events.count)
         for subscription in group.members { subscription.subscriber.receive(run) }
     }
 
     /// An event for a subscription that is not live.
     private func offer(_ event: StreamEvent, to subscription: Subscription, in stream: StreamSubscribers) {
         switch subscription.phase {
+        case .buffering
+        where event.kind == .presenceUpdate && subscription.watched != nil
+            && !subscription.subscriber.hearsCrowd(of: subscription.key):
+            // It would never get them, and a large guild's would soon fill the buffer.
+            break
         case .buffering(var buffered):
             subscription.phase = .buffering([])
             guard buffered.count < Subscription.maximumBuffered else {
@@ -262,22 +262,22 @@ package final class SubscriptionRegistry {
 
     /// Makes a subscription live once the loop has reached its position.
     private func settle(_ subscription: Subscription, in stream: StreamSubscribers) {
-        guard case .ahead(let position) = subscription.phase, stream.position >= position else { return }
-        goLive(subscription, in: stream)
-        stream.waiting.removeAll { $0 === subscription }
+        if goLiveIfReached(subscription, in: stream) { stream.waiting.removeAll { $0 === subscription } }
     }
 
     private func settleWaiting(in stream: StreamSubscribers) {
         guard !stream.waiting.isEmpty else { return }
-        for subscription in stream.waiting { settle(subscription, in: stream) }
+        var hasSettled = false
+        for subscription in stream.waiting where goLiveIfReached(subscription, in: stream) { hasSettled = true }
+        if hasSettled { stream.waiting.removeAll { $0.group != nil } }
     }
 
-    private func goLive(_ subscription: Subscription, in stream: StreamSubscribers) {
+    private func goLiveIfReached(_ subscription: Subscription, in stream: StreamSubscribers) -> Bool {
+        guard case .ahead(let position) = subscription.phase, stream.position >= position else { return false }
         subscription.phase = .live
-        let group = stream.group(of: subscription)
-        // One object for all who see the same, wherever each has it from.
-        subscription.visibility = group.visibility
-        group.add(subscription)
+        stream.joinGroup(subscription)
+        if let guild = subscription.watched { guild.index.add(guild) }
+        return true
     }
 
     /// One event to one subscription that stands outside the groups.
@@ -300,21 +300,24 @@ package final class SubscriptionRegistry {
     }
 
     private func passPlain(_ event: StreamEvent, to subscription: Subscription) {
+        let subscriber = subscription.subscriber
         let isFor =
             switch event.audience {
-            case .everyone: !event.isOfCrowd || subscription.subscriber.hearsCrowd(of: subscription.key)
+            case .everyone:
+                !event.isOfCrowd || subscriber.hearsCrowd(of: subscription.key)
+                    || subscription.watched != nil && event.topic == .member
             case .viewers(let channel): subscription.visibility?.contains(channel) ?? true
-            case .users(let users), .threadReaders(let users, _): users.contains(subscription.subscriber.userID)
+            case .users(let users), .threadReaders(let users, _): users.contains(subscriber.userID)
             case .nobody: false
             }
         guard isFor else { return }
-        deliveries += 1
-        switch event.audience {
-        case .viewers(let channel), .threadReaders(_, let channel):
-            let hidesHistory = subscription.visibility?.hidesHistory(of: channel) == true
-            subscription.subscriber.receive(hidesHistory ? event.withoutReplyTarget : event)
-        default: subscription.subscriber.receive(event)
-        }
+        var passed: StreamEvent? = event
+        if let guild = subscription.watched { passed = watching.filter(event, for: guild) }
+        guard let event = passed else { return }
+        handedOut += 1
+        let hidesHistory = event.audience.channel.map { subscription.visibility?.hidesHistory(of: $0) == true } ?? false
+        subscriber.receive(hidesHistory ? event.withoutReplyTarget : event)
+        if subscription.key.kind == .user, let list = subscriber.watchList { watching.follow(event, for: list) }
     }
 
     private func perform(_ control: StreamControl, with event: StreamEvent, in stream: StreamSubscribers) {
@@ -324,7 +327,7 @@ package final class SubscriptionRegistry {
                 for subscription in stream.byUser[change.userID] ?? [] where subscription.group != nil {
                     stream.leaveGroup(subscription)
                     apply(change, to: subscription, in: stream)
-                    stream.group(of: subscription).add(subscription)
+                    if case .live = subscription.phase { stream.joinGroup(subscription) }
                 }
             }
         case .memberRemoved(let user):
@@ -343,13 +346,14 @@ package final class SubscriptionRegistry {
     }
 
     private func apply(_ change: AccessChange, to subscription: Subscription, in stream: StreamSubscribers) {
-        subscription.visibility = change.visibility
+        let former = exchange(&subscription.visibility, with: change.visibility)
+        if let guild = subscription.watched { watching.accessChanged(of: guild, from: former, change) }
         for event in change.hidden { subscription.subscriber.receive(event) }
         for event in change.revealed { subscription.subscriber.receive(event) }
     }
 
     private func end(_ subscription: Subscription, with event: StreamEvent) {
-        deliveries += 1
+        handedOut += 1
         subscription.subscriber.receive(event)
         var isRemoval = false
         if case .memberRemoved? = event.control { isRemoval = true }

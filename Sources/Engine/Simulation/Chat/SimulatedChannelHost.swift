@@ -29,8 +29,10 @@ struct SimulatedChannelHost: ChannelHost {
     func whenLaneHasRoom(_ retry: @escaping () -> Void) { schedule(in: 500, retry) }
     func schedule(in milliseconds: Int64, _ work: @escaping () -> Void) { home.node.schedule(in: milliseconds, work) }
 
-    func publish(_ kind: EventKind, body: [UInt8], _ head: ChannelHead, about id: MessageID?, lastMessageID: MessageID?)
-    {
+    func publish(
+        _ kind: EventKind, body: [UInt8], _ head: ChannelHead, about id: MessageID?, mentioned: Mentioned?,
+        lastMessageID: MessageID?
+    ) {
         home.publish(kind, body: body, head, id, lastMessageID: lastMessageID)
     }
 

@@ -21,6 +21,8 @@ struct GatewayConnectionState: Sendable {
         var deferredPayloads = 64
         /// Payloads of a connection (protocol 3.6).
         var payloads = RateWindow.Rule(tokens: 120, seconds: 60)
+        /// Op 102, as often as a held key repeats.
+        var watchChanges = RateWindow.Rule(tokens: 300, seconds: 10)
     }
 
     /// The decision on a payload.
@@ -44,6 +46,7 @@ struct GatewayConnectionState: Sendable {
     private var lastHeartbeat: NIODeadline
     /// A window, not a bucket that refills: a library that has sent its share and waits for the minute to pass is never refused.
     private var budget = RateWindow()
+    private var watchBudget = RateWindow()
 
     /// - Parameter now: when HELLO was sent.
     init(limits: Limits, openedAt now: NIODeadline) {
@@ -57,12 +60,7 @@ struct GatewayConnectionState: Sendable {
     mutating func admit(opcode: Int, at now: NIODeadline) -> Admission {
         guard phase != .closed else { return .ignore }
         guard let opcode = GatewayOpcode(rawValue: opcode) else { return .close(.unknownOpcode) }
-        // Heartbeats are owed, and messages have a budget of their own (protocol 3.6).
-        if opcode != .heartbeat, opcode != .messageSend,
-            !budget.take(limits.payloads, at: now.uptimeNanoseconds / 1_000_000).isAllowed
-        {
-            return .close(.rateLimited)
-        }
+        guard isWithinBudget(opcode, at: now.uptimeNanoseconds / 1_000_000) else { return .close(.rateLimited) }
 
         switch opcode {
         case .heartbeat:
@@ -73,12 +71,21 @@ struct GatewayConnectionState: Sendable {
             phase = .establishing(held: 0)
             return .perform(opcode)
         case .presenceUpdate, .voiceStateUpdate, .requestGuildMembers, .soundboardRequest, .channelInfoRequest,
-            .messageSend:
+            .messageSend, .watch:
             return admitToSession(opcode)
         case .lazyRequest:
             return .ignore
         case .dispatch, .reconnect, .invalidSession, .hello, .heartbeatAcknowledgement, .messageSendAcknowledgement:
             return .close(.unknownOpcode)
+        }
+    }
+
+    private mutating func isWithinBudget(_ opcode: GatewayOpcode, at now: UInt64) -> Bool {
+        switch opcode {
+        // Heartbeats are owed, and messages have a budget of their own (protocol 3.6).
+        case .heartbeat, .messageSend: true
+        case .watch: watchBudget.take(limits.watchChanges, at: now).isAllowed
+        default: budget.take(limits.payloads, at: now).isAllowed
         }
     }
 

@@ -124,6 +124,7 @@ extension GatewayHandler {
         case .requestGuildMembers: isDecodable = session?.requestMembers(body) ?? true
         case .soundboardRequest: isDecodable = session?.requestSounds(body) ?? true
         case .channelInfoRequest: isDecodable = session?.requestChannelInfo(body) ?? true
+        case .watch: isDecodable = session?.watch(body) ?? true
         case .messageSend: isDecodable = session?.send(body) ?? true
         default: return
         }

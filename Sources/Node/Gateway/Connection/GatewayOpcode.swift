@@ -18,4 +18,6 @@ enum GatewayOpcode: Int, Sendable {
     case messageSend = 100
     /// Extension: what became of it.
     case messageSendAcknowledgement = 101
+    /// Extension: the channels that the client watches (protocol 10.7).
+    case watch = 102
 }

@@ -12,6 +12,7 @@ struct IdentifyPayload {
     var shard: (index: Int, count: Int)?
     var presence: JSON?
     var hasLazyMembers: Bool
+    var watch: [ChannelID]?
     /// The intents of a bot that names none, in a version that allows that.
     private var defaultIntents: Intents?
 
@@ -30,6 +31,10 @@ struct IdentifyPayload {
         shard = try Self.shard(fields["shard"])
         if let presence = fields["presence"], !presence.isNull { self.presence = presence }
         hasLazyMembers = fields["lazy_members"]?.boolValue ?? false
+        if let list = fields["watch"], !list.isNull {
+            guard let channels = WatchRequest.channels(list) else { throw .close(.undecodable) }
+            watch = channels
+        }
         let threshold = fields["large_threshold"]?.intValue ?? Self.thresholds.lowerBound
         largeThreshold = min(max(threshold, Self.thresholds.lowerBound), Self.thresholds.upperBound)
     }
@@ -55,7 +60,9 @@ struct IdentifyPayload {
         guard !identity.isBot || intents.isSubset(of: .accepted) else { throw .close(.invalidIntents) }
         var request = IdentifyRequest(
             intents: intents.intersection(.all), largeThreshold: largeThreshold, shard: shard, presence: presence)
-        request.hasLazyMembers = hasLazyMembers
+        // A bot has no read state, and chooses its events by intents.
+        request.watch = identity.isBot ? nil : watch
+        request.hasLazyMembers = hasLazyMembers || request.watch != nil
         return request
     }
 }

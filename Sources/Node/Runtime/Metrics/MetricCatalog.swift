@@ -115,6 +115,8 @@ public enum MetricCatalog {
     static let sessions = MetricDefinition("flux_sessions", .gauge, "Gateway sessions, connected or not.")
     static let detachedSessions = MetricDefinition(
         "flux_sessions_detached", .gauge, "Of them, those that wait for their client to come back.")
+    static let watchingSessions = MetricDefinition(
+        "flux_sessions_watching", .gauge, "Sessions that get all events only of the channels that they watch.")
     static let waitingWrites = MetricDefinition(
         "flux_lane_waiting_writes", .gauge, "Writes that wait because their lane is at its bound.")
     static let replayBytes = MetricDefinition(
@@ -139,7 +141,8 @@ public enum MetricCatalog {
     /// All metrics, also those read at a scrape.
     public static let all =
         recorded + [
-            messages, events, encodedBodies, deliveries, sessions, detachedSessions, waitingWrites, replayBytes, ready,
+            messages, events, encodedBodies, deliveries, sessions, detachedSessions, watchingSessions, waitingWrites,
+            replayBytes, ready,
             refusedSeries, residentMemory, processorSeconds, openFiles, fileLimit, startTime, threads,
         ]
 

@@ -39,6 +39,7 @@ final class RealtimeMetrics: Sendable {
         text.single(MetricCatalog.deliveries, Double(census.deliveries))
         text.single(MetricCatalog.sessions, Double(census.sessions))
         text.single(MetricCatalog.detachedSessions, Double(census.detachedSessions))
+        text.single(MetricCatalog.watchingSessions, Double(census.watchingSessions))
         text.single(MetricCatalog.waitingWrites, Double(census.waitingForLanes))
         text.single(MetricCatalog.replayBytes, Double(census.heldEventBytes))
     }

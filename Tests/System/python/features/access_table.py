@@ -315,4 +315,5 @@ EXEMPT = {
         VOICE_REFUSAL op:101""",
     "It keeps the connection and carries no data of its own.": "op:0 op:1 op:7 op:9 op:10 op:11",
     "test_access.py opens and resumes a session after each loss.": "op:2 op:6 READY RESUMED",
+    "It needs a session that watches channels; test_watch.py tries it after each loss.": "op:102 WATCH_ACK CHANNEL_UNREAD MENTIONS_UPDATE",
 }

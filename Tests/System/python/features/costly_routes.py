@@ -368,12 +368,14 @@ FORMS = {
 
 # A client's payloads, by the names of `GatewayOpcode`: the number and the body. None stands for one whose body is never parsed.
 GATEWAY = {
-    "identify": (2, lambda w: {"token": w.owner.token, "properties": {"os": "linux"}, "presence": {"activities": [{"name": "Go"}]}}),
+    "identify": (2, lambda w: {"token": w.owner.token, "properties": {"os": "linux"}, "presence": {"activities": [{"name": "Go"}]},
+                               "watch": [w.channel]}),
     "resume": (6, lambda w: {"token": w.owner.token, "session_id": "x", "seq": 0}),
     "presenceUpdate": (3, lambda w: {"status": "idle", "activities": [{"name": "Go", "state": "Won", "emoji": {"name": "👍"}}]}),
     "voiceStateUpdate": (4, lambda w: {"guild_id": w.guild, "channel_id": w.room}),
     "requestGuildMembers": (8, lambda w: {"guild_id": w.guild, "query": "p", "limit": 1, "user_ids": [w.user]}),
     "messageSend": (100, lambda w: {"channel_id": w.channel, "nonce": fresh(), **MESSAGE}),
+    "watch": (102, lambda w: {"channels": [w.channel], "nonce": "n"}),
     "heartbeat": (1, None), "lazyRequest": (14, None),
     "soundboardRequest": (31, lambda w: {"guild_ids": [w.guild]}),
     "channelInfoRequest": (43, lambda w: {"guild_id": w.guild, "fields": ["status"]}),

@@ -25,7 +25,11 @@ package final class LoopDepartures<Host: SessionMoveHost> {
             host.disconnect(session)
             session.departure = departure
             session.offeredAt = host.now
-            host.send(.described(ticket: ticket, session.summary), to: peer)
+            let description = session.summary
+            if !host.send(.described(ticket: ticket, description), to: peer), description.request.watch != nil {
+                // The node is too old for it. If the link is down instead, this is not sent either.
+                refuse(ticket, .impossible, to: peer)
+            }
         }
     }
 

@@ -16,6 +16,8 @@ package struct SessionDescription: WireCodable {
     }
 
     package func encode(to writer: inout WireWriter) {
+        // An older node would send it every event, and close at its next op 102.
+        if request.watch != nil { writer.require(.watch) }
         writer.record { fields in
             fields.value(identity.userID)
             fields.bool(identity.isBot)
@@ -30,6 +32,8 @@ package struct SessionDescription: WireCodable {
             fields.optional(request.presence)
             fields.list(streams)
             if fields.version.rawValue >= 3 { fields.bool(request.hasLazyMembers) }
+            // The list itself follows with the session's state.
+            if fields.version >= .watch { fields.bool(request.watch != nil) }
         }
     }
 
@@ -51,6 +55,7 @@ package struct SessionDescription: WireCodable {
                     intents: intents, largeThreshold: largeThreshold, shard: shard, presence: try fields.optional()),
                 streams: try fields.list())
             if fields.version.rawValue >= 3 { description.request.hasLazyMembers = try fields.bool() }
+            if fields.version >= .watch, try fields.bool() { description.request.watch = [] }
             return description
         }
     }

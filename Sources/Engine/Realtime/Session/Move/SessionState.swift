@@ -74,6 +74,8 @@ package struct SessionState: Sendable {
     /// Requests for members that have no answer yet.
     var memberRequests: [MemberRequest]
     var lazyMembers = LazyMembers()
+    /// Nil unless it watches channels.
+    package var watch: WatchState?
 }
 
 extension SessionState: WireCodable {
@@ -98,6 +100,7 @@ extension SessionState: WireCodable {
             fields.list(unroutedSends)
             fields.list(memberRequests)
             if fields.version.rawValue >= 3 { fields.value(lazyMembers) }
+            if fields.version >= .watch { fields.optional(watch) }
         }
     }
 
@@ -109,7 +112,8 @@ extension SessionState: WireCodable {
                 unavailableGuilds: try fields.list(), presence: try fields.value(), places: try fields.list(),
                 acknowledgements: try fields.value(), unroutedSends: try fields.list(),
                 memberRequests: try fields.list(),
-                lazyMembers: fields.version.rawValue >= 3 ? try fields.value() : LazyMembers())
+                lazyMembers: fields.version.rawValue >= 3 ? try fields.value() : LazyMembers(),
+                watch: fields.version >= .watch ? try fields.optional(WatchState.self) : nil)
         }
     }
 }

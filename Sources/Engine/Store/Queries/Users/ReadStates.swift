@@ -34,7 +34,7 @@ public struct ReadStates: Sendable {
     /// How many of the newest mentions, of whomever, are looked at in a channel that was never opened: it may go on so for years.
     public static let unopenedLimit = 250
 
-    private let database: Database
+    let database: Database
 
     public init(_ database: Database) { self.database = database }
 

@@ -1,0 +1,106 @@
+import FluxCluster
+import FluxCore
+
+/// The people whom a message's event concerns although they do not watch its channel (protocol 10.7).
+///
+/// Of a new or retracted message: its author and its mentions. Of an edit or a deletion: the mentions that came or went.
+package struct Mentioned: Sendable, Equatable {
+    package var author: UserID?
+    package var users: [UserID]
+    package var roles: [RoleID]
+    package var everyone: Bool
+    /// The category above a new message's channel, or its guild if there is none. Nil if it is not known.
+    package var category: Snowflake?
+
+    package init(author: UserID? = nil, users: [UserID] = [], roles: [RoleID] = [], everyone: Bool = false) {
+        self.author = author
+        self.users = users
+        self.roles = roles
+        self.everyone = everyone
+    }
+
+    package init(_ message: Message) {
+        self.init(
+            author: message.belongs(to: message.authorID) ? message.authorID : nil, users: message.mentions,
+            roles: message.mentionRoles, everyone: message.mentionEveryone)
+    }
+
+    init(changedBy transitions: [MessageTransition]) {
+        var (users, roles, everyone) = (Set<UserID>(), Set<RoleID>(), false)
+        for change in transitions {
+            users.formUnion(Set(change.former.mentions).symmetricDifference(change.message?.mentions ?? []))
+            roles.formUnion(Set(change.former.mentionRoles).symmetricDifference(change.message?.mentionRoles ?? []))
+            everyone = everyone || change.former.mentionEveryone != (change.message?.mentionEveryone ?? false)
+        }
+        self.init(users: users.sorted(), roles: roles.sorted(), everyone: everyone)
+    }
+
+    /// Reads a message object, for the events of an owner of wire version 6 or less.
+    init(message: JSON) {
+        self.init(
+            author: message["author"]?["id"]?.snowflakeValue,
+            users: message["mentions"]?.arrayValue?.compactMap { $0["id"]?.snowflakeValue } ?? [],
+            roles: message["mention_roles"]?.arrayValue?.compactMap(\.snowflakeValue) ?? [],
+            everyone: message["mention_everyone"]?.boolValue ?? false)
+    }
+
+    /// Whether it mentions nobody. The author does not count.
+    package var isEmpty: Bool { !everyone && users.isEmpty && roles.isEmpty }
+
+    func includes(_ user: UserID, roles held: [RoleID]) -> Bool {
+        everyone || users.contains(user) || roles.contains(where: held.contains)
+    }
+}
+
+extension WireVersion {
+    /// Events say whom they mention, and sessions can watch channels.
+    static let watch = WireVersion(rawValue: 7)
+}
+
+extension Mentioned: WireCodable {
+    package func encode(to writer: inout WireWriter) {
+        writer.optional(author)
+        writer.list(users)
+        writer.list(roles)
+        writer.bool(everyone)
+        writer.optional(category)
+    }
+
+    package init(from reader: inout WireReader) throws(WireError) {
+        self.init(
+            author: try reader.optional(), users: try reader.list(), roles: try reader.list(),
+            everyone: try reader.bool())
+        category = try reader.optional()
+    }
+}
+
+/// A guild's latest changes of mentions. They tell a session that opens which of its counts may have missed one. Times are ids.
+struct RecentMentions: Sendable, Equatable {
+    private static let limit = 256
+    /// A change may wait 30 s for its commit, and a count may be `WatchOpening.freshness` old.
+    private static let windowMilliseconds: Int64 = 40_000
+
+    private struct Entry: Equatable {
+        let mentioned: Mentioned
+        let channelID: ChannelID
+        let moment: Snowflake
+    }
+
+    private var entries: [Entry] = []
+    /// Changes up to this moment are not among the entries.
+    var unknownUpTo = Snowflake(0)
+
+    mutating func append(_ mentioned: Mentioned, in channelID: ChannelID, at moment: Snowflake) {
+        if entries.count >= Self.limit { unknownUpTo = max(unknownUpTo, entries.removeFirst().moment) }
+        entries.append(Entry(mentioned: mentioned, channelID: channelID, moment: moment))
+    }
+
+    /// The channels in which the member's count may have changed lately. - Parameter newest: each channel's last change.
+    func channels(among newest: [ChannelID: Snowflake], of member: Member, at now: Timestamp) -> [ChannelID] {
+        let start = Snowflake.lowest(atMilliseconds: now.milliseconds - Self.windowMilliseconds)
+        let changed = newest.filter { $0.value > start }
+        guard !changed.isEmpty, unknownUpTo <= start else { return changed.keys.sorted() }
+        let own = entries.filter { $0.moment > start && $0.mentioned.includes(member.userID, roles: member.roles) }
+        return Set(own.map(\.channelID)).intersection(changed.keys).sorted()
+    }
+}

@@ -1,0 +1,89 @@
+import FluxCore
+
+extension StreamEvent {
+    /// What decides whether a watching session gets an event of a guild.
+    enum Topic: Equatable {
+        /// It happens inside a channel or a thread.
+        case channel(ChannelID)
+        /// A member comes, changes or goes.
+        case member
+        /// Everybody in its audience gets it.
+        case other
+    }
+
+    /// May parse the body, so it is asked only on loops where somebody watches the guild.
+    var topic: Topic {
+        switch kind {
+        case .guildMemberAdd, .guildMemberUpdate, .guildMemberRemove:
+            return audience == .everyone ? .member : .other
+        case .messageCreate, .messageUpdate, .messageDelete, .messageDeleteBulk, .messageReactionAdd,
+            .messageReactionRemove, .messageReactionRemoveAll, .messageReactionRemoveEmoji, .messagePollVoteAdd,
+            .messagePollVoteRemove, .typingStart, .channelPinsUpdate:
+            guard let parent = audience.channel else { return .other }
+            if case .log(let head, _, _)? = mark { return .channel(head.channelID) }
+            // A thread's audience names only its parent.
+            return .channel(json["channel_id"]?.snowflakeValue ?? parent)
+        default:
+            return .other
+        }
+    }
+
+    var json: JSON { (try? JSON.parse(body)) ?? .null }
+
+    /// The message that it creates, changes or deletes; nil if there are several.
+    var messageID: MessageID? {
+        if case .log(_, _, let id?)? = mark { return id }
+        return json["id"]?.snowflakeValue
+    }
+
+    /// The head that Postgres must have reached to know of this event.
+    func head(in channel: ChannelID) -> ChannelHead {
+        if case .log(let head, _, _)? = mark { head } else { .start(of: channel) }
+    }
+
+    /// CHANNEL_UNREAD.
+    static func unread(_ newest: MessageID, in channel: ChannelID, of guild: GuildID) -> StreamEvent {
+        about(channel, of: guild, .channelUnread) { $0.field("last_message_id", newest) }
+    }
+
+    /// MENTIONS_UPDATE.
+    static func mentions(_ count: Int, in channel: ChannelID, of guild: GuildID) -> StreamEvent {
+        about(channel, of: guild, .mentionsUpdate) { $0.field("mention_count", count) }
+    }
+
+    /// WATCH_ACK.
+    static func watching(_ heads: [ChannelHead], nonce: String?) -> StreamEvent {
+        var writer = JSONWriter()
+        writer.beginObject()
+        if let nonce { writer.field("nonce", nonce) }
+        writer.key("channels")
+        writer.beginArray()
+        for head in heads {
+            writer.beginObject()
+            writer.field("id", head.channelID)
+            writer.field("last_seq", head.sequence)
+            writer.field("epoch", head.epoch)
+            writer.endObject()
+        }
+        writer.endArray()
+        writer.endObject()
+        return StreamEvent(kind: .watchAck, body: writer.bytes)
+    }
+
+    private static func about(
+        _ channel: ChannelID, of guild: GuildID, _ kind: EventKind, _ fields: (inout JSONWriter) -> Void
+    ) -> StreamEvent {
+        var writer = JSONWriter()
+        writer.beginObject()
+        writer.field("guild_id", guild)
+        writer.field("channel_id", channel)
+        fields(&writer)
+        writer.endObject()
+        return StreamEvent(kind: kind, body: writer.bytes)
+    }
+}
+
+extension ChannelHead {
+    /// Before the channel's first event.
+    static func start(of channel: ChannelID) -> ChannelHead { ChannelHead(channelID: channel, sequence: 0, epoch: 0) }
+}

@@ -1,0 +1,175 @@
+import FluxCore
+
+/// What one session watches, and what decides which events of other channels it gets (protocol 10.7).
+///
+/// Nothing here grows with the channels that the session merely may view. Confined to the session's loop, and changed by its `WatchRouter`.
+package final class WatchList {
+    /// The most channels of a list.
+    package static let limit = 100
+    /// The most read marks that are kept. Postgres has the older ones.
+    static let markLimit = 256
+
+    /// In the client's order, each once. Access is checked at delivery, so any id may stand here.
+    package internal(set) var channels: [ChannelID]
+    /// By guild; only where the person wants all messages of some channel.
+    var rules: [GuildID: NotificationRule] = [:]
+    /// How far the person has read, where that has changed during the session.
+    var marks: [ChannelID: MessageID] = [:]
+    /// One for each subscription to a guild.
+    var guilds: [GuildID: WatchedGuild] = [:]
+
+    package init(_ channels: [ChannelID]) { self.channels = Self.distinct(channels) }
+
+    static func distinct(_ channels: [ChannelID]) -> [ChannelID] {
+        var seen: Set<ChannelID> = []
+        return channels.filter { seen.insert($0).inserted }
+    }
+
+    /// Moves a read mark: only forward, unless by hand. - Returns: the mark.
+    @discardableResult
+    func mark(_ id: MessageID, in channel: ChannelID, isManual: Bool = false) -> MessageID {
+        if marks[channel] == nil, marks.count >= Self.markLimit, let oldest = marks.min(by: { $0.value < $1.value }) {
+            marks[oldest.key] = nil
+        }
+        let mark = isManual ? id : max(id, marks[channel] ?? id)
+        marks[channel] = mark
+        return mark
+    }
+
+    func hasRead(_ id: MessageID, in channel: ChannelID) -> Bool { marks[channel].map { $0 >= id } ?? false }
+
+    /// In an order that does not depend on hashing, so that a simulation repeats.
+    var orderedGuilds: [WatchedGuild] { guilds.values.sorted { $0.id < $1.id } }
+}
+
+/// A watching session's part in one guild on one loop.
+final class WatchedGuild: Hashable {
+    /// The most acks that are kept until the guild's snapshot is here.
+    static let earlyAckLimit = 256
+
+    let id: GuildID
+    let list: WatchList
+    let index: WatchIndex
+    /// Nil once it has ended.
+    var subscription: Subscription?
+    var roles: [RoleID] = []
+    /// Whether the guild came without its members.
+    var isLarge = false
+    /// Below the ids of all messages since the member joined.
+    var joinedAt = MessageID(0)
+    /// Its number in `index`, which grows with each that goes live; 0 until then.
+    var number: UInt64 = 0
+    /// The last delivery that reached it, so that none reaches it twice.
+    var lastDelivery: UInt64 = 0
+    /// The channels in whose `ChannelActivity.armed` it may be.
+    var armedIn: Set<ChannelID> = []
+    /// Until it is live: the channels that its client shows as unread, once it has heard of the messages up to an id.
+    var shownUnread: [ChannelID: MessageID] = [:]
+    /// The acks that came before the guild's snapshot.
+    var earlyAcks: [ReadAck] = []
+    var recounts: [ChannelID: Recount] = [:]
+    /// A count from Postgres may already include the messages up to this one, though their events are still to come.
+    var countedUpTo = MessageID(0)
+
+    init(_ subscription: Subscription, list: WatchList, index: WatchIndex) {
+        id = subscription.key.id
+        self.subscription = subscription
+        self.list = list
+        self.index = index
+    }
+
+    var isLive: Bool { number != 0 && subscription != nil }
+
+    /// Whether it waits for its snapshot, or for what it missed during a move. Its access is not known then.
+    var isBuffering: Bool { if case .buffering? = subscription?.phase { true } else { false } }
+
+    func mayView(_ channel: ChannelID) -> Bool { subscription?.visibility?.contains(channel) ?? false }
+
+    /// Whether it gets the joins, changes and departures of other members. In a large guild they would cost as much as messages.
+    var hearsMembers: Bool { !isLarge || list.channels.contains(where: mayView) }
+
+    func isMentioned(by mentioned: Mentioned) -> Bool {
+        subscription.map { mentioned.includes($0.subscriber.userID, roles: roles) } ?? false
+    }
+
+    /// Forgets the recounts of channels that are out of view, and of private threads, whose readers only the owner knows (I7).
+    func dropUnsafeRecounts() {
+        guard !recounts.isEmpty else { return }
+        recounts = recounts.filter { channel, _ in
+            if case .viewers(let parent)? = index.channels[channel]?.audience {
+                mayView(parent)
+            } else {
+                mayView(channel)
+            }
+        }
+    }
+
+    static func == (one: WatchedGuild, other: WatchedGuild) -> Bool { one === other }
+    func hash(into hasher: inout Hasher) { hasher.combine(ObjectIdentifier(self)) }
+}
+
+extension Sequence<WatchedGuild> {
+    /// In an order that does not depend on hashing.
+    var byNumber: [WatchedGuild] { sorted { $0.number < $1.number } }
+}
+
+/// What a guild's snapshot tells about a watching session's member.
+package struct WatchOpening {
+    /// Counts that are older than this, in milliseconds, may have missed more than a guild's recent changes.
+    package static let freshness: UInt64 = 5_000
+
+    package var roles: [RoleID]
+    /// Whether the guild came without its members.
+    package var isLarge: Bool
+    /// Below the ids of all messages since the member joined.
+    package var joinedAt: MessageID
+    /// The channels whose count in READY may have missed a change, each with the head that Postgres must have reached for a new one.
+    package var recounts: [ChannelHead]
+    /// READY's counts may include the messages up to this one, though they are after the snapshot.
+    package var countedUpTo = MessageID(0)
+    /// The epoch of the snapshot.
+    package var epoch: Epoch = 0
+    /// Returns READY's read states, and is called only if they are needed. Nil for a guild that comes after READY.
+    package var readStates: (() -> [ChannelID: ReadAck])?
+
+    package init(roles: [RoleID], isLarge: Bool, joinedAt: MessageID = MessageID(0), recounts: [ChannelHead] = []) {
+        self.roles = roles
+        self.isLarge = isLarge
+        self.joinedAt = joinedAt
+        self.recounts = recounts
+    }
+
+    /// A change between READY's count and the snapshot is in neither, so the channels that had one lately are recounted.
+    /// - Parameter isFresh: whether READY has counted for this guild, less than `freshness` ago. If not, all with mentions are.
+    package init(roles: [RoleID], isLarge: Bool, mentions: GuildMentions, isFresh: Bool) {
+        let others = isFresh && mentions.recent != nil ? [] : mentions.channels.sorted()
+        self.init(
+            roles: roles, isLarge: isLarge, joinedAt: mentions.since,
+            recounts: (mentions.recent ?? []) + others.map(ChannelHead.start))
+    }
+}
+
+/// A read state as a client was told it.
+package struct ReadAck: Equatable {
+    package var channelID: ChannelID
+    package var messageID: MessageID
+    package var mentionCount: Int
+    package var isManual: Bool
+
+    package init(channelID: ChannelID, messageID: MessageID, mentionCount: Int = 0, isManual: Bool = false) {
+        self.channelID = channelID
+        self.messageID = messageID
+        self.mentionCount = mentionCount
+        self.isManual = isManual
+    }
+
+    /// Reads a MESSAGE_ACK, or an entry of READY's `read_state`.
+    init?(_ body: JSON) {
+        guard let channelID = (body["channel_id"] ?? body["id"])?.snowflakeValue,
+            let messageID = (body["message_id"] ?? body["last_message_id"])?.snowflakeValue
+        else { return nil }
+        self.init(
+            channelID: channelID, messageID: messageID, mentionCount: body["mention_count"]?.intValue ?? 0,
+            isManual: body["manual"] == true)
+    }
+}

@@ -1,0 +1,180 @@
+import FluxCore
+
+/// Routes a guild's events to watching sessions. A message visits its watchers, those whom it concerns, and those who have yet to learn
+/// that its channel is unread; nobody else. Each is checked against the event's audience (I7).
+extension WatchRouter {
+    /// Hands a run of one channel's events to the live sessions.
+    func deliver(_ run: EventRun, in channel: ChannelID, of guildID: GuildID, _ index: WatchIndex) {
+        let audience = run.events[0].audience
+        lastDelivery += 1
+        let watched = lastDelivery
+        var readers = RunReaders(run)
+        for list in watchers[channel] ?? [] {
+            guard let guild = list.guilds[guildID], guild.isLive, let subscription = guild.subscription,
+                let version = readers.version(for: subscription)
+            else { continue }
+            guild.lastDelivery = watched
+            deliveries += UInt64(version.events.count)
+            subscription.subscriber.receive(version)
+        }
+        for event in run.events where event.mark != nil || event.kind == .messageDelete {
+            let activity = index.activity(of: channel, audience: audience)
+            activity.saw(event)
+            switch event.kind {
+            case .messageCreate: announce(event, in: activity, of: guildID, index, except: watched)
+            case .messageUpdate, .messageDelete, .messageDeleteBulk: recount(after: event, in: activity, index)
+            default: break
+            }
+        }
+    }
+
+    /// - Parameter watched: the `lastDelivery` of the sessions that have the message already.
+    private func announce(
+        _ event: StreamEvent, in activity: ChannelActivity, of guildID: GuildID, _ index: WatchIndex,
+        except watched: UInt64
+    ) {
+        guard let message = NewMessage(event, in: activity.id, of: guildID) else { return }
+        activity.created(message.id, mentionsAnybody: !message.mentioned.isEmpty)
+        lastDelivery += 1
+        let delivery = lastDelivery
+        var readers = RunReaders(EventRun([event]))
+        func send(_ run: EventRun, to guild: WatchedGuild) {
+            guard guild.lastDelivery != watched, guild.lastDelivery != delivery else { return }
+            guild.lastDelivery = delivery
+            deliveries += 1
+            guild.subscription?.subscriber.receive(run)
+        }
+        let own = message.mentioned.author.map { index.sessions(of: [$0]) } ?? []
+        for guild in own + index.sessions(mentionedBy: message.mentioned, in: event.audience) {
+            guard let version = guild.subscription.flatMap({ readers.version(for: $0) }) else { continue }
+            send(version, to: guild)
+            count(message, for: guild)
+        }
+        for guild in index.sessions(notifiedIn: message.places) {
+            if let version = guild.subscription.flatMap({ readers.version(for: $0) }) { send(version, to: guild) }
+        }
+        let untold = index.takeUntold(of: activity)
+        guard !untold.isEmpty else { return }
+        let unread = EventRun([.unread(message.id, in: activity.id, of: guildID)])
+        for guild in untold where guild.lastDelivery != watched {
+            guard guild.subscription.flatMap({ readers.version(for: $0) }) != nil else { continue }
+            // It is the session's own message, or its ack has overtaken it.
+            if guild.list.hasRead(message.id, in: activity.id) { activity.arm(guild) } else { send(unread, to: guild) }
+        }
+    }
+
+    /// The client counts a new mention itself, and takes its own message for an ack. Either outdates a count from Postgres.
+    private func count(_ message: NewMessage, for guild: WatchedGuild) {
+        let channel = message.head.channelID
+        if message.mentioned.author == guild.subscription?.subscriber.userID {
+            guild.list.mark(message.id, in: channel)
+            guild.recounts[channel] = nil
+            guild.shownUnread[channel] = nil
+            if !guild.list.channels.contains(channel) { guild.index.channels[channel]?.arm(guild) }
+        } else if guild.recounts[channel] != nil || message.id <= guild.countedUpTo {
+            recounts.request(message.head, for: guild)
+        }
+    }
+
+    private func recount(after event: StreamEvent, in activity: ChannelActivity, _ index: WatchIndex) {
+        let id = event.kind == .messageDeleteBulk ? nil : event.messageID
+        var changed = event.changedMentions
+        if event.mentioned == nil, let id, id.rawValue > 0, activity.hasNoMentions(after: MessageID(id.rawValue - 1)) {
+            // It had none, so the change is what it has now.
+            changed = Mentioned(message: event.json)
+            if event.kind == .messageUpdate { changed.author = nil }
+        }
+        if event.kind == .messageDelete { activity.deleted(id) }
+        if event.kind == .messageUpdate, !changed.isEmpty { activity.mentionsChanged(in: id) }
+        let own = changed.author.map { index.sessions(of: [$0]) } ?? []
+        var readers = RunReaders(EventRun([event]))
+        for guild in own + index.sessions(mentionedBy: changed, in: event.audience) {
+            guard guild.subscription.flatMap({ readers.version(for: $0) }) != nil else { continue }
+            recount(activity.id, after: event, for: guild)
+        }
+    }
+
+    private func recount(_ channel: ChannelID, after event: StreamEvent, for guild: WatchedGuild) {
+        // One's own message that is retracted was no ack.
+        if event.kind == .messageDelete, event.mentioned?.author == guild.subscription?.subscriber.userID,
+            guild.list.marks[channel] == event.messageID
+        {
+            guild.list.marks[channel] = nil
+        }
+        recounts.request(event.head(in: channel), for: guild)
+    }
+
+    /// Follows the members' own GUILD_MEMBER_UPDATE, for their roles.
+    func follow(_ event: StreamEvent, for guild: WatchedGuild) {
+        guard event.kind == .guildMemberUpdate, event.subject == guild.subscription?.subscriber.userID,
+            let roles = event.json["roles"]?.arrayValue
+        else { return }
+        guild.index.update(guild) { guild.roles = roles.compactMap(\.snowflakeValue) }
+    }
+
+    /// Decides as `deliver` does, for a session in the event's audience that is not live yet.
+    /// - Returns: the event, CHANNEL_UNREAD in its place, or nothing.
+    func filter(_ event: StreamEvent, for guild: WatchedGuild) -> StreamEvent? {
+        let user = guild.subscription?.subscriber.userID
+        switch event.topic {
+        case .other:
+            if event.mayEndThreadAccess { guild.dropUnsafeRecounts() }
+            return event
+        case .member:
+            follow(event, for: guild)
+            let hearsCrowd = guild.subscription?.subscriber.hearsCrowd(of: .guild(guild.id)) == true
+            return event.subject == user || guild.hearsMembers || hearsCrowd ? event : nil
+        case .channel(let channel):
+            let isWatched = guild.list.channels.contains(channel)
+            switch event.kind {
+            case .messageCreate:
+                guard let message = NewMessage(event, in: channel, of: guild.id) else { break }
+                let isConcerned = message.mentioned.author == user || guild.isMentioned(by: message.mentioned)
+                if isConcerned { count(message, for: guild) }
+                let isRead = guild.list.hasRead(message.id, in: channel)
+                let isShown = guild.shownUnread[channel].map { $0 < message.id } ?? false
+                if !isRead { guild.shownUnread[channel] = MessageID(0) }
+                if isWatched || isConcerned || guild.list.rules[guild.id]?.notifies(in: message.places) == true {
+                    return event
+                }
+                return isRead || isShown ? nil : .unread(message.id, in: channel, of: guild.id)
+            case .messageUpdate, .messageDelete, .messageDeleteBulk:
+                let changed = event.changedMentions
+                if changed.author == user || guild.isMentioned(by: changed) {
+                    recount(channel, after: event, for: guild)
+                }
+            default: break
+            }
+            return isWatched ? event : nil
+        }
+    }
+}
+
+/// What routing needs of a MESSAGE_CREATE.
+private struct NewMessage {
+    let id: MessageID
+    let mentioned: Mentioned
+    let head: ChannelHead
+    private let parent: ChannelID?
+    private let guildID: GuildID
+
+    init?(_ event: StreamEvent, in channel: ChannelID, of guildID: GuildID) {
+        guard let id = event.messageID else { return nil }
+        self.id = id
+        self.guildID = guildID
+        mentioned = event.mentioned ?? Mentioned(message: event.json)
+        head = event.head(in: channel)
+        parent = event.audience.channel
+    }
+
+    /// As in `NotificationRule.notifies`.
+    var places: [Snowflake?] { [head.channelID, parent, mentioned.category, guildID] }
+}
+
+extension StreamEvent {
+    /// The mentions that an edit or a deletion changes. If its owner did not say, they may be anybody's.
+    fileprivate var changedMentions: Mentioned { mentioned ?? Mentioned(everyone: true) }
+
+    /// Whether its readers may have lost a private thread.
+    var mayEndThreadAccess: Bool { (kind == .threadDelete || kind == .threadListSync) && audience.users != nil }
+}

@@ -1,0 +1,214 @@
+import FluxCore
+
+/// One loop's watching sessions (protocol 10.7): their lists, and what their users read. `WatchRouter+Delivery` routes a channel's events.
+///
+/// Part of `SubscriptionRegistry`, and like it without I/O. Confined to its loop.
+package final class WatchRouter {
+    package let recounts = RecountQueue()
+    /// The lists that name a channel, whether or not their sessions may view it. A list without guilds is not here.
+    private(set) var watchers: [ChannelID: [WatchList]] = [:]
+    /// Counts the deliveries, for `WatchedGuild.lastDelivery`.
+    var lastDelivery: UInt64 = 0
+    /// How many times an event was handed to a subscriber here.
+    var deliveries: UInt64 = 0
+
+    // MARK: Subscriptions
+
+    func add(_ subscription: Subscription, of list: WatchList, to stream: StreamSubscribers) {
+        let index = stream.watchIndex ?? WatchIndex(stream: stream)
+        stream.watchIndex = index
+        index.count += 1
+        if list.guilds.isEmpty { link(list, to: list.channels) }
+        let guild = WatchedGuild(subscription, list: list, index: index)
+        list.guilds[guild.id] = guild
+        subscription.watched = guild
+    }
+
+    func remove(_ guild: WatchedGuild, from stream: StreamSubscribers) {
+        guild.index.remove(guild)
+        guild.index.count -= 1
+        if guild.index.count == 0 { stream.watchIndex = nil }
+        guild.subscription?.watched = nil
+        guild.subscription = nil
+        guild.list.guilds[guild.id] = nil
+        if guild.list.guilds.isEmpty { unlink(guild.list, from: guild.list.channels) }
+    }
+
+    /// A guild's snapshot is here. Call it just before `SubscriptionRegistry.becomeLive`.
+    package func open(_ guildID: GuildID, _ opening: WatchOpening, for list: WatchList) {
+        guard let guild = list.guilds[guildID] else { return }
+        (guild.roles, guild.isLarge) = (opening.roles, opening.isLarge)
+        (guild.joinedAt, guild.countedUpTo) = (opening.joinedAt, opening.countedUpTo)
+        let counted = opening.recounts.map(\.channelID) + guild.earlyAcks.map(\.channelID)
+        guard !counted.isEmpty || !guild.index.channels.isEmpty else { return }
+        let states = opening.readStates?()
+        // READY may have shown a mark that Postgres does not have yet.
+        for channel in counted {
+            if let id = states?[channel]?.messageID, id != MessageID(0) { list.mark(id, in: channel) }
+        }
+        for head in opening.recounts {
+            recounts.request(head, for: guild, shown: states.map { $0[head.channelID]?.mentionCount ?? 0 })
+        }
+        guard let states else { return }
+        // The client has a channel's newest id from the snapshot, or gets a later one. It may not have a thread at all, nor what
+        // another owner has shown.
+        for (id, activity) in guild.index.channels where activity.audience == .viewers(of: id) {
+            guard let newest = activity.newest, activity.head?.epoch == opening.epoch,
+                newest > list.marks[id] ?? states[id]?.messageID ?? guild.joinedAt
+            else { continue }
+            guild.shownUnread[id] = newest
+        }
+    }
+
+    /// Gives a session that has moved here its list back. Call it after subscribing, and before the streams go on.
+    package func restore(_ state: WatchState, into list: WatchList) {
+        replaceChannels(of: list, with: state.channels)
+        (list.rules, list.marks) = (state.rules, state.marks)
+        for guild in list.orderedGuilds {
+            guard let former = state.guilds[guild.id] else { continue }
+            (guild.roles, guild.isLarge) = (former.roles, former.isLarge)
+            (guild.joinedAt, guild.countedUpTo) = (former.joinedAt, former.countedUpTo)
+            for head in former.recounts {
+                recounts.request(head, for: guild, checksUnread: list.marks[head.channelID] != nil)
+            }
+        }
+    }
+
+    /// The subscription has its snapshot, so it knows which channels are its guild's.
+    func takeEarlyAcks(of guild: WatchedGuild) {
+        for ack in exchange(&guild.earlyAcks, with: []) where has(guild, ack.channelID) { read(ack, in: guild) }
+    }
+
+    /// The member's view has changed from `former`.
+    func accessChanged(of guild: WatchedGuild, from former: ChannelVisibility?, _ change: AccessChange) {
+        if !change.hidden.isEmpty { guild.dropUnsafeRecounts() }
+        guard !change.revealed.isEmpty else { return }
+        for activity in guild.index.channels.values {
+            guard let channel = activity.audience.channel, former?.contains(channel) != true, guild.mayView(channel)
+            else { continue }
+            activity.arm(guild)
+        }
+    }
+
+    /// The user has a new owner, and an ack may have been lost with the former one.
+    func forgetWhatWasTold(to list: WatchList) {
+        for guild in list.orderedGuilds where guild.isLive {
+            guild.index.remove(guild)
+            guild.index.add(guild)
+        }
+    }
+
+    // MARK: The list
+
+    /// Replaces a session's list (op 102). - Returns: the WATCH_ACK, which the caller dispatches at once.
+    package func watch(_ channels: [ChannelID], nonce: String?, for list: WatchList) -> StreamEvent {
+        let left = replaceChannels(of: list, with: channels)
+        var heads: [ChannelHead] = []
+        for guild in list.orderedGuilds {
+            for channel in left {
+                guild.shownUnread[channel] = nil
+                guard let activity = guild.index.channels[channel] else { continue }
+                activity.arm(guild)
+                // It may have acked before it had caught up.
+                if guild.isLive, let newest = activity.newest, list.marks[channel] ?? newest < newest,
+                    activity.isVisible(to: guild)
+                {
+                    guild.subscription?.subscriber.receive(.unread(newest, in: channel, of: guild.id))
+                }
+            }
+            guard guild.isLive, let subscription = guild.subscription else { continue }
+            if guild.isLarge { guild.index.stream.regroup(subscription) }
+            guard !guild.index.channels.isEmpty else { continue }
+            for channel in list.channels {
+                guard let activity = guild.index.channels[channel], activity.isVisible(to: guild) else { continue }
+                if let head = activity.head { heads.append(head) }
+            }
+        }
+        return .watching(heads, nonce: nonce)
+    }
+
+    /// - Returns: the channels that have left the list.
+    @discardableResult
+    private func replaceChannels(of list: WatchList, with channels: [ChannelID]) -> [ChannelID] {
+        let (old, new) = (list.channels, WatchList.distinct(channels))
+        let left = old.filter { !new.contains($0) }
+        list.channels = new
+        if !list.guilds.isEmpty {
+            unlink(list, from: left)
+            link(list, to: new.filter { !old.contains($0) })
+        }
+        return left
+    }
+
+    private func link(_ list: WatchList, to channels: [ChannelID]) {
+        for channel in channels { watchers[channel, default: []].append(list) }
+    }
+
+    private func unlink(_ list: WatchList, from channels: [ChannelID]) {
+        for channel in channels {
+            guard let position = watchers[channel]?.lastIndex(where: { $0 === list }) else { continue }
+            watchers[channel]?.remove(at: position)
+            if watchers[channel]?.isEmpty == true { watchers[channel] = nil }
+        }
+    }
+
+    // MARK: The user's own events
+
+    /// Follows an event that the session has just got from its user's stream.
+    func follow(_ event: StreamEvent, for list: WatchList) {
+        switch event.kind {
+        case .messageAck: if let ack = ReadAck(event.json) { acknowledged(ack, for: list) }
+        case .userGuildSettingsUpdate: setNotifications(event.json, for: list)
+        default: break
+        }
+    }
+
+    /// Takes in an entry of `user_guild_settings`.
+    package func setNotifications(_ settings: JSON, for list: WatchList) {
+        guard let id = settings["guild_id"]?.snowflakeValue else { return }
+        let change = { list.rules[id] = NotificationRule(settings) }
+        if let guild = list.guilds[id] { guild.index.update(guild, change) } else { change() }
+    }
+
+    /// The session has just got a MESSAGE_ACK.
+    package func acknowledged(_ ack: ReadAck, for list: WatchList) {
+        for guild in list.orderedGuilds {
+            if guild.isBuffering {
+                if guild.earlyAcks.count < WatchedGuild.earlyAckLimit { guild.earlyAcks.append(ack) }
+            } else if has(guild, ack.channelID) {
+                return read(ack, in: guild)
+            }
+        }
+        // Perhaps a thread whose first event has yet to reach this loop.
+        list.mark(ack.messageID, in: ack.channelID, isManual: ack.isManual)
+    }
+
+    /// An ack does not name its guild.
+    private func has(_ guild: WatchedGuild, _ channel: ChannelID) -> Bool {
+        guild.mayView(channel) || guild.index.channels[channel]?.isVisible(to: guild) == true
+    }
+
+    /// The client now takes the channel for read and has the ack's count. Both are wrong if newer messages have come.
+    private func read(_ ack: ReadAck, in guild: WatchedGuild) {
+        let (channel, list) = (ack.channelID, guild.list)
+        let mark = list.mark(ack.messageID, in: channel, isManual: ack.isManual)
+        let activity = guild.index.channels[channel]
+        // Until it is live, the session is elsewhere in the stream than the loop.
+        let newest = guild.isLive ? activity?.newest : nil
+        if !list.channels.contains(channel), let activity {
+            if let newest, newest > mark {
+                guild.subscription?.subscriber.receive(.unread(newest, in: channel, of: guild.id))
+            } else {
+                activity.arm(guild)
+            }
+        }
+        let isNewestKnown = newest != nil
+        if isNewestKnown, ack.mentionCount == 0, activity?.hasNoMentions(after: mark) == true {
+            guild.recounts[channel] = nil
+        } else {
+            recounts.request(
+                activity?.head ?? .start(of: channel), for: guild, shown: ack.mentionCount,
+                checksUnread: !isNewestKnown)
+        }
+    }
+}

@@ -1,0 +1,172 @@
+import FluxCluster
+import FluxCommands
+import FluxCore
+import FluxStore
+import Testing
+
+@testable import FluxRealtime
+
+/// The races of watched channels, which real nodes show only by chance (protocol 10.7).
+@Suite struct WatchRouterTests {
+    private final class Watcher: StreamSubscriber {
+        let userID: UserID
+        let watchList: WatchList?
+        private var received: [String] = []
+
+        init(_ id: UInt64) { (userID, watchList) = (UserID(id), WatchList([])) }
+
+        func receive(_ event: StreamEvent) {
+            let number = event.json["mention_count"]?.intValue.map(String.init)
+            let id = event.json["last_message_id"]?.snowflakeValue ?? event.messageID
+            received.append("\(event.kind) \(number ?? id?.description ?? "")")
+        }
+        func subscriptionEnded(_ key: StreamKey, isInDoubt: Bool) {}
+        func perform(_ control: StreamControl) {}
+        func subscriptionBroken(_ key: StreamKey) {}
+
+        func take() -> [String] { exchange(&received, with: []) }
+    }
+
+    private let registry = SubscriptionRegistry()
+    private let key = StreamKey.guild(GuildID(7))
+    private let channel = ChannelID(70)
+    private var recounts: RecountQueue { registry.watching.recounts }
+
+    private func join(_ id: UInt64, _ opening: WatchOpening = WatchOpening(roles: [], isLarge: false)) throws -> Watcher
+    {
+        let watcher = Watcher(id)
+        let (subscription, _) = registry.register(watcher, to: key)
+        registry.watching.open(key.id, opening, for: try #require(watcher.watchList))
+        registry.becomeLive(subscription, at: .none, visibility: ChannelVisibility([channel]))
+        return watcher
+    }
+
+    /// The event with this seq. A new message has its seq as its id.
+    private func publish(
+        _ kind: EventKind, _ seq: UInt64, about id: UInt64? = nil, _ mentioned: Mentioned? = Mentioned(),
+        body: String = ""
+    ) {
+        let head = ChannelHead(channelID: channel, sequence: Int64(seq), epoch: 1)
+        registry.deliver(
+            StreamEvent(
+                position: StreamPosition(epoch: 1, number: seq), kind: kind, body: Array(body.utf8),
+                audience: .viewers(of: channel), mark: .log(head, kind, messageID: MessageID(id ?? seq)),
+                mentioned: mentioned), of: key)
+    }
+
+    private func ack(_ id: UInt64, _ watcher: Watcher) throws {
+        registry.watching.acknowledged(
+            ReadAck(channelID: channel, messageID: MessageID(id)), for: try #require(watcher.watchList))
+    }
+
+    private func answer(_ batch: [RecountQueue.Question], _ count: Int, upTo seq: UInt64) {
+        let head = LogHead(seq: Int64(seq), epoch: 1, lastMessageID: MessageID(seq))
+        _ = recounts.finish(batch, with: batch.map { _ in MentionCount(count: count, head: head) })
+    }
+
+    @Test func aMessageVisitsNobodyWhoKnowsThatItsChannelIsUnread() throws {
+        let watchers = try (1...1_000).map { try join($0) }
+        for seq: UInt64 in 1...100 { publish(.messageCreate, seq) }
+        #expect(registry.deliveries == 1_000 && watchers.allSatisfy { $0.take() == ["channelUnread 1"] })
+    }
+
+    @Test func whatReadyShowedAsUnreadIsNotAnnounced() throws {
+        _ = try join(1)
+        publish(.messageCreate, 5)
+        let watchers = try [4, 5].map { (read: UInt64) in
+            var opening = WatchOpening(roles: [], isLarge: false)
+            opening.epoch = 1
+            opening.readStates = { [channel: ReadAck(channelID: channel, messageID: MessageID(read))] }
+            return try join(read, opening)
+        }
+        publish(.messageCreate, 6)
+        #expect(watchers.map { $0.take() } == [[], ["channelUnread 6"]])
+    }
+
+    @Test func anAckThatOvertakesItsMessageDoesNotHideTheNextOne() throws {
+        let watcher = try join(1)
+        try ack(2, watcher)
+        for seq: UInt64 in 1...4 { publish(.messageCreate, seq) }
+        #expect(watcher.take() == ["channelUnread 3"])
+    }
+
+    @Test func anAckOnALoopThatHasSeenNoMessageIsCheckedInPostgres() throws {
+        let watcher = try join(1)
+        try ack(2, watcher)
+        let batch = recounts.take()
+        #expect(batch.map(\.question.readUpTo) == [MessageID(2)])
+        answer(batch, 0, upTo: 3)
+        #expect(watcher.take() == ["channelUnread 3"])
+    }
+
+    @Test func aCountHoldsOnlyIfPostgresAndTheSessionAgreeOnWhatItIncludes() throws {
+        let (watcher, bystander) = (try join(1), try join(2))
+        let mention = Mentioned(users: [watcher.userID])
+        publish(.messageCreate, 1, mention)
+        publish(.messageDelete, 2, about: 1, mention)
+        answer(recounts.take(), 1, upTo: 1)
+        let overtaken = recounts.take()
+        publish(.messageCreate, 3, mention)
+        answer(overtaken, 0, upTo: 2)
+        #expect(watcher.take() == ["messageCreate 1", "messageCreate 3"])
+        // Postgres is ahead, so the client counts message 4 twice.
+        answer(recounts.take(), 2, upTo: 4)
+        publish(.messageCreate, 4, mention)
+        _ = recounts.finish(recounts.take(), with: nil)
+        answer(recounts.take(), 2, upTo: 4)
+        #expect(watcher.take() == ["mentionsUpdate 2", "messageCreate 4", "mentionsUpdate 2"])
+        #expect(recounts.take().isEmpty && bystander.take() == ["channelUnread 1"])
+    }
+
+    @Test func aCountIsDroppedWithTheAccess() throws {
+        let watcher = try join(1)
+        publish(.messageDelete, 2, about: 1, Mentioned(everyone: true))
+        let batch = recounts.take()
+        let change = AccessChange(
+            userID: watcher.userID, visibility: ChannelVisibility([]), revealed: [],
+            hidden: [StreamEvent(kind: .channelDelete, body: [])])
+        registry.deliver(
+            StreamEvent(kind: .channelUpdate, body: [], audience: .nobody, control: .access([change])), of: key)
+        answer(batch, 5, upTo: 2)
+        #expect(batch.count == 1 && watcher.take() == ["channelDelete "])
+    }
+
+    @Test func anOlderOwnersEventsAreReadOrRecountedForAll() throws {
+        let watchers = [try join(1), try join(2, WatchOpening(roles: [RoleID(9)], isLarge: false))]
+        publish(.messageCreate, 1, nil, body: #"{"author":{"id":"3"},"mentions":[],"mention_roles":["9"]}"#)
+        publish(.messageCreate, 2, nil, body: #"{"author":{"id":"3"},"mentions":[],"mention_roles":[]}"#)
+        #expect(watchers.map { $0.take() } == [["channelUnread 1"], ["messageCreate 1"]])
+        publish(.messageDelete, 3, about: 2, nil)
+        #expect(recounts.take().isEmpty)
+        publish(.messageDelete, 4, about: 1, nil)
+        #expect(recounts.take().count == 2)
+    }
+
+    @Test func aRecountInFlightMovesWithItsSession() throws {
+        let watcher = try join(1, WatchOpening(roles: [RoleID(9)], isLarge: true))
+        let list = try #require(watcher.watchList)
+        _ = registry.watching.watch([ChannelID(71)], nonce: nil, for: list)
+        registry.watching.setNotifications(["guild_id": "7", "message_notifications": 0], for: list)
+        try ack(1, watcher)
+        #expect(recounts.take().count == 1)
+        var writer = WireWriter(version: .current)
+        writer.value(list.state)
+        var reader = WireReader(writer.bytes, version: .current)
+
+        let (target, moved) = (SubscriptionRegistry(), Watcher(1))
+        _ = target.register(moved, to: key)
+        target.watching.restore(try reader.value(), into: try #require(moved.watchList))
+        #expect(moved.watchList?.state == list.state && list.rules.count == 1)
+        #expect(target.watching.recounts.take().map(\.question.readUpTo) == [MessageID(1)])
+    }
+
+    @Test func anOlderNodeIsNotGivenASessionThatWatches() {
+        var request = IdentifyRequest(intents: .all, largeThreshold: 50, shard: nil, presence: nil)
+        request.watch = []
+        var writer = WireWriter(version: WireVersion(rawValue: 6))
+        writer.value(
+            SessionDescription(
+                identity: .init(userID: UserID(1), isBot: false, loginID: nil), request: request, streams: []))
+        #expect(!writer.isReadable)
+    }
+}
