@@ -57,11 +57,11 @@ import Testing
         #expect(state.admit(opcode: opcode, at: start) == .close(.unknownOpcode))
     }
 
-    @Test(arguments: [14]) func someOpcodesAreIgnored(opcode: Int) {
+    @Test func aRangeOfMembersIsIgnoredWithoutASession() {
         var state = opened()
-        #expect(state.admit(opcode: opcode, at: start) == .ignore)
+        #expect(state.admit(opcode: 14, at: start) == .ignore)
         state = attached()
-        #expect(state.admit(opcode: opcode, at: start) == .ignore)
+        #expect(state.admit(opcode: 14, at: start) == .perform(.lazyRequest))
     }
 
     @Test func afterInvalidSessionThereIsAnotherChance() {

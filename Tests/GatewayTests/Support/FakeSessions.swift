@@ -135,6 +135,8 @@ final class FakeSession: SessionHandle {
 
     func updateVoiceState(_ body: JSON) -> Bool { true }
 
+    func followMemberList(_ body: JSON?) -> Bool { true }
+
     func requestSounds(_ body: JSON) -> Bool { true }
 
     func requestChannelInfo(_ body: JSON) -> Bool { true }

@@ -303,6 +303,12 @@ import Testing
                         channelID: ChannelID(4), kind: .messageDelete, body: [1], head: DirectHead(), isLogged: true)
                 ], head: DirectHead(lastSequence: 4, epoch: 1), epoch: 2, isComplete: true, isTruncated: false))
         add(MemberChunks(bodies: [[1], [2, 3]]))
+        if let range = MemberListRange(guildID: GuildID(9), channelID: ChannelID(4), first: 100, last: 199) {
+            add(MemberListRequest(range: range, knownDigest: -5))
+        }
+        add(
+            MemberListPage(
+                memberCount: 3, groups: [1], digest: 7, rows: [.init(userID: UserID(8), member: [2], presence: [])]))
         let members = MemberRequest(
             guildID: GuildID(9), query: "q", limit: 5, userIDs: [], wantsPresences: true, nonce: "n")
         add(

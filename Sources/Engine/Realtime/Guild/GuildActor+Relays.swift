@@ -11,7 +11,8 @@ extension GuildActor {
         // A new relay has no listeners yet that it could name.
         if request.position != nil {
             home.setWatchers(request.listeners, on: request.node)
-            learnPresences(of: request.listeners)
+            if request.hearsPresences { home.presenceBacklog.isHeard = true }
+            home.presenceQuestions.ask(request.listeners)
         }
         guard home.succession.succeeds(request.position) else {
             return respond(welcome(request, home.continuation(after: request.position)))

@@ -289,6 +289,7 @@ distributed actor GuildActor: KeyedActor {
         let position = home.publisher.position
         guard let opening = home.state?.opening(request, at: position) else { throw APIError.unknownGuild }
         home.watch(request.userID, on: request.node)
+        if request.wantsPresences, !opening.hasLazyMembers { home.presenceBacklog.isHeard = true }
         return opening
     }
 
@@ -296,17 +297,12 @@ distributed actor GuildActor: KeyedActor {
 
     func unwatch(_ userID: UserID, on node: NodeID) { home.unwatch(userID, on: node) }
 
-    /// A member's presence changed. It goes only where somebody listens.
-    func receive(_ presence: Presence) {
-        guard let event = home.state?.apply(presence), loop.relays.hasSubscribers(home.publisher.key) else { return }
-        home.publish(event)
-    }
-
     /// Op 8: members of the guild, for one session.
     func chunk(_ question: MemberChunkRequest) throws(APIError) -> MemberChunk {
         guard home.state?.isMember(question.asker) == true, let chunk = home.state?.chunk(question) else {
             throw .missingAccess
         }
+        if question.request.wantsOnline { home.presenceBacklog.isHeard = true }
         return chunk
     }
 

@@ -12,6 +12,9 @@ enum GuildCalls {
     /// A session wants a chunk of the guild's members.
     static let members = ActorCall<GuildActor, MemberChunkRequest, MemberChunk>(
         number: 15, isIdempotent: true, since: WireVersion(rawValue: 2))
+    /// A loop wants a range of the member list.
+    static let memberList = ActorCall<GuildActor, MemberListRequest, MemberListPage>(
+        number: 16, isIdempotent: true, since: WireVersion(rawValue: 7))
     /// A member's presence changed.
     static let presence = ActorCall<GuildActor, MemberPresence, Nothing>(number: 11, isIdempotent: true)
     /// Something waits in the outbox; answered when it has been looked at.
@@ -34,8 +37,9 @@ enum GuildCalls {
         system.register(members) { guild, question, respond in
             do throws(APIError) { respond(try guild.chunk(question)) } catch { respond.refuse(error) }
         }
+        system.register(memberList) { guild, request, respond in guild.home.memberList(request, respond) }
         system.register(presence) { guild, presence, respond in
-            guild.receive(presence.presence)
+            guild.home.receive(presence.presence)
             respond(Nothing())
         }
         system.register(errand) { channel, errand, respond in

@@ -18,19 +18,32 @@ final class GuildHome: Conversation, @unchecked Sendable {
     let succession: StreamSuccession
     /// Counts the changes of the guild that were committed; stored with them.
     private(set) var version: UInt64
+    /// Where the stream stood after the last of them, or when this owner began.
+    private(set) var changedAt: StreamPosition
     private(set) var watchers: GuildWatchers
     /// Whether a look for idle threads is scheduled.
     var isWatchingThreads = false
+    /// Whether the member list was asked for since the last look at its expiry.
+    var wasMemberListRead = false
+    /// They wait while the members are sorted. `CallLimits.runningPerActor` bounds them.
+    var memberListRequests: [(MemberListRequest, Responder<MemberListPage>)] = []
+    var presenceBacklog: PresenceBacklog
+    var isBacklogScheduled = false
+    /// Whether a presence has joined the backlog since the stream last said so.
+    var hasUnpublishedPresence = false
+    private(set) lazy var presenceQuestions = PresenceQuestions(of: self)
     private lazy var ownCommands = OwnCommands(of: guildID, services: loop.services)
 
     init(guildID: GuildID, epoch: Epoch, state: GuildState?, version: UInt64, loop: RealtimeLoop) {
         self.guildID = guildID
         self.version = version
         watchers = GuildWatchers()
+        presenceBacklog = PresenceBacklog(at: loop.now)
         self.epoch = epoch
         self.state = state
         self.loop = loop
         publisher = loop.beginStream(.guild(guildID), epoch: epoch)
+        changedAt = publisher.position
         succession = StreamSuccession(
             epoch: epoch, start: publisher.position,
             inherited: RelayView(heads: state?.heads ?? [], version: version))
@@ -77,6 +90,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
         var events = state?.apply(plan.changes, at: .now(), listens: watchers.contains) ?? []
         events += state?.threadSyncs(since: sights) ?? []
         for event in events + plan.events { publish(event, .version(version)) }
+        changedAt = publisher.position
         for change in plan.changes {
             if case .memberRemoved(let userID) = change { watchers.forget(userID) }
         }

@@ -71,9 +71,7 @@ extension GuildState {
 extension GuildState {
     mutating func accessClass(_ key: AccessKey) -> AccessClass {
         if let known = classes[key] { return known }
-        let base = PermissionComputation.base(
-            isOwner: key.individual == guild.ownerID, everyone: roles[guild.id]?.permissions ?? [],
-            roles: key.roles.compactMap { roles[$0]?.permissions })
+        let base = basePermissions(of: key)
         var permissions: [Permissions] = []
         permissions.reserveCapacity(slots.count)
         var visible = VisibleChannels()
@@ -89,6 +87,17 @@ extension GuildState {
             base: base, permissions: permissions, visible: visible, visibility: shared(visible))
         classes[key] = computed
         return computed
+    }
+
+    /// A class's permissions in one channel, without computing those in all others.
+    func permissions(of key: AccessKey, under overwrites: [Overwrite]) -> Permissions {
+        compute(key, basePermissions(of: key), under: overwrites)
+    }
+
+    private func basePermissions(of key: AccessKey) -> Permissions {
+        PermissionComputation.base(
+            isOwner: key.individual == guild.ownerID, everyone: roles[guild.id]?.permissions ?? [],
+            roles: key.roles.compactMap { roles[$0]?.permissions })
     }
 
     private func compute(_ key: AccessKey, _ base: Permissions, under overwrites: [Overwrite]) -> Permissions {

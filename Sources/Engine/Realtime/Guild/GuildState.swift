@@ -60,6 +60,8 @@ package struct GuildState {
     private(set) var childCounts: [ChannelID: Int] = [:]
     /// Parts of GUILD_CREATE that are encoded already.
     var bodies = GuildBodyCache()
+    /// Kept while somebody looks at the member list.
+    var memberOrder: MemberOrder?
 
     /// The guild as it was loaded.
     package init(_ loaded: LoadedGuild, invites: [Invite], bans: [Ban]) {
@@ -141,6 +143,7 @@ extension GuildState {
     mutating func setGuild(_ guild: Guild) {
         self.guild = guild
         bodies.forgetGuild()
+        memberOrder?.haveRolesChanged = true
     }
 
     mutating func markDeleted() { isDeleted = true }
@@ -148,16 +151,19 @@ extension GuildState {
     mutating func setRole(_ role: Role) {
         roles[role.id] = role
         bodies.forgetGuild()
+        memberOrder?.haveRolesChanged = true
     }
 
     mutating func setPosition(_ position: Int, of roleID: RoleID) {
         roles[roleID]?.position = position
         bodies.forgetGuild()
+        memberOrder?.haveRolesChanged = true
     }
 
     mutating func removeRole(_ id: RoleID) {
         roles[id] = nil
         bodies.forgetGuild()
+        memberOrder?.haveRolesChanged = true
     }
 
     /// A channel comes; its members' overwrites are counted.
@@ -211,20 +217,26 @@ extension GuildState {
         members[member.userID] = MemberEntry(member: member, user: user, access: accessKey(of: member))
         absentTimeOuts[member.userID] = nil
         if user.isBot { botIDs.insert(user.id) }
+        memberOrder?.changed.insert(user.id)
     }
 
     mutating func replace(_ member: Member) {
         let access = accessKey(of: member)
         members[member.userID]?.member = member
         members[member.userID]?.access = access
+        memberOrder?.changed.insert(member.userID)
     }
 
-    mutating func replaceUser(_ user: User) { members[user.id]?.user = user }
+    mutating func replaceUser(_ user: User) {
+        members[user.id]?.user = user
+        memberOrder?.changed.insert(user.id)
+    }
 
     mutating func refreshAccess(of userID: UserID) {
         guard let member = members[userID]?.member else { return }
         let access = accessKey(of: member)
         members[userID]?.access = access
+        memberOrder?.changed.insert(userID)
     }
 
     mutating func removeMember(_ userID: UserID) {
@@ -286,6 +298,7 @@ extension GuildState {
     mutating func setPresence(_ presence: Presence) {
         presences[presence.userID] = presence.status.shown == .offline ? nil : presence
         bodies.forgetPresence(presence.userID)
+        memberOrder?.changed.insert(presence.userID)
     }
 
     private mutating func countChild(_ channel: Channel, by step: Int) {

@@ -36,6 +36,7 @@ final class RealtimeLoop: @unchecked Sendable {
     private(set) lazy var sentMarks = SentMarks(loop: self)
     private(set) lazy var rollCall = RollCall(loop: self)
     private(set) lazy var voice = LoopVoice(loop: self)
+    private(set) lazy var memberLists = LoopMemberLists(loop: self)
     /// The streams whose owner lives on this loop, and where each stands.
     private var positions: [StreamKey: StreamPosition] = [:]
     /// The users whose actor is active on this loop.
@@ -319,6 +320,7 @@ final class RealtimeLoop: @unchecked Sendable {
         relays.sweep(at: now, mayDeliver: services.links.mayDeliver)
         rollCall.sweep()
         voice.tick()
+        memberLists.tick()
         tellOfMovedSlots()
         gate.expire(at: now)
         gate.open()

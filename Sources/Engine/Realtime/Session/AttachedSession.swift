@@ -5,6 +5,8 @@ final class AttachedSession: SessionHandle {
     private let key: SessionKey
     /// The session, while this connection holds it. It is ended by hand: a weak reference would slow every delivery.
     private var held: Session?
+    /// The rows of the member list that this connection follows.
+    private var memberList: MemberListRange?
 
     init(_ session: Session) {
         key = session.key
@@ -13,7 +15,10 @@ final class AttachedSession: SessionHandle {
 
     var identifier: String { key.description }
 
-    func end() { held = nil }
+    func end() {
+        follow(nil)
+        held = nil
+    }
 
     func heartbeat(acknowledged: UInt64?) {
         if let acknowledged { held?.acknowledge(acknowledged) }
@@ -38,6 +43,20 @@ final class AttachedSession: SessionHandle {
             session.loop.sessions.letGoOfClient(of: session, with: .rateLimited)
         }
         return true
+    }
+
+    func followMemberList(_ body: JSON?) -> Bool {
+        guard held?.watchList != nil else { return true }
+        let range = body.flatMap(MemberListRange.init(json:))
+        guard range != nil || body?["range"] == JSON.null else { return false }
+        follow(range)
+        return true
+    }
+
+    private func follow(_ range: MemberListRange?) {
+        guard let session = held else { return }
+        if let former = exchange(&memberList, with: range) { session.loop.memberLists.remove(session, from: former) }
+        if let range { session.loop.memberLists.add(session, to: range) }
     }
 
     func requestSounds(_ body: JSON) -> Bool { answer(InfoRequest(sounds: body)) }

@@ -21,3 +21,10 @@ extension LazyMembers: WireCodable {
         self.init(guilds: Set(try reader.list(of: GuildID.self)), shown: try reader.optional())
     }
 }
+
+extension Session {
+    /// Whether the session gets a guild's PRESENCE_UPDATE, or may once the guild is open.
+    func hearsPresences(of guildID: GuildID) -> Bool {
+        hearsCrowd(of: .guild(guildID)) && (!identity.isBot || request.intents.contains(.guildPresences))
+    }
+}

@@ -19,6 +19,10 @@ public protocol SessionHandle: AnyObject {
     /// - Returns: false if `d` is no request for members (close 4002).
     func requestMembers(_ body: JSON) -> Bool
 
+    /// Op 14 with its `d`, or nil if that cannot be read (protocol 10.8). A session without `watch` ignores it.
+    /// - Returns: false if `d` is no range (close 4002).
+    func followMemberList(_ body: JSON?) -> Bool
+
     /// Op 31 with its `d`. - Returns: false if `d` is no list of guilds (close 4002).
     func requestSounds(_ body: JSON) -> Bool
 

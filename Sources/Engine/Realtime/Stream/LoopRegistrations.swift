@@ -9,6 +9,12 @@ final class LoopRegistrations {
     /// How often the queue is looked at while streams wait.
     private static let retryInterval: TimeAmount = .milliseconds(100)
 
+    /// The sessions of this node that listen to a stream.
+    private struct Listeners {
+        var users: [UserID] = []
+        var hearPresences = false
+    }
+
     private unowned let loop: RealtimeLoop
     private let services: RealtimeServices
     private var queue = RegistrationQueue(places: 32, timeout: 250)
@@ -23,7 +29,7 @@ final class LoopRegistrations {
     func register(_ relay: Relay, of key: StreamKey) {
         guard relay.position != nil else {
             // Nobody has been shown anything by a new relay. The session that made it has had its turn in `OpeningQueue`.
-            return ask(key, relay.registration, nil, relay.view, listeners: [])
+            return ask(key, relay.registration, nil, relay.view, listeners: Listeners())
         }
         queue.enqueue(key)
         askNext()
@@ -62,11 +68,12 @@ final class LoopRegistrations {
     }
 
     private func ask(
-        _ key: StreamKey, _ registration: UInt64, _ position: StreamPosition?, _ view: RelayView, listeners: [UserID]
+        _ key: StreamKey, _ registration: UInt64, _ position: StreamPosition?, _ view: RelayView, listeners: Listeners
     ) {
-        let request = RelayRegistration(
+        var request = RelayRegistration(
             node: services.system.identity.id, number: registration, position: position, view: view,
-            listeners: listeners)
+            listeners: listeners.users)
+        request.hearsPresences = listeners.hearPresences
         let (services, asked) = (services, loop.now)
         let finished: @Sendable (Result<RelayWelcome, CallError>) -> Void = { result in
             guard let loop = RealtimeLoop.current else { return }
@@ -108,19 +115,23 @@ final class LoopRegistrations {
 
     /// Asks the loops whose sessions listen to the stream, and calls back on this loop.
     private func gatherListeners(
-        of key: StreamKey, loops: UInt64, _ completion: @escaping @Sendable (RealtimeLoop, [UserID]) -> Void
+        of key: StreamKey, loops: UInt64, _ completion: @escaping @Sendable (RealtimeLoop, Listeners) -> Void
     ) {
         let (services, home) = (services, loop.index)
         let asked = (0..<services.mesh.count).filter { loops & (1 << UInt64($0)) != 0 }
-        guard !asked.isEmpty else { return completion(loop, []) }
-        let gathered = LoopConfined((remaining: asked.count, users: [UserID]()))
+        guard !asked.isEmpty else { return completion(loop, Listeners()) }
+        let gathered = LoopConfined((remaining: asked.count, listeners: Listeners()))
         for loop in asked {
             services.run(on: loop) { loop in
                 let users = loop.registry.users(of: key)
+                let hearPresences = loop.registry.subscribers(of: key).contains {
+                    ($0 as? Session)?.hearsPresences(of: key.id) ?? true
+                }
                 services.run(on: home) { home in
-                    gathered.value.users += users
+                    gathered.value.listeners.users += users
+                    if hearPresences { gathered.value.listeners.hearPresences = true }
                     gathered.value.remaining -= 1
-                    if gathered.value.remaining == 0 { completion(home, gathered.value.users) }
+                    if gathered.value.remaining == 0 { completion(home, gathered.value.listeners) }
                 }
             }
         }

@@ -74,7 +74,8 @@ struct GatewayConnectionState: Sendable {
             .messageSend, .watch:
             return admitToSession(opcode)
         case .lazyRequest:
-            return .ignore
+            // Only the session knows whether it means anything, and for most it does not.
+            return phase == .attached ? .perform(opcode) : .ignore
         case .dispatch, .reconnect, .invalidSession, .hello, .heartbeatAcknowledgement, .messageSendAcknowledgement:
             return .close(.unknownOpcode)
         }

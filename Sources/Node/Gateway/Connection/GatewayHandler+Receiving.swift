@@ -70,6 +70,10 @@ extension GatewayHandler {
             close(WebSocketCloseCode(code))
         case .perform(.heartbeat):
             heartbeat(payload, envelope)
+        case .perform(.lazyRequest):
+            if session?.followMemberList(Self.body(payload, envelope)) == false {
+                close(WebSocketCloseCode(.undecodable))
+            }
         case .perform(let opcode):
             guard let body = Self.body(payload, envelope) else {
                 close(WebSocketCloseCode(.undecodable))

@@ -309,10 +309,11 @@ EXEMPT = {
     "It is for the server's administrators; test_access.py tries every such route without that right.": "/admin/*",
     "Flux lacks the feature, so the response is always empty.": """
         /sticker-packs/{pack} /applications/{application}/entitlements /applications/{application}/skus
-        /applications/{application}/role-connections/metadata /soundboard-default-sounds /sticker-packs /voice/regions op:14""",
+        /applications/{application}/role-connections/metadata /soundboard-default-sounds /sticker-packs /voice/regions""",
     "It answers the caller's own request, which has an entry.": """
         INTERACTION_CREATE INTERACTION_SUCCESS INTERACTION_FAILURE INTERACTION_MODAL_CREATE APPLICATION_COMMAND_AUTOCOMPLETE_RESPONSE
         VOICE_REFUSAL op:101""",
+    "It needs a session with `watch`; test_member_list.py tries it as a stranger and after losses.": "op:14 MEMBER_LIST_UPDATE",
     "It keeps the connection and carries no data of its own.": "op:0 op:1 op:7 op:9 op:10 op:11",
     "test_access.py opens and resumes a session after each loss.": "op:2 op:6 READY RESUMED",
     "It needs a session that watches channels; test_watch.py tries it after each loss.": "op:102 WATCH_ACK CHANNEL_UNREAD MENTIONS_UPDATE",

@@ -237,7 +237,7 @@ class Opcode:
             return closing.enter_context(connect(url, proxy=None, max_size=None, max_queue=None, open_timeout=TIMEOUT))
         person = Client(node.url, world.owner.token)
         person.id = world.owner.id
-        talker = Talker(person, world.guild)
+        talker = Talker(person, world.guild, watch=[] if self.name == "lazyRequest" else None)
         closing.callback(talker.socket.close)
         return closing.enter_context(VoiceSocket(talker.join(world.room), node).admitted().socket) if self.is_voice else talker.socket
 

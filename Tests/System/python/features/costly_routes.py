@@ -376,7 +376,8 @@ GATEWAY = {
     "requestGuildMembers": (8, lambda w: {"guild_id": w.guild, "query": "p", "limit": 1, "user_ids": [w.user]}),
     "messageSend": (100, lambda w: {"channel_id": w.channel, "nonce": fresh(), **MESSAGE}),
     "watch": (102, lambda w: {"channels": [w.channel], "nonce": "n"}),
-    "heartbeat": (1, None), "lazyRequest": (14, None),
+    "heartbeat": (1, None),
+    "lazyRequest": (14, lambda w: {"guild_id": w.guild, "channel_id": w.channel, "range": [0, 199]}),
     "soundboardRequest": (31, lambda w: {"guild_ids": [w.guild]}),
     "channelInfoRequest": (43, lambda w: {"guild_id": w.guild, "fields": ["status"]}),
 }

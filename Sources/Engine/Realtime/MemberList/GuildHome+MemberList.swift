@@ -1,0 +1,43 @@
+import FluxCluster
+import FluxCore
+import NIOCore
+
+extension GuildHome {
+    /// How many members are placed before the loop gets on with other work: some milliseconds.
+    private static let placedInOneTurn = 2_000
+    /// How long the members stay sorted after the last request, at least.
+    private static let memberOrderLifetime = TimeAmount.milliseconds(3 * Int64(LoopMemberLists.keepAlive))
+
+    /// Answers a loop, which checks its sessions' access itself.
+    func memberList(_ request: MemberListRequest, _ respond: Responder<MemberListPage>) {
+        guard state != nil else { return respond.refuse(APIError.unknownGuild) }
+        // The loop asks again, and its clients keep their rows meanwhile.
+        guard !presenceQuestions.isLearning else { return respond.refuse(APIError.notCommitted) }
+        if state?.memberOrder == nil { expireMemberOrder() }
+        wasMemberListRead = true
+        memberListRequests.append((request, respond))
+        if memberListRequests.count == 1 { answerMemberLists() }
+    }
+
+    private func answerMemberLists() {
+        guard state?.placeMembers(limit: Self.placedInOneTurn, seed: .random(in: 0 ... .max)) == true else {
+            loop.executor.eventLoop.scheduleTask(in: .milliseconds(1)) { [weak self] in self?.answerMemberLists() }
+            return
+        }
+        for (request, respond) in exchange(&memberListRequests, with: []) {
+            guard var page = state?.memberList(request) else {
+                respond.refuse(APIError.unknownChannel)
+                continue
+            }
+            (page.position, page.changedAt) = (publisher.position, changedAt)
+            respond(page)
+        }
+    }
+
+    private func expireMemberOrder() {
+        loop.executor.eventLoop.scheduleTask(in: Self.memberOrderLifetime) { [weak self] in
+            guard let self else { return }
+            if exchange(&wasMemberListRead, with: false) { expireMemberOrder() } else { state?.memberOrder = nil }
+        }
+    }
+}
