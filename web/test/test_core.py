@@ -3,7 +3,7 @@
 import signal
 
 import pytest
-from playwright.sync_api import TimeoutError
+from playwright.sync_api import Page, TimeoutError
 from support.people import Person
 
 
@@ -14,6 +14,11 @@ def settle(person: Person, condition: str) -> None:
     except TimeoutError:
         seen = person.page.evaluate(condition.rsplit(" === ", 1)[0].removesuffix(".length"))
         raise AssertionError(f"{person.name} waits for {condition}, and sees {seen}") from None
+
+
+def show(page: Page, channel: str) -> None:
+    """Does what the view of a guild's channel does."""
+    page.evaluate(f"client.watch.add('{channel}', true), client.histories.open('{channel}')")
 
 
 def contents(channel: str) -> str:
@@ -86,7 +91,7 @@ def test_a_line_that_breaks_and_stands_loses_nothing(server, people):
     guild = ada.call("POST", "/guilds", {"name": "Club"})["id"]
     settle(ada, f"client.store.channelsOf('{guild}').length > 0")
     channel = ada.page.evaluate(f"client.store.channelsOf('{guild}')[0].id")
-    ada.page.evaluate(f"client.histories.open('{channel}')")
+    show(ada.page, channel)
     code = ada.call("POST", f"/channels/{channel}/invites", {})["code"]
     lin.call("POST", f"/invites/{code}", {})
     write = f"(text) => client.outbox.send('{channel}', {{ content: text, files: [] }})"
@@ -124,7 +129,7 @@ def test_files_reactions_and_edits(server, people):
     guild = ada.call("POST", "/guilds", {"name": "Club"})["id"]
     settle(ada, f"client.store.channelsOf('{guild}').length > 0")
     channel = ada.page.evaluate(f"client.store.channelsOf('{guild}')[0].id")
-    ada.page.evaluate(f"client.histories.open('{channel}')")
+    show(ada.page, channel)
     ada.page.evaluate(
         f"""() => client.outbox.send('{channel}', {{
             content: "with a file", files: [{{ file: new File(["hello"], "a b.txt", {{ type: "text/plain" }}) }}],
@@ -160,7 +165,7 @@ def test_two_tabs_are_one_person(server, people):
     other = ada.tab()
     other.wait_for_function("client.connection.get().state === 'open'")
     for page in (ada.page, other):
-        page.evaluate(f"client.histories.open('{channel}')")
+        show(page, channel)
     # Both have to renew their access at once, and the refresh token is good for one of them.
     renew = "localStorage.setItem('flux.login', JSON.stringify({ ...JSON.parse(localStorage['flux.login']), until: 0 }))"
     ada.page.evaluate(renew)

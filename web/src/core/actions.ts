@@ -61,7 +61,7 @@ export function saveChannelSettings(
 export async function markRead(channels: readonly Id[]): Promise<void> {
   const threads = channels.flatMap((id) => client.store.followedThreads(id)).map(({ id }) => id);
   const read_states = [...channels, ...threads].flatMap((id) => {
-    const last = client.store.lastMessage(id);
+    const last = client.histories.endOf(id);
     return last && client.store.unread({ channel: id }).unread
       ? [{ channel_id: id, message_id: last, read_state_type: 0 }]
       : [];

@@ -8,6 +8,7 @@ import type { Outbox } from "./outbox/outbox";
 import type { Queries } from "./query/queries";
 import type { Value } from "./reactive";
 import type { Store } from "./store/store";
+import type { Watch } from "./watch/watch";
 
 /** The authentication state: not yet known, logged out, or logged in. */
 export type Phase = "starting" | "out" | "in";
@@ -37,7 +38,8 @@ export interface Client {
 
   /** The gateway's state: users, guilds, channels, members, presences, friends, read states, typing, settings. */
   readonly store: Store;
-  /** The messages of the channels that were opened. */
+  readonly watch: Watch;
+  /** The messages of the channels that were opened. They stay current while the channel is watched. */
   readonly histories: Histories;
   /** Messages, edits, reactions and files on their way out, also those written offline. */
   readonly outbox: Outbox;

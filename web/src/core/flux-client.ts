@@ -7,7 +7,7 @@ import { serverNow } from "./clock";
 import { Database } from "./database/database";
 import { emit } from "./event-bus";
 import { Gateway } from "./gateway/gateway";
-import type { Payload } from "./gateway/payloads";
+import { Op, type Payload } from "./gateway/payloads";
 import { ChannelHistories } from "./history/channel-histories";
 import { DatabaseHistoryStorage } from "./history/history-storage";
 import { now } from "./i18n/times";
@@ -26,7 +26,8 @@ import { SideEffects } from "./side-effects";
 import { applyEvent } from "./store/events";
 import { MemoryStore } from "./store/memory-store";
 import { MissingMembers } from "./store/missing-members";
-import type { WirePresence } from "./store/wire";
+import type { MentionsUpdate, WirePresence } from "./store/wire";
+import { ChannelWatch } from "./watch/channel-watch";
 
 const maintenanceIntervalMs = 10_000;
 const snapshotDelayMs = 2000;
@@ -66,8 +67,10 @@ export class FluxClient implements Client {
       void this.#deleteCopies();
       this.#endSession();
     },
+    onIdentify: () => this.watch.identify(),
   });
   readonly connection = this.#gateway.status;
+  readonly watch: ChannelWatch = new ChannelWatch(this.store, (d) => this.send({ op: Op.watch, d }));
 
   readonly outbox: LocalOutbox = new LocalOutbox({
     sender: new JobSender({
@@ -88,6 +91,7 @@ export class FluxClient implements Client {
   readonly histories: ChannelHistories = new ChannelHistories({
     api: this.api,
     store: this.store,
+    subscription: (channel) => this.watch.subscription(channel),
     overlay: (channel, messages) => this.outbox.overlay(channel, messages),
     onLoaded: (channel, messages) => {
       this.#sideEffects.loadAuthors(channel, messages);
@@ -118,7 +122,9 @@ export class FluxClient implements Client {
     this.notifications.start();
     // A tab in the background draws nothing, and still has to notify.
     setTimeout(markFirstPaint, document.hidden ? 0 : 2 * snapshotDelayMs);
+    this.watch.isHidden.set(document.hidden);
     document.addEventListener("visibilitychange", () => {
+      this.watch.isHidden.set(document.hidden);
       if (document.hidden) this.#save();
     });
     addEventListener("pagehide", () => this.#save());
@@ -147,6 +153,7 @@ export class FluxClient implements Client {
     try {
       const { BackgroundServices } = await import("./page/background-services");
       this.#background = new BackgroundServices({
+        api: this.api,
         store: this.store,
         notifications: this.notifications,
         upgrade: this.upgrade,
@@ -309,12 +316,21 @@ export class FluxClient implements Client {
     else if (login && user && login.user !== user) location.reload();
   }
 
+  /** In an unwatched channel, a lower count is the only sign of a deletion. */
+  #onMentionsUpdate({ channel_id: channel, mention_count: count }: MentionsUpdate): void {
+    if (count >= (this.store.readStates.peek(channel)?.mention_count ?? 0)) return;
+    void this.#backgroundLoaded.then(() => this.#background?.onMentionRemoved(channel));
+  }
+
   #dispatch(t: string, d: unknown): void {
+    if (t === "MENTIONS_UPDATE") this.#onMentionsUpdate(d as MentionsUpdate);
     applyEvent(this.store, t, d);
+    if (t === "READY") this.isSynced.set(true);
+    this.watch.handleEvent(t, d);
     this.histories.handleEvent(t, d);
     emit(t, d);
     // State that changes all the time is not worth a save of everything.
-    if (!/^(MESSAGE|TYPING|PRESENCE|READ_|VOICE)/.test(t)) {
+    if (!/^(MESSAGE|TYPING|PRESENCE|READ_|VOICE|WATCH|MENTIONS|MEMBER_LIST|CHANNEL_UNREAD)/.test(t)) {
       this.#saveTimer ??= setTimeout(
         () => this.#backgroundLoaded.then(() => this.#saveStore()),
         Math.max(snapshotDelayMs, this.#savedAt + snapshotIntervalMs - Date.now()),
@@ -322,7 +338,6 @@ export class FluxClient implements Client {
     }
     switch (t) {
       case "READY":
-        this.isSynced.set(true);
         // The field shows with its draft, unless the disk is too slow for that.
         void Promise.race([this.#opened, new Promise((late) => setTimeout(late, snapshotDelayMs))]).then(() => {
           if (this.store.me.get()) this.phase.set("in");
@@ -342,13 +357,15 @@ export class FluxClient implements Client {
       case "MESSAGE_CREATE": {
         // A message that comes before the first screen is drawn still notifies.
         void this.#backgroundLoaded.then(() => this.#background?.onMessage(d as Message));
-        this.#echo(d as Message);
+        // The history of an unwatched channel does not show it yet.
+        if (this.watch.subscription((d as Message).channel_id)) this.#echo(d as Message);
         return;
       }
       case "MESSAGE_DELETE":
       case "MESSAGE_DELETE_BULK": {
         const { channel_id, id, ids = [id] } = d as { channel_id: Id; id: Id; ids?: Id[] };
         void this.#sideEffects.refreshLastMessage(channel_id, ids);
+        void this.#backgroundLoaded.then(() => this.#background?.onDeleted(channel_id, ids));
         return;
       }
       case "PRESENCE_UPDATE": {

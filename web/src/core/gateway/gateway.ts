@@ -18,6 +18,8 @@ export interface GatewayDeps {
   /** Takes an event. All events that come close together are one change to whoever watches. */
   dispatch(t: string, d: unknown): void;
   onLoggedOut(): void;
+  /** Returns the channels that a new session watches. */
+  onIdentify(): readonly Id[];
 }
 
 interface PendingRequest {
@@ -140,9 +142,11 @@ export class Gateway {
         this.#currentSocket = action.socket;
         void this.#connect(action.socket, action.renew);
         return;
-      case "send":
-        this.#post(action.payload);
+      case "send": {
+        const { op, d } = action.payload;
+        this.#post(op === Op.identify ? { op, d: { ...(d as object), watch: this.#deps.onIdentify() } } : { op, d });
         return;
+      }
       case "close":
         this.#currentSocket = 0;
         this.#socket?.close(action.code);

@@ -20,6 +20,7 @@ export const Op = {
   heartbeatAck: 11,
   send: 100,
   sent: 101,
+  watch: 102,
 } as const;
 
 /** Parses a frame, which in batch mode has many payloads. Invalid ones are dropped. */

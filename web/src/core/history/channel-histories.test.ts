@@ -4,6 +4,7 @@ import { ApiError } from "../api/api";
 import { applyEvent } from "../store/events";
 import { MemoryStore } from "../store/memory-store";
 import { FakeChannel, flushPromises } from "../test/channel";
+import { WatchList } from "../watch/watch-list";
 import type { LogEvent } from "./block";
 import { ChannelHistories } from "./channel-histories";
 
@@ -12,9 +13,11 @@ function setup() {
   const channel = new FakeChannel();
   const store = new MemoryStore();
   const met: string[] = [];
+  const watch = new WatchList();
   const histories = new ChannelHistories({
     api: channel.api,
     store,
+    subscription: (id) => watch.subscription(id, true),
     overlay: (_, messages) => messages,
     onLoaded: (_, messages) => met.push(...messages.map(({ content }) => content)),
     onOpened: () => {},
@@ -27,6 +30,7 @@ function setup() {
     const empty = { guilds: [], relationships: [], presences: [], users: [], user_settings: {} };
     const states = { read_state: { entries: [] }, user_guild_settings: { entries: [] } };
     applyEvent(store, "READY", { user, private_channels: [own], ...empty, ...states });
+    watch.ready(false);
     return histories.resync();
   };
   const deliver = (event: LogEvent) => {

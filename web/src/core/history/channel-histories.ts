@@ -1,9 +1,11 @@
 import { type Api, ApiError } from "../api/api";
-import { isAfter } from "../model/ids";
+import { serverNow } from "../clock";
+import { idAt, isAfter } from "../model/ids";
 import type { Id, Message } from "../model/types";
 import { batch, Computed, type Value } from "../reactive";
-import { markRead } from "../store/events";
+import { advanceHead, advanceLastMessage, markRead } from "../store/events";
 import type { MemoryStore } from "../store/memory-store";
+import type { Subscription } from "../watch/watch-list";
 import {
   applyEvent,
   type Block,
@@ -24,6 +26,8 @@ import { ReadAcks } from "./read-acks";
 export interface HistoryDeps {
   readonly api: Api;
   readonly store: MemoryStore;
+  /** Undefined while the channel's events do not all arrive. */
+  subscription(channel: Id): Subscription | undefined;
   /** The messages with what was done here and is not stored there yet. */
   overlay(channel: Id, messages: readonly Message[]): readonly Message[];
   /** Messages have arrived, and their authors may be unknown. */
@@ -33,9 +37,11 @@ export interface HistoryDeps {
 }
 
 const pageSize = 50;
-/** This many closed channels stay up to date in memory. */
+/** This many closed channels stay in memory. */
 const maxInactiveChannels = 10;
 const maxCachedMessages = 100;
+/** Covers the error of `serverNow` and a request's way. An ack that takes longer also covers what was written this long after the click. */
+const ackAheadMs = 3000;
 
 type Page = { before?: Id; after?: Id; around?: Id };
 type LogResponses = { channels: (({ id: Id } & LogResponse) | { id: Id; error: { code: number } })[] };
@@ -43,7 +49,10 @@ type LogResponses = { channels: (({ id: Id } & LogResponse) | { id: Id; error: {
 /** The error codes of a server that cannot answer for the moment. Any other means that the channel is gone or hidden. */
 const transientCodes = [0, 130_000];
 
-/** The histories of all channels that were opened; asks the server for pages, and for what was missed. */
+/**
+ * The histories of all channels that were opened; asks the server for pages, and for what was missed. A history is *current* once it has
+ * been compared with the channel's position in the present subscription. Until then it shows as it is.
+ */
 export class ChannelHistories implements Histories {
   readonly #deps: HistoryDeps;
   readonly #histories = new Map<Id, ChannelHistory>();
@@ -80,13 +89,17 @@ export class ChannelHistories implements Histories {
     if (this.#inactive.delete(channel) || !history.block) history.readUpTo = this.#deps.store.readUpTo(channel);
     this.#deps.onOpened(channel);
     if (around) return this.#restart(channel, history, { around });
-    if (history.block) return history.show({});
-    const cached = await this.#storage.get(channel).catch(() => undefined);
-    if (history.block || history.view.get()?.loading) return;
-    if (!cached) return this.#restart(channel, history, {});
-    this.#deps.onLoaded(channel, cached.messages);
-    history.restore(cached);
-    if (!this.#isUpToDate(channel, history)) await this.#catchUp([channel]);
+    if (history.block) history.show({});
+    else {
+      const cached = await this.#storage.get(channel).catch(() => undefined);
+      if (history.block || history.view.get()?.loading) return;
+      if (!cached) return this.#restart(channel, history, {});
+      this.#deps.onLoaded(channel, cached.messages);
+      history.restore(cached);
+    }
+    // What is known to be missing need not wait for the WATCH_ACK.
+    const isEarly = !this.#deps.subscription(channel) && !history.isBusy && this.#lacksNewest(channel, history);
+    await (isEarly ? this.#catchUp([channel]) : this.#sync([channel]));
   }
 
   async loadOlder(channel: Id): Promise<void> {
@@ -114,7 +127,8 @@ export class ChannelHistories implements Histories {
   }
 
   async retry(channel: Id): Promise<void> {
-    await this.#histories.get(channel)?.retry?.();
+    const history = this.#histories.get(channel);
+    await (history?.isBehind ? this.#catchUp([channel]) : history?.retry?.());
   }
 
   patch({ id, channel_id }: Message, change: Partial<Message>): void {
@@ -124,7 +138,10 @@ export class ChannelHistories implements Histories {
 
   markRead(channel: Id, message: Id): void {
     const { store } = this.#deps;
-    const block = this.#histories.get(channel)?.block;
+    const history = this.#histories.get(channel);
+    // An ack would clear the mentions among the missing messages.
+    if (history && !this.#isCurrent(channel, history) && this.#lacksNewest(channel, history)) return;
+    const block = history?.block;
     const last = store.heads.peek(channel)?.last ?? null;
     if (this.ephemeral.peek(channel)?.some(({ id }) => id === message)) {
       // The server knows only the stored message above it.
@@ -138,20 +155,27 @@ export class ChannelHistories implements Histories {
     const state = store.readStates.peek(channel);
     const isNews = isAfter(read, state?.last_message_id);
     if (!isNews && !state?.mention_count) return;
-    const newest = isNews ? read : (state?.last_message_id ?? read);
-    markRead(store, channel, newest);
-    this.#readAcks.mark(channel, newest);
+    this.#ack(channel, isNews ? read : (state?.last_message_id ?? read));
   }
 
   markAllRead(channels: readonly Id[]): void {
     batch(() => {
       for (const channel of channels) {
         const last = this.#deps.store.heads.peek(channel)?.last;
-        if (!last) continue;
-        markRead(this.#deps.store, channel, last);
-        this.#readAcks.mark(channel, last);
+        if (last) this.#ack(channel, last, this.endOf(channel) ?? last);
       }
     });
+  }
+
+  endOf(channel: Id): Id | null {
+    const last = this.#deps.store.heads.peek(channel)?.last ?? null;
+    const history = this.#histories.get(channel);
+    const isExact =
+      this.#deps.subscription(channel)?.isImplicit ||
+      (history?.block?.hasNewer === false && this.#isCurrent(channel, history));
+    // The server takes an id from the future for its newest message.
+    const future = idAt(serverNow() + ackAheadMs);
+    return last && !isExact && isAfter(future, last) ? future : last;
   }
 
   follow(channel: Id, following: boolean): void {
@@ -167,8 +191,10 @@ export class ChannelHistories implements Histories {
 
   handleEvent(t: string, d: unknown): void {
     this.ephemeral.handleEvent(t, d as Message);
+    if (t === "WATCH_ACK") void this.#sync([...this.#histories.keys()]);
     const event = asLogEvent(t, d);
-    const history = event && this.#histories.get(event.d.channel_id);
+    // Of an unwatched channel come single messages, and nothing that becomes of them.
+    const history = event && this.#deps.subscription(event.d.channel_id) && this.#histories.get(event.d.channel_id);
     if (event && history?.handleEvent(event, this.#me)) void this.#catchUp([event.d.channel_id]);
     if (event || t !== "MESSAGE_DELETE") return;
     // After an owner's death, a retraction has no number.
@@ -190,9 +216,8 @@ export class ChannelHistories implements Histories {
     history.setBlock(applyEvent(block, event, this.#me, history.following));
   }
 
-  /** Catches up after READY on the channels whose log position has changed, open ones first. */
+  /** Catches up after READY on the watched channels whose log position has changed, open ones first. */
   async resync(): Promise<void> {
-    const changed: Id[] = [];
     for (const [channel, history] of this.#histories) {
       if (!history.block) continue;
       if (!this.#deps.store.heads.peek(channel)) {
@@ -202,11 +227,10 @@ export class ChannelHistories implements Histories {
       // The read position from an earlier visit may be long out of date.
       if (history.isCached) history.readUpTo = this.#deps.store.readUpTo(channel);
       if (!this.#inactive.has(channel)) this.#deps.onOpened(channel);
-      if (!this.#isUpToDate(channel, history)) changed.push(channel);
     }
     this.#readAcks.flush();
-    await this.#catchUp(changed.filter((channel) => !this.#inactive.has(channel)));
-    await this.#catchUp(changed.filter((channel) => this.#inactive.has(channel)));
+    await this.#sync([...this.#histories.keys()].filter((channel) => !this.#inactive.has(channel)));
+    await this.#sync([...this.#inactive]);
   }
 
   /** Retries requests that failed with a network or server error. In a quiet channel no later event would reveal the gap. */
@@ -217,7 +241,9 @@ export class ChannelHistories implements Histories {
       return !this.#inactive.has(channel) && error instanceof ApiError && (error.status === 0 || error.status >= 500);
     });
     await Promise.all([
-      this.#catchUp(all.flatMap(([channel, { isBehind }]) => (isBehind ? [channel] : []))),
+      this.#catchUp(
+        all.flatMap(([channel, { isBehind }]) => (isBehind && this.#deps.subscription(channel) ? [channel] : [])),
+      ),
       ...failed.map(([channel]) => this.retry(channel)),
     ]);
   }
@@ -237,8 +263,8 @@ export class ChannelHistories implements Histories {
 
   /** Keeps the end of each channel that was opened for the next visit, if it has changed. */
   save(): void {
-    for (const [channel, { block, position }] of this.#histories) {
-      if (!block || block.hasNewer || this.#saved.get(channel) === block) continue;
+    for (const [channel, { block, position, isAhead }] of this.#histories) {
+      if (!block || block.hasNewer || isAhead || this.#saved.get(channel) === block) continue;
       this.#saved.set(channel, block);
       const messages = block.messages.slice(-maxCachedMessages);
       const hasOlder = block.hasOlder || messages.length < block.messages.length;
@@ -290,6 +316,58 @@ export class ChannelHistories implements Histories {
     return seq === position.seq && epoch === position.epoch;
   }
 
+  #isCurrent(channel: Id, { subscription }: ChannelHistory): boolean {
+    return subscription !== undefined && subscription === this.#deps.subscription(channel);
+  }
+
+  /** Whether the channel has had a message after the last one of a block that claims to reach the end. */
+  #lacksNewest(channel: Id, { block }: ChannelHistory): boolean {
+    const last = block?.messages.at(-1)?.id;
+    return block?.hasNewer === false && isAfter(this.#deps.store.heads.peek(channel)?.last, last);
+  }
+
+  #ack(channel: Id, message: Id, sent = message): void {
+    markRead(this.#deps.store, channel, message);
+    this.#readAcks.mark(channel, sent);
+  }
+
+  /** Makes the watched ones of these channels current, without a request where nothing has changed. A busy one follows at its `#end`. */
+  #sync(channels: readonly Id[]): Promise<void> {
+    const behind = channels.filter((channel) => {
+      const history = this.#histories.get(channel);
+      const subscription = this.#deps.subscription(channel);
+      if (!history?.block || history.isBusy || !subscription || history.subscription === subscription) return false;
+      if (!subscription.isHeadKnown || !this.#isUpToDate(channel, history)) return true;
+      history.subscription = subscription;
+      history.setBehind(false);
+      history.forgetLoaded();
+      this.#onCaughtUp(channel, history);
+      return false;
+    });
+    return this.#catchUp(behind);
+  }
+
+  #onCaughtUp(channel: Id, history: ChannelHistory): void {
+    const { store } = this.#deps;
+    history.hasMissed = false;
+    history.show({ catchUps: (history.view.get()?.catchUps ?? 0) + 1 });
+    this.save();
+    const last = store.heads.peek(channel)?.last;
+    const read = store.readUpTo(channel);
+    const isExact = this.#isCurrent(channel, history) && this.#isUpToDate(channel, history);
+    // Whatever made the channel unread has been deleted.
+    const isGone = this.#lacksNewest(channel, history) && !isAfter(history.block?.messages.at(-1)?.id, read);
+    if (last && isExact && isGone && isAfter(last, read)) this.#ack(channel, last);
+  }
+
+  /** Only a channel's first unread message is announced, so loaded ones may be news to the store. */
+  #onLoaded(channel: Id, messages: readonly Message[]): void {
+    this.#deps.onLoaded(channel, messages);
+    const history = this.#histories.get(channel);
+    const last = messages.at(-1);
+    if (last && history && !this.#isCurrent(channel, history)) advanceLastMessage(this.#deps.store, channel, last.id);
+  }
+
   #head(channel: Id): LogPosition {
     return this.#deps.store.heads.peek(channel) ?? { epoch: 0, seq: 0 };
   }
@@ -297,6 +375,8 @@ export class ChannelHistories implements Histories {
   #restart(channel: Id, history: ChannelHistory, page: Page): Promise<void> {
     history.restart(this.#head(channel));
     return this.#load(channel, history, "around", page, (_, messages) => {
+      const last = messages.at(-1);
+      if (last && !this.#isCurrent(channel, history)) history.advanceTo(last);
       if (!page.around) return { messages, hasOlder: messages.length === pageSize, hasNewer: false };
       const older = messages.filter(({ id }) => isAfter(page.around, id)).length;
       const half = Math.floor(pageSize / 2);
@@ -337,14 +417,18 @@ export class ChannelHistories implements Histories {
 
   async #fetchPage(channel: Id, page: Page, limit = pageSize): Promise<Message[]> {
     const messages = await this.#deps.api.get<Message[]>(`/channels/${channel}/messages`, { ...page, limit });
-    this.#deps.onLoaded(channel, messages);
-    return messages.reverse();
+    this.#onLoaded(channel, messages.reverse());
+    return messages;
   }
 
   #end(channel: Id, history: ChannelHistory): void {
     const { stale, gap } = history.endRequest(this.#me);
+    if (history.isBusy) return;
     if (gap) void this.#catchUp([channel]);
+    else if (this.#isCurrent(channel, history)) history.forgetLoaded();
     for (const id of stale) void this.#reloadMessage(channel, history, id);
+    if (history.hasMissed) this.#onCaughtUp(channel, history);
+    if (!history.isBehind) void this.#sync([channel]);
   }
 
   async #reloadMessage(channel: Id, history: ChannelHistory, id: Id): Promise<void> {
@@ -364,49 +448,63 @@ export class ChannelHistories implements Histories {
   async #catchUp(channels: readonly Id[]): Promise<void> {
     const requested = channels.flatMap((id) => {
       const history = this.#histories.get(id);
-      return history ? [{ id, history, place: history.position, generation: history.generation }] : [];
+      const subscription = this.#deps.subscription(id);
+      return history ? [{ id, history, subscription, place: history.position, generation: history.generation }] : [];
     });
     if (requested.length === 0) return;
     for (const { history } of requested) {
-      history.isBehind = false;
+      history.setBehind(false);
       history.beginRequest();
     }
-    const stale: typeof requested = [];
+    const reloads: Promise<void>[] = [];
+    // Without the error, the messages of a channel that was just opened would pass for current.
+    const fail = ({ id, history, subscription }: (typeof requested)[number], error: Error) =>
+      history.setBehind(true, subscription && !this.#isCurrent(id, history) ? error : null);
     try {
       const cursors = requested.map(({ id, place }) => ({ id, after_seq: place.seq, epoch: place.epoch }));
       const response = await this.#deps.api.post<LogResponses>("/channels/events", { channels: cursors });
       for (const one of requested) {
         const log = response.channels.find(({ id }) => id === one.id);
         if (one.generation !== one.history.generation) continue;
-        if (!log || ("error" in log && transientCodes.includes(log.error.code))) one.history.isBehind = true;
+        if (!log || ("error" in log && transientCodes.includes(log.error.code)))
+          fail(one, new ApiError(503, 130_000, ""));
         else if ("error" in log) this.#evict(one.id);
-        else if (isComplete(log, one.place)) this.#caughtUp(one.id, one.history, log);
-        else stale.push(one);
+        else {
+          advanceHead(this.#deps.store, one.id, { epoch: log.epoch, seq: log.last_seq });
+          if (one.subscription) one.subscription.isHeadKnown = true;
+          one.history.hasMissed ||= !this.#isCurrent(one.id, one.history);
+          const fits = isComplete(log, one.place) && !one.history.overlaps(log);
+          if (fits) this.#caughtUp(one.id, one.history, log, one.subscription);
+          else reloads.push(this.#reloadAll(one.id, one.history));
+        }
       }
-    } catch {
-      for (const { history } of requested) history.isBehind = true;
+    } catch (error) {
+      for (const one of requested) fail(one, error as Error);
     } finally {
       batch(() => {
         for (const { id, history } of requested) this.#end(id, history);
       });
     }
-    await Promise.all(stale.map(({ id, history }) => this.#reloadAll(id, history)));
+    await Promise.all(reloads);
   }
 
-  #caughtUp(channel: Id, history: ChannelHistory, log: LogResponse): void {
+  #caughtUp(channel: Id, history: ChannelHistory, log: LogResponse, subscription: Subscription | undefined): void {
     const written = log.events.filter(({ t }) => t === "MESSAGE_CREATE");
-    this.#deps.onLoaded(
+    this.#onLoaded(
       channel,
       written.map(({ d }) => d as unknown as Message),
     );
     history.caughtUp(log);
+    history.subscription = subscription;
   }
 
   /** Reloads the whole loaded range, so that the scroll position holds. */
   async #reloadAll(channel: Id, history: ChannelHistory): Promise<void> {
     const { block } = history;
     const first = block?.messages[0];
-    if (!block || !first || history.isCached) return this.#restart(channel, history, {});
+    // Whoever was at the end wants the newest messages, however many were missed.
+    const isAtEnd = history.hasMissed && history.following && !block?.hasNewer;
+    if (!block || !first || history.isCached || isAtEnd) return this.#restart(channel, history, {});
     history.restart(this.#head(channel));
     const { generation } = history;
     history.show({ error: null });

@@ -1,5 +1,6 @@
 import type { Id, Message } from "../model/types";
 import { Cell } from "../reactive";
+import type { Subscription } from "../watch/watch-list";
 import {
   applyEvent,
   type Block,
@@ -11,7 +12,7 @@ import {
 } from "./block";
 import type { Timeline } from "./histories";
 import type { CachedHistory } from "./history-storage";
-import { comparePositions, type LogPosition, type LogResponse } from "./log";
+import { comparePositions, isLater, type LogPosition, type LogResponse } from "./log";
 
 /** `isLog`: the log told it afterwards, which leaves out numbers that were never committed. */
 type Step = { event: LogEvent; isLog: boolean } | { place: LogPosition } | { retracted: Id };
@@ -38,11 +39,16 @@ export class ChannelHistory {
   isCached = false;
   /** The log was asked for missing events and did not answer. */
   isBehind = false;
+  /** The subscription in which the messages were last found to be current. */
+  subscription: Subscription | undefined;
+  /** The requests in flight bring messages that were written outside a subscription. */
+  hasMissed = false;
   retry: (() => Promise<void>) | undefined;
   /** Grows when the messages are replaced as a whole: what was asked for before does not fit any more. */
   generation = 0;
   #position: LogPosition;
   #block: Block | undefined;
+  #catchUpError: Error | null = null;
   #requests = 0;
   #buffered: Step[] = [];
   readonly #loaded = new Set<Id>();
@@ -60,9 +66,31 @@ export class ChannelHistory {
     return this.#block;
   }
 
+  get isBusy(): boolean {
+    return this.#requests > 0;
+  }
+
+  /** Whether loaded messages may be ahead of `position`. */
+  get isAhead(): boolean {
+    return this.#loaded.size > 0;
+  }
+
+  /** Whether a log has reactions that loaded messages may count already. */
+  overlaps({ events }: LogResponse): boolean {
+    return events.some((event) => isReaction(event) && this.#loaded.has(messageIdOf(event)));
+  }
+
+  /** Sets `isBehind`. An error is shown until the next call, unless another one is. */
+  setBehind(isBehind: boolean, error: Error | null = null): void {
+    this.isBehind = isBehind;
+    const shown = this.view.get()?.error ?? null;
+    if (shown !== error && (!shown || shown === this.#catchUpError)) this.show({ error });
+    this.#catchUpError = error;
+  }
+
   /** Shows other messages, or the same ones with other news about them. */
   show(change: Partial<Omit<Timeline, "readUpTo">>): void {
-    const empty = { messages: [], hasOlder: false, hasNewer: false, loading: null, error: null };
+    const empty = { messages: [], hasOlder: false, hasNewer: false, loading: null, error: null, catchUps: 0 };
     this.view.update((previous) => ({ ...(previous ?? empty), ...this.#block, ...change }));
   }
 
@@ -81,10 +109,16 @@ export class ChannelHistory {
     this.#loaded.clear();
   }
 
+  /** A page that replaces all messages reflects every event up to the creation of its last one. */
+  advanceTo({ epoch = 0, seq = 0 }: Message): void {
+    if (isLater({ epoch, seq }, this.#position)) this.#position = { epoch, seq };
+  }
+
   /** Shows what an earlier visit has left. */
   restore({ messages, hasOlder, place }: CachedHistory): void {
     this.restart(place);
     this.isCached = true;
+    this.subscription = undefined;
     this.setBlock({ messages, hasOlder, hasNewer: false });
   }
 
@@ -96,6 +130,11 @@ export class ChannelHistory {
   /** Marks messages as just loaded: they may or may not reflect the buffered events. */
   markLoaded(messages: readonly Message[]): void {
     for (const { id } of messages) this.#loaded.add(id);
+  }
+
+  /** No event that is still to come can be part of a loaded message already. */
+  forgetLoaded(): void {
+    this.#loaded.clear();
   }
 
   /** Queues the log's events before the buffered ones. */
@@ -121,7 +160,6 @@ export class ChannelHistory {
       }
       gap = this.#apply(step, me) || gap;
     }
-    this.#loaded.clear();
     return { stale: [...stale], gap };
   }
 

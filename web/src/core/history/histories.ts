@@ -14,6 +14,8 @@ export interface Timeline {
   readonly error: Error | null;
   /** The message that was read last when the channel was opened: the line "New" stands behind it, and stays there during the visit. */
   readonly readUpTo: Id | null;
+  /** Grows when messages may have come that were written while the channel was not watched. Nobody saw them arrive. */
+  readonly catchUps: number;
 }
 
 export interface Histories {
@@ -32,6 +34,8 @@ export interface Histories {
   /** Marks the channel as read up to this message. The server gets at most one ack a second. */
   markRead(channel: Id, message: Id): void;
   markAllRead(channels: readonly Id[]): void;
+  /** The id whose ack marks the whole channel as read, or null if it has no messages. */
+  endOf(channel: Id): Id | null;
   /** Sets whether the list is pinned to its end. If not, a busy channel stops growing and sets `hasNewer`, so visible messages stay. */
   follow(channel: Id, following: boolean): void;
   /** The channel is not on the screen any more; its messages may be dropped after a while. */

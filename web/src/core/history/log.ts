@@ -20,6 +20,10 @@ export interface LogResponse extends LogPosition {
 
 export const logPageSize = 500;
 
+export function isLater(a: LogPosition, b: LogPosition): boolean {
+  return a.epoch > b.epoch || (a.epoch === b.epoch && a.seq > b.seq);
+}
+
 /** Classifies an event's position relative to the last known one. */
 export function comparePositions(known: LogPosition, next: LogPosition): "next" | "known" | "gap" {
   if (next.epoch < known.epoch) return "known";

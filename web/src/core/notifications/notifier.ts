@@ -11,23 +11,27 @@ import { playChime } from "./sound";
 /** The delay lets a read ack from another device arrive, and makes one sound for many messages. */
 const batchDelayMs = 1500;
 
+/** The service worker's notifications, which outlive the page. */
+interface Worker {
+  /** False where there is no service worker. */
+  notify(title: string, options: NotificationOptions): boolean;
+  close(tag: string): Promise<void>;
+}
+
 /** Plays the sound and shows notifications for new messages. One tab, the leader, does it for all. */
 export class Notifier {
   readonly #store: MemoryStore;
   readonly #notifications: LocalNotifications;
-  /** Shows a notification by the service worker, which outlives the page; false where there is none. */
-  readonly #notify: (title: string, options: NotificationOptions) => boolean;
+  readonly #worker: Worker;
+  /** The last message in each channel's notification, and the notification if the page itself shows it. */
+  readonly #shown = new Map<Id, { message: Id; notification?: Notification }>();
   #batch: Message[] = [];
   #isLeader = false;
 
-  constructor(
-    store: MemoryStore,
-    notifications: LocalNotifications,
-    notify: (title: string, options: NotificationOptions) => boolean,
-  ) {
+  constructor(store: MemoryStore, notifications: LocalNotifications, worker: Worker) {
     this.#store = store;
     this.#notifications = notifications;
-    this.#notify = notify;
+    this.#worker = worker;
     const { locks } = navigator as { locks?: LockManager };
     // The lock is held as long as the page is there; then another tab gets it.
     void locks?.request("flux speaker", () => {
@@ -42,6 +46,22 @@ export class Notifier {
     if (this.#batch.length > 1) return;
     const isLeader = "locks" in navigator ? () => this.#isLeader : electLeader();
     setTimeout(() => this.#flush(isLeader()), batchDelayMs);
+  }
+
+  /** The channel's messages whose text a notification may show, now or in a moment. */
+  quoted(channel: Id): Id[] {
+    const waiting = this.#batch.findLast(({ channel_id }) => channel_id === channel);
+    return [this.#shown.get(channel)?.message, waiting?.id].flatMap((id) => id ?? []);
+  }
+
+  /** Takes back what waits or shows of deleted messages; without ids, of the whole channel. */
+  withdraw(channel: Id, deleted?: readonly Id[]): void {
+    this.#batch = this.#batch.filter(({ id, channel_id }) => !(deleted?.includes(id) ?? channel_id === channel));
+    const shown = this.#shown.get(channel);
+    if (deleted && !(shown && deleted.includes(shown.message))) return;
+    this.#shown.delete(channel);
+    shown?.notification?.close();
+    this.#worker.close(channel).catch(() => {});
   }
 
   #flush(isLeader: boolean): void {
@@ -78,9 +98,11 @@ export class Notifier {
       ...(author.avatar && { icon: `${folder}/${author.avatar}.png` }),
     };
     const title = guild ? `${name} · #${channel.name}` : name;
-    if (this.#notify(title, options)) return;
-    const shown = new Notification(title, options);
-    shown.onclick = () => this.#notifications.open(path);
+    this.#shown.set(last.channel_id, { message: last.id });
+    if (this.#worker.notify(title, options)) return;
+    const notification = new Notification(title, options);
+    notification.onclick = () => this.#notifications.open(path);
+    this.#shown.set(last.channel_id, { message: last.id, notification });
   }
 }
 

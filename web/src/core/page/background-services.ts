@@ -1,4 +1,5 @@
-import type { Message } from "../model/types";
+import type { Api } from "../api/api";
+import type { Id, Message } from "../model/types";
 import type { LocalNotifications } from "../notifications/local-notifications";
 import { Notifier } from "../notifications/notifier";
 import type { Cell } from "../reactive";
@@ -6,10 +7,12 @@ import type { MemoryStore } from "../store/memory-store";
 import { snapshot } from "../store/snapshot";
 import type { Ready } from "../store/wire";
 import { watchActivity } from "./activity";
+import { ackIfNothingIsLeft, isDeleted } from "./deleted-mentions";
 import { ServiceWorkerClient } from "./service-worker";
 import { watchSleep } from "./sleep";
 
 interface BackgroundDeps {
+  readonly api: Api;
   readonly store: MemoryStore;
   readonly notifications: LocalNotifications;
   readonly upgrade: Cell<(() => void) | null>;
@@ -19,14 +22,16 @@ interface BackgroundDeps {
 
 /** The service worker, the notifier, the snapshot, and idle and sleep detection. They load after the first channel. */
 export class BackgroundServices {
+  readonly #api: Api;
   readonly #store: MemoryStore;
   readonly #worker: ServiceWorkerClient;
   readonly #notifier: Notifier;
 
-  constructor({ store, notifications, upgrade, onActivity, onWake }: BackgroundDeps) {
+  constructor({ api, store, notifications, upgrade, onActivity, onWake }: BackgroundDeps) {
+    this.#api = api;
     this.#store = store;
     this.#worker = new ServiceWorkerClient(upgrade);
-    this.#notifier = new Notifier(store, notifications, (title, options) => this.#worker.notify(title, options));
+    this.#notifier = new Notifier(store, notifications, this.#worker);
     void this.#worker.start((path) => notifications.open(path));
     watchActivity(onActivity);
     watchSleep(onWake);
@@ -34,6 +39,22 @@ export class BackgroundServices {
 
   onMessage(message: Message): void {
     this.#notifier.onMessage(message);
+  }
+
+  onDeleted(channel: Id, messages: readonly Id[]): void {
+    this.#notifier.withdraw(channel, messages);
+  }
+
+  /** A mention was deleted, and the server does not say which. */
+  onMentionRemoved(channel: Id): void {
+    if (this.#store.readStates.peek(channel)?.mention_count) {
+      for (const id of this.#notifier.quoted(channel)) {
+        void isDeleted(this.#api, channel, id).then((isGone) => isGone && this.#notifier.withdraw(channel, [id]));
+      }
+      return;
+    }
+    this.#notifier.withdraw(channel);
+    ackIfNothingIsLeft(this.#api, this.#store, channel).catch(() => {});
   }
 
   snapshot(): Ready | undefined {

@@ -51,6 +51,12 @@ export class ServiceWorkerClient {
     return true;
   }
 
+  /** Closes the notifications with this tag, also those of pushes. */
+  async close(tag: string): Promise<void> {
+    if (!this.#registration?.active) return;
+    for (const shown of await this.#registration.getNotifications({ tag })) shown.close();
+  }
+
   /** The first installation replaces nothing, so it offers no update. */
   #offerUpdate({ waiting }: ServiceWorkerRegistration, container: ServiceWorkerContainer): void {
     if (!waiting || !container.controller) return;

@@ -1,5 +1,5 @@
 import { isEphemeral } from "../history/ephemeral";
-import { asLogEvent, type LogPosition } from "../history/log";
+import { asLogEvent, isLater, type LogPosition } from "../history/log";
 import { isAfter } from "../model/ids";
 import {
   type Channel,
@@ -20,11 +20,12 @@ import {
   type VoiceState,
 } from "../model/types";
 import { batch } from "../reactive";
+import type { WatchAck } from "../watch/watch-list";
 import { liveTablesOf } from "./live-tables";
 import type { MemoryStore } from "./memory-store";
 import { mentionsUser } from "./mentions";
 import type { Table } from "./table";
-import type { GuildCreate, Ready, WirePresence } from "./wire";
+import type { GuildCreate, MentionsUpdate, Ready, WirePresence } from "./wire";
 
 type OfGuild<T> = T & { guild_id: Id };
 
@@ -168,6 +169,17 @@ const reducers: Record<string, (store: MemoryStore, d: never) => void> = {
     removeMentions(store, d.channel_id, d.ids);
   },
 
+  WATCH_ACK(store, d: WatchAck) {
+    for (const { id, last_seq: seq, epoch } of d.channels) advanceHead(store, id, { seq, epoch });
+  },
+  CHANNEL_UNREAD(store, d: { channel_id: Id; last_message_id: Id }) {
+    advanceLastMessage(store, d.channel_id, d.last_message_id);
+  },
+  MENTIONS_UPDATE(store, { channel_id: channel, mention_count }: MentionsUpdate) {
+    store.mentionIds.delete(channel);
+    store.readStates.put(channel, { last_message_id: store.readUpTo(channel), mention_count });
+  },
+
   TYPING_START(store, d: { channel_id: Id; guild_id?: Id; user_id: Id; member?: Member }) {
     if (d.guild_id && d.member) putMember(store, d.guild_id, d.member);
     if (d.user_id === store.me.get()?.id) return;
@@ -218,12 +230,20 @@ export function applyEvent(store: MemoryStore, t: string, d: unknown): void {
     change?.(store, d);
     for (const [, table] of liveTablesOf(store)) table.on[t]?.(table, d as never);
     if (!event) return;
-    const { channel_id: channel, seq, epoch } = event.d;
+    const channel = event.d.channel_id;
     if (t.startsWith("MESSAGE_DELETE")) {
       store.threadSizes.update(channel, (size) => Math.max(0, size - ((d as { ids?: Id[] }).ids?.length ?? 1)));
     }
-    store.heads.update(channel, (head) => (isLater({ seq, epoch }, head) ? { ...head, seq, epoch } : undefined));
+    advanceHead(store, channel, event.d);
   });
+}
+
+export function advanceHead(store: MemoryStore, channel: Id, { seq, epoch }: LogPosition): void {
+  store.heads.update(channel, (head) => (isLater({ seq, epoch }, head) ? { ...head, seq, epoch } : undefined));
+}
+
+export function advanceLastMessage(store: MemoryStore, channel: Id, last: Id): void {
+  store.heads.update(channel, (head) => (isAfter(last, head.last) ? { ...head, last } : undefined));
 }
 
 export function stopTyping(store: MemoryStore, channel: Id, user: Id): void {
@@ -354,10 +374,6 @@ function putChannel(store: MemoryStore, channel: Channel): void {
   const { last_message_id: last = null, last_seq: seq = 0, epoch = 0 } = channel;
   const head = store.heads.peek(channel.id);
   if (!head || isLater({ seq, epoch }, head)) store.heads.put(channel.id, { last, seq, epoch });
-}
-
-function isLater(a: LogPosition, b: LogPosition): boolean {
-  return a.epoch > b.epoch || (a.epoch === b.epoch && a.seq > b.seq);
 }
 
 function dropChannel(store: MemoryStore, id: Id): void {

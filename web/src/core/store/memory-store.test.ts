@@ -105,6 +105,21 @@ test("every count has its message", () => {
   assert.deepEqual(guildCalls(), { unread: false, mentions: 0 });
 });
 
+test("an unwatched channel is unread by its announcement, and has the server's count of mentions", () => {
+  const store = setup();
+  const state = () => store.unread({ channel: "10" });
+  const [older, mention] = [message("10"), message("10", { mentions: [me] })];
+  applyEvent(store, "CHANNEL_UNREAD", { channel_id: "10", last_message_id: older.id });
+  assert.deepEqual(state(), { unread: true, mentions: 0 });
+  applyEvent(store, "MESSAGE_CREATE", mention);
+  applyEvent(store, "CHANNEL_UNREAD", { channel_id: "10", last_message_id: older.id });
+  assert.equal(store.lastMessage("10"), mention.id);
+  // The server has subtracted the deleted one already, and counts an older mention.
+  applyEvent(store, "MENTIONS_UPDATE", { channel_id: "10", mention_count: 1 });
+  applyEvent(store, "MESSAGE_DELETE", { id: mention.id, channel_id: "10" });
+  assert.deepEqual(state(), { unread: true, mentions: 1 });
+});
+
 test("what was written before one joined does not wait", () => {
   const store = setup();
   const old = channel("16", { last_message_id: "1000" });

@@ -28,7 +28,10 @@ import { isMuteActive } from "./muting";
 import type { Store } from "./store";
 import { Table } from "./table";
 
-/** Where a channel's messages and its log stand. Kept apart from the channel, because it changes with every message. */
+/**
+ * Where a channel's messages and its log stand: at least there, if it is not watched. Kept apart from the channel, because it changes with
+ * every message.
+ */
 export interface Head {
   readonly last: Id | null;
   readonly seq: number;
@@ -118,6 +121,10 @@ export class MemoryStore extends LiveTables implements Store {
 
   lastMessage(channel: Id): Id | null {
     return this.heads.get(channel)?.last ?? null;
+  }
+
+  lastSeq(channel: Id): number {
+    return this.heads.get(channel)?.seq ?? 0;
   }
 
   /** One's own membership of a guild. */

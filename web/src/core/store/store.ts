@@ -51,8 +51,10 @@ export interface Store extends LiveTables {
 
   roles(guild: Id): Table<Role>;
   members(guild: Id): Table<Member>;
-  /** The newest message of a channel that is known to exist, also where none was loaded. */
+  /** The newest message of a channel that is known to exist, also where none was loaded. An unwatched channel may have newer ones. */
   lastMessage(channel: Id): Id | null;
+  /** The number of the last event that is known of a channel. */
+  lastSeq(channel: Id): number;
   /** Who writes in the channel at this moment, without oneself. */
   typing(channel: Id): readonly Id[];
   /** How far the others have read, in a direct message. */

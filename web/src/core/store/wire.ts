@@ -23,6 +23,11 @@ export interface WirePresence {
   activities: { type: number; state?: string; emoji?: { name: string } }[];
 }
 
+export interface MentionsUpdate {
+  channel_id: Id;
+  mention_count: number;
+}
+
 export interface GuildCreate extends Guild {
   roles: Role[];
   channels: Channel[];

@@ -15,6 +15,8 @@ export class FakeChannel {
   log: LogEvent[] = [];
   /** The requests made, in order. */
   requests: string[] = [];
+  /** The ids that were acked. */
+  acks: Id[] = [];
   fail = 0;
   /** The error that the next failures throw. */
   failure = new ApiError(0, 0, "no answer");
@@ -98,6 +100,7 @@ export class FakeChannel {
       const { channels } = query as unknown as { channels: { id: Id; after_seq: number; epoch: number }[] };
       return { channels: this.logEntries ?? channels.map((cursor) => ({ id: cursor.id, ...this.#events(cursor) })) };
     }
+    this.acks.push(...(path.match(/(\d+)\/ack$/)?.slice(1) ?? []));
     const id = path.match(/\/messages\/(\d+)$/)?.[1];
     if (id) return this.messages.find((message) => message.id === id);
     return path.endsWith("/messages") ? this.#page(query) : {};

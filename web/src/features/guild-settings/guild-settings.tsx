@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
 import { Permission } from "../../core/model/permissions";
-import type { Id } from "../../core/model/types";
+import { ChannelType, type Id } from "../../core/model/types";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { GuildIcon } from "../../ui/avatar";
@@ -9,6 +9,7 @@ import { Link } from "../../ui/link";
 import { type PageDefinition, SettingsLayout } from "../../ui/settings-layout";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
+import { useWatch } from "../message-card/use-watch";
 import { useContributions } from "../slots/slots";
 import { BansPage } from "./bans-page";
 import { ChannelsPage } from "./channels-page";
@@ -37,6 +38,10 @@ export function GuildSettings({ guild: id, page, item, home, tools }: GuildSetti
   const t = useStrings(guildSettingsStrings);
   const guild = useValue(() => client.store.guilds.get(id), [id]);
   const permissions = useValue(() => client.store.permissions({ guild: id }), [id]);
+  // A large guild sends the events of its members only while one of its channels is watched.
+  useWatch(
+    useValue(() => client.store.channelsOf(id).find(({ type }) => type !== ChannelType.category)?.id ?? "", [id]),
+  );
   // Somebody may run a single channel without running them all.
   const runsChannel = useValue(
     () =>

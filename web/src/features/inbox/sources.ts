@@ -34,6 +34,7 @@ const accessEvents = [
 function commonHandlers(list: MessageList): Handlers {
   return {
     ...Object.fromEntries(accessEvents.map((name) => [name, () => list.refresh()])),
+    WATCH_RESUMED: () => list.refresh(),
     GUILD_MEMBER_UPDATE: ({ user }: { user: { id: Id } }) => user.id === client.store.me.get()?.id && list.refresh(),
     MESSAGE_UPDATE: (message: Message) => list.update(message),
     MESSAGE_DELETE: ({ id }: { id: Id }) => list.remove([id]),
@@ -51,6 +52,7 @@ export function mentions({ guild, everyone, roles }: MentionFilter): Source {
     handlers: (list) => ({
       ...commonHandlers(list),
       MESSAGE_CREATE: (message: Message) => mayMentionMe(message) && list.refresh(),
+      MENTIONS_UPDATE: () => list.refresh(),
       RECENT_MENTION_DELETE: ({ message_id }: { message_id: Id }) => list.remove([message_id]),
     }),
   };

@@ -10,6 +10,7 @@ import { useValue } from "../../ui/value";
 import { Attachments } from "../files/attachments";
 import { Stickers } from "../files/stickers";
 import { Markdown } from "../markdown/markdown";
+import { useWatch } from "./use-watch";
 
 interface CardProps {
   message: Message;
@@ -24,6 +25,8 @@ interface CardProps {
 export function MessageCard({ message, guild, title, bodyRef }: CardProps) {
   const t = useStrings(messageStrings);
   const { author } = message;
+  // Its list hears of an edit or a deletion only while the channel is watched.
+  useWatch(message.channel_id);
   const face = useValue(
     () => (isByWebhook(message) ? author : client.store.displayUser(author, guild)),
     [message, guild],

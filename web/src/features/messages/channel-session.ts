@@ -29,6 +29,8 @@ export interface UnreadRange {
 const prefetchRows = 12;
 /** Opening a channel waits this long for READY, and then shows the cached messages. */
 const syncTimeoutMs = 2000;
+/** Cached messages wait this long for missed ones, so that on a quick line the list is drawn once. */
+const catchUpTimeoutMs = 100;
 
 /** The state of an open channel: scroll position, read state and unread divider. Nothing is loaded, marked or saved during a jump. */
 export class ChannelSession {
@@ -47,8 +49,9 @@ export class ChannelSession {
   readonly below = new Cell<UnreadRange | "none" | undefined>(undefined);
   readonly #readTracker = new ReadTracker();
   #isSeeking = false;
-  /** New messages are about to come that were written before the visit. */
-  #isLate = false;
+  /** The visit should have begun at the first unread message, which was not loaded yet. */
+  #awaitsUnread = false;
+  #catchUps = 0;
   #newest: Id | undefined;
   #last: { rows: readonly Row[]; viewport: Viewport; anchor: ScrollAnchor } | undefined;
 
@@ -62,13 +65,12 @@ export class ChannelSession {
     const isSynced = () => client.isSynced.get();
     if (!isSynced()) {
       const isClear = until(() => isSynced() || client.connection.get().state === "offline");
-      await Promise.race([isClear, new Promise((late) => setTimeout(late, syncTimeoutMs))]);
-      void until(isSynced).then(() => {
-        this.#isLate = this.opened.get() !== undefined && store.unread({ channel: this.channel }).unread;
-      });
+      await Promise.race([isClear, sleep(syncTimeoutMs)]);
     }
     const isUnread = store.unread({ channel: this.channel }).unread;
-    await histories.open(this.channel);
+    const loaded = histories.open(this.channel);
+    await Promise.race([loaded, sleep(catchUpTimeoutMs)]);
+    if (!histories.get(this.channel)?.messages.length) await loaded;
     // The server counts one's own message as read only a moment after it was sent.
     const last = histories.get(this.channel)?.messages.at(-1);
     const hasJustWritten =
@@ -87,6 +89,7 @@ export class ChannelSession {
           : undefined;
     const target = destination && (await this.#find(destination));
     if (message && target) this.target.set(message);
+    this.#awaitsUnread = !target && destination !== undefined && "after" in destination;
     this.opened.set({ start: target });
   }
 
@@ -131,21 +134,33 @@ export class ChannelSession {
   }
 
   /** A new message may need the divider above it. */
-  onTimeline({ messages, hasNewer }: Timeline): void {
+  onTimeline({ messages, hasNewer, catchUps }: Timeline): void {
     const last = messages.at(-1);
     const before = this.#newest;
+    const isLate = catchUps !== this.#catchUps;
     this.#newest = last?.id;
-    if (!last || !before || hasNewer || !isAfter(last.id, before) || last.author.id === client.store.me.get()?.id)
-      return;
-    if (this.#isLate) {
-      this.#isLate = false;
-      this.#readTracker.jumped();
-      this.divider.update((divider) => divider ?? this.#readUpTo() ?? undefined);
-      return;
+    this.#catchUps = catchUps;
+    const upTo = this.#readUpTo();
+    const isNews = last && !hasNewer && isAfter(last.id, before) && last.author.id !== client.store.me.get()?.id;
+    if (isLate) {
+      const read = upTo ?? before;
+      if (isNews && read && isAfter(last.id, read)) this.#onMissed(before, read);
+      else this.updateReadState();
+    } else if (isNews && before) {
+      const hasFocus = isPageFocused();
+      const isSeen = hasFocus && this.#last?.viewport.atEnd === true;
+      this.divider.update((divider) => nextDivider(divider, { last: before, upTo, isSeen, hasFocus }));
     }
-    const hasFocus = isPageFocused();
-    const isSeen = hasFocus && this.#last?.viewport.atEnd === true;
-    this.divider.update((divider) => nextDivider(divider, { last: before, upTo: this.#readUpTo(), isSeen, hasFocus }));
+  }
+
+  /** Unread messages have come after `before` that nobody saw arrive. They count as read only from their first one on. */
+  #onMissed(before: Id | undefined, upTo: Id): void {
+    this.#readTracker.jumped();
+    this.divider.update((divider) => (isAfter(before, upTo) && divider) || upTo);
+    if (this.#awaitsUnread && this.#last?.viewport.atEnd !== false) void this.#go({ after: upTo, share: 0.25 });
+    this.#awaitsUnread = false;
+    // That viewport ends right above them, and would count as having reached the first.
+    this.#last = undefined;
   }
 
   /** Receives the list's visible range. */
@@ -177,7 +192,8 @@ export class ChannelSession {
     const ids = timeline.messages.map(({ id }) => id);
     const first = messagesBefore(rows, viewport.first);
     const last = Math.min(ids.length, messagesBefore(rows, viewport.read + 1)) - 1;
-    if (isPageFocused() && !this.marked.get())
+    // The list may report missed messages before `onTimeline` has placed the divider.
+    if (isPageFocused() && !this.marked.get() && timeline.catchUps === this.#catchUps)
       this.#read({ ids, hasOlder: timeline.hasOlder, first, last }, viewport.atEnd);
     this.#updateUnread(timeline, ids, first, last, viewport);
   };
@@ -226,10 +242,13 @@ export class ChannelSession {
 
   /** Loads the messages around the place that is wanted, unless they are there. Undefined when nothing of it is left. */
   async #find(destination: Destination): Promise<ScrollTarget | undefined> {
-    const { histories } = client;
+    const { store, histories } = client;
     const id = "after" in destination ? destination.after : destination.to;
     const timeline = histories.get(this.channel);
-    if (!timeline || !covers(timeline, id)) await histories.open(this.channel, id);
+    // A message that is asked for by its id may be among those that a catch-up is about to bring.
+    const newest = timeline?.messages.at(-1)?.id;
+    const isMissed = "to" in destination && isAfter(id, newest) && isAfter(store.lastMessage(this.channel), newest);
+    if (!timeline || isMissed || !covers(timeline, id)) await histories.open(this.channel, id);
     const messages = histories.get(this.channel)?.messages ?? [];
     const ids = messages.map(({ id }) => id);
     const exact = ids.indexOf(id);
@@ -245,6 +264,8 @@ export class ChannelSession {
     return read ?? client.histories.get(this.channel)?.readUpTo ?? null;
   }
 }
+
+const sleep = (milliseconds: number) => new Promise((done) => setTimeout(done, milliseconds));
 
 /** Ends as soon as something is so. */
 function until(condition: () => boolean): Promise<void> {

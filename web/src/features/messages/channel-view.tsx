@@ -20,6 +20,7 @@ import { useValue } from "../../ui/value";
 import { Composer, setReply } from "../composer/composer";
 import type { TextBoxHandle } from "../composer/text-box";
 import { EmojiPopover } from "../emoji/popover";
+import { useWatch } from "../message-card/use-watch";
 import { Slot } from "../slots/slots";
 import { blockedUsers } from "./author";
 import { ChannelContext, type ChannelContextValue } from "./channel-context";
@@ -84,6 +85,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
     [session, messages, pending, isWhole, blocked, unfolded],
   );
 
+  useWatch(channel, true);
   const first = useRef(message);
   useEffect(() => {
     session.open(first.current);

@@ -21,7 +21,13 @@ interface Page {
 
 // Unpinning or deleting an older pin leaves the time of the last one as it is.
 const refresh = ({ channel_id }: { channel_id: Id }) => client.queries.invalidate(`pins/${channel_id}/`);
-subscribe({ CHANNEL_PINS_UPDATE: refresh, MESSAGE_DELETE: refresh, MESSAGE_DELETE_BULK: refresh });
+subscribe({
+  CHANNEL_PINS_UPDATE: refresh,
+  MESSAGE_DELETE: refresh,
+  MESSAGE_DELETE_BULK: refresh,
+  CHANNEL_WATCHED: (channel_id: Id) => refresh({ channel_id }),
+  READY: () => client.queries.invalidate("pins/"),
+});
 
 /** The messages that were pinned, the last one first. */
 export function Pins({ channel: id, at, onClose }: { channel: Id; at: Element; onClose(): void }) {

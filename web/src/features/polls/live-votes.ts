@@ -5,6 +5,7 @@ import { client } from "../../core/start";
 import type { LiveVotes } from "./tally";
 
 interface Vote {
+  channel_id: Id;
   message_id: Id;
   user_id: Id;
   answer_id: number;
@@ -14,15 +15,16 @@ interface Vote {
 /** At this many polls all are forgotten, and those on the screen are fetched again. */
 const capacity = 200;
 
-/** The votes from this session's events, by message. They are not in the channel's log, so a new session refetches the counts. */
-export const liveVotes = new Cell<ReadonlyMap<Id, LiveVotes>>(new Map());
+/** The votes from events, by "CHANNEL/MESSAGE". They are not in the channel's log, so the counts are fetched again after missed events. */
+export const liveVotes = new Cell<ReadonlyMap<string, LiveVotes>>(new Map());
 
-function reset(): void {
-  liveVotes.set(new Map());
-  client.queries.invalidate("poll/");
+function reset(prefix = ""): void {
+  liveVotes.update((all) => new Map([...all].filter(([key]) => !key.startsWith(prefix))));
+  client.queries.invalidate(`poll/${prefix}`);
 }
 
-function recordVote({ message_id: message, user_id: user, answer_id: answer, count }: Vote, isAdded: boolean): void {
+function recordVote({ channel_id, message_id, user_id: user, answer_id: answer, count }: Vote, isAdded: boolean): void {
+  const message = `${channel_id}/${message_id}`;
   if (liveVotes.get().size >= capacity) reset();
   const previous = liveVotes.get().get(message);
   const own = user === client.store.me.get()?.id && { isOwn: isAdded };
@@ -35,7 +37,8 @@ export function trackVotes(): void {
   subscribe({
     MESSAGE_POLL_VOTE_ADD: (vote: Vote) => recordVote(vote, true),
     MESSAGE_POLL_VOTE_REMOVE: (vote: Vote) => recordVote(vote, false),
-    READY: reset,
+    READY: () => reset(),
+    CHANNEL_WATCHED: (channel: Id) => reset(`${channel}/`),
     LOGGED_OUT: () => liveVotes.set(new Map()),
   });
 }

@@ -20,10 +20,10 @@ export function PollView({ message, guild }: { message: Message; guild: Id | und
   const t = useStrings(pollStrings);
   const { id, poll, channel_id: channel } = message;
   const path = `/channels/${channel}/polls/${id}`;
-  const fetched = useQuery(`poll/${id}`, (signal) =>
+  const fetched = useQuery(`poll/${channel}/${id}`, (signal) =>
     client.api.get<Message>(`/channels/${channel}/messages/${id}`, {}, signal),
   );
-  const events = useValue(() => liveVotes.get().get(id), [id]);
+  const events = useValue(() => liveVotes.get().get(`${channel}/${id}`), [channel, id]);
   const isAuthor = useValue(() => client.store.me.get()?.id === message.author.id, [message.author.id]);
   const time = useValue(() => now.get(), []);
   const answers = poll ? tally(poll, fetched.data?.poll?.results, events) : [];

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import { searchStrings } from "strings/search";
+import { subscribe } from "../../core/event-bus";
 import { errorMessage } from "../../core/i18n/error-messages";
 import type { Message } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -62,7 +63,12 @@ function useFound(text: string, { guild, channel }: Scope, order: Order, offset:
       }
     };
     ask().catch((error: unknown) => stop.signal.aborted || setState({ error }));
-    return () => stop.abort();
+    // A hidden tab does not hear that a hit was deleted.
+    const unsubscribe = subscribe({ WATCH_RESUMED: () => ask().catch(() => {}) });
+    return () => {
+      unsubscribe();
+      stop.abort();
+    };
   }, [text, guild, channel, order, offset]);
   return state;
 }

@@ -7,12 +7,16 @@ import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
+import { useWatch } from "../message-card/use-watch";
 import { threadIdOf, threadPath } from "./actions";
+import { fetchSizes } from "./sizes";
 
 /** A link to a thread, with its size and the time of its last message. */
 export function ThreadLink({ thread, onClick }: { thread: Channel; onClick?: () => void }) {
   const t = useStrings(threadStrings);
-  const { id } = thread;
+  const { id, parent_id: parent } = thread;
+  useWatch(id);
+  useValue(() => parent && client.watch.channels.get().includes(id) && fetchSizes(parent), [id, parent]);
   const size = useValue(() => client.store.threadSizes.get(id), [id]) ?? thread.message_count ?? 0;
   const last = useValue(() => client.store.lastMessage(id), [id]) ?? thread.last_message_id;
   const when = useValue(() => last && formatRelative(timeOf(last)), [last]);

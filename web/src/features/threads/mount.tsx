@@ -13,6 +13,7 @@ import { contribute, mount } from "../slots/slots";
 import { supportsThreads, threadIdOf, threadPermissions } from "./actions";
 import { ThreadBelow } from "./link";
 import { ThreadMenuButton } from "./menu-button";
+import { forgetSizes, onWatched } from "./sizes";
 
 const NewThread = lazy(() => import("./list").then((list) => list.NewThread));
 const ThreadList = lazy(() => import("./list").then((list) => list.ThreadList));
@@ -50,6 +51,9 @@ const forget = ({ id, parent_id }: Channel) => {
   client.queries.invalidate(`archived-threads/${parent_id}`);
 };
 subscribe({
+  CHANNEL_WATCHED: onWatched,
+  READY: forgetSizes,
+  RESUMED: forgetSizes,
   THREAD_UPDATE: forget,
   THREAD_DELETE: forget,
   THREAD_MEMBERS_UPDATE: ({ id }: { id: Id }) => client.queries.invalidate(`thread-members/${id}`),

@@ -1,0 +1,49 @@
+import { isAfter } from "../../core/model/ids";
+import type { Channel, Id } from "../../core/model/types";
+import { batch } from "../../core/reactive";
+import { client } from "../../core/start";
+
+/** Scrolling past several links makes one request. */
+const debounceMs = 200;
+
+/** Each thread's seq when its size was last fetched. */
+const fetchedAt = new Map<Id, number | undefined>();
+
+/**
+ * Brings the message counts and last messages of a channel's threads into the store, in one request. They stand still while a thread is
+ * not watched; from then on its events count. Read it inside `useValue`.
+ */
+export function fetchSizes(parent: Id): void {
+  const fetch = async (signal: AbortSignal) => {
+    await new Promise((done) => setTimeout(done, debounceMs));
+    if (!signal.aborted && !(await load(parent, signal))) await load(parent, signal);
+  };
+  client.queries.get(`thread-sizes/${parent}`, fetch, Number.POSITIVE_INFINITY);
+}
+
+/** Returns false if an event has overtaken the response. */
+async function load(parent: Id, signal: AbortSignal): Promise<boolean> {
+  const { threads } = await client.api.get<{ threads: Channel[] }>(`/channels/${parent}/threads/active`, {}, signal);
+  const changed = threads.filter(({ id, last_seq }) => !fetchedAt.has(id) || fetchedAt.get(id) !== last_seq);
+  batch(() => {
+    for (const { id, message_count, last_message_id, last_seq, epoch } of changed) {
+      fetchedAt.set(id, last_seq);
+      client.applyOptimistic("THREAD_UPDATE", { id, message_count, last_message_id, last_seq, epoch });
+      // The position alone may have come with the WATCH_ACK.
+      client.applyOptimistic("CHANNEL_UNREAD", { channel_id: id, last_message_id });
+    }
+  });
+  return !changed.some(({ id, last_message_id }) => isAfter(client.store.lastMessage(id), last_message_id));
+}
+
+/** WATCH_ACK has the position of every thread in which the node has seen an event. */
+export function onWatched(channel: Id): void {
+  const thread = client.store.channels.peek(channel);
+  if (!thread?.thread_metadata || fetchedAt.get(channel) === client.store.lastSeq(channel)) return;
+  client.queries.invalidate(`thread-sizes/${thread.parent_id}`);
+}
+
+/** The session may be on another node, which has not seen those events. */
+export function forgetSizes(): void {
+  fetchedAt.clear();
+}
