@@ -1,15 +1,12 @@
 import { use, useMemo } from "react";
-import { markdownStrings } from "strings/markdown";
-import { Boundary } from "../../ui/boundary";
-import { IconButton } from "../../ui/button";
-import { copyToClipboard } from "../../ui/copy";
-import { useStrings } from "../../ui/strings";
+import { Boundary, lazy } from "../../ui/boundary";
+
+const CopyButton = lazy(() => import("./copy-button").then((module) => module.CopyButton));
 
 let highlighter: Promise<typeof import("./code")> | undefined;
 
 /** A block of code. It is readable at once; its colours come when the highlighter has been loaded. */
 export function CodeBlock({ language, text }: { language: string; text: string }) {
-  const t = useStrings(markdownStrings);
   return (
     <div className="fence">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long lines scroll, by keyboard as well */}
@@ -24,7 +21,9 @@ export function CodeBlock({ language, text }: { language: string; text: string }
           )}
         </code>
       </pre>
-      <IconButton icon="copy" label={t.copy} onClick={() => copyToClipboard(text, t.copied)} />
+      <Boundary onError={() => {}}>
+        <CopyButton text={text} />
+      </Boundary>
     </div>
   );
 }
