@@ -19,6 +19,7 @@ package final class ChannelWriter<Host: ChannelHost> {
     package private(set) var isOver = false { didSet { if isOver { resumeCorrectionWaiters() } } }
     /// Who waits for a new message's outcome: its sender, and repeats of its nonce.
     private var unsettledCreates: [MessageID: [Answer]] = [:]
+    private var firstMentions = FirstMentions()
     /// Whom the new messages concerned that failed, until their retractions are published.
     var failedCreates: [MessageID: Mentioned] = [:]
     /// Whether the oldest correction waits: for what it shows to be read, or for room in the lane.
@@ -118,23 +119,23 @@ package final class ChannelWriter<Host: ChannelHost> {
             if result != .lost { writer.settle(messages, reactions, by: sequence, isDurable: result == .committed) }
             finished(result)
         }
-        // It may have waited for room, and another change have come before it.
-        let transitions = messages.map {
-            MessageTransition(former: active[$0.former.id]?.message ?? $0.former, message: $0.message)
-        }
-        for transition in transitions {
-            let former = transition.former
+        var deleted: [Message] = []
+        for transition in messages {
+            // It may have waited for room, and another change have come before it.
+            let former = active[transition.former.id]?.message ?? transition.former
             if let message = transition.message {
                 state.edited(message, from: former, by: sequence)
+                firstMentions.note(former, editedTo: message)
             } else {
                 state.deleted([former], by: sequence)
+                deleted.append(former)
             }
         }
         for change in reactions { state.reacted(change, by: sequence) }
         shown()
         publish(
             kind, entry.payload, sequence, about: messageID,
-            mentioned: messages.isEmpty ? nil : Mentioned(changedBy: transitions))
+            mentioned: deleted.isEmpty ? nil : firstMentions.union(of: deleted))
     }
 
     private func settle(

@@ -154,7 +154,10 @@ final class GuildHome: Conversation, @unchecked Sendable {
         if kind == .messageCreate {
             mentioned?.category = audience.channel.flatMap { state?.channels[$0]?.parentID } ?? guildID
         }
-        if let mentioned, !mentioned.isEmpty { state?.note(mentioned, of: entry?.messageID, in: channelID, at: .now()) }
+        let isDeletion = kind == .messageDelete || kind == .messageDeleteBulk
+        if let changed = mentioned ?? (isDeletion ? Mentioned(everyone: true) : nil), !changed.isEmpty {
+            state?.note(changed, of: entry?.messageID, in: channelID, at: .now())
+        }
         publish(GuildEvent(kind, body: body, audience: audience), mark, mentioned: mentioned)
     }
 

@@ -76,7 +76,7 @@ extension GuildState {
         return GuildMentions(since: arrival, channels: Array(newest.keys), recent: recent)
     }
 
-    /// A channel has published a new message, an edit or a deletion.
+    /// A channel has published a new message or a deletion.
     package mutating func note(_ mentioned: Mentioned, of id: MessageID?, in channelID: ChannelID, at now: Timestamp) {
         guard !mentioned.isEmpty else { return }
         // Ids may run ahead of the clock.

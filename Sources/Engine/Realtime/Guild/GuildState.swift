@@ -28,7 +28,7 @@ package struct GuildState {
     /// Of members who are not offline.
     private(set) var presences: [UserID: Presence] = [:]
 
-    /// The newest message that notified anybody, of the channels that have one.
+    /// When a message that notified anybody was last sent or deleted, as an id, for the channels that have one.
     var newestMentions: [ChannelID: MessageID] = [:]
     var recentMentions = RecentMentions()
     var threads = ThreadTable()

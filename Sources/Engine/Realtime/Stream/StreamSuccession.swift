@@ -67,7 +67,7 @@ package struct StreamSuccession {
         return ChannelCorrection(
             channelID: channelID, standsUpTo: page.rolledBackTo ?? shown?.sequence ?? 0,
             missed: inherited.map { entry in
-                // The log does not say whose mentions an edit or a deletion changed.
+                // The log does not say whom a deleted message mentioned.
                 let created: Message? = if case .created(let message) = entry.event.body { message } else { nil }
                 return StreamEvent(
                     kind: entry.kind, body: entry.body, audience: .viewers(of: channelID),

@@ -104,9 +104,12 @@ def test_counts_of_mentions_equal_a_fresh_ready(club, person):
     becomes(3)
     # An edit neither adds a mention nor takes one away.
     owner.patch(f"/channels/{channel}/messages/{plain}", {"content": f"<@{member.id}>"})
+    owner.patch(f"/channels/{channel}/messages/{by_everyone}", {"content": "nobody"})
     ack(member, session, channel, by_role)
     becomes(2)
-    owner.post(f"/channels/{channel}/messages/bulk-delete", {"messages": [by_name, by_everyone]})
+    owner.delete(f"/channels/{channel}/messages/{by_everyone}")
+    becomes(1)
+    owner.post(f"/channels/{channel}/messages/bulk-delete", {"messages": [by_name, plain]})
     becomes(0)
 
 

@@ -5,7 +5,7 @@ import FluxCore
 /// A session's identity and subscriptions: enough to prepare a place for it.
 package struct SessionDescription: WireCodable {
     package var identity: GatewayIdentity
-    var request: IdentifyRequest
+    package var request: IdentifyRequest
     /// Those in which it has a place; a guild whose snapshot it waits for is not among them.
     var streams: [StreamKey]
 

@@ -11,7 +11,7 @@ final class ChannelActivity {
     private(set) var head: ChannelHead?
     /// The id of its newest message; nil if that is not known.
     private(set) var newest: MessageID?
-    /// No message after this one has ever mentioned anybody; nil if that is not known.
+    /// No message after this one mentioned anybody when it was sent; nil if that is not known.
     private(set) var mentionsUpTo: MessageID?
     /// The sessions up to this `WatchedGuild.number` need no CHANNEL_UNREAD,
     var toldUpTo: UInt64 = 0
@@ -44,16 +44,12 @@ final class ChannelActivity {
         mentionsUpTo = mentionsAnybody ? max(id, known) : known
     }
 
-    /// An edit may have added a mention. - Parameter id: nil if it is not known.
-    func mentionsChanged(in id: MessageID?) {
-        mentionsUpTo = id.flatMap { id in mentionsUpTo.map { max($0, id) } }
-    }
-
     /// A message is gone. If it was never stored, no ack can reach it. - Parameter id: nil if it is not known.
     func deleted(_ id: MessageID?) {
         if id == nil || id == newest { newest = nil }
     }
 
+    func hasNoMentions(from id: MessageID) -> Bool { mentionsUpTo.map { $0 < id } ?? false }
     func hasNoMentions(after id: MessageID) -> Bool { mentionsUpTo.map { $0 <= id } ?? false }
 
     /// The next message is announced to this session.

@@ -3,7 +3,7 @@ import FluxCore
 
 /// The people whom a message's event concerns although they do not watch its channel (protocol 10.7).
 ///
-/// Of a new or retracted message: its author and its mentions. Of an edit or a deletion: the mentions that came or went.
+/// Of a new or retracted message: its author and its mentions. Of a deletion: those whom its messages mentioned when they were sent.
 package struct Mentioned: Sendable, Equatable {
     package var author: UserID?
     package var users: [UserID]
@@ -23,16 +23,6 @@ package struct Mentioned: Sendable, Equatable {
         self.init(
             author: message.belongs(to: message.authorID) ? message.authorID : nil, users: message.mentions,
             roles: message.mentionRoles, everyone: message.mentionEveryone)
-    }
-
-    init(changedBy transitions: [MessageTransition]) {
-        var (users, roles, everyone) = (Set<UserID>(), Set<RoleID>(), false)
-        for change in transitions {
-            users.formUnion(Set(change.former.mentions).symmetricDifference(change.message?.mentions ?? []))
-            roles.formUnion(Set(change.former.mentionRoles).symmetricDifference(change.message?.mentionRoles ?? []))
-            everyone = everyone || change.former.mentionEveryone != (change.message?.mentionEveryone ?? false)
-        }
-        self.init(users: users.sorted(), roles: roles.sorted(), everyone: everyone)
     }
 
     /// Reads a message object, for the events of an owner of wire version 6 or less.

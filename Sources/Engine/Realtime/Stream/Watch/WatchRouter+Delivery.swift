@@ -22,7 +22,7 @@ extension WatchRouter {
             activity.saw(event)
             switch event.kind {
             case .messageCreate: announce(event, in: activity, of: guildID, index, except: watched)
-            case .messageUpdate, .messageDelete, .messageDeleteBulk: recount(after: event, in: activity, index)
+            case .messageDelete, .messageDeleteBulk: recount(after: event, in: activity, index)
             default: break
             }
         }
@@ -78,14 +78,9 @@ extension WatchRouter {
 
     private func recount(after event: StreamEvent, in activity: ChannelActivity, _ index: WatchIndex) {
         let id = event.kind == .messageDeleteBulk ? nil : event.messageID
-        var changed = event.changedMentions
-        if event.mentioned == nil, let id, id.rawValue > 0, activity.hasNoMentions(after: MessageID(id.rawValue - 1)) {
-            // It had none, so the change is what it has now.
-            changed = Mentioned(message: event.json)
-            if event.kind == .messageUpdate { changed.author = nil }
-        }
         if event.kind == .messageDelete { activity.deleted(id) }
-        if event.kind == .messageUpdate, !changed.isEmpty { activity.mentionsChanged(in: id) }
+        if event.mentioned == nil, let id, activity.hasNoMentions(from: id) { return }
+        let changed = event.deletedMentions
         let own = changed.author.map { index.sessions(of: [$0]) } ?? []
         var readers = RunReaders(EventRun([event]))
         for guild in own + index.sessions(mentionedBy: changed, in: event.audience) {
@@ -138,8 +133,8 @@ extension WatchRouter {
                     return event
                 }
                 return isRead || isShown ? nil : .unread(message.id, in: channel, of: guild.id)
-            case .messageUpdate, .messageDelete, .messageDeleteBulk:
-                let changed = event.changedMentions
+            case .messageDelete, .messageDeleteBulk:
+                let changed = event.deletedMentions
                 if changed.author == user || guild.isMentioned(by: changed) {
                     recount(channel, after: event, for: guild)
                 }
@@ -172,8 +167,8 @@ private struct NewMessage {
 }
 
 extension StreamEvent {
-    /// The mentions that an edit or a deletion changes. If its owner did not say, they may be anybody's.
-    fileprivate var changedMentions: Mentioned { mentioned ?? Mentioned(everyone: true) }
+    /// The mentions that a deletion removes. If its owner did not say, they may be anybody's.
+    fileprivate var deletedMentions: Mentioned { mentioned ?? Mentioned(everyone: true) }
 
     /// Whether its readers may have lost a private thread.
     var mayEndThreadAccess: Bool { (kind == .threadDelete || kind == .threadListSync) && audience.users != nil }

@@ -1,0 +1,32 @@
+import FluxCore
+
+/// Whom a channel's recently edited messages mentioned when they were sent. Unread mentions are counted by that (protocol 9.2), so
+/// it says whose count a deletion lowers. An edited `Message` has only its present mentions.
+struct FirstMentions {
+    /// Beyond this many, all are forgotten.
+    private static let limit = 1_024
+
+    private var edited: [MessageID: Mentioned] = [:]
+
+    mutating func note(_ former: Message, editedTo message: Message) {
+        guard former.editedAt == nil, edited[former.id] == nil,
+            message.editedAt != nil || Mentioned(message) != Mentioned(former)
+        else { return }
+        if edited.count >= Self.limit { edited = [:] }
+        edited[former.id] = Mentioned(former)
+    }
+
+    /// Whom these messages mentioned, together; nil if that is not known of one of them.
+    func union(of messages: [Message]) -> Mentioned? {
+        var (users, roles, everyone) = (Set<UserID>(), Set<RoleID>(), false)
+        for message in messages {
+            guard let first = edited[message.id] ?? (message.editedAt == nil ? Mentioned(message) : nil) else {
+                return nil
+            }
+            users.formUnion(first.users)
+            roles.formUnion(first.roles)
+            everyone = everyone || first.everyone
+        }
+        return Mentioned(users: users.sorted(), roles: roles.sorted(), everyone: everyone)
+    }
+}
