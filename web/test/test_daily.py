@@ -296,6 +296,6 @@ def test_a_large_guild_loads_its_members_on_demand(two, server):
     ada.page.on("websocket", lambda socket: socket.on("framesent", lambda text: sent.append(text)))
     warden = ada.go(place["address"]).get_by_role("complementary").get_by_role("button", name="Warden")
     expect(warden.locator("i.online")).to_be_visible()
-    assert any('"online":true' in text for text in sent)
+    assert any('"op":14' in text for text in sent) and not any('"online":true' in text for text in sent)
     ben.call("PATCH", "/users/@me/settings", {"status": "dnd"})
     expect(warden.locator("i.dnd")).to_be_visible()

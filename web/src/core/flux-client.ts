@@ -330,7 +330,7 @@ export class FluxClient implements Client {
     this.histories.handleEvent(t, d);
     emit(t, d);
     // State that changes all the time is not worth a save of everything.
-    if (!/^(MESSAGE|TYPING|PRESENCE|READ_|VOICE|WATCH|MENTIONS|MEMBER_LIST|CHANNEL_UNREAD)/.test(t)) {
+    if (!/^(MESSAGE|TYPING|PRESENCE|READ_|VOICE|WATCH|MENTIONS|MEMBER_LIST|GUILD_MEMBERS|CHANNEL_UNREAD)/.test(t)) {
       this.#saveTimer ??= setTimeout(
         () => this.#backgroundLoaded.then(() => this.#saveStore()),
         Math.max(snapshotDelayMs, this.#savedAt + snapshotIntervalMs - Date.now()),
@@ -368,10 +368,15 @@ export class FluxClient implements Client {
         void this.#backgroundLoaded.then(() => this.#background?.onDeleted(channel_id, ids));
         return;
       }
+      case "WATCH_ACK":
+        this.#sideEffects.refreshMembers(this.watch.channels.get(), (id) => this.histories.get(id)?.messages ?? []);
+        return;
       case "PRESENCE_UPDATE": {
         // Somebody who comes online in a large guild may not be known yet.
         const { guild_id, user, status } = d as WirePresence;
-        if (guild_id && status !== "offline") this.#missingMembers.need(guild_id, [user.id]);
+        if (guild_id && status !== "offline" && !this.store.members(guild_id).peek(user.id)) {
+          this.#missingMembers.need(guild_id, [user.id]);
+        }
         return;
       }
       case "TYPING_START": {

@@ -35,6 +35,16 @@ export class SideEffects {
     if (guild) this.#missing.need(guild, new Set(people.map(({ id }) => id)));
   }
 
+  /** Requests the authors and the people in voice of a large guild that is watched again: their names and roles may have changed. */
+  refreshMembers(watched: readonly Id[], messagesOf: (channel: Id) => readonly Message[]): void {
+    const guilds = watched.map((channel) => this.#store.channels.peek(channel)?.guild_id);
+    this.#missing.keepOnly(guilds);
+    for (const channel of watched) this.loadAuthors(channel, messagesOf(channel));
+    for (const { guild_id, user_id } of this.#store.voiceStates.values()) {
+      if (guild_id && guilds.includes(guild_id)) this.#missing.need(guild_id, [user_id]);
+    }
+  }
+
   /** Fetches a direct channel's read receipts. Events keep them current. */
   async loadReceipts(channel: Id): Promise<void> {
     const place = this.#store.channels.peek(channel);

@@ -9,12 +9,12 @@ interface SizedListProps<Row> {
   /** In pixels. */
   heightOf(row: Row): number;
   render(row: Row, index: number): ReactNode;
-  /** Called when the last row comes into view: to fetch more. */
-  onEnd?: () => void;
+  /** Called with the half-open range of the rows that are drawn: to fetch them. */
+  onRange?: (first: number, last: number) => void;
 }
 
 /** A virtual list for rows of known height (otherwise see ui/list). Arrow keys move between each row's first button or link. */
-export function SizedList<Row>({ label, className, rows, keyOf, heightOf, render, onEnd }: SizedListProps<Row>) {
+export function SizedList<Row>({ label, className, rows, keyOf, heightOf, render, onRange }: SizedListProps<Row>) {
   const scroller = useRef<HTMLDivElement>(null);
   const [view, setView] = useState({ top: 0, height: 1200 });
   const offsets = useMemo(() => rowOffsets(rows.map(heightOf)), [rows, heightOf]);
@@ -38,10 +38,7 @@ export function SizedList<Row>({ label, className, rows, keyOf, heightOf, render
     };
   }, []);
 
-  const isAtEnd = last >= rows.length;
-  useLayoutEffect(() => {
-    if (isAtEnd) onEnd?.();
-  }, [isAtEnd, onEnd]);
+  useLayoutEffect(() => onRange?.(first, last), [first, last, onRange]);
 
   const step = (event: KeyboardEvent<HTMLElement>) => {
     const by = event.key === "ArrowDown" ? 1 : event.key === "ArrowUp" ? -1 : 0;

@@ -18,6 +18,7 @@ export const Op = {
   invalidSession: 9,
   hello: 10,
   heartbeatAck: 11,
+  memberList: 14,
   send: 100,
   sent: 101,
   watch: 102,

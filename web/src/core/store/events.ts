@@ -25,7 +25,7 @@ import { liveTablesOf } from "./live-tables";
 import type { MemoryStore } from "./memory-store";
 import { mentionsUser } from "./mentions";
 import type { Table } from "./table";
-import type { GuildCreate, MentionsUpdate, Ready, WirePresence } from "./wire";
+import type { GuildCreate, MemberListUpdate, MentionsUpdate, Ready, WirePresence } from "./wire";
 
 type OfGuild<T> = T & { guild_id: Id };
 
@@ -95,16 +95,31 @@ const reducers: Record<string, (store: MemoryStore, d: never) => void> = {
   },
   GUILD_MEMBERS_CHUNK(
     store,
-    d: { guild_id: Id; members: Member[]; presences?: WirePresence[]; chunk_index?: number; member_count?: number },
+    d: OfGuild<{
+      members: Member[];
+      presences?: WirePresence[];
+      not_found?: Id[];
+      chunk_index?: number;
+      member_count?: number;
+    }>,
   ) {
     const { member_count } = d;
     // Only the list of everybody online has a count. Whoever it leaves out has gone.
     if (member_count !== undefined && d.chunk_index === 0) {
       store.guilds.update(d.guild_id, (guild) => ({ ...guild, member_count }));
-      for (const [id] of store.members(d.guild_id).entries()) store.presences.delete(id);
+      putMemberPresences(store, store.members(d.guild_id).values(), []);
     }
     for (const member of d.members) putMember(store, d.guild_id, member);
-    for (const presence of d.presences ?? []) putPresence(store, presence);
+    for (const id of d.not_found ?? []) store.members(d.guild_id).delete(id);
+    if (d.presences) putMemberPresences(store, d.members, d.presences);
+  },
+  MEMBER_LIST_UPDATE(store, { guild_id, member_count, members = [], presences = [] }: MemberListUpdate) {
+    putMemberPresences(store, members, presences);
+    // Rows may be a second old. Events keep a small guild's members, and one's own, more recent than that.
+    const guild = store.guilds.peek(guild_id);
+    if (!guild?.large || !member_count) return;
+    if (guild.member_count !== member_count) store.guilds.put(guild_id, { ...guild, member_count });
+    for (const member of members) if (member.user.id !== store.me.get()?.id) putMember(store, guild_id, member);
   },
 
   CHANNEL_CREATE: putChannel,
@@ -414,6 +429,15 @@ function putPresence(store: MemoryStore, d: WirePresence): void {
   if (known?.status === presence.status && known.text === presence.text) return;
   if (presence.status === "offline") store.presences.delete(d.user.id);
   else store.presences.put(d.user.id, presence);
+}
+
+/** A member without a presence is offline. Friends are left alone, because their own events are more recent. */
+function putMemberPresences(store: MemoryStore, members: Iterable<Member>, presences: readonly WirePresence[]): void {
+  const online = new Map(presences.map((presence) => [presence.user.id, presence]));
+  for (const { user } of members) {
+    if (store.relationships.peek(user.id)?.type === RelationshipType.friend) continue;
+    putPresence(store, online.get(user.id) ?? { user, status: "offline", activities: [] });
+  }
 }
 
 function putVoice(store: MemoryStore, { member, ...state }: VoiceState & { member?: Member }): void {

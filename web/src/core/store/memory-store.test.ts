@@ -205,3 +205,27 @@ test("a category's mute reaches its threads until it ends, and a live table is s
   applyEvent(store, "READY", ready);
   assert.equal(store.guildSettings.size, 0);
 });
+
+test("rows of the member list set presences, but not those of friends", () => {
+  const store = setup();
+  const update = { guild_id: "5", member_count: 2, members: [member(ada)] };
+  const dnd = { user: ada, status: "dnd", activities: [] };
+  applyEvent(store, "MEMBER_LIST_UPDATE", { ...update, presences: [dnd] });
+  assert.equal(store.presences.peek("2")?.status, "dnd");
+  applyEvent(store, "MEMBER_LIST_UPDATE", { ...update, presences: [] });
+  assert.equal(store.presences.peek("2"), undefined);
+  applyEvent(store, "RELATIONSHIP_ADD", { id: "2", type: 1, user: ada });
+  applyEvent(store, "PRESENCE_UPDATE", dnd);
+  applyEvent(store, "MEMBER_LIST_UPDATE", { ...update, presences: [] });
+  assert.equal(store.presences.peek("2")?.status, "dnd");
+});
+
+test("rows of a large guild bring its members, but do not outdate one's own", () => {
+  const store = setup();
+  applyEvent(store, "GUILD_CREATE", { ...guild, large: true });
+  const members = [member(me), { ...member(ada), nick: "Warden" }];
+  applyEvent(store, "MEMBER_LIST_UPDATE", { guild_id: "5", member_count: 900, members, presences: [] });
+  assert.equal(store.nameOf("2", "5"), "Warden");
+  assert.deepEqual(store.members("5").peek("1")?.roles, ["7", "8"]);
+  assert.equal(store.guilds.peek("5")?.member_count, 900);
+});

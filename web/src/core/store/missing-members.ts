@@ -8,7 +8,7 @@ const batchSize = 100;
 export class MissingMembers {
   readonly #store: MemoryStore;
   readonly #request: (guild: Id, users: Id[]) => Promise<void>;
-  /** The ids requested so far, by guild, so that a member who has left is requested only once. */
+  /** The ids requested so far, by guild, so that each is requested only once while the guild is watched. */
   readonly #requested = new Map<Id, Set<Id>>();
   readonly #queued = new Map<Id, Set<Id>>();
 
@@ -21,14 +21,20 @@ export class MissingMembers {
     const requested = this.#requested.get(guild) ?? new Set();
     this.#requested.set(guild, requested);
     const queued = this.#queued.get(guild) ?? new Set();
+    const isLarge = this.#store.guilds.peek(guild)?.large;
     for (const user of users) {
-      if (requested.has(user) || this.#store.members(guild).peek(user)) continue;
+      if (requested.has(user) || (!isLarge && this.#store.members(guild).peek(user))) continue;
       requested.add(user);
       queued.add(user);
     }
     if (queued.size === 0 || this.#queued.has(guild)) return;
     this.#queued.set(guild, queued);
     setTimeout(() => this.#send(guild), batchDelayMs);
+  }
+
+  /** Changes of a large guild's members arrive only while it is watched. Those of the other guilds have to be requested again. */
+  keepOnly(guilds: readonly (Id | undefined)[]): void {
+    for (const guild of this.#requested.keys()) if (!guilds.includes(guild)) this.#requested.delete(guild);
   }
 
   clear(): void {

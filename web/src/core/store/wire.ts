@@ -28,6 +28,18 @@ export interface MentionsUpdate {
   mention_count: number;
 }
 
+/** Without `user_ids`, only the counts have changed. Without `groups`, the guild's node is too old to have lists. */
+export interface MemberListUpdate {
+  guild_id: Id;
+  channel_id: Id;
+  range: [number, number];
+  member_count?: number;
+  groups?: { id: Id | "online" | "offline"; count: number }[];
+  user_ids?: Id[];
+  members?: Member[];
+  presences?: WirePresence[];
+}
+
 export interface GuildCreate extends Guild {
   roles: Role[];
   channels: Channel[];

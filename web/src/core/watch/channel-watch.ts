@@ -20,6 +20,7 @@ interface View {
 /** Keeps the session's `WatchList` equal to what is on screen. */
 export class ChannelWatch implements Watch {
   readonly channels = new Cell<readonly Id[]>([]);
+  readonly isGranted = new Cell(false);
   readonly isHidden = new Cell(false);
   readonly #list = new WatchList();
   readonly #views = new Cell<readonly View[]>([]);
@@ -61,8 +62,10 @@ export class ChannelWatch implements Watch {
   handleEvent(t: string, d: unknown): void {
     const wasEmpty = this.channels.get().length === 0;
     let added: Id[] = [];
-    if (t === "READY") this.#list.ready((d as { watch?: boolean }).watch === true);
-    else if (t === "RESUMED") this.#list.resumed();
+    if (t === "READY") {
+      this.isGranted.set((d as { watch?: boolean }).watch === true);
+      this.#list.ready(this.isGranted.get());
+    } else if (t === "RESUMED") this.#list.resumed();
     else if (t === "WATCH_ACK") added = this.#list.acknowledge(d as WatchAck);
     else return;
     this.channels.set(this.#list.channels);

@@ -3,6 +3,8 @@ import type { Value } from "../reactive";
 
 /** The channels of guilds whose events the server sends. Of all others come only mentions, notifications and unread marks. */
 export interface Watch {
+  /** False on an older node. */
+  readonly isGranted: Value<boolean>;
   /** The channels that the server has confirmed. None on an older node, which sends everything. */
   readonly channels: Value<readonly Id[]>;
   /**

@@ -14,6 +14,7 @@ import { Link } from "../../ui/link";
 import { contextMenu } from "../../ui/press";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
+import { useFreshPresence } from "../avatars/fresh-presence";
 import { ChooseFriends } from "./choose-friends";
 import { GroupAvatar } from "./group-avatar";
 
@@ -73,6 +74,7 @@ function Conversation({ channel, isOpen }: { channel: Channel; isOpen: boolean }
   const name = useValue(() => client.store.titleOf(channel), [channel]);
   const peer = channel.type === ChannelType.direct ? channel.recipients?.[0] : undefined;
   const user = useValue(() => client.store.users.get(peer?.id ?? "") ?? peer, [peer]);
+  useFreshPresence(peer?.id);
   const presence = useValue(() => client.store.presences.get(peer?.id ?? ""), [peer?.id]);
   const hasDraft = useValue(() => client.drafts.has(channel.id), [channel.id]) && !isOpen;
   const isMuted = useValue(() => client.store.notificationSettings(channel).some(isMuteActive), [channel]);

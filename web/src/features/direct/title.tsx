@@ -3,6 +3,7 @@ import { showOverlay } from "../../core/overlays";
 import { client } from "../../core/start";
 import { Avatar } from "../../ui/avatar";
 import { useValue } from "../../ui/value";
+import { useFreshPresence } from "../avatars/fresh-presence";
 import { GroupAvatar } from "./group-avatar";
 import { ConversationMenuButton, openGroup } from "./tools";
 
@@ -11,6 +12,7 @@ export function DirectTitle({ channel }: { channel: Channel }) {
   const name = useValue(() => client.store.titleOf(channel), [channel]);
   const peer = channel.type === ChannelType.direct ? channel.recipients?.[0] : undefined;
   const user = useValue(() => client.store.users.get(peer?.id ?? "") ?? peer, [peer]);
+  useFreshPresence(peer?.id);
   const presence = useValue(() => client.store.presences.get(peer?.id ?? ""), [peer?.id]);
   if (!user) {
     return (

@@ -1,5 +1,7 @@
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
+import { foldText } from "../../core/i18n/fold";
+import { searchMembers } from "../../core/member-search";
 import type { Guild, Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -17,13 +19,16 @@ import { saveGuild } from "./saving";
 export function OwnershipPage({ guild }: { guild: Guild }) {
   const t = useStrings(guildSettingsStrings);
   const [chosen, setChosen] = useState<Id>();
+  const [query, setQuery] = useState("");
+  useEffect(() => searchMembers(guild.id, query, 250), [guild.id, query]);
   const candidates = useValue(
     () =>
       [...client.store.members(guild.id).values()]
         .filter(({ user }) => !user.bot && user.id !== guild.owner_id)
         .map(({ user }) => ({ value: user.id, label: `${client.store.nameOf(user.id, guild.id)} (@${user.username})` }))
+        .filter(({ label }) => foldText(label).includes(foldText(query)))
         .sort((a, b) => (a.label.toLowerCase() < b.label.toLowerCase() ? -1 : 1)),
-    [guild],
+    [guild, query],
   );
   const newOwner = candidates.find(({ value }) => value === chosen) ?? candidates[0];
   const transfer = async () => {
@@ -37,6 +42,11 @@ export function OwnershipPage({ guild }: { guild: Guild }) {
       <section>
         <h2>{t.handOver}</h2>
         <p>{t.handOverText}</p>
+        {guild.large && (
+          <div className="short">
+            <Field label={t.find} type="search" value={query} onChange={setQuery} />
+          </div>
+        )}
         {newOwner ? (
           <>
             <div className="short">
@@ -55,7 +65,7 @@ export function OwnershipPage({ guild }: { guild: Guild }) {
             </div>
           </>
         ) : (
-          <p>{t.onlyYou}</p>
+          <p>{guild.large ? t.noMember : t.onlyYou}</p>
         )}
       </section>
       <section>

@@ -25,6 +25,16 @@ export function allowedActions(guild: Id, user: Id) {
   };
 }
 
+/** Gives or takes one role. The other roles are not sent, because a large guild's members in the store may be outdated. */
+export function changeRole(guild: Id, member: Member, role: Id, has: boolean): Promise<void> {
+  const rest = member.roles.filter((id) => id !== role);
+  const event = (roles: readonly Id[]) => ["GUILD_MEMBER_UPDATE", { ...member, roles, guild_id: guild }] as const;
+  const path = `/guilds/${guild}/members/${member.user.id}/roles/${role}`;
+  return optimistic([event(has ? [...rest, role] : rest)], [event(member.roles)], () =>
+    has ? client.api.put(path) : client.api.delete(path),
+  );
+}
+
 /** Changes a member, and shows it at once. `change` is what `PATCH /guilds/{guild}/members/{user}` takes. */
 export function changeMember(guild: Id, member: Member, change: Partial<Member>, reason?: string): Promise<void> {
   const isMe = member.user.id === client.store.me.get()?.id;

@@ -3,7 +3,7 @@ import test from "node:test";
 import { Permission } from "../../core/model/permissions";
 import type { Member, Role } from "../../core/model/types";
 import { rowOffsets, visibleRange } from "../../ui/row-heights";
-import { groupMembers, viewersOf } from "./groups";
+import { applyUpdate, groupMembers, layOut, rangeAround, viewersOf } from "./groups";
 
 const member = (id: string, username: string, roles: string[] = [], nick: string | null = null): Member => ({
   user: { id, username, global_name: null, avatar: null },
@@ -31,9 +31,9 @@ test("members stand below their highest role that stands apart, then by name", (
     member("d", "dora", ["8"]),
     member("e", "arno"),
   ];
-  const lines = groupMembers(members, roles, (id) => id !== "d");
-  const shown = lines.map((line) => ("head" in line ? `${line.head} ${line.count}` : line.member.user.id));
-  assert.deepEqual(shown, ["8 2", "c", "a", "here 2", "e", "b", "offline 1", "d"]);
+  const { groups = [], ids } = groupMembers(members, roles, (id) => id !== "d");
+  const shown = layOut(groups).map((row) => (typeof row === "number" ? ids[row] : `${row.id} ${row.count}`));
+  assert.deepEqual(shown, ["8 2", "c", "a", "online 2", "e", "b", "offline 1", "d"]);
 });
 
 test("beside a private channel stand those who may view it", () => {
@@ -63,17 +63,26 @@ test("beside a private channel stand those who may view it", () => {
   );
 });
 
-test("of 25,000 members each stands once, and a screen holds a few of them", () => {
-  const roles = [role("8", 1, true)];
-  const members = Array.from({ length: 25_000 }, (_, index) =>
-    member(String(index), `name${(index * 7919) % 25_000}`, index % 50 === 0 ? ["8"] : []),
-  );
-  const lines = groupMembers(members, roles, (id) => Number(id) % 5 === 0);
-  const heads = lines.flatMap((line) => ("head" in line ? [`${line.head} ${line.count}`] : []));
-  assert.deepEqual(heads, ["8 500", "here 4500", "offline 20000"]);
-  const people = lines.flatMap((line) => ("member" in line ? [line.member.user.id] : []));
-  assert.equal(new Set(people).size, 25_000);
-  const offsets = rowOffsets(lines.map((line) => ("head" in line ? 36 : 40)));
-  const [first, last] = visibleRange(offsets, 500_000, 501_600);
-  assert.ok(first > 12_000 && last - first <= 42);
+test("wherever a list of 100,000 is scrolled to, the range holds every row on screen", () => {
+  const rows = layOut([
+    { id: "8", count: 7 },
+    { id: "online", count: 19_993 },
+    { id: "offline", count: 80_000 },
+  ]);
+  const offsets = rowOffsets(rows.map((row) => (typeof row === "number" ? 40 : 36)));
+  for (let top = 0; top < 4_000_000; top += 1999) {
+    const drawn = rows.slice(...visibleRange(offsets, top, top + 3200));
+    const [first, last] = rangeAround(drawn);
+    assert.ok(last - first < 200);
+    assert.ok(drawn.every((row) => typeof row !== "number" || (first <= row && row <= last)));
+  }
+  assert.deepEqual(rangeAround([]), [0, 99]);
+});
+
+test("an update without rows keeps them", () => {
+  const head = { guild_id: "1", channel_id: "2", range: [50, 149] as [number, number] };
+  const page = applyUpdate(undefined, { ...head, groups: [{ id: "online", count: 52 }], user_ids: ["a", "b"] });
+  const groups = [{ id: "online", count: 53 }];
+  assert.deepEqual(applyUpdate(page, { ...head, groups }), { groups, channel: "2", start: 50, ids: ["a", "b"] });
+  assert.equal(applyUpdate(page, head).groups, undefined);
 });

@@ -1,9 +1,50 @@
 import { foldText } from "../../core/i18n/fold";
 import { channelPermissions, guildPermissions, Permission } from "../../core/model/permissions";
 import type { Channel, Guild, Id, Member, Role } from "../../core/model/types";
+import type { MemberListUpdate } from "../../core/store/wire";
 
-/** A row of the member list: a group's header or a member. */
-export type MemberRow = { head: Id | "here" | "offline"; count: number } | { member: Member };
+type Group = NonNullable<MemberListUpdate["groups"]>[number];
+
+/** A list's groups, and its members from the position `start` on. */
+export interface MemberPage {
+  /** Missing if the server has no list for this guild. */
+  readonly groups: readonly Group[] | undefined;
+  /** The channel that the server has made it for. */
+  readonly channel?: Id;
+  readonly start: number;
+  readonly ids: readonly Id[];
+}
+
+/** A row on screen: a group's header, or a member's position in the list. */
+export type MemberRow = Group | number;
+
+/** Ranges begin and end at multiples of this, so that people who scroll alike share their events. */
+const rangeStep = 50;
+const rangeLimit = 200;
+
+export function applyUpdate(page: MemberPage | undefined, d: MemberListUpdate): MemberPage {
+  // Equal groups stay the same object, because a row is laid out for every member when they change.
+  const groups = JSON.stringify(d.groups) === JSON.stringify(page?.groups) ? page?.groups : d.groups;
+  return { groups, channel: d.channel_id, start: d.range[0], ids: d.user_ids ?? page?.ids ?? [] };
+}
+
+export function layOut(groups: readonly Group[]): MemberRow[] {
+  const rows: MemberRow[] = [];
+  let position = 0;
+  for (const group of groups) {
+    rows.push(group);
+    for (const end = position + group.count; position < end; position++) rows.push(position);
+  }
+  return rows;
+}
+
+/** Returns the inclusive range of positions to ask for while these rows are drawn. */
+export function rangeAround(rows: readonly MemberRow[]): [number, number] {
+  const positions = rows.filter((row) => typeof row === "number");
+  const start = Math.floor((positions[0] ?? 0) / rangeStep) * rangeStep;
+  const size = Math.ceil(((positions.at(-1) ?? 0) + 1 - start) / rangeStep) * rangeStep;
+  return [start, start + Math.min(Math.max(size, 2 * rangeStep), rangeLimit) - 1];
+}
 
 const keys = new WeakMap<Member, string>();
 
@@ -22,23 +63,25 @@ export function byName(a: Member, b: Member): number {
   return one < other ? -1 : one > other ? 1 : 0;
 }
 
-/** Groups online members by their highest hoisted role, then lists the other online members, then the offline ones. */
+/** Makes a list as the server does: online members by their highest hoisted role, then the other online ones, then the offline ones. */
 export function groupMembers(
   members: readonly Member[],
   roles: readonly Role[],
   isOnline: (user: Id) => boolean,
-): MemberRow[] {
+): MemberPage {
   const apart = roles.filter(({ hoist }) => hoist).sort((a, b) => b.position - a.position || (a.id < b.id ? -1 : 1));
-  const groups = new Map<Id, Member[]>([...apart.map(({ id }) => id), "here", "offline"].map((id) => [id, []]));
+  const groups = new Map<Id, Member[]>([...apart.map(({ id }) => id), "online", "offline"].map((id) => [id, []]));
   for (const member of members) {
     const role = isOnline(member.user.id)
-      ? (apart.find(({ id }) => member.roles.includes(id))?.id ?? "here")
+      ? (apart.find(({ id }) => member.roles.includes(id))?.id ?? "online")
       : "offline";
     groups.get(role)?.push(member);
   }
-  return [...groups].flatMap(([head, group]) =>
-    group.length === 0 ? [] : [{ head, count: group.length }, ...group.sort(byName).map((member) => ({ member }))],
-  );
+  return {
+    groups: [...groups].flatMap(([id, { length }]) => (length > 0 ? [{ id, count: length }] : [])),
+    start: 0,
+    ids: [...groups.values()].flatMap((group) => group.sort(byName).map(({ user }) => user.id)),
+  };
 }
 
 /** Who may view a channel. Members with the same roles get the same answer, which is found once. */

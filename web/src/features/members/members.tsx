@@ -1,9 +1,9 @@
-import { useCallback, useEffect, useState } from "react";
+import { useCallback, useEffect, useMemo, useState } from "react";
 import { memberStrings } from "strings/member";
 import { subscribe } from "../../core/event-bus";
 import { foldText } from "../../core/i18n/fold";
 import { searchMembers } from "../../core/member-search";
-import type { Guild, Id, Member } from "../../core/model/types";
+import type { Id, Member } from "../../core/model/types";
 import { client } from "../../core/start";
 import { IconButton } from "../../ui/button";
 import { Icon } from "../../ui/icon";
@@ -11,10 +11,11 @@ import { SizedList } from "../../ui/sized-list";
 import { useStrings } from "../../ui/strings";
 import { roleColorProps } from "../../ui/tint";
 import { useValue } from "../../ui/value";
+import { useFreshPresence } from "../avatars/fresh-presence";
 import { MemberAvatar } from "../avatars/member-avatar";
 import { userButtonProps } from "../avatars/user-handlers";
-import { byName, groupMembers, type MemberRow, viewersOf } from "./groups";
-import { loadedMembers, loadMoreMembers } from "./offline";
+import { byName, groupMembers, layOut, type MemberPage, type MemberRow, rangeAround, viewersOf } from "./groups";
+import { followRange, memberPages } from "./ranges";
 
 interface MemberListProps {
   guild: Id;
@@ -27,24 +28,45 @@ interface MemberListProps {
 const searchThreshold = 30;
 
 /** The members who can view the channel, grouped by role and presence. */
-export function MemberList({ guild, channel, onClose }: MemberListProps) {
+export function MemberList(props: MemberListProps) {
+  return <GuildMembers key={props.guild} {...props} />;
+}
+
+function GuildMembers({ guild, channel: open, onClose }: MemberListProps) {
   const t = useStrings(memberStrings);
   const [query, setQuery] = useState("");
-  const rows = useValue(() => rowsOf(guild, channel, query), [guild, channel, query]);
+  const [start, setStart] = useState(0);
+  const [end, setEnd] = useState(rangeAround([])[1]);
+  const channel = useValue(() => listedChannel(open), [open]);
   const count = useValue(() => client.store.guilds.get(guild)?.member_count ?? 0, [guild]);
-  const isLarge = useValue(() => isPartial(guild), [guild]);
+  const isLocal = useValue(() => hasNoRanges(guild), [guild]);
+  const page = useValue(
+    () => (query || isLocal ? localPage(guild, channel, query) : servedPage(guild, channel)),
+    [guild, channel, query, isLocal],
+  );
+  const [groups, found] = [page?.groups, query ? page?.ids : undefined];
+  const rows = useMemo(() => (found ? [...found.keys()] : layOut(groups ?? [])), [groups, found]);
 
+  useEffect(() => (channel ? followRange(guild, channel, [start, end]) : undefined), [guild, channel, start, end]);
   useEffect(() => {
-    if (!isLarge) return;
+    if (!isLocal) return;
     // It fails only while disconnected, and the next session asks again.
-    const ask = () => client.loadMembers(guild, { online: true }).catch(() => {});
+    const ask = () => {
+      if (client.isSynced.get() && hasNoRanges(guild)) client.loadMembers(guild, { online: true }).catch(() => {});
+    };
     ask();
     return subscribe({ READY: ask, RESUMED: ask });
-  }, [guild, isLarge]);
+  }, [guild, isLocal]);
   useEffect(() => searchMembers(guild, query, 250), [guild, query]);
-  const onEnd = useCallback(() => {
-    if (isLarge && !query) loadMoreMembers(guild);
-  }, [guild, isLarge, query]);
+  const onRange = useCallback(
+    (first: number, last: number) => {
+      const range = rangeAround(rows.slice(first, last));
+      setStart(range[0]);
+      setEnd(range[1]);
+    },
+    [rows],
+  );
+  const userAt = (position: number) => page?.ids[position - page.start];
 
   return (
     <aside className="people" aria-label={t.members}>
@@ -65,89 +87,85 @@ export function MemberList({ guild, channel, onClose }: MemberListProps) {
       <SizedList
         label={t.members}
         rows={rows}
-        keyOf={keyOf}
+        keyOf={(row) => (typeof row === "number" ? (userAt(row) ?? `row ${row}`) : `group ${row.id}`)}
         heightOf={heightOf}
-        onEnd={onEnd}
+        onRange={onRange}
         render={(row) =>
-          "head" in row ? <GroupHeader guild={guild} {...row} /> : <MemberItem guild={guild} member={row.member} />
+          typeof row === "number" ? (
+            <MemberItem guild={guild} id={userAt(row) ?? ""} isFound={Boolean(query)} />
+          ) : (
+            <GroupHeader guild={guild} {...row} />
+          )
         }
       />
     </aside>
   );
 }
 
-const keyOf = (row: MemberRow) => ("head" in row ? `head ${row.head}` : row.member.user.id);
 const touch = globalThis.matchMedia?.("(max-width: 720px)").matches;
-const heightOf = (row: MemberRow) => ("head" in row ? 36 : touch ? 48 : 40);
+const heightOf = (row: MemberRow) => (typeof row !== "number" ? 36 : touch ? 48 : 40);
 
-function isPartial(guild: Id): boolean {
-  return Boolean(client.store.guilds.get(guild)?.large);
+/** Beside a thread stands the list of its channel. */
+function listedChannel(id: Id | undefined): Id | undefined {
+  const channel = client.store.channels.get(id ?? "");
+  return channel?.thread_metadata ? (channel.parent_id ?? undefined) : channel?.id;
 }
 
-function rowsOf(id: Id, channelId: Id | undefined, query: string): readonly MemberRow[] {
+/** Whether the page has started offline, or its node or the guild's is too old to send ranges. */
+function hasNoRanges(guild: Id): boolean {
+  const page = memberPages.get(guild);
+  return !client.isSynced.get() || !client.watch.isGranted.get() || (page !== undefined && !page.groups);
+}
+
+/** Another channel's page stands in only if the same people may view it. */
+function servedPage(guild: Id, channel: Id | undefined): MemberPage | undefined {
+  const page = memberPages.get(guild);
+  const overwrites = (id = "") => JSON.stringify(client.store.channels.get(id)?.permission_overwrites);
+  return overwrites(page?.channel) === overwrites(channel) ? page : undefined;
+}
+
+/** Makes the list, or the results of a search, from the members in the store. */
+function localPage(id: Id, channelId: Id | undefined, query: string): MemberPage | undefined {
   const { store } = client;
   const guild = store.guilds.get(id);
-  const channel = channelId ? store.channels.get(channelId) : undefined;
-  if (!guild) return [];
-  const sees = viewersOf(guild, channel ?? {}, (role) => store.roles(id).get(role));
+  if (!guild) return undefined;
+  const sees = viewersOf(guild, store.channels.get(channelId ?? "") ?? {}, (role) => store.roles(id).get(role));
   const members = [...store.members(id).values()].filter(sees);
-  const isOnline = (user: Id) => (store.presences.get(user)?.status ?? "offline") !== "offline";
-  if (query) {
-    const wanted = foldText(query);
-    const names = ({ nick, user }: Member) =>
-      foldText([nick, user.global_name, user.username].filter(Boolean).join(" "));
-    return members
-      .filter((member) => names(member).includes(wanted))
-      .sort(byName)
-      .map((member) => ({ member }));
-  }
-  const roles = [...store.roles(id).values()];
-  return isPartial(id) ? partialRows(guild, members, sees, isOnline, roles) : groupMembers(members, roles, isOnline);
+  if (!query) return groupMembers(members, [...store.roles(id).values()], (user) => Boolean(store.presences.get(user)));
+  const wanted = foldText(query);
+  const names = ({ nick, user }: Member) => foldText([nick, user.global_name, user.username].filter(Boolean).join(" "));
+  const found = members.filter((member) => names(member).includes(wanted)).sort(byName);
+  return { groups: undefined, start: 0, ids: found.map(({ user }) => user.id) };
 }
 
-function partialRows(
-  guild: Guild,
-  members: readonly Member[],
-  sees: (member: Member) => boolean,
-  isOnline: (user: Id) => boolean,
-  roles: Parameters<typeof groupMembers>[1],
-): readonly MemberRow[] {
-  const here = members.filter(({ user }) => isOnline(user.id));
-  const { ids } = loadedMembers(guild.id).get();
-  const table = client.store.members(guild.id);
-  const away = ids.flatMap((user) => {
-    const member = isOnline(user) ? undefined : table.get(user);
-    return member && sees(member) ? [{ member }] : [];
-  });
-  const head = { head: "offline" as const, count: Math.max(0, (guild.member_count ?? 0) - here.length) };
-  return [...groupMembers(here, roles, isOnline), head, ...away];
-}
-
-function GroupHeader({ guild, head, count }: { guild: Id; head: string; count: number }) {
+function GroupHeader({ guild, id, count }: { guild: Id; id: string; count: number }) {
   const t = useStrings(memberStrings);
-  const role = useValue(() => client.store.roles(guild).get(head)?.name, [guild, head]);
-  const name = head === "here" ? t.here : head === "offline" ? t.offline : (role ?? "");
+  const role = useValue(() => client.store.roles(guild).get(id)?.name, [guild, id]);
+  const name = id === "online" ? t.here : id === "offline" ? t.offline : (role ?? "");
   return <h2 dir="auto">{t.group({ name, count })}</h2>;
 }
 
-function MemberItem({ guild, member }: { guild: Id; member: Member }) {
+/** A placeholder until the member is known. The range does not keep the presence of somebody who `isFound` by a search. */
+function MemberItem({ guild, id, isFound }: { guild: Id; id: Id; isFound: boolean }) {
   const t = useStrings(memberStrings);
-  const { id } = member.user;
+  useFreshPresence(isFound ? id : undefined, guild);
+  const user = useValue(() => client.store.users.get(id), [id]);
   const presence = useValue(() => client.store.presences.get(id), [id]);
   const name = useValue(() => client.store.nameOf(id, guild), [id, guild]);
   const color = useValue(() => client.store.colorOf(id, guild), [id, guild]);
   const isOwner = useValue(() => client.store.guilds.get(guild)?.owner_id === id, [id, guild]);
+  if (!user) return <span className="person-placeholder" />;
   const status = presence?.status ?? "offline";
   return (
     <button type="button" className={`person ${status === "offline" ? "off" : ""}`} {...userButtonProps(id, guild)}>
-      <MemberAvatar guild={guild} user={member.user} size="little" status={status} />
+      <MemberAvatar guild={guild} user={user} size="little" status={status} />
       <span>
         <span className="person-name">
           <span dir="auto" {...roleColorProps(color)}>
             {name}
           </span>
           {isOwner && <Icon name="crown" />}
-          {member.user.bot && <i className="tag">{t.bot}</i>}
+          {user.bot && <i className="tag">{t.bot}</i>}
         </span>
         {presence?.text && <small dir="auto">{presence.text}</small>}
       </span>

@@ -15,7 +15,7 @@ import { MenuButton, type MenuItems } from "../../ui/menu";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { allowedActions, changeMember } from "./actions";
+import { allowedActions, changeMember, changeRole } from "./actions";
 
 /** The moderation menu for a member. It renders nothing if the user may take no action. */
 export function ModerationMenu({ guild, user }: { guild: Id; user: Id }) {
@@ -124,10 +124,7 @@ function Roles({ guild, member: first, name, onClose }: ActionProps) {
       .filter((role) => role.id !== guild && !role.managed && role.position < rank)
       .sort((a, b) => b.position - a.position);
   }, [guild]);
-  const give = (role: Id, has: boolean) => {
-    const rest = member.roles.filter((id) => id !== role);
-    tryOrToast(t.notGiven, () => changeMember(guild, member, { roles: has ? [...rest, role] : rest }));
-  };
+  const give = (role: Id, has: boolean) => tryOrToast(t.notGiven, () => changeRole(guild, member, role, has));
   return (
     <Dialog title={`${t.roles}: ${name}`} onClose={onClose}>
       <div className="options">

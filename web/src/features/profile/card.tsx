@@ -9,6 +9,7 @@ import { Link } from "../../ui/link";
 import { type Anchor, Popover } from "../../ui/popover";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
+import { useFreshPresence } from "../avatars/fresh-presence";
 import { MemberAvatar } from "../avatars/member-avatar";
 import { Markdown } from "../markdown/markdown";
 import { Slot } from "../slots/slots";
@@ -32,6 +33,7 @@ export function UserCard({ user: id, guild, at, tools, onClose }: UserCardProps)
   const { data } = useProfile(id, guild);
   const user = useValue(() => client.store.users.get(id), [id]) ?? data?.user;
   const name = useValue(() => client.store.nameOf(id, guild), [id, guild]);
+  useFreshPresence(id, guild ?? data?.mutual_guilds?.[0]?.id);
   const presence = useValue(() => client.store.presences.get(id), [id]);
   if (!user) return null;
   const bio = data?.guild_member_profile?.bio || data?.user_profile.bio;

@@ -15,6 +15,7 @@ import { useTitle } from "../../ui/title";
 import { tryOrToast } from "../../ui/toast";
 import { tooltip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
+import { useFreshPresence } from "../avatars/fresh-presence";
 import { Markdown } from "../markdown/markdown";
 import { Banner } from "./banner";
 import { useProfile } from "./profile";
@@ -25,6 +26,7 @@ export function UserPage({ user: id, back }: { user: Id; back: string }) {
   const { data, error } = useProfile(id);
   const user = useValue(() => client.store.users.get(id), [id]) ?? data?.user;
   const name = useValue(() => client.store.nameOf(id), [id]);
+  useFreshPresence(id, data?.mutual_guilds?.[0]?.id);
   const presence = useValue(() => client.store.presences.get(id), [id]);
   const isMe = useValue(() => client.store.me.get()?.id === id, [id]);
   useTitle(user ? name : undefined);
