@@ -9,7 +9,8 @@ import CJemalloc
         commandName: "flux-bench", abstract: "Load, faults and proofs for Flux.",
         subcommands: [
             FanoutCommand.self, RoomsCommand.self, DirectCommand.self, IdleCommand.self, StormCommand.self,
-            HistoryCommand.self, RESTCommand.self, MixedCommand.self, ChaosCommand.self, SimulateCommand.self,
+            HistoryCommand.self, RESTCommand.self, MixedCommand.self, CommunityCommand.self, ChaosCommand.self,
+            SimulateCommand.self,
             ScaleCommand.self, BareCommand.self,
         ])
 }

@@ -13,6 +13,7 @@ import Testing
         var head = Place(epoch: 1, seq: 13)
         var lack: String?
         var taken: Set<Int> = []
+        var isFollowed = true
 
         init() {
             record.lastSeq = 13
@@ -32,7 +33,8 @@ import Testing
 
         var audit: Audit {
             let view = ViewEvidence(
-                channel: 0, base: 10, head: head, held: held, taken: taken, retractions: 0, rolledBack: 0)
+                channel: 0, base: 10, head: head, held: held, taken: taken, retractions: 0, rolledBack: 0,
+                isFollowed: isFollowed)
             let session = SessionEvidence(name: "a", lack: lack, views: [view], silences: [])
             let evidence = LoopEvidence(
                 sessions: [session], sends: sends, catalogue: catalogue, violations: ViolationLog(),
@@ -106,6 +108,49 @@ import Testing
         world.held = HeldRuns()
         for seq in [11, 13] { world.held.append(Place(epoch: 1, seq: seq)) }
         #expect(world.violations == [.lost: 1])
+    }
+
+    /// The client watched up to 11, and again from 12 on. Only the log can give it 12.
+    @Test(arguments: [false, true]) func aGapAcrossASwitch(logHasIt: Bool) {
+        func event(_ seq: Int) -> LoggedEvent {
+            LoggedEvent(
+                channel: 0, identity: EventIdentity(kind: .created, message: UInt64(100 + seq)),
+                place: Place(epoch: 1, seq: seq))
+        }
+        var view = ChannelView(from: Place(epoch: 1, seq: 10))
+        _ = view.take(event(11))
+        view.beginCatchUp(at: Place(epoch: 1, seq: 12))
+        _ = view.take(event(13))
+        if logHasIt { _ = view.takeLogged(Place(epoch: 1, seq: 12)) }
+        _ = view.endCatchUp()
+        var world = World()
+        (world.held, world.head) = (view.held, view.head)
+        #expect(world.violations == (logHasIt ? [:] : [.lost: 1]))
+    }
+
+    @Test func aChannelThatWasLeftMayEndEarlyButHasNoGap() {
+        var world = World()
+        world.isFollowed = false
+        world.held.removeLast()
+        world.head = Place(epoch: 1, seq: 12)
+        #expect(world.violations == [:])
+        world.held = HeldRuns()
+        world.held.append(world.head)
+        #expect(world.violations == [.lost: 1])
+    }
+
+    @Test func aMessageThatItsAuthorDeleted() {
+        var world = World()
+        world.record.messages.remove(at: 1)
+        world.sends[1].mayBeDeleted = true
+        #expect(world.violations == [.historyDiffers: 1], "the log has no deletion")
+        world.record.lastSeq = 14
+        world.record.entries[14] = .init(epoch: 1, identity: .init(kind: .deleted, message: 112))
+        world.head = Place(epoch: 1, seq: 14)
+        world.held.append(world.head)
+        #expect(world.violations == [:])
+        world.sends[1].mayBeDeleted = false
+        #expect(world.violations == [.lostAcknowledged: 1])
     }
 
     @Test func aClientThatDidNotHearTheEnd() {

@@ -19,6 +19,9 @@ struct ChaosCommand: LoadSubcommand {
                 flux-bench chaos --people people.jsonl --url http://127.0.0.1:8081 --url http://127.0.0.1:8082 \\
                   --rate 2000 --duration 120 --marks
 
+            With --watch most clients use `watch` and switch channels, and messages mention people and are edited and \
+            deleted. The audit then covers unread marks and mention counts too.
+
             With --hostile some of the people behave badly beside the others: they vanish by reset, end half of their \
             connection, do not read, pause and come back, ask for all members of a guild, send far more than they may, \
             leave requests half-way. The server may end their connections, but nobody else's: that is a violation, unless \
@@ -42,6 +45,9 @@ struct ChaosCommand: LoadSubcommand {
             A failed request (a 503 counts) or a session that could not be resumed is a violation, too: for a rolling restart.
             """)
     var expectNoFailure = false
+
+    @Flag(help: "Clients use `watch` and switch channels; one in each guild does not.")
+    var watch = false
 
     @Option(help: "How many behave badly: the people behind --sessions, or the last ones of the file.")
     var hostile = 0
@@ -69,7 +75,7 @@ struct ChaosCommand: LoadSubcommand {
         let people = try load.roster().people
         let wanted = min(load.sessions ?? people.count, people.count - hostile)
         guard wanted > 0 else { throw RunFailure("all \(people.count) people of the file are to behave badly") }
-        let plan = try LoadPlan.everybody(Roster(people: Array(people.prefix(wanted))), sessions: nil)
+        var plan = try LoadPlan.everybody(Roster(people: Array(people.prefix(wanted))), sessions: nil)
         let crowd = Array(people.dropFirst(wanted).prefix(hostile))
         var settings = try load.settings()
         settings.repeats = true
@@ -78,6 +84,13 @@ struct ChaosCommand: LoadSubcommand {
         settings.expectsFaultsWhereMarked = hostile > 0
         settings.mixesModes = hostile > 0
         settings.renewsTokens = newTokens
+        if watch {
+            plan.useWatchBesideWitnesses()
+            var activity = Activity(among: plan.people, in: plan.channels)
+            (activity.typing, activity.reactions, activity.mentions, activity.everyone) = (0.05, 0.05, 0.2, 0.2)
+            (activity.switchSeconds, activity.opensSubsets, activity.showsMembers) = (3, true, true)
+            settings.activity = activity
+        }
         let seconds = load.duration + 3 * load.drain
         try await LoadCommand.run("chaos", load, plan, settings, seconds: seconds) { run, report in
             try await ChaosLoad(

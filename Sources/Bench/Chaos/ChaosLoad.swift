@@ -6,8 +6,8 @@ struct ChaosLoad {
     let rate: Double
     let readsMarks: Bool
     /// Those who behave badly.
-    let crowd: [Person]
-    let seed: UInt64
+    var crowd: [Person] = []
+    var seed: UInt64 = 1
 
     func run(_ report: inout LoadReport) async throws {
         let marks = Marks()

@@ -26,13 +26,17 @@ struct FanoutCommand: LoadSubcommand {
     @Option(help: "The channel; without it the first of the file.")
     var channel: UInt64?
 
+    @Flag(help: "Sessions name the channel in `watch`, so a large guild sends them no members and presences.")
+    var watch = false
+
     func validate() throws {
         guard senders >= 0 else { throw ValidationError("--senders: 0 or more") }
     }
 
     func runLoad() async throws {
-        let plan = try LoadPlan.fanout(
+        var plan = try LoadPlan.fanout(
             try load.roster(), channel: channel, sessions: load.sessions, senders: senders)
+        for number in plan.people.indices { plan.people[number].usesWatch = watch }
         try await LoadCommand.run("fanout", load, plan, try load.settings(), steps: rate)
     }
 }

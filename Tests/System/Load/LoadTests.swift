@@ -48,6 +48,19 @@ import Testing
         }
     }
 
+    @Test func community() async throws {
+        try await withNode { node in
+            let people = try await node.provision(users: 20, guilds: 1, members: 20, channels: 4, prefix: "look")
+            let report = try await BenchRun.run(
+                "community", people: people, urls: [node.url],
+                Self.quick + ["--rate", "40", "--looking", "0.5", "--mentions", "0.5", "--switch", "0.3"])
+            try #require(report.ending == .exit(0), "\(report.summary)")
+            #expect(report.json["audit"]?["badges"]?.intValue == 80)
+            #expect(report.json["audit"]?["unread"]?.intValue ?? 0 >= 40, "all channels of the hidden tabs")
+            #expect(report.json["audit"]?["mentions"]?.intValue ?? 0 > 0)
+        }
+    }
+
     /// One generator sends, another one only listens: the moment a message was due travels in it.
     @Test(.long) func aGeneratorThatListensToAnother() async throws {
         try await withNode { node in

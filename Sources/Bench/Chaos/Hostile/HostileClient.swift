@@ -138,6 +138,7 @@ final class HostileClient {
         // Of an earlier connection a word may come again.
         guard !hasBegun else { return }
         hasBegun = true
+        switchChannels()
         switch habit {
         case .vanishes:
             after(draw(0...1_500)) { client in
@@ -184,6 +185,7 @@ final class HostileClient {
     private func flood(times: Int) {
         guard times > 0 else { return after(draw(0...3_000)) { $0.leaveAndComeAgain() } }
         for _ in 0..<10 {
+            switchChannels()
             let channel = person.channels.randomElement(using: &random) ?? 0
             let nonce = String(random.next() % 1_000_000_000_000, radix: 36)
             connection?.put(
@@ -233,10 +235,19 @@ final class HostileClient {
                 #"{"op":6,"d":{"token":"\#(person.token)","session_id":"\#(session.id)","seq":\#(session.sequence)}}"#)
         } else {
             session = nil
-            put(
-                #"{"op":2,"d":{"token":"\#(person.token)","properties":{"os":"linux","browser":"flux-bench","device":""}}}"#
-            )
+            person.usesWatch = crowd.settings.activity != nil && Bool.random(using: &random)
+            put(person.identify(watching: person.usesWatch ? drawWatchList() : nil))
         }
+    }
+
+    /// Some of its channels, and one that does not exist.
+    private func drawWatchList() -> String {
+        let channels = person.channels.filter { _ in Bool.random(using: &random) } + [random.next() >> 1]
+        return "[" + channels.map { "\"\($0)\"" }.joined(separator: ",") + "]"
+    }
+
+    private func switchChannels() {
+        if person.usesWatch { connection?.put(Array(#"{"op":102,"d":{"channels":\#(drawWatchList())}}"#.utf8)) }
     }
 }
 

@@ -134,6 +134,9 @@ struct Audit {
             switch send.state {
             case .acknowledged(let id, let seq):
                 guard let message else {
+                    // `checkHistory` requires a deletion in the log for it.
+                    let logged = records[send.channel]?.entries[seq]?.identity
+                    if send.mayBeDeleted, logged == EventIdentity(kind: .created, message: id) { continue }
                     violations.note(
                         .lostAcknowledged, "\(send.nonce) in \(name(send.channel)), acknowledged as \(id) at \(seq)")
                     continue
@@ -186,14 +189,14 @@ struct Audit {
         _ view: ViewEvidence, of client: String, _ record: ChannelRecord, _ shown: [Place: EventIdentity]
     ) {
         let runs = runs(of: record)
-        if view.head.seq < (runs.last?.seq ?? 0) {
+        if view.isFollowed, view.head.seq < (runs.last?.seq ?? 0) {
             violations.note(
                 .lost, "\(client) heard \(name(view.channel)) up to \(view.head), and it stands at \(record.lastSeq)")
         }
         guard view.head.seq > view.base else { return }
         let range = view.base + 1...view.head.seq
         if view.taken.isEmpty, runs.clipped(to: range) == view.held.clipped(to: range) { return }
-        for place in view.held.places where !view.taken.contains(place.seq) {
+        for place in view.held.places where view.isFollowed && !view.taken.contains(place.seq) {
             guard record.entries[place.seq]?.epoch != place.epoch else { continue }
             // An event that was shown and could not be committed is taken back by a later number.
             if record.entries[place.seq] == nil, isTakenBack(place, in: record, shown) { continue }
@@ -204,15 +207,17 @@ struct Audit {
                     + (record.entries[place.seq].map { "\($0.identity) of epoch \($0.epoch)" } ?? "nothing"))
         }
         for seq in range where record.entries[seq] != nil {
-            guard view.held.epoch(of: seq) == nil || view.taken.contains(seq) else { continue }
+            guard view.held.epoch(of: seq) == nil || (view.isFollowed && view.taken.contains(seq)) else { continue }
             violations.note(.lost, "\(client) misses \(seq) of \(name(view.channel)), and holds up to \(view.head.seq)")
         }
     }
 
     private func isTakenBack(_ place: Place, in record: ChannelRecord, _ shown: [Place: EventIdentity]) -> Bool {
         guard let identity = shown[place] else { return false }
-        return record.entries.contains {
-            $0.key > place.seq && $0.value.identity.kind == .deleted && $0.value.identity.message == identity.message
+        return record.entries.contains { seq, entry in
+            // A deletion takes back a message; an edit or a reaction is taken back by the old state.
+            seq > place.seq && entry.identity.message == identity.message
+                && (entry.identity.kind == .deleted || identity.kind != .created)
         }
     }
 

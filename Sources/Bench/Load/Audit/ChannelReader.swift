@@ -9,10 +9,15 @@ struct ChannelReader {
 
     private var id: UInt64 { run.channels.ids[channel] }
 
-    func read(after base: Int) async throws -> ChannelRecord {
+    /// - Parameter withEarlier: also the history up to `base`, which unread marks and mention counts depend on.
+    func read(after base: Int, withEarlier: Bool) async throws -> ChannelRecord {
         var record = ChannelRecord(channel: channel, base: base)
         try await readLog(into: &record)
-        try await readHistory(into: &record)
+        try await readHistory(into: &record, backTo: withEarlier ? 0 : base)
+        if withEarlier {
+            record.lastMessageID =
+                try await page("/api/v10/channels/\(id)")["last_message_id"]?.snowflakeValue?.rawValue ?? 0
+        }
         return record
     }
 
@@ -44,8 +49,8 @@ struct ChannelReader {
         }
     }
 
-    /// Back from the newest message until the run's first.
-    private func readHistory(into record: inout ChannelRecord) async throws {
+    /// Back from the newest message until one at or before `seq`.
+    private func readHistory(into record: inout ChannelRecord, backTo seq: Int) async throws {
         var newestFirst: [ChannelRecord.Stored] = []
         while true {
             let cursor = newestFirst.last.map { "&before=\($0.id)" } ?? ""
@@ -56,13 +61,16 @@ struct ChannelReader {
                         Violation(.malformed, "channel \(id): a message of the history \(LoadLoop.short(message))"))
                     continue
                 }
+                let first = message["content"]?.stringValue.flatMap(MessageText.firstMentions)
                 newestFirst.append(
                     ChannelRecord.Stored(
-                        id: body.identity.message, place: place, author: author, nonce: body.nonce))
+                        id: body.identity.message, place: place, author: author, nonce: body.nonce,
+                        mentions: first ?? body.mentions))
             }
-            if page.count < 100 || (newestFirst.last?.place.seq ?? 0) <= record.base { break }
+            if page.count < 100 || (newestFirst.last?.place.seq ?? 0) <= seq { break }
         }
         record.messages = newestFirst.reversed().filter { $0.place.seq > record.base }
+        record.earlier = newestFirst.reversed().filter { $0.place.seq <= record.base }
     }
 
     private func page(_ path: String) async throws -> JSON {

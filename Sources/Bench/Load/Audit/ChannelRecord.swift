@@ -12,6 +12,8 @@ struct ChannelRecord: Sendable {
         let place: Place
         let author: UInt64
         let nonce: String?
+        /// As it was sent.
+        var mentions = Mentions()
     }
 
     /// The channel's number in the run's table.
@@ -23,6 +25,9 @@ struct ChannelRecord: Sendable {
     var lastSeq = 0
     /// Oldest first.
     var messages: [Stored] = []
+    /// The messages up to `base`, oldest first, and the channel's `last_message_id`. Read only for the audit of badges.
+    var earlier: [Stored] = []
+    var lastMessageID: UInt64 = 0
     /// Violations for entries that were unreadable or out of order.
     var complaints: [Violation] = []
 

@@ -26,6 +26,8 @@ struct ChannelView {
     /// Where READY said that the channel stood: the session's live events come after that, or are of a later owner, who may give
     /// numbers again that did not survive.
     private var ready: Place?
+    /// The epoch in which the log stood when it was read last.
+    private var loggedEpoch = 0
     /// Numbers below the head that were taken back.
     private(set) var taken: Set<Int> = []
 
@@ -51,6 +53,8 @@ struct ChannelView {
             if let place = event.retracted { retract(place) }
             return nil
         }
+        // The log may come from a node that is ahead of the session's: a later owner has taken this back already.
+        if place.epoch < loggedEpoch, held.epoch(of: place.seq) != place.epoch { return nil }
         return take(place)
     }
 
@@ -107,8 +111,8 @@ struct ChannelView {
 
     // MARK: From the log
 
-    /// A new session begins: what the log holds beyond the head comes first, live events wait.
-    /// - Parameter ready: where READY says that the channel stands.
+    /// A new session begins, or the channel is watched again: what the log holds beyond the head comes first, live events wait.
+    /// - Parameter ready: where READY or WATCH_ACK says that the channel stands.
     mutating func beginCatchUp(at ready: Place) {
         isCatchingUp = true
         waiting = []
@@ -142,6 +146,7 @@ struct ChannelView {
     mutating func takeLogged(_ place: Place) -> Bool {
         guard place.seq > head.seq, place.epoch >= (held.last?.epoch ?? 0) else { return false }
         held.append(place)
+        loggedEpoch = place.epoch
         if comesLive(place) { toldByLog.insert(place.seq) }
         return true
     }

@@ -42,6 +42,14 @@ struct Violation: Sendable, Equatable, CustomStringConvertible {
         case unorderedLog = "unordered-log"
         /// History and log do not hold the same messages.
         case historyDiffers = "history-differs"
+        /// A client shows another number of mentions than stand after its read mark.
+        case wrongCount = "wrong-mention-count"
+        /// A client shows a channel as read, and a later message stands.
+        case missingUnread = "missing-unread"
+        /// A client shows a channel as unread that the person has read.
+        case falseUnread = "false-unread"
+        /// A client got an event of a channel that it does not watch, and that does not concern the person.
+        case unwatched = "unwatched-event"
         /// A frame or payload breaks the protocol.
         case malformed
         /// A request was refused that had to be served.

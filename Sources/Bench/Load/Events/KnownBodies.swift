@@ -16,17 +16,17 @@ struct KnownBodies {
     }
 
     private static let slots = 4_096
-    /// How many bytes choose the slot. A message's own id is among the first.
-    private static let keyLength = 32
+    /// How many bytes choose the slot, from the kind's name on. A message's id and a reaction's seq are among them.
+    private static let keyLength = 128
 
     private var entries = [Entry?](repeating: nil, count: slots)
 
     /// Looks whether a known dispatch has this head. - Parameter head: the name of the kind belongs to what has to be the same.
     func find(_ bytes: UnsafeRawBufferPointer, _ head: DispatchPrefix) -> Finding {
         let start = head.kind.lowerBound
-        guard let slot = Self.slot(bytes, at: head.body), let entry = entries[slot],
-            bytes.count - start >= entry.bytes.count
-        else { return .unknown }
+        guard let entry = entries[Self.slot(bytes, at: start)], bytes.count - start >= entry.bytes.count else {
+            return .unknown
+        }
         let isSame = entry.bytes.withUnsafeBytes { known in
             UnsafeRawBufferPointer(rebasing: bytes[start..<start + known.count]).elementsEqualFast(known)
         }
@@ -35,14 +35,13 @@ struct KnownBodies {
 
     /// Remembers what a body says that ends at `end`.
     mutating func remember(_ bytes: UnsafeRawBufferPointer, _ head: DispatchPrefix, end: Int, _ event: LoggedEvent) {
-        guard let slot = Self.slot(bytes, at: head.body) else { return }
-        entries[slot] = Entry(bytes: Array(bytes[head.kind.lowerBound..<end]), event: event)
+        let start = head.kind.lowerBound
+        entries[Self.slot(bytes, at: start)] = Entry(bytes: Array(bytes[start..<end]), event: event)
     }
 
-    private static func slot(_ bytes: UnsafeRawBufferPointer, at start: Int) -> Int? {
-        guard bytes.count - start >= keyLength else { return nil }
+    private static func slot(_ bytes: UnsafeRawBufferPointer, at start: Int) -> Int {
         var hash: UInt64 = 0
-        for index in stride(from: start, to: start + keyLength, by: 8) {
+        for index in stride(from: start, through: min(start + keyLength, bytes.count) - 8, by: 8) {
             hash = (hash ^ bytes.loadUnaligned(fromByteOffset: index, as: UInt64.self)) &* 0x9E37_79B9_7F4A_7C15
             hash ^= hash >> 29
         }

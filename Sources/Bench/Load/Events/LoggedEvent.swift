@@ -12,10 +12,11 @@ final class LoggedEvent {
     /// When the message was due, on the clock of this machine; nil for what no load generator has sent.
     let due: UInt64?
     let author: UInt64?
+    let mentions: Mentions
 
     init(
         channel: Int, identity: EventIdentity, place: Place?, retracted: Place? = nil, due: UInt64? = nil,
-        author: UInt64? = nil
+        author: UInt64? = nil, mentions: Mentions = Mentions()
     ) {
         self.channel = channel
         self.identity = identity
@@ -23,6 +24,7 @@ final class LoggedEvent {
         self.retracted = retracted
         self.due = due
         self.author = author
+        self.mentions = mentions
     }
 }
 
@@ -34,6 +36,7 @@ struct EventBody {
     let due: UInt64?
     let author: UInt64?
     let nonce: String?
+    let mentions: Mentions
 
     /// - Returns: nil if something that has to be there is missing.
     init?(_ kind: LogKind, _ body: JSON) {
@@ -51,5 +54,6 @@ struct EventBody {
         due = kind == .created ? body["content"]?.stringValue.flatMap(MessageText.due) : nil
         author = body["author"]?["id"]?.snowflakeValue?.rawValue
         nonce = body["nonce"]?.stringValue
+        mentions = Mentions(in: body)
     }
 }

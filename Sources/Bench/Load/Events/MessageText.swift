@@ -2,6 +2,7 @@
 /// same machine, another process too, can tell how long it took.
 enum MessageText {
     private static let start = "flux-bench "
+    private static let editStart = "flux-bench edit: "
     private static let filler = "the quick brown fox jumps over the lazy dog "
 
     /// A text of so many characters, or a little more where the moment alone needs them.
@@ -9,6 +10,18 @@ enum MessageText {
         var text = "\(start)\(due) "
         while text.utf8.count < size { text += filler.prefix(size - text.utf8.count) }
         return text
+    }
+
+    /// The text of an edit. Counts go by whom a message mentioned when it was sent (protocol 9.2), which the history no longer
+    /// shows. So the text keeps their ids, for the audit of any process.
+    static func edit(of first: [UInt64], mentioning now: Mentions) -> String {
+        editStart + first.map { "\($0) " }.joined() + "now" + now.text
+    }
+
+    /// Whom an edited message mentioned when it was sent; nil for another text.
+    static func firstMentions(_ text: String) -> Mentions? {
+        guard text.hasPrefix(editStart) else { return nil }
+        return Mentions(users: text.dropFirst(editStart.count).split(separator: " ").compactMap { UInt64($0) })
     }
 
     /// The moment in such a text, in nanoseconds of the monotonic clock.

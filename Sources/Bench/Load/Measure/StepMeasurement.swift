@@ -5,6 +5,8 @@ struct StepMeasurement: Sendable {
     private(set) var delivery = Latency()
     private(set) var acknowledgement = Latency()
     private(set) var lateness = Latency()
+    /// From op 102 until the session had caught up.
+    private(set) var switches = Latency()
 
     init() {}
 
@@ -24,9 +26,14 @@ struct StepMeasurement: Sendable {
         if due >= from { lateness.record(Clock.elapsed(due, now)) }
     }
 
+    mutating func switched(since start: UInt64, at now: UInt64) {
+        if start >= from { switches.record(Clock.elapsed(start, now)) }
+    }
+
     mutating func add(_ other: StepMeasurement) {
         delivery.add(other.delivery)
         acknowledgement.add(other.acknowledgement)
         lateness.add(other.lateness)
+        switches.add(other.switches)
     }
 }

@@ -57,6 +57,11 @@ struct LoadReport {
                 "audit: \(verdict.messages) messages in \(plan.channels.count) channels, \(counters.acknowledgements) acknowledged, "
                     + "\(verdict.repeats) repeats answered alike, \(verdict.voids) empty numbers")
         }
+        if verdict.badges.checked > 0 {
+            lines.append(
+                "watch: \(counters.switches) switches; \(verdict.badges.checked) badges, \(verdict.badges.unread) of them unread, "
+                    + "with \(verdict.badges.mentions) mentions; \(counters.recounts) counts updated")
+        }
         if isClean {
             lines.append("No violation.")
         } else {
@@ -86,7 +91,8 @@ struct LoadReport {
             "audit": [
                 "messages": JSON(verdict.messages), "empty_numbers": JSON(verdict.voids),
                 "repeats_answered": JSON(verdict.repeats), "retractions": JSON(verdict.retractions),
-                "rolled_back": JSON(verdict.rolledBack),
+                "rolled_back": JSON(verdict.rolledBack), "badges": JSON(verdict.badges.checked),
+                "unread": JSON(verdict.badges.unread), "mentions": JSON(verdict.badges.mentions),
             ],
             "violations": .object(
                 JSONObject(

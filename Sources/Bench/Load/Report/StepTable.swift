@@ -50,7 +50,8 @@ enum StepTable {
             "repeats_answered": JSON(counters.repeatsAnswered), "deliveries": JSON(counters.deliveries),
             "dispatches": JSON(counters.dispatches), "parsed_bodies": JSON(counters.parsedBodies),
             "lost_connections": JSON(counters.lostConnections), "resumptions": JSON(counters.resumptions),
-            "lost_sessions": JSON(counters.lostSessions),
+            "lost_sessions": JSON(counters.lostSessions), "requests": JSON(counters.requests),
+            "mention_updates": JSON(counters.recounts), "switches": JSON(counters.switches),
         ]
     }
 

@@ -3,7 +3,7 @@ struct LoadCounters: Sendable {
     /// Sends that were due.
     var sends = 0
     var acknowledgements = 0
-    /// Answered requests of a ``RequestLoad``.
+    /// Answered requests of a ``RequestLoad`` or an ``Activity``.
     var requests = 0
     /// Requests that failed: error answers (a 503 counts), and requests whose connection ended before the answer.
     var failures = 0
@@ -15,6 +15,11 @@ struct LoadCounters: Sendable {
     var deliveries = 0
     /// All dispatches.
     var dispatches = 0
+    /// WATCH_ACK and MENTIONS_UPDATE events.
+    var switches = 0
+    var recounts = 0
+    /// Bytes of the payloads that hidden tabs got.
+    var hiddenBytes = 0
     /// Event bodies that were parsed; all other deliveries had a body that was known byte by byte.
     var parsedBodies = 0
     /// Connections that were lost, sessions taken up again, sessions begun anew.
@@ -31,7 +36,7 @@ struct LoadCounters: Sendable {
         var result = LoadCounters()
         let members: [WritableKeyPath<LoadCounters, Int>] = [
             \.sends, \.acknowledgements, \.requests, \.failures, \.repeats, \.repeatsAnswered, \.deliveries,
-            \.dispatches,
+            \.dispatches, \.switches, \.recounts, \.hiddenBytes,
             \.parsedBodies, \.lostConnections, \.resumptions, \.lostSessions,
         ]
         for member in members { result[keyPath: member] = operation(left[keyPath: member], right[keyPath: member]) }

@@ -12,15 +12,16 @@ extension LoadLoop {
     /// Sends what is due. What a sender cannot send now waits in its session, and its due time counts.
     func sendDue(at now: UInt64) {
         while let (sender, due) = schedule?.take(at: now) {
-            let channels = senders[sender].channels
-            let channel = channels[senders[sender].next % channels.count]
+            let (session, own, turn) = senders[sender]
+            let channels = own.isEmpty ? session.openChannels.wanted.map { session.channelNumbers[$0] } : own
+            let channel = channels[turn % channels.count]
             senders[sender].next += 1
-            let session = senders[sender].session
             for _ in 0..<settings.burst {
                 records.append(SendRecord(channel: channel, sender: session.number, due: due))
                 counters.sends += 1
                 unsettled += 1
                 measurement.sent(due: due, at: now)
+                prepare(records.count - 1)
                 send(records.count - 1, by: settings.route)
             }
         }
@@ -39,7 +40,7 @@ extension LoadLoop {
         if records[index].attempts > 0 { counters.repeats += 1 }
         records[index].attempts += 1
         records[index].sentAt = now
-        return MessageText.make(due: records[index].due, size: settings.textSize)
+        return MessageText.make(due: records[index].due, size: settings.textSize) + records[index].mentions.text
     }
 
     // MARK: REST
@@ -123,6 +124,7 @@ extension LoadLoop {
         measurement.acknowledged(due: record.due, at: now)
         acknowledgedSeqs[record.channel] = max(acknowledgedSeqs[record.channel], seq)
         acknowledgedAt[record.channel].append(now)
+        followUp(index, storedAs: id)
     }
 
     /// A send was answered with an error, or not at all.

@@ -20,6 +20,8 @@ final class LoadLoop {
     var openRepeats = 0
     /// How many of them are open.
     var unsettled = 0
+    /// Requests of the ``Activity`` that are planned or in flight.
+    var openRequests = 0
     var catalogue: EventCatalogue
     var bodies = KnownBodies()
     var violations = ViolationLog()
@@ -95,6 +97,9 @@ final class LoadLoop {
         }
     }
 
+    /// Whether anything may have been done to the nodes so far.
+    var mayHaveHadFaults: Bool { settings.expectsFaults && (!settings.expectsFaultsWhereMarked || markCount > 0) }
+
     /// Whether a connection with the node may end without anybody being to blame.
     func mayEnd(_ target: Target) -> Bool {
         settings.expectsFaults && (!settings.expectsFaultsWhereMarked || troubled.contains(target))
@@ -122,8 +127,12 @@ final class LoadLoop {
         retryDue(at: now)
         // By the clock and not by counted ticks: a busy loop ticks less often, and hearts have to beat all the same.
         if Clock.elapsed(lookedAt, now) > 250_000_000 {
+            let seconds = Double(Clock.elapsed(lookedAt, now)) / 1e9
             lookedAt = now
             for session in sessions { session.lookAfterTime(now) }
+            if schedule != nil, settings.activity != nil {
+                for session in sessions { session.maySwitch(every: seconds) }
+            }
         }
         flushDirty()
         ticking = eventLoop.assumeIsolated().scheduleTask(in: pause) { self.tick() }
@@ -157,7 +166,9 @@ final class LoadLoop {
         if let other = catalogue.note(body.identity, at: place, in: channel) {
             violations.note(.conflict, "channel \(body.channelID) at \(place): \(other), then \(body.identity)")
         }
-        return LoggedEvent(channel: channel, identity: body.identity, place: place, due: body.due, author: body.author)
+        return LoggedEvent(
+            channel: channel, identity: body.identity, place: place, due: body.due, author: body.author,
+            mentions: body.mentions)
     }
 
     static func short(_ json: JSON) -> String { String(decoding: json.encoded().prefix(300), as: UTF8.self) }

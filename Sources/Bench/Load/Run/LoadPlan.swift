@@ -2,7 +2,7 @@
 struct LoadPlan: Sendable {
     /// The name of the load in the report.
     let title: String
-    let people: [Person]
+    var people: [Person]
     let channels: ChannelTable
     let senders: [LoadRun.Sender]
 
@@ -22,6 +22,40 @@ struct LoadPlan: Sendable {
             title: "one channel, \(count) sessions, \(min(senders, count)) of them send",
             people: Array(members.prefix(count)), channels: ChannelTable([channel]),
             senders: (0..<min(senders, count)).map { LoadRun.Sender(session: $0, channels: [0]) })
+    }
+
+    /// One guild. The first of its people are looking, and send to the channel that they have open.
+    static func community(
+        _ roster: Roster, sessions: Int?, channels limit: Int?, looking share: Double, usesWatch: Bool
+    ) throws(RunFailure) -> LoadPlan {
+        guard let all = roster.people.first(where: { !$0.channels.isEmpty })?.channels else {
+            throw RunFailure("nobody in the file has a channel: provision with --guilds and --channels")
+        }
+        let channels = Array(all.prefix(limit ?? all.count))
+        let members = roster.people.filter { $0.channels == all }
+        let count = sessions ?? members.count
+        guard count <= members.count else {
+            throw RunFailure("the first guild has \(members.count) people in the file, \(count) are wanted")
+        }
+        let looking = share > 0 ? max(1, Int((Double(count) * share).rounded())) : 0
+        var people = Array(members.prefix(count))
+        for number in people.indices {
+            (people[number].usesWatch, people[number].isLooking) = (usesWatch, number < looking)
+        }
+        return LoadPlan(
+            title:
+                "\(channels.count) channels, \(count) sessions \(usesWatch ? "with" : "without") watch, \(looking) of them look",
+            people: people, channels: ChannelTable(channels),
+            senders: (0..<looking).map { LoadRun.Sender(session: $0, channels: []) })
+    }
+
+    /// Everybody uses `watch` but the first person of each guild, who gets every event and so witnesses what is retracted.
+    mutating func useWatchBesideWitnesses() {
+        var witnessed: Set<UInt64> = []
+        for number in people.indices {
+            people[number].usesWatch = witnessed.isSuperset(of: people[number].channels)
+            witnessed.formUnion(people[number].channels)
+        }
     }
 
     /// Many channels with a few sessions each, and all of them send.

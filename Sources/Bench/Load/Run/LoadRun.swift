@@ -8,6 +8,7 @@ struct LoadRun: Sendable {
     struct Sender: Sendable {
         /// The session's number in the run.
         let session: Int
+        /// Empty for the channel that they have open.
         let channels: [Int]
     }
 
@@ -121,14 +122,20 @@ struct LoadRun: Sendable {
     }
 
     /// Waits until everything that was sent is answered and everything acknowledged has come to every session.
+    /// - Parameter stored: by channel, the seqs to wait for instead of those acknowledged.
     /// - Returns: how many sessions were behind when the waiting ended.
-    func settle(within seconds: Double) async throws -> Int {
+    func settle(within seconds: Double, upTo stored: [Int]? = nil) async throws -> Int {
         let end = Clock.now + UInt64(seconds * 1e9)
         while true {
             let progress = try await progress()
-            let behind = try await onEach { loop, _ in loop.behind(progress.acknowledgedSeqs) }.reduce(0, +)
-            if progress.unsettled == 0 && behind == 0 { return 0 }
-            guard Clock.now < end else { return behind }
+            let seqs = stored ?? progress.acknowledgedSeqs
+            if progress.unsettled == 0 {
+                let behind = try await onEach { loop, _ in loop.sessions.contains { $0.isBehind(seqs) } }
+                if !behind.contains(true) { return 0 }
+            }
+            guard Clock.now < end else {
+                return try await onEach { loop, _ in loop.sessions.count { $0.isBehind(seqs) } }.reduce(0, +)
+            }
             try await Task.sleep(for: .milliseconds(20))
         }
     }

@@ -24,6 +24,10 @@ struct LoadSettings: Sendable {
     var textSize = 100
     /// How many messages a sender sends in a row, without waiting for answers.
     var burst = 1
+    /// What people do besides sending; nil for nothing.
+    var activity: Activity?
+    /// Sessions ask for lazy members (protocol 10.6).
+    var hasLazyMembers = false
     /// Refused and unanswered sends are repeated under their nonce until they are acknowledged.
     var repeats = false
     /// Ended connections are part of what is tried, and no violation.
@@ -41,9 +45,9 @@ struct LoadSettings: Sendable {
     /// REST connections of each loop to each node, and the seconds an answer may take.
     var restWidth = 32
     var restSeconds = 15
-
     /// How long a connection may take from the first packet to READY.
-    static let openingSeconds = 20.0
+    var openingSeconds = 20.0
+
     /// A send without an answer on a living connection is repeated after so long.
     static let repeatSeconds = 15.0
     /// Sends of one session that are answered within this time stand in the order in which they were made. What takes longer a

@@ -8,6 +8,7 @@ struct LoadVerdict: Sendable {
     var repeats = 0
     var counters = LoadCounters()
     var evidence: [LoopEvidence] = []
+    var badges = BadgeVerdict()
     /// How many events clients were told to take back.
     var retractions = 0
     var rolledBack = 0
@@ -23,10 +24,17 @@ extension LoadRun {
             verdict.violations.note(.neverAcknowledged, "\(unanswered) repeats of acknowledged sends found no answer")
         }
         _ = try await settle(within: seconds)
+        let records = try await readAll(after: bases())
+        let end = Clock.now + UInt64(seconds * 1e9)
+        // No acknowledgement tells the seqs of edits and reactions, nor those of another generator's messages.
+        var stored = Array(repeating: 0, count: channels.count)
+        for record in records { stored[record.channel] = record.entries.keys.max() ?? 0 }
+        _ = try await settle(within: seconds, upTo: stored)
+        verdict.badges = try await checkBadges(against: records, until: end)
+        verdict.violations.merge(verdict.badges.violations)
         verdict.counters = try await progress().counters
         verdict.repeats = verdict.counters.repeatsAnswered - before
         verdict.evidence = try await evidence()
-        let records = try await readAll(after: bases(verdict.evidence))
         let audit = Audit.run(channels: channels, records: records, evidence: verdict.evidence)
         verdict.violations.merge(audit.violations)
         verdict.messages = records.reduce(0) { $0 + $1.messages.count }
@@ -38,12 +46,16 @@ extension LoadRun {
     }
 
     /// Of each channel the first number that anybody was told of.
-    private func bases(_ evidence: [LoopEvidence]) -> [Int: Int] {
-        var bases: [Int: Int] = [:]
-        for view in evidence.flatMap(\.sessions).flatMap(\.views) {
-            bases[view.channel] = min(bases[view.channel] ?? Int.max, view.base)
-        }
-        return bases
+    private func bases() async throws -> [Int: Int] {
+        try await onEach { loop, _ in
+            var bases: [Int: Int] = [:]
+            for session in loop.sessions {
+                for (channel, view) in zip(session.channelNumbers, session.views) {
+                    bases[channel] = min(bases[channel] ?? Int.max, view.base.seq)
+                }
+            }
+            return bases
+        }.reduce([:]) { $0.merging($1, uniquingKeysWith: min) }
     }
 
     private func readAll(after bases: [Int: Int]) async throws -> [ChannelRecord] {
@@ -53,12 +65,16 @@ extension LoadRun {
                 if let number = channels.number(of: channel) { readers[number] = readers[number] ?? person.token }
             }
         }
+        let isWhole = people.contains(where: \.usesWatch)
         return try await withThrowingTaskGroup(of: ChannelRecord.self) { group in
             var records: [ChannelRecord] = []
             for (inFlight, (channel, base)) in bases.enumerated() {
                 guard let token = readers[channel] else { continue }
                 if inFlight >= 16, let record = try await group.next() { records.append(record) }
-                group.addTask { try await ChannelReader(run: self, channel: channel, token: token).read(after: base) }
+                group.addTask {
+                    try await ChannelReader(run: self, channel: channel, token: token).read(
+                        after: base, withEarlier: isWhole)
+                }
             }
             for try await record in group { records.append(record) }
             return records

@@ -11,6 +11,8 @@ struct ViewEvidence: Sendable {
     /// How many events it was told to take back, by a deletion and by `rolled_back_to`.
     let retractions: Int
     let rolledBack: Int
+    /// False for a channel that the client has stopped watching: its view ends early, and missed later retractions.
+    var isFollowed = true
 }
 
 /// A session at the end of a run.
@@ -31,6 +33,7 @@ struct SendEvidence: Sendable {
     let state: SendRecord.State
     /// Whether it has to stand behind those of its author in the channel that come before it here.
     var keepsOrder = false
+    var mayBeDeleted = false
 }
 
 /// Everything that an event loop knows at the end of a run.
@@ -52,17 +55,20 @@ extension LoadLoop {
             sessions: sessions.map { session in
                 SessionEvidence(
                     name: session.person.name, lack: session.lack,
-                    views: zip(session.channelNumbers, session.views).map { channel, view in
-                        ViewEvidence(
+                    views: session.views.indices.compactMap { slot in
+                        let (channel, view) = (session.channelNumbers[slot], session.views[slot])
+                        guard session.follows(slot) || !view.held.isEmpty else { return nil }
+                        return ViewEvidence(
                             channel: channel, base: view.base.seq, head: view.head, held: view.held, taken: view.taken,
-                            retractions: view.retractions, rolledBack: view.rolledBack)
+                            retractions: view.retractions, rolledBack: view.rolledBack,
+                            isFollowed: session.follows(slot))
                     },
                     silences: session.silences)
             },
             sends: records.enumerated().map { index, record in
                 SendEvidence(
                     channel: record.channel, author: sessions[record.sender].person.id, nonce: nonce.text(index),
-                    state: record.state, keepsOrder: record.keepsOrder)
+                    state: record.state, keepsOrder: record.keepsOrder, mayBeDeleted: record.mayBeDeleted)
             },
             catalogue: catalogue, violations: violations, acknowledgedAt: acknowledgedAt, aftermaths: aftermaths)
     }

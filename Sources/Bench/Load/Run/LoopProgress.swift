@@ -3,7 +3,7 @@ struct LoopProgress: Sendable {
     /// Sessions that are connected, and know all they have to know.
     var whole = 0
     var sessions = 0
-    /// Sends without an answer, and repeats of acknowledged ones.
+    /// Sends without an answer, repeats of acknowledged ones, and other requests.
     var unsettled = 0
     var counters = LoadCounters()
     /// By channel.
@@ -23,17 +23,8 @@ extension LoadLoop {
     func progress() -> LoopProgress {
         LoopProgress(
             whole: sessions.count { $0.isWhole }, sessions: sessions.count,
-            unsettled: unsettled + openRepeats, counters: counters,
+            unsettled: unsettled + openRepeats + openRequests, counters: counters,
             acknowledgedSeqs: acknowledgedSeqs)
-    }
-
-    /// How many sessions are not connected, or have not heard up to these seqs.
-    func behind(_ seqs: [Int]) -> Int {
-        sessions.count { session in
-            !session.isWhole
-                || zip(session.channelNumbers, session.views).contains { channel, view in view.head.seq < seqs[channel]
-                }
-        }
     }
 
     /// Sends acknowledged messages once more, the other way. - Parameter count: at most so many, spread over all.
@@ -42,7 +33,7 @@ extension LoadLoop {
         // Only while the contract remembers the nonce.
         let timeout = UInt64(LoadSettings.timeoutSeconds * 1e9)
         let candidates = records.indices.filter {
-            guard case .acknowledged = records[$0].state else { return false }
+            guard case .acknowledged = records[$0].state, !records[$0].mayBeDeleted else { return false }
             return Clock.elapsed(records[$0].due, now) < timeout
         }
         let step = max(1, candidates.count / max(1, count))

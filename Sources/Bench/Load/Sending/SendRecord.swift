@@ -18,6 +18,9 @@ struct SendRecord: Sendable {
     /// Nanoseconds of the monotonic clock.
     let due: UInt64
     var state = State.open
+    var mentions = Mentions()
+    /// Its author has asked to delete it, or is about to.
+    var mayBeDeleted = false
     /// It was refused, or its answer an error: it was made again behind later ones.
     var hasFailed = false
     /// Whether it has to stand behind what its sender sent before to the same channel.

@@ -2,6 +2,9 @@ import FluxCore
 import NIOCore
 
 extension LoadSession {
+    /// Where a channel's log stands, and its newest message or 0.
+    typealias Head = (place: Place, message: UInt64)
+
     /// READY: a session begins. After the first one the logs of channels that have moved are asked for.
     func ready(_ body: JSON) {
         let isFirst = views.isEmpty
@@ -11,6 +14,13 @@ extension LoadSession {
         becameLive()
         sessionID = body["session_id"]?.stringValue ?? ""
         generation += 1
+        if person.usesWatch, body["watch"]?.boolValue != true {
+            loop.violations.note(.refused, "\(person.name): watch was not granted")
+        }
+        // IDENTIFY had the list.
+        openChannels.confirm()
+        switchedAt = nil
+        resetBadges(body)
         let heads = heads(in: body)
         let isPart = body["guilds"]?.arrayValue?.contains { $0["unavailable"]?.boolValue == true } == true
         pendingLogs = []
@@ -32,18 +42,20 @@ extension LoadSession {
             }
         }
         if !isFirst { loop.counters.lostSessions += 1 }
+        followMemberList()
         askForLogs()
         sendOpen()
     }
 
     /// Where a channel stands: what there was before its first sight is not asked for; if it has moved since, its log is pending.
-    private func shown(_ slot: Int, at head: Place) {
+    private func shown(_ slot: Int, at head: Head) {
+        if slot < badges.count { badges[slot].learn(of: head.message) }
         if unseen.remove(slot) != nil {
-            views[slot] = ChannelView(from: head)
+            views[slot] = ChannelView(from: head.place)
             return
         }
-        guard views[slot].head != head || views[slot].isCatchingUp else { return }
-        views[slot].beginCatchUp(at: head)
+        guard follows(slot), views[slot].head != head.place || views[slot].isCatchingUp else { return }
+        views[slot].beginCatchUp(at: head.place)
         pendingLogs.append(slot)
     }
 
@@ -67,21 +79,26 @@ extension LoadSession {
         guard machine.resumptions > before else { return }
         becameLive()
         loop.counters.resumptions += 1
+        sendWatchList()
+        followMemberList()
         askForLogs()
         sendOpen()
     }
 
     /// Where READY says that each channel stands.
-    private func heads(in ready: JSON) -> [Int: Place] {
+    private func heads(in ready: JSON) -> [Int: Head] {
         let guilds = ready["guilds"]?.arrayValue ?? []
-        let channels =
-            guilds.flatMap { $0["channels"]?.arrayValue ?? [] } + (ready["private_channels"]?.arrayValue ?? [])
-        var heads: [Int: Place] = [:]
+        return heads(
+            of: guilds.flatMap { $0["channels"]?.arrayValue ?? [] } + (ready["private_channels"]?.arrayValue ?? []))
+    }
+
+    func heads(of channels: [JSON]) -> [Int: Head] {
+        var heads: [Int: Head] = [:]
         for channel in channels {
             guard let id = channel["id"]?.snowflakeValue, let number = loop.channels.number(of: id.rawValue),
                 let seq = channel["last_seq"]?.intValue, let epoch = channel["epoch"]?.intValue
             else { continue }
-            heads[number] = Place(epoch: epoch, seq: seq)
+            heads[number] = (Place(epoch: epoch, seq: seq), channel["last_message_id"]?.snowflakeValue?.rawValue ?? 0)
         }
         return heads
     }
@@ -130,7 +147,8 @@ extension LoadSession {
             loop.counters.failures += 1
             askAgain(after: answer.json["retry_after"]?.doubleValue ?? 0.2)
         case .failure(let failure):
-            if failure as? RESTFailure == .unanswered { loop.counters.failures += 1 }
+            // A switch may meet a stopping node just as that closes its idle connections. Browsers retry such a read unseen.
+            if failure as? RESTFailure == .unanswered, switchedAt == nil { loop.counters.failures += 1 }
             askAgain(after: 0.1)
         }
     }
@@ -156,6 +174,7 @@ extension LoadSession {
                 loop.violations.note(.malformed, "\(words): an entry \(LoadLoop.short(event))")
                 continue
             }
+            if kind == .created, slot < badges.count { badges[slot].learn(of: logged.identity.message) }
             if !views[slot].takeLogged(place) {
                 loop.violations.note(.unorderedLog, "\(words): \(place) after \(views[slot].head)")
             }
@@ -167,5 +186,6 @@ extension LoadSession {
     private func finishCatchUp(_ slot: Int) {
         pendingLogs.removeAll { $0 == slot }
         for (event, finding) in views[slot].endCatchUp() { note(finding, of: event, slot) }
+        noteSwitchIfDone()
     }
 }

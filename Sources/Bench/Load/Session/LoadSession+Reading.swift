@@ -56,16 +56,18 @@ extension LoadSession {
     ) -> Int? {
         let closing = UInt8(ascii: "}")
         if case .known(let end, let event) = loop.bodies.find(bytes, head), end < bytes.count, bytes[end] == closing {
-            if sequence?.advance(to: head.sequence) != true {
-                took(head.sequence, String(decoding: bytes[head.kind], as: UTF8.self))
-            }
-            loop.counters.dispatches += 1
+            count(head, bytes)
             deliver(event, at: now)
             return end + 1
         }
         guard let end = isAlone ? bytes.count - 1 : JSONExtent.end(of: bytes, from: head.body), end < bytes.count,
-            end > head.body, bytes[end] == closing, let body = try? JSON.parse(bytes[head.body..<end])
+            end > head.body, bytes[end] == closing
         else { return nil }
+        if head.isTyping(bytes) {
+            count(head, bytes)
+            return end + 1
+        }
+        guard let body = try? JSON.parse(bytes[head.body..<end]) else { return nil }
         let kind = String(decoding: bytes[head.kind], as: UTF8.self)
         took(head.sequence, kind)
         loop.counters.parsedBodies += 1
@@ -77,6 +79,14 @@ extension LoadSession {
         }
         dispatch(kind, body, event, at: now)
         return end + 1
+    }
+
+    /// Counts a dispatch whose body is not parsed.
+    private func count(_ head: DispatchPrefix, _ bytes: UnsafeRawBufferPointer) {
+        if sequence?.advance(to: head.sequence) != true {
+            took(head.sequence, String(decoding: bytes[head.kind], as: UTF8.self))
+        }
+        loop.counters.dispatches += 1
     }
 
     /// Checks the number of a dispatch within the session.
@@ -114,6 +124,10 @@ extension LoadSession {
         case "READY": ready(body)
         case "RESUMED": resumed()
         case "GUILD_CREATE": guildCame(body)
+        case "WATCH_ACK": watchAcknowledged(body)
+        case "CHANNEL_UNREAD": channelUnread(body)
+        case "MENTIONS_UPDATE": mentionsUpdated(body)
+        case "MESSAGE_ACK": messageAcknowledged(body)
         default: if let event { deliver(event, at: now) }
         }
     }
@@ -126,7 +140,9 @@ extension LoadSession {
             delivered(at: now)
             if loop.markCount > 0 { noteAsBystander(event, behind: views[slot].head, at: now) }
             if let due = event.due { loop.measurement.delivered(due: due, at: now) }
+            if slot < badges.count { badges[slot].receive(event, as: person.id) }
         }
+        guard follows(slot) else { return checkUnwatched(event) }
         if let finding = views[slot].take(event) { note(finding, of: event, slot) }
         if views[slot].isOverfull {
             loop.violations.note(.sessionLost, "\(person.name): more came live than can wait for the log")

@@ -25,6 +25,11 @@ final class LoadSession {
     var slots: [Int: Int] = [:]
     var views: [ChannelView] = []
     var channelNumbers: [Int] = []
+    var openChannels = OpenChannels([])
+    /// When the switch began that has not caught up yet.
+    var switchedAt: UInt64?
+    /// By slot; empty for a session that neither watches nor marks channels as read.
+    var badges: [Badge] = []
     /// Sends that wait for an answer, or for a connection.
     var open: Deque<Int> = []
     /// The unanswered sends on this connection, in order.
@@ -67,6 +72,12 @@ final class LoadSession {
             slots[number] = channelNumbers.count
             channelNumbers.append(number)
         }
+        guard person.isLooking else { return }
+        // Seeded by the person, so that two runs with one file begin alike.
+        var random = SplitMix64(seed: person.id)
+        openChannels = OpenChannels(
+            loop.settings.activity?.channels(among: channelNumbers.count, using: &random)
+                ?? Array(channelNumbers.indices))
     }
 
     var isLive: Bool { machine.state == .live }
@@ -76,12 +87,21 @@ final class LoadSession {
     }
 
     /// Whether it is connected, and knows all it has to know.
-    var isWhole: Bool { lack == nil }
+    var isWhole: Bool { isLive && absent.isEmpty && pendingLogs.isEmpty && openChannels.awaited == nil }
+
+    /// Whether it is not whole, or has not heard its channels up to these seqs.
+    func isBehind(_ seqs: [Int]) -> Bool {
+        guard isWhole else { return true }
+        func isBehind(in slot: Int) -> Bool { views[slot].head.seq < seqs[channelNumbers[slot]] }
+        return person.usesWatch
+            ? openChannels.confirmed.contains(where: isBehind) : views.indices.contains(where: isBehind)
+    }
 
     /// The reason the session is not connected and caught up, if any.
     var lack: String? {
         if !isLive { return "was not connected: \(machine.state)" }
         if !absent.isEmpty { return "was not shown the guilds of \(absent.count) channels" }
+        if openChannels.awaited != nil { return "had no WATCH_ACK" }
         return pendingLogs.isEmpty ? nil : "had not read the logs of \(pendingLogs.count) channels"
     }
 
@@ -138,9 +158,7 @@ final class LoadSession {
         case .connect(let pause):
             comeBack(after: pause)
         case .identify:
-            put(
-                #"{"op":2,"d":{"token":"\#(person.token)","properties":{"os":"linux","browser":"flux-bench","device":""}}}"#
-            )
+            put(person.identify(watching: person.usesWatch ? watchList : nil, isLazy: loop.settings.hasLazyMembers))
         case .resume:
             let last = sequence?.last ?? 0
             put(#"{"op":6,"d":{"token":"\#(person.token)","session_id":"\#(sessionID)","seq":\#(last)}}"#)
@@ -197,7 +215,7 @@ final class LoadSession {
         case .away, .ended:
             return
         case .connecting, .opening:
-            if Clock.elapsed(openedAt, now) > UInt64(LoadSettings.openingSeconds * 1e9) { lost("no READY came") }
+            if Clock.elapsed(openedAt, now) > UInt64(loop.settings.openingSeconds * 1e9) { lost("no READY came") }
         case .live:
             if let first = open.first, !onWire.isEmpty,
                 Clock.elapsed(loop.records[first].sentAt, now) > UInt64(LoadSettings.repeatSeconds * 1e9)
@@ -296,6 +314,7 @@ extension LoadSession: GatewayConnection.Delegate {
 
     func connection(_ connection: GatewayConnection, received message: UnsafeRawBufferPointer) {
         guard connection === self.connection else { return }
+        if !person.isLooking { loop.counters.hiddenBytes += message.count }
         read(message, at: Clock.now)
         loop.flushDirty()
     }

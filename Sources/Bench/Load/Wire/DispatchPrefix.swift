@@ -13,6 +13,14 @@ struct DispatchPrefix: Equatable {
     private static let middle: [UInt8] = Array(#","t":""#.utf8)
     private static let end: [UInt8] = Array(#"","d":"#.utf8)
 
+    private static let typing: [UInt8] = Array("TYPING_START".utf8)
+
+    /// Whether it is the head of a TYPING_START, whose body no check needs.
+    func isTyping(_ bytes: UnsafeRawBufferPointer) -> Bool {
+        var position = kind.lowerBound
+        return kind.count == Self.typing.count && Self.skip(Self.typing, bytes, &position)
+    }
+
     /// Reads the head that begins at `offset`; nil when something else is there.
     static func read(_ bytes: UnsafeRawBufferPointer, from offset: Int) -> DispatchPrefix? {
         var position = offset
