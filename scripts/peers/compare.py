@@ -16,7 +16,7 @@ from servers import PROGRAMS, SERVERS, Room
 RATES = [10, 50, 200, 500, 800, 1000, 1200, 1400, 1600, 1800, 2000, 2400, 2800, 3400, 4000]
 SHOWN = [50, 200, 500]
 YARDSTICK = "uWebSockets"
-COLOURS = ["#2563c9", "#7aa5ea", "#c2410c", "#555555", "#15803d", "#9333ea"]
+COLOURS = ["#2563c9", "#7aa5ea", "#0e7490", "#c2410c", "#555555", "#15803d", "#9333ea"]
 
 
 class Step(NamedTuple):
@@ -39,12 +39,12 @@ def step(room: Room, rate: int, seconds: int) -> Step | None:
     return Step((processor_seconds(room.processes) - before) * 1e6 / delivered, p50, p99) if delivered == expected else None
 
 
-def measure(name: str, size: int, seconds: int) -> Result:
+def measure(name: str, size: int, seconds: int, rates: list[int]) -> Result:
     steps, highest = {}, 0
     with ExitStack() as stack:
         room = SERVERS[name](stack, Path(stack.enter_context(tempfile.TemporaryDirectory())), size)
         step(room, 5, 1)
-        for rate in RATES:
+        for rate in rates:
             result = step(room, rate, seconds)
             print(f"{name} at {rate} msg/s: {result or 'fell behind'}", file=sys.stderr)
             if result:
@@ -56,23 +56,24 @@ def measure(name: str, size: int, seconds: int) -> Result:
 
 
 def median(rounds: list[Result]) -> Result:
-    steps = {rate: [one.steps[rate] for one in rounds if rate in one.steps] for rate in RATES}
+    steps = {rate: [one.steps[rate] for one in rounds if rate in one.steps] for rate in sorted({rate for one in rounds for rate in one.steps})}
     return Result({rate: Step(*map(statistics.median, zip(*seen))) for rate, seen in steps.items() if 2 * len(seen) > len(rounds)},
                   statistics.median(one.highest for one in rounds))
 
 
-def table(results: dict[str, Result]) -> str:
+def table(results: dict[str, Result], rates: list[int]) -> str:
+    """The highest rate is a result only if the series went beyond the shown ones."""
     def cell(value: float, other: float) -> str:
         return f"{value:.3g}" + (f" ({value / other:.2f}×)" if other else "")
 
     base = results.get(YARDSTICK, Result({}, 0))
-    rows = [["server", *(f"CPU µs a delivery at {rate} msg/s" for rate in SHOWN), f"p50 / p99 in ms at {SHOWN[-1]} msg/s",
-             "most deliveries a second, in millions"], ["---"] * (len(SHOWN) + 3)]
+    shown, has_highest = [rate for rate in SHOWN if rate in rates], rates[-1] > SHOWN[-1]
+    head = ["server", *(f"{rate} msg/s: CPU µs a delivery; p50 / p99 in ms" for rate in shown), *["most deliveries a second, in millions"] * has_highest]
+    rows = [head, ["---"] * len(head)]
     for name, (steps, highest) in results.items():
-        costs = [cell(steps[rate].microseconds, base.steps.get(rate, Step(0, 0, 0)).microseconds) if rate in steps else "falls behind"
-                 for rate in SHOWN]
-        last = steps.get(SHOWN[-1])
-        rows.append([name, *costs, f"{last.p50:.0f} / {last.p99:.0f}" if last else "", cell(highest, base.highest)])
+        costs = [f"{cell(one.microseconds, base.steps.get(rate, Step(0, 0, 0)).microseconds)}; {one.p50:.0f} / {one.p99:.0f}"
+                 if (one := steps.get(rate)) else "falls behind" for rate in shown]
+        rows.append([name, *costs, *[cell(highest, base.highest)] * has_highest])
     return "".join(f"| {' | '.join(row)} |\n" for row in rows)
 
 
@@ -98,17 +99,21 @@ def main() -> None:
     parser = argparse.ArgumentParser(prog="scripts/bench-peers", description=__doc__)
     parser.add_argument("--only", nargs="+", choices=SERVERS, default=list(SERVERS))
     parser.add_argument("--receivers", type=int, default=1000)
+    parser.add_argument("--rates", nargs="+", type=int, default=RATES, help="messages a second of each step")
     parser.add_argument("--seconds", type=int, default=2, choices=range(1, 4), help="of each step; the meter sends no heartbeats")
     parser.add_argument("--rounds", type=int, default=3, help="the servers take turns, and the median counts")
     parser.add_argument("--write", action="store_true", help="put the table and the plot into docs/internals/benchmarks.md")
     options = parser.parse_args()
-    rounds = [{name: measure(name, options.receivers, options.seconds) for name in options.only} for _ in range(options.rounds)]
+    rates = sorted(options.rates)
+    if rates[0] < 1:
+        parser.error("a rate is at least 1")
+    rounds = [{name: measure(name, options.receivers, options.seconds, rates) for name in options.only} for _ in range(options.rounds)]
     results = {name: median([one[name] for one in rounds]) for name in options.only}
-    print(table(results))
+    print(table(results, rates))
     if options.write:
         (ROOT / "docs/internals/peers.svg").write_text(plot(results))
         page = ROOT / "docs/internals/benchmarks.md"
-        page.write_text(re.sub(r"^\| server \|.*\n(\|.*\n)*", table(results), page.read_text(), count=1, flags=re.M))
+        page.write_text(re.sub(r"^\| server \|.*\n(\|.*\n)*", table(results, rates), page.read_text(), count=1, flags=re.M))
 
 
 if __name__ == "__main__":

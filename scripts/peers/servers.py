@@ -44,8 +44,8 @@ def connect(stack: ExitStack, port: int) -> Line:
     return wait_for(f"port {port}", attempt)
 
 
-def flux(stack: ExitStack, _: Path, size: int, query: str = "") -> Room:
-    cluster = Cluster(1, ["--rate-limits", "off", "--set", "loops=1"])
+def flux(stack: ExitStack, _: Path, size: int, query: str = "", one_loop: bool = True) -> Room:
+    cluster = Cluster(1, ["--rate-limits", "off", *(["--set", "loops=1"] if one_loop else [])])
     stack.callback(cluster.stop)
     node = cluster.nodes[0]
     people = [json.loads(row) for row in Path(cluster.provision(size, 1, size)).read_text().splitlines()]
@@ -110,6 +110,7 @@ def ejabberd(stack: ExitStack, home: Path, size: int) -> Room:
 SERVERS: dict[str, Callable[[ExitStack, Path, int], Room]] = {
     "Flux": flux,
     "Flux, batch mode": lambda stack, home, size: flux(stack, home, size, "&batch=1"),
+    "Flux, all loops": lambda stack, home, size: flux(stack, home, size, one_loop=False),
     "uWebSockets": uwebsockets,
     "floor": floor,
     "NATS": nats,

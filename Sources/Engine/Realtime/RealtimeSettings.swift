@@ -12,6 +12,8 @@ public struct RealtimeSettings: Sendable {
 
     /// Milliseconds that a request waits for the node that lends its caller's limits, before its own node lends itself a share.
     public var lenderTimeout: Int64 = 500
+    /// When a busy channel accepts sends in batches.
+    public var sendBatching = SendBatching()
     /// The node's media engine; nil where voice is off.
     public var media: (any MediaHost)?
     /// Takes the messages whose links get previews; nil where previews are off.

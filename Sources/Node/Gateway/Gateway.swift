@@ -24,8 +24,8 @@ public struct GatewayConfiguration: Sendable {
     public var identifyTimeout = TimeAmount.seconds(30)
     /// Bytes that may wait for a client which does not read. Beyond, its connection is closed; its session can resume.
     public var unsentByteLimit = 1 << 20
-    /// In batch mode payloads are collected for at most this long (protocol 10.4).
-    public var batchWindow = TimeAmount.milliseconds(5)
+    /// How long events wait for others.
+    public var pace = Pace()
     /// Whether connections from an address are refused.
     public var isBanned: @Sendable (ClientAddress) -> Bool = { _ in false }
     /// The limit on a connection's payloads; asked for when it opens.
@@ -57,7 +57,10 @@ public final class Gateway: Sendable {
         self.logger = logger
         loops = Dictionary(
             uniqueKeysWithValues: mesh.executors.map { executor in
-                (ObjectIdentifier(executor.eventLoop), GatewayLoop(eventLoop: executor.eventLoop, mesh: mesh))
+                (
+                    ObjectIdentifier(executor.eventLoop),
+                    GatewayLoop(eventLoop: executor.eventLoop, mesh: mesh, pace: configuration.pace)
+                )
             })
     }
 

@@ -31,7 +31,8 @@ final class TestCluster: Sendable {
     /// Runs a test against new nodes with the numbers 1, 2 …, which own the slots that rendezvous gives them.
     static func run<Value: Sendable>(
         nodes count: Int, loops: Int = 2, url given: String? = nil, limits: SessionLimits = SessionLimits(),
-        laneLimits: LaneLimits = LaneLimits(), _ test: (TestCluster) async throws -> Value
+        laneLimits: LaneLimits = LaneLimits(), batching: SendBatching = SendBatching(),
+        _ test: (TestCluster) async throws -> Value
     ) async throws -> Value {
         let url: String
         if let given { url = given } else { url = try await TestPostgres.shared.database().url }
@@ -41,6 +42,7 @@ final class TestCluster: Sendable {
             nodes.append(
                 try await TestNode.start(
                     number: UInt16(number), loops: loops, url: url, limits: limits, laneLimits: laneLimits,
+                    batching: batching,
                     transport: { identity, _ in
                         network.transport(of: identity.id, dialect: .ofTestNode(number))
                     }))

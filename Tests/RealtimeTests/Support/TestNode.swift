@@ -51,7 +51,7 @@ final class TestNode: Sendable {
     /// Starts a node that owns nothing yet.
     static func start(
         number: UInt16 = 1, loops: Int, url: String, limits: SessionLimits, laneLimits: LaneLimits = LaneLimits(),
-        calls: CallLimits = CallLimits(),
+        calls: CallLimits = CallLimits(), batching: SendBatching = SendBatching(),
         transport: (NodeIdentity, any EventLoopGroup) throws -> any Transport
     ) async throws -> TestNode {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: loops)
@@ -74,6 +74,7 @@ final class TestNode: Sendable {
         var settings = RealtimeSettings(mediaBase: MediaBase("http://flux.test"), gatewayURL: "ws://flux.test/")
         // A loaded machine must not look like a lender that is not there.
         settings.lenderTimeout = 30_000
+        settings.sendBatching = batching
         let realtime = try Realtime(
             on: Realtime.Foundations(
                 system: system, mesh: mesh, database: database,

@@ -38,7 +38,7 @@ extension ChannelActor {
     {
         let message = try await withCheckedThrowingContinuation {
             (continuation: CheckedContinuation<Message, any Error>) in
-            accept(
+            enqueue(
                 PendingSend(
                     caller: command.caller, body: command.body, attachments: attachments,
                     idempotencyKey: command.idempotencyKey == 0 ? nil : command.idempotencyKey, enforcesNonce: false,

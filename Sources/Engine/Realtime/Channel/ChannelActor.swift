@@ -21,6 +21,7 @@ distributed actor ChannelActor: KeyedActor {
     let writer: ChannelWriter<ChannelActorHost>
     /// Sends that wait for what an earlier one of the same author refers to, so that an author's order is kept.
     var waitingSends: [UserID: [PendingSend]] = [:]
+    var sendQueue = SendQueue<PendingSend>()
     /// A message is pinned or unpinned when the one before it is stored so, or is not.
     let pinTurns = AsyncLock()
     let pollTurns = AsyncLock()

@@ -18,7 +18,7 @@ enum ChannelCalls {
     /// Tells the actor system what each call does.
     static func register(in system: ClusterActorSystem) {
         system.register(send) { channel, request, respond in
-            channel.accept(
+            channel.enqueue(
                 PendingSend(
                     caller: request.caller, body: request.body, attachments: [], enforcesNonce: true,
                     countsAgainstLimit: true,

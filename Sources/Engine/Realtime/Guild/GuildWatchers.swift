@@ -16,6 +16,9 @@ package struct GuildWatchers {
     /// Whether the member listens, or has listened.
     package func contains(_ userID: UserID) -> Bool { firstCounted[userID] != nil }
 
+    /// How many members listen now. One who listens on two nodes counts twice.
+    var onlineCount: Int { counts.values.reduce(0) { $0 + $1.count } }
+
     /// Whether the member listens now.
     func isListening(_ userID: UserID) -> Bool { counts.values.contains { $0[userID] != nil } }
 

@@ -123,8 +123,9 @@ final class Session: StreamSubscriber, @unchecked Sendable {
 
     /// Sends one dispatch and keeps it for a resume.
     func dispatch(_ event: StreamEvent) {
-        let sequence = ring.append(event)
-        transport?.deliver(event, sequence: sequence)
+        let run = EventRun([event])
+        let sequence = ring.append(run)
+        transport?.deliver(run, first: sequence)
     }
 
     /// The connection lets dispatches pass until it asks for them.

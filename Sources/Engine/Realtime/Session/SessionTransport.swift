@@ -6,12 +6,11 @@ public protocol SessionTransport: AnyObject {
     var isFromBotRun: Bool { get }
 
     /// Puts one dispatch into the connection's buffer: `{"op":0,"s":sequence,"t":event.kind,"d":event.body}`.
-    /// Events gathered in one turn of the loop leave with one system call at its end. Runs once per subscriber and event: it must not
-    /// allocate, hop or wait. A connection whose client has enough to read skips the event, and asks for it later
-    /// (`SessionHandle.following`).
+    /// It leaves with the connection's next write, as its `Urgency` says. Runs once per subscriber: it must not hop or wait.
+    /// A connection whose client has enough to read skips the event, and asks for it later (`SessionHandle.following`).
     func deliver(_ event: StreamEvent, sequence: UInt64)
 
-    /// The same for several dispatches, numbered from `first`.
+    /// The same for several dispatches, numbered from `first`. It is cheaper for events that go to many sessions.
     func deliver(_ run: EventRun, first: UInt64)
 
     /// Does the work, later and once, when the client has taken everything that was delivered. Takes the place of what was

@@ -7,14 +7,14 @@ public final class EventRun: Sendable {
     public let events: [StreamEvent]
     /// Bytes that holding on to all of them costs.
     public let cost: Int
-    /// Whether a connection may hold them for a moment, to send them with others.
-    public let mayWait: Bool
+    /// That of the most urgent one.
+    public let urgency: Urgency
     /// For each event, the cost of those before it. Empty for a single event.
     private let offsets: [Int]
 
     public init(_ events: [StreamEvent]) {
         self.events = events
-        mayWait = events.allSatisfy { $0.kind == .presenceUpdate }
+        urgency = events.reduce(.background) { min($0, Urgency(of: $1.kind)) }
         guard events.count > 1 else {
             (offsets, cost) = ([], events.first?.cost ?? 0)
             return

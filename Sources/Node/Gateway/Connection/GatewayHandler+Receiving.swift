@@ -71,6 +71,7 @@ extension GatewayHandler {
         case .perform(.heartbeat):
             heartbeat(payload, envelope)
         case .perform(.lazyRequest):
+            loop.expectResponse(on: self)
             if session?.followMemberList(Self.body(payload, envelope)) == false {
                 close(WebSocketCloseCode(.undecodable))
             }
@@ -115,6 +116,7 @@ extension GatewayHandler {
     }
 
     private func perform(_ opcode: GatewayOpcode, _ body: JSON) {
+        loop.expectResponse(on: self)
         let isDecodable: Bool
         switch opcode {
         case .identify:
@@ -205,13 +207,18 @@ extension GatewayHandler {
             }
             self.session = session
             upgrade = nil
-            state.established()
-            let waiting = heldBack
-            heldBack = []
-            for (opcode, body) in waiting where !state.isClosed { perform(opcode, body) }
+            guard !heldBack.isEmpty else { return state.established() }
+            // A resumed session replays after this call, and their answers must not overtake that.
+            loop.eventLoop.assumeIsolated().execute { self.performHeldBack() }
         case .failure(let refusal):
             refused(refusal)
         }
+    }
+
+    private func performHeldBack() {
+        guard case .none = ending else { return }
+        state.established()
+        for (opcode, body) in exchange(&heldBack, with: []) where !state.isClosed { perform(opcode, body) }
     }
 
     private func refused(_ refusal: SessionRefusal) {

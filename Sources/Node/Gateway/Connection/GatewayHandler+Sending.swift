@@ -8,9 +8,10 @@ extension GatewayHandler {
     var unsent: Int { frames.byteCount + runs.byteCount + socket.unsent }
 
     func writeRuns() {
-        guard runs.byteCount > 0 else { return }
+        guard !runs.isEmpty else { return }
         if frames.buffer.capacity == 0 { frames.buffer = loop.takeBuffer() }
-        runs.move(to: &frames)
+        runs.write(to: &frames)
+        runs = WaitingRuns()
     }
 
     /// Adds to what leaves at the end of this turn.
@@ -32,17 +33,15 @@ extension GatewayHandler {
         backlog.answered(frames.byteCount - before)
     }
 
-    /// Adds a dispatch.
+    /// Adds dispatches. Half of the room is enough for a write, so that waiting alone never makes the connection hold events back.
     @inline(__always)
-    private func take(_ event: StreamEvent, sequence: UInt64) {
-        loop.counters.deliveries += 1
-        enqueue { $0.append(event, sequence: sequence) }
-        took(upTo: sequence)
-    }
-
-    @inline(__always)
-    private func took(upTo sequence: UInt64) {
-        lastSequence = sequence
+    private func take(_ run: EventRun, first: UInt64, urgency: Urgency) {
+        loop.counters.deliveries += run.events.count
+        if first != runs.sequences.upperBound { writeRuns() }
+        runs.append(run, first: first)
+        lastSequence = runs.sequences.upperBound - 1
+        let unsent = unsent
+        if !isFlushDue { loop.flush(self, for: unsent < Backlog.room / 2 ? urgency : .immediate) }
         if backlog.took(unsent: unsent) {
             session?.holdBack()
             watch()
@@ -55,7 +54,7 @@ extension GatewayHandler {
             switch session.following(lastSequence) {
             case .event(let event):
                 backlog.caughtUp(with: event.cost)
-                take(event, sequence: lastSequence + 1)
+                take(EventRun([event]), first: lastSequence + 1, urgency: .immediate)
             case .none:
                 backlog.caughtUp()
                 return
@@ -73,18 +72,6 @@ extension GatewayHandler {
         loop.flushAtEndOfTurn(self)
     }
 
-    private func flushAtLeisure() {
-        guard !isAtLeisure, !isFlushDue else { return }
-        isAtLeisure = true
-        loop.remindAtLeisure(self)
-    }
-
-    /// Events that could wait have waited long enough. Called by the loop.
-    func leisureEnded() {
-        isAtLeisure = false
-        if runs.byteCount > 0 { flushSoon() }
-    }
-
     /// Sends what has gathered. Called by the loop at the end of a turn.
     func flush() {
         guard isFlushDue, let context else { return }
@@ -95,60 +82,46 @@ extension GatewayHandler {
             return
         }
         // Behind a full socket runs stay references.
-        guard !isCollected(), !socket.isBusy else { return }
+        guard !socket.isBusy else { return }
         send(context)
     }
 
-    /// Handles the end of a batch window: the collected events are due. Called by the loop.
-    func batchWindowClosed() {
-        batchWindow.close()
-        flushSoon()
-    }
-
-    /// Whether what has gathered waits for more. What ends the connection does not, nor what is enough for a batch.
-    private func isCollected() -> Bool {
-        guard isBatched, case .none = ending, frames.byteCount + runs.byteCount < OutboundFrames.batchByteLimit else {
-            return false
+    /// Takes all that waits, as frames. The loop's cache owns the buffer if `isCached`.
+    private func takeFrames() -> (bytes: ByteBuffer, isCached: Bool) {
+        if frames.byteCount == 0, frames.isVerbatim, let cached = loop.frameCache.frames(of: runs, isBatched: isBatched)
+        {
+            runs = WaitingRuns()
+            return (cached, true)
         }
-        switch batchWindow.decide(at: .now()) {
-        case .send: return false
-        case .collect(let time):
-            loop.closeBatchWindow(of: self, in: time)
-            return true
-        case .collecting: return true
-        }
+        writeRuns()
+        frames.seal()
+        return (frames.exchangeBuffer(for: ByteBuffer()), false)
     }
 
     private func send(_ context: ChannelHandlerContext) {
-        writeRuns()
-        frames.seal()
-        guard frames.byteCount > 0 else {
-            sentEverything(context)
-            return
-        }
+        guard frames.byteCount > 0 || !runs.isEmpty else { return sentEverything(context) }
+        var (bytes, isCached) = takeFrames()
         loop.counters.flushes += 1
-        loop.counters.bytesSent += frames.byteCount
-        switch socket.send(&frames.buffer) {
+        loop.counters.bytesSent += bytes.readableBytes
+        switch socket.send(&bytes) {
         case .sent:
-            loop.giveBack(frames.exchangeBuffer(for: ByteBuffer()))
+            if !isCached { loop.giveBack(consume bytes) }
             sentEverything(context)
         case .full:
             loop.counters.fullSockets += 1
             // The rest may wait long, and must not keep the loop's large buffer.
-            var rest = ByteBuffer()
-            rest.writeImmutableBuffer(frames.buffer)
-            loop.giveBack(frames.exchangeBuffer(for: rest))
-            sendThroughChannel(context)
+            let rest = ByteBuffer(bytes: bytes.readableBytesView)
+            if !isCached { loop.giveBack(consume bytes) }
+            sendThroughChannel(rest, context)
         case .useChannel:
-            sendThroughChannel(context)
+            sendThroughChannel(isCached ? ByteBuffer(bytes: bytes.readableBytesView) : bytes, context)
         case .failed:
             context.close(promise: nil)
         }
     }
 
     /// Hands the frames to the channel's queue. Until it is done with them nothing else is sent, so that order is kept.
-    private func sendThroughChannel(_ context: ChannelHandlerContext) {
-        let bytes = frames.exchangeBuffer(for: ByteBuffer())
+    private func sendThroughChannel(_ bytes: ByteBuffer, _ context: ChannelHandlerContext) {
         socket.handedOver(bytes.readableBytes)
         let promise = context.eventLoop.makePromise(of: Void.self)
         let handler = NIOLoopBound(self, eventLoop: context.eventLoop)
@@ -176,18 +149,11 @@ extension GatewayHandler {
 }
 
 extension GatewayHandler: SessionTransport {
-    func deliver(_ event: StreamEvent, sequence: UInt64) {
-        guard case .none = ending else { return }
-        if backlog.isHoldingBack { backlog.letPass(event.cost) } else { take(event, sequence: sequence) }
-    }
+    func deliver(_ event: StreamEvent, sequence: UInt64) { deliver(EventRun([event]), first: sequence) }
 
     func deliver(_ run: EventRun, first: UInt64) {
         guard case .none = ending, !backlog.isTooLong else { return }
-        guard !backlog.isHoldingBack else { return backlog.letPass(run.cost) }
-        loop.counters.deliveries += run.events.count
-        runs.append(run, first: first)
-        if run.mayWait, unsent < Backlog.room / 4 { flushAtLeisure() } else { flushSoon() }
-        took(upTo: first + UInt64(run.events.count - 1))
+        if backlog.isHoldingBack { backlog.letPass(run.cost) } else { take(run, first: first, urgency: run.urgency) }
     }
 
     func whenTaken(_ work: @escaping () -> Void) {

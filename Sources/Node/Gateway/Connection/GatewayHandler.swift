@@ -8,10 +8,10 @@ import NIOCore
 /// ``SessionHandle`` does the work, ``OutboundFrames`` writes frames, ``OutboundSocket`` sends them; this handler carries
 /// bytes and decisions between them. Everything happens on the channel's event loop.
 ///
-/// Output gathered for the connection during a turn of the loop leaves in one write at the turn's end. Events that a client has no room for
-/// wait in its session, and are fetched when it has read on (``Backlog``). A client that does not read is closed; its session waits to be
-/// resumed.
-final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, WheelEntry {
+/// The connection's output leaves in one write at the end of a turn of the loop; ``FlushSchedule`` says of which. Events that a client has no
+/// room for wait in its session, and are fetched when it has read on (``Backlog``). A client that does not read is closed; its session waits
+/// to be resumed.
+final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, WheelEntry, PacedConnection {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
@@ -57,8 +57,7 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     var runs = WaitingRuns()
     var socket = OutboundSocket()
     var isFlushDue = false
-    var isAtLeisure = false
-    var batchWindow: BatchWindow
+    var flushState = FlushState()
     var backlog: Backlog
     /// The last dispatch that was taken.
     var lastSequence: UInt64 = 0
@@ -83,7 +82,6 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
         state = GatewayConnectionState(limits: limits, openedAt: .now())
         frames = OutboundFrames(
             compression: upgrade.query.compression.makeStream(), isBatched: isBatched, version: upgrade.query.version)
-        batchWindow = BatchWindow(length: gateway.configuration.batchWindow)
         backlog = Backlog(limit: gateway.configuration.unsentByteLimit)
     }
 

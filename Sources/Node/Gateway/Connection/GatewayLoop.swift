@@ -1,7 +1,8 @@
 import FluxCluster
+import FluxRealtime
 import NIOCore
 
-/// The resources that the gateway's connections of one event loop share: the flush at the end of a turn, spare buffers, one timer.
+/// The resources that the gateway's connections of one event loop share: the schedule of writes, buffers, and the deadlines.
 ///
 /// `@unchecked Sendable`: it is handed out by ``Gateway`` to handlers of its own loop, and touched only there.
 final class GatewayLoop: @unchecked Sendable {
@@ -10,9 +11,7 @@ final class GatewayLoop: @unchecked Sendable {
     /// Bytes of spare buffers that are kept.
     private static let spareBytesLimit = 16 << 20
     private static let newBufferCapacity = 2048
-    /// How long presences wait for company. In a reconnect storm each would otherwise cost every member a `send`.
-    private static let leisure = TimeAmount.milliseconds(200)
-    /// Grain of the timer. Nothing that it watches over is shorter than seconds.
+    /// Grain of the deadlines' timer. Nothing that it watches over is shorter than seconds.
     private static let tick = TimeAmount.seconds(1)
 
     let eventLoop: any EventLoop
@@ -21,38 +20,62 @@ final class GatewayLoop: @unchecked Sendable {
     var counters = GatewayCounters()
 
     private let due = DueList<GatewayHandler>()
-    private let atLeisure = DueList<GatewayHandler>()
+    private var isTurnEnding = false
+    private var schedule: FlushSchedule<GatewayHandler>
+    private var nextStep: (deadline: NIODeadline, timer: Scheduled<Void>)?
 
+    let frameCache = FrameCache()
     private var spare: [ByteBuffer] = []
     private var spareBytes = 0
 
     private var wheel = ConnectionWheel<GatewayHandler>()
     private var isTicking = false
 
-    init(eventLoop: any EventLoop, mesh: LoopMesh) {
+    init(eventLoop: any EventLoop, mesh: LoopMesh, pace: Pace) {
         self.eventLoop = eventLoop
         self.mesh = mesh
+        schedule = FlushSchedule(pace: pace, now: .now())
     }
 
-    // MARK: The end of a turn
+    // MARK: Writes
 
     /// The handler is flushed at the end of this turn.
     func flushAtEndOfTurn(_ handler: GatewayHandler) {
-        if due.isEmpty { mesh.atEndOfTurn { self.due.takeAll { $0.flush() } } }
         due.append(handler)
+        endTurnSoon()
     }
 
-    /// Reminds the handler of its output in a moment. One timer serves all of them.
-    func remindAtLeisure(_ handler: GatewayHandler) {
-        if atLeisure.isEmpty {
-            eventLoop.assumeIsolated().scheduleTask(in: Self.leisure) { self.atLeisure.takeAll { $0.leisureEnded() } }
+    /// The handler has got events, and is flushed as soon as their urgency asks.
+    @inline(__always)
+    func flush(_ handler: GatewayHandler, for urgency: Urgency) {
+        if schedule.add(urgency, for: handler, at: .now()) { handler.flushSoon() }
+        endTurnSoon()
+    }
+
+    /// The handler's client has sent a request.
+    func expectResponse(on handler: GatewayHandler) { schedule.expectResponse(on: handler, at: .now()) }
+
+    private func endTurnSoon() {
+        guard !isTurnEnding else { return }
+        isTurnEnding = true
+        mesh.atEndOfTurn { self.endTurn() }
+    }
+
+    private func endTurn() {
+        isTurnEnding = false
+        due.takeAll { $0.flush() }
+        frameCache.forget()
+        guard let deadline = schedule.nextStep(after: .now()), deadline < nextStep?.deadline ?? .distantFuture else {
+            return
         }
-        atLeisure.append(handler)
+        nextStep?.timer.cancel()
+        nextStep = (deadline, eventLoop.scheduleTask(deadline: deadline) { self.step() })
     }
 
-    /// Tells a handler after a time that its batch is due.
-    func closeBatchWindow(of handler: GatewayHandler, in delay: TimeAmount) {
-        eventLoop.assumeIsolated().scheduleTask(in: delay) { handler.batchWindowClosed() }
+    private func step() {
+        nextStep = nil
+        for handler in schedule.step(at: .now()) where !handler.runs.isEmpty { handler.flushSoon() }
+        endTurnSoon()
     }
 
     // MARK: Buffers

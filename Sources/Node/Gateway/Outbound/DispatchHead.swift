@@ -21,12 +21,19 @@ enum DispatchHead {
         return ends
     }()
 
+    /// Where the sequence number begins.
+    static var sequenceOffset: Int { start.count }
+
+    static func byteCount(of kind: EventKind, digits: Int) -> Int {
+        start.count + digits + ends[Int(kind.rawValue)].count
+    }
+
     /// Writes the head to the front of `bytes`, which must hold ``maximumByteCount`` bytes.
     /// - Returns: how many bytes it is.
     static func write(_ kind: EventKind, sequence: UInt64, to bytes: UnsafeMutableRawBufferPointer) -> Int {
-        var count = start.count
         start.withUnsafeBytes { bytes.copyMemory(from: $0) }
-        count += writeDecimal(sequence, to: UnsafeMutableRawBufferPointer(rebasing: bytes[count...]))
+        var count = start.count + digits(of: sequence)
+        write(sequence, to: UnsafeMutableRawBufferPointer(rebasing: bytes[start.count..<count]))
         ends[Int(kind.rawValue)].withUnsafeBytes { end in
             UnsafeMutableRawBufferPointer(rebasing: bytes[count...]).copyMemory(from: end)
             count += end.count
@@ -34,20 +41,24 @@ enum DispatchHead {
         return count
     }
 
-    /// Writes a number in decimal. - Returns: how many digits it has, at most 20.
-    private static func writeDecimal(_ number: UInt64, to bytes: UnsafeMutableRawBufferPointer) -> Int {
+    /// How many decimal digits a number has, at most 20.
+    static func digits(of number: UInt64) -> Int {
         var digits = 1
         var rest = number
         while rest >= 10 {
             rest /= 10
             digits += 1
         }
-        rest = number
-        for index in stride(from: digits - 1, through: 0, by: -1) {
+        return digits
+    }
+
+    /// Fills `bytes` with a number in decimal. They must be as many as it has digits.
+    static func write(_ number: UInt64, to bytes: UnsafeMutableRawBufferPointer) {
+        var rest = number
+        for index in bytes.indices.reversed() {
             let (quotient, remainder) = rest.quotientAndRemainder(dividingBy: 10)
             bytes[index] = UInt8(ascii: "0") + UInt8(remainder)
             rest = quotient
         }
-        return digits
     }
 }

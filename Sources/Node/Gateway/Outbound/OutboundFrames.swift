@@ -34,6 +34,9 @@ struct OutboundFrames {
     /// Bytes that are waiting.
     var byteCount: Int { buffer.readableBytes }
 
+    /// Whether events are written as they are, without compression or conversion.
+    var isVerbatim: Bool { compression == nil && olderVersion == nil }
+
     /// Makes room for payloads in one step. Compressed ones need far less.
     mutating func expect(_ byteCount: Int) {
         if compression == nil { buffer.reserveCapacity(minimumWritableBytes: byteCount) }

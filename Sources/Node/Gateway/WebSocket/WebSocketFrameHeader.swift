@@ -17,6 +17,9 @@ struct WebSocketFrameHeader {
         }
     }
 
+    /// The size of a header that was written, which its second byte tells.
+    static func byteCount(secondByte: UInt8) -> Int { secondByte < 126 ? 2 : secondByte == 126 ? 4 : 10 }
+
     /// Writes the header to the front of `bytes`, which must hold ``byteCount`` bytes.
     func write(to bytes: UnsafeMutableRawBufferPointer) {
         bytes[0] = 0x80 | opcode.rawValue

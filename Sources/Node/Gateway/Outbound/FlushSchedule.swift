@@ -1,0 +1,145 @@
+import DequeModule
+import FluxRealtime
+import NIOCore
+
+/// A connection whose writes a ``FlushSchedule`` times.
+protocol PacedConnection: AnyObject {
+    var isBatched: Bool { get }
+    /// Belongs to the schedule.
+    var flushState: FlushState { get set }
+}
+
+/// What a connection waits for.
+struct FlushState {
+    fileprivate enum Tick {
+        case quiet
+        /// It was written to, and is quiet again unless an event comes before its tick.
+        case written
+        case hasEvents
+    }
+
+    fileprivate var respondsUntil = NIODeadline.distantPast
+    fileprivate var tick = Tick.quiet
+    fileprivate var waitsLow = false
+    fileprivate var waitsBackground = false
+}
+
+/// Decides when the connections of one loop are written to. It does no I/O and reads no clock.
+///
+/// A busy connection is written to once in a tick. A tick has several steps, over which the connections are spread evenly. Ticks are
+/// counted in steps, and late steps are not made up for: an overloaded loop makes fewer and larger writes.
+///
+/// A connection stands at most once in each of the three queues (I8). A write takes all that it holds, so order is kept.
+struct FlushSchedule<Connection: PacedConnection> {
+    private typealias Delayed = Deque<(due: NIODeadline, connection: Connection)>
+
+    /// The least time between a round of writes and the next step. NIO reads no socket while a task is ready.
+    static var rest: TimeAmount { .microseconds(200) }
+
+    private let pace: Pace
+    /// A ring of the busy connections, by the step of their next tick.
+    private var steps: [[Connection]]
+    private var currentStep = 0
+    private var lastStep: NIODeadline
+    private var busyCount = 0
+    /// Counts the connections that became busy, to spread them.
+    private var arrivals: UInt = 0
+    private var low = Delayed()
+    private var background = Delayed()
+
+    init(pace: Pace, now: NIODeadline) {
+        self.pace = pace
+        steps = Array(repeating: [], count: max(pace.tick, pace.batchTick) + 1)
+        lastStep = now
+    }
+
+    var isEmpty: Bool { busyCount == 0 && low.isEmpty && background.isEmpty }
+
+    /// The client has sent a request.
+    func expectResponse(on connection: Connection, at now: NIODeadline) {
+        connection.flushState.respondsUntil = now + pace.responseTime
+    }
+
+    /// The connection has got events. - Returns: whether to write to it at the end of this turn.
+    @inline(__always)
+    mutating func add(_ urgency: Urgency, for connection: Connection, at now: @autoclosure () -> NIODeadline) -> Bool {
+        var state = connection.flushState
+        defer { connection.flushState = state }
+        if state.respondsUntil != .distantPast {
+            if now() < state.respondsUntil { return true }
+            state.respondsUntil = .distantPast
+        }
+        switch urgency {
+        case .immediate:
+            return true
+        case .normal where state.tick == .quiet:
+            state.tick = .written
+            busyCount += 1
+            arrivals &+= 1
+            insert(connection, after: 1 + Int(arrivals % UInt(tick(of: connection))))
+            return true
+        case .normal:
+            state.tick = .hasEvents
+        case .low:
+            if !state.waitsLow { low.append((now() + pace.lowDelay, connection)) }
+            state.waitsLow = true
+        case .background:
+            if !state.waitsBackground { background.append((now() + pace.backgroundDelay, connection)) }
+            state.waitsBackground = true
+        }
+        return false
+    }
+
+    /// When ``step(at:)`` is to be called; nil if nothing waits.
+    func nextStep(after now: NIODeadline) -> NIODeadline? {
+        guard !isEmpty else { return nil }
+        let earliest = max(lastStep + pace.step, now + Self.rest)
+        guard busyCount == 0 else { return earliest }
+        return max(earliest, min(low.first?.due ?? .distantFuture, background.first?.due ?? .distantFuture))
+    }
+
+    /// Takes one step. - Returns: the connections to write to. Some may have been written to meanwhile.
+    mutating func step(at now: NIODeadline) -> [Connection] {
+        // A timer is always a little late, which must not add up.
+        lastStep = now < lastStep + pace.step * 2 ? lastStep + pace.step : now
+        currentStep = (currentStep + 1) % steps.count
+        var due: [Connection] = []
+        for connection in exchange(&steps[currentStep], with: []) {
+            if connection.flushState.tick == .hasEvents {
+                connection.flushState.tick = .written
+                insert(connection, after: tick(of: connection))
+                due.append(connection)
+            } else {
+                connection.flushState.tick = .quiet
+                busyCount -= 1
+            }
+        }
+        Self.take(pace.budget, from: &low, at: now) {
+            $0.flushState.waitsLow = false
+            due.append($0)
+        }
+        Self.take(pace.budget, from: &background, at: now) {
+            $0.flushState.waitsBackground = false
+            due.append($0)
+        }
+        return due
+    }
+
+    private func tick(of connection: Connection) -> Int { connection.isBatched ? pace.batchTick : pace.tick }
+
+    private mutating func insert(_ connection: Connection, after distance: Int) {
+        steps[(currentStep + distance) % steps.count].append(connection)
+    }
+
+    private static func take(
+        _ budget: Int, from queue: inout Delayed, at now: NIODeadline, _ each: (Connection) -> Void
+    ) {
+        for _ in 0..<budget {
+            guard let first = queue.first, first.due <= now else { return }
+            queue.removeFirst()
+            each(first.connection)
+            // It may have grown to the size of a guild.
+            if queue.isEmpty { queue = [] }
+        }
+    }
+}
