@@ -21,9 +21,10 @@ import Testing
 }
 
 extension SimulationConfiguration {
-    /// The default world, cut short.
-    init(seconds: Int) {
+    /// The default world, cut short, and without watching clients unless they are asked for.
+    init(seconds: Int, watchingClients: Int = 0) {
         self.init()
+        self.watchingClients = watchingClients
         self.seconds = seconds
     }
 }

@@ -10,11 +10,20 @@ import Testing
         configuration.seconds = 20
         configuration.guilds = 2
         configuration.clients = 5
+        configuration.watchingClients = 0
         configuration.faultInterval = 2
         return configuration
     }()
 
+    /// The same with three clients that watch channels.
+    private static let watched: SimulationConfiguration = {
+        var configuration = eventful
+        configuration.watchingClients = 3
+        return configuration
+    }()
+
     static let seeds: ClosedRange<UInt64> = 1...6
+    private static let watchedSeeds: ClosedRange<UInt64> = 1...3
 
     @Test(arguments: seeds) func whateverFailsNothingThatWasPromisedIsBroken(seed: UInt64) {
         let report = SimulationRun.run(seed: seed, Self.eventful)
@@ -22,13 +31,25 @@ import Testing
         #expect(report.operations > 1_500 && report.faults > 0)
     }
 
+    @Test func watchingClientsEndWithWhatIsStored() {
+        var counts = WatchCounts()
+        for seed in Self.watchedSeeds {
+            let report = SimulationRun.run(seed: seed, Self.watched)
+            #expect(report.violations == [], "seed \(seed)")
+            counts.add(report.watch)
+        }
+        for (name, count) in counts.named { #expect(count > 0, "no \(name)") }
+        // One event for a channel that becomes unread, not one for each message.
+        #expect(counts.unreadEvents * 2 < counts.withheld)
+    }
+
     @Test func aSeedRepeatsItsHistoryEventByEvent() {
-        let reports = (0..<2).map { _ in SimulationRun.run(seed: 4, Self.eventful, isTraced: true) }
+        let reports = (0..<2).map { _ in SimulationRun.run(seed: 4, Self.watched, isTraced: true) }
         #expect(reports[0].trace == reports[1].trace)
         #expect(reports[0].digest == reports[1].digest)
         // Whether it is written down or not makes no difference.
-        #expect(SimulationRun.run(seed: 4, Self.eventful).digest == reports[0].digest)
-        #expect(SimulationRun.run(seed: 5, Self.eventful).digest != reports[0].digest)
+        #expect(SimulationRun.run(seed: 4, Self.watched).digest == reports[0].digest)
+        #expect(SimulationRun.run(seed: 5, Self.watched).digest != reports[0].digest)
     }
 
     /// The checks see what they are there for: each mistake is found before a thousand seeds are over, by the check of what
@@ -42,8 +63,9 @@ import Testing
         }
         let report = try #require(found, "\(bug) was not found in 1,000 seeds")
         if report.seed != bug.recordedSeed { print("  \(bug): record seed \(report.seed), not \(bug.recordedSeed)") }
-        // It is the mistake that was found, not another one. The first test has shown that for its own worlds.
+        // It is the mistake that was found, not another one. The first tests have shown that for their own worlds.
         guard configuration != Self.eventful || !Self.seeds.contains(report.seed) else { return }
+        guard configuration != Self.watched || !Self.watchedSeeds.contains(report.seed) else { return }
         #expect(SimulationRun.run(seed: report.seed, configuration).violations == [])
     }
 
@@ -54,6 +76,7 @@ import Testing
         case .sendsOvertake: restless
         case .sendsOutliveOwner: SimulationConfiguration(seconds: 7)
         case .readWithoutLease: SimulationConfiguration(seconds: 29)
+        case .watchListLostInMove, .recountBeforeCommit, .acksBypassRouter: watched
         default: eventful
         }
     }
@@ -77,8 +100,7 @@ import Testing
 
     /// Votes count for something only where a few nodes can outvote the rest, and the dead vote only where many die.
     private static let deadly: SimulationConfiguration = {
-        var configuration = SimulationConfiguration()
-        configuration.seconds = 30
+        var configuration = SimulationConfiguration(seconds: 30)
         configuration.guilds = 1
         configuration.clients = 1
         configuration.operationsPerSecond = 5
@@ -96,9 +118,9 @@ extension PlantedBug {
         case .sequenceRestarts, .deliveredTwiceAfterResume, .sendsOvertake, .sendsOutliveOwner: "I2"
         case .acknowledgedBeforeCommit: "I3"
         case .nonceForgotten: "I4"
-        case .noRetraction, .conversationNotRetracted, .reactionVoidsForgotten: "I5"
+        case .noRetraction, .conversationNotRetracted, .reactionVoidsForgotten, .recountBeforeCommit: "I5"
         case .snapshotBeforeRegistering, .frozenTooEarly, .conversationGapIgnored, .staleUserViewKept,
-            .readWithoutLease:
+            .readWithoutLease, .watchListLostInMove, .acksBypassRouter:
             "I6"
         case .accessTakenBeforeConfirmation, .deliveryWithoutLease: "I7"
         case .votesOfTheDead: "I9"
@@ -111,10 +133,11 @@ extension PlantedBug {
         case .sequenceRestarts, .deliveredTwiceAfterResume, .acknowledgedBeforeCommit, .nonceForgotten, .noRetraction,
             .accessTakenBeforeConfirmation, .outboxForgotten:
             1
+        case .watchListLostInMove, .acksBypassRouter: 1
         case .conversationGapIgnored: 2
         case .noFencing, .frozenTooEarly: 3
         case .sendsOvertake, .snapshotBeforeRegistering: 4
-        case .outboxUnswept: 5
+        case .outboxUnswept, .recountBeforeCommit: 5
         case .staleUserViewKept: 6
         case .votesOfTheDead: 10
         case .deliveryWithoutLease: 33

@@ -13,6 +13,8 @@ struct SimulateCommand: ParsableCommand {
     @Option(help: "For how many virtual seconds clients work and faults happen.") var seconds = 60
     @Option(help: "How many guilds of two channels there are.") var guilds = SimulationConfiguration().guilds
     @Option(help: "How many clients, each of which is in every guild.") var clients = SimulationConfiguration().clients
+    @Option(help: "How many of them watch channels, at most.")
+    var watching = SimulationConfiguration().watchingClients
     @Option(help: "The mean time between two faults, in seconds.")
     var faultInterval = SimulationConfiguration().faultInterval
     @Option(help: "Run this seed alone.") var seed: UInt64?
@@ -32,6 +34,7 @@ struct SimulateCommand: ParsableCommand {
             throw ValidationError(
                 "there must be 1 to 64 guilds, 1 to 256 clients, and 0.1 to 3600 seconds between faults")
         }
+        guard watching >= 0 else { throw ValidationError("--watching must not be negative") }
     }
 
     func run() throws {
@@ -40,11 +43,13 @@ struct SimulateCommand: ParsableCommand {
         configuration.seconds = seconds
         configuration.guilds = guilds
         configuration.clients = clients
+        configuration.watchingClients = watching
         configuration.faultInterval = faultInterval
         let seeds = seed.map { $0...$0 } ?? from...(from + UInt64(self.seeds) - 1)
         let sweep = SeedSweep(seeds: seeds, configuration: configuration, bug: plant, isTraced: trace)
         let result = sweep.run(threads: threads == 0 ? ProcessInfo.processInfo.activeProcessorCount : threads)
         if trace || !result.failures.isEmpty, !json { print(result.traces, terminator: "") }
+        if !json { print(result.watchLine) }
         print(json ? result.json : result.line)
         if result.violations > 0 { throw ExitCode.failure }
     }

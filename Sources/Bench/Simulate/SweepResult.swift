@@ -8,6 +8,7 @@ struct SweepResult {
     private(set) var operations = 0
     private(set) var faults = 0
     private(set) var violations = 0
+    private var watch = WatchCounts()
     /// The seeds that failed, with what was found.
     private(set) var failures: [SimulationRun.Report] = []
     /// The printed traces of single seeds.
@@ -23,6 +24,7 @@ struct SweepResult {
         runs += 1
         operations += report.operations
         faults += report.faults
+        watch.add(report.watch)
         violations += report.violations.count
         if isTraced { traces += report.trace.joined(separator: "\n") + "\n" }
         if !report.violations.isEmpty { failures.append(report) }
@@ -41,6 +43,9 @@ struct SweepResult {
         }
     }
 
+    /// The line before the last.
+    var watchLine: String { "watch: " + watch.named.map { "\($0.name) \($0.count)" }.joined(separator: " ") }
+
     /// The last line.
     var line: String { "seeds \(runs) operations \(operations) faults \(faults) violations \(violations)" }
 
@@ -52,6 +57,7 @@ struct SweepResult {
         let document: JSON = [
             "failures": .array(failed), "faults": JSON(faults), "operations": JSON(operations), "seeds": JSON(runs),
             "violations": JSON(violations),
+            "watch": .object(JSONObject(watch.named.map { JSONObject.Member(key: $0.name, value: JSON($0.count)) })),
         ]
         return String(decoding: document.encoded(), as: UTF8.self)
     }

@@ -25,7 +25,8 @@ struct MixedWire: Sendable {
 
     /// Writes a message and reads it.
     mutating func read<Message: WireCodable & Equatable>(_ message: Message, spokenIn dialect: WireDialect) -> Message {
-        var reader = WireReader(message.encoded(dialect: dialect))
+        // The newest version that the two builds share.
+        var reader = WireReader(message.encoded(version: .current, dialect: dialect), version: .current)
         do throws(WireError) {
             let heard: Message = try reader.value()
             if heard == message { return heard }

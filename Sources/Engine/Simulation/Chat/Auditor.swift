@@ -12,6 +12,7 @@ struct Auditor {
     var operations = 0
     /// The number of injected faults.
     var faults = 0
+    var watch = WatchCounts()
     /// A number that tells one history from another.
     private(set) var digest: UInt64 = 0xCBF2_9CE4_8422_2325
 

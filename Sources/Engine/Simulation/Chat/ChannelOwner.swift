@@ -86,9 +86,10 @@ final class ChannelOwner {
         else { return respond(.notCommitted) }
         let number = writer.host.note(.create, id, nextSequence)
         noteWrite(number, by: nonce.authorID)
-        let message = Message(
+        var message = Message(
             id: id, channelID: self.id, guildID: state.guildID, authorID: nonce.authorID, content: String(number),
             nonce: .string(nonce.nonce), seq: 0, epoch: state.epoch)
+        world.chooseMentions(of: &message, number)
         let isEarly = world.bug == .acknowledgedBeforeCommit
         do {
             try writer.create(message, nonce: nonce, key: nil, answers: isEarly ? [] : [answer]) { _ in
@@ -96,6 +97,7 @@ final class ChannelOwner {
             }
             if isEarly { respond(.done(id, state.lastSequence)) }
         } catch {
+            world.ledger.texts[number] = nil
             respond(.notCommitted)
         }
     }
@@ -106,12 +108,15 @@ final class ChannelOwner {
         guard home.permits([], to: userID, in: id), let stored = state.tail[message] else { return respond(.refused) }
         let number = writer.host.note(kind, message, nextSequence)
         noteWrite(number, by: userID)
-        var changed = kind == .update ? stored : nil
-        changed?.content = String(number)
+        var edited = stored
+        edited.content = String(number)
+        edited.editedAt = node.timestamp
+        if kind == .update { world.chooseMentions(of: &edited, number) }
+        let changed = kind == .update ? edited : nil
         record(
             kind == .update ? .messageUpdate : .messageDelete, about: message, number,
             makeChange: {
-                kind == .update ? .updateMessage(MessageRow(stored), $0) : .deleteMessages([message], id, $0)
+                kind == .update ? .updateMessage(MessageRow(edited), $0) : .deleteMessages([message], id, $0)
             },
             messages: [MessageTransition(former: stored, message: changed)],
             shown: {

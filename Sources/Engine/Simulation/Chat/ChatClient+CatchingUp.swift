@@ -6,13 +6,13 @@ import FluxStore
 /// How a client asks channels for what it has missed.
 extension ChatClient {
     func catchUp(_ channel: ChannelID, _ view: View) {
-        let (head, userID) = (view.head, userID)
+        let (head, userID, generation) = (view.head, userID, view.generation)
         ask(of: channel) { owner, respond in
             owner.events(
                 after: head.sequence, epoch: head.epoch, limit: ChannelEvents.pageLimit, for: userID, respond)
         } _: { client, page in
             // It may have gone out of view meanwhile, or been asked twice.
-            guard client.views[channel] === view, view.waiting != nil else { return }
+            guard client.views[channel] === view, view.generation == generation, view.waiting != nil else { return }
             if let page { return client.caughtUp(channel, view, page) }
             client.ask(channel, view, after: .milliseconds(500))
         }

@@ -20,6 +20,13 @@ extension ChatClient {
         @exclusivity(unchecked) var asked: (sequence: SequenceNumber, epoch: Epoch) = (0, 0)
         /// Events that wait until the channel has been asked what happened meanwhile.
         @exclusivity(unchecked) var waiting: [StreamEvent]?
+        /// Grows when the channel enters or leaves the watched ones. An answer from before that would leave a gap.
+        private(set) var generation = 0
+
+        func abandonRequests() {
+            generation += 1
+            waiting = nil
+        }
 
         /// Whether the channel itself has told what became of an event: also of one that a former owner decided and could not commit.
         func hasBeenTold(_ head: ChannelHead) -> Bool { (head.epoch, head.sequence) <= (asked.epoch, asked.sequence) }

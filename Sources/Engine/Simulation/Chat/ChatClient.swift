@@ -15,6 +15,8 @@ final class ChatClient {
     /// Those of its guilds, then those of its own.
     private let channels: [ChannelID]
     let directs: [ChannelID]
+    /// Nil for a client that gets the events of all its channels.
+    let watch: ClientWatch?
     @exclusivity(unchecked) private(set) var session: ChatSession?
     private var sessionKey: SessionKey?
     /// The node that the session was on when it was seen last.
@@ -43,6 +45,7 @@ final class ChatClient {
         userID = Self.userID(number)
         directs = world.society.directs(of: userID).map(\.id)
         channels = world.guilds.flatMap(\.channels) + directs
+        watch = number < world.configuration.watchingClients ? ClientWatch(number, guilds: world.guilds) : nil
     }
 
     static func userID(_ number: Int) -> UserID { UserID(UInt64(10 + number)) }
@@ -50,7 +53,9 @@ final class ChatClient {
     static func number(of userID: UserID) -> Int { Int(userID.rawValue) - 10 }
 
     /// Whether it has heard all it asked for and is in no state between two.
-    var isSettled: Bool { isReady && open.isEmpty && views.values.allSatisfy { $0.waiting == nil } }
+    var isSettled: Bool {
+        isReady && open.isEmpty && views.values.allSatisfy { $0.waiting == nil } && watch?.requests.isEmpty != false
+    }
 
     /// A description of the work that the client is waiting for.
     var state: String {
@@ -209,6 +214,7 @@ final class ChatClient {
         isOnSession()
         world.auditor.trace(world.now, "client \(number) opens \(sessionName)")
         relationships = snapshot.user.relationships
+        beginWatching(snapshot)
         let isFirst = !hasOpened
         hasOpened = true
         for guild in world.guilds {
@@ -237,12 +243,15 @@ final class ChatClient {
         for channel in channels {
             if let view = views[channel], view.waiting != nil { ask(channel, view) }
         }
+        resumeWatching()
         sendAgain()
     }
 
     func received(_ event: StreamEvent, sequence: UInt64) {
         count(sequence)
-        if let channel = event.channel { received(event, in: channel) } else { heardOfGuild(event) }
+        guard let channel = event.channel else { return heardOfGuild(event) }
+        if let watch, !count(event, in: channel, watch) { return }
+        received(event, in: channel)
     }
 
     /// An event of a channel.
@@ -305,6 +314,7 @@ final class ChatClient {
             return violate("channel \(channel): an event that was decided in channel \(decision.channel)")
         }
         let message = decision.message
+        if kind == .messageCreate { learn(of: message, in: channel) }
         world.auditor.trace(
             world.now, "client \(self.number) channel \(channel.short) (\(epoch), \(sequence)) \(kind) \(message.short)"
         )

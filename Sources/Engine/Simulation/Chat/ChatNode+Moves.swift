@@ -132,6 +132,7 @@ extension ChatNode: SessionMoveHost {
 
     func takeIn(_ session: ChatSession, _ state: SessionState, _ dispatches: [StreamEvent]) {
         session.restore(dispatches, upTo: state.lastSequence)
+        session.restore(state.watch)
     }
 
     func reopenRequests(of session: ChatSession, _ state: SessionState) {

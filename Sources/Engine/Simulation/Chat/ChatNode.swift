@@ -48,6 +48,8 @@ final class ChatNode {
     var answeredAt: [StreamKey: Duration] = [:]
     private let outbox: NodeOutbox
     var broken: BrokenSessions?
+    /// Whether recounts of mentions are queued or in flight.
+    var isRecounting = false
 
     // Serving.
     var sessions: [SessionKey: ChatSession] = [:]
@@ -75,6 +77,7 @@ final class ChatNode {
         self.outbox = outbox
         relays = RelayHub(loopCount: 1, node: identity.id, ways: outbox.ways(world: world))
         outbox.node = self
+        registry.watching.recounts.onWork = { [unowned self] in recountMentions() }
     }
 
     var id: NodeID { identity.id }

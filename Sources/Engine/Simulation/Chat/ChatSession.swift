@@ -7,6 +7,7 @@ final class ChatSession: StreamSubscriber {
     let key: SessionKey
     let userID: UserID
     let node: ChatNode
+    let watchList: WatchList?
     @exclusivity(unchecked) private var ring: ReplayRing
     /// The connection; nil while the session waits for its client, which lives as long as the world.
     @exclusivity(unchecked) private(set) unowned(unsafe) var client: ChatClient?
@@ -40,6 +41,7 @@ final class ChatSession: StreamSubscriber {
         self.client = client
         self.connection = connection
         userID = client.userID
+        watchList = client.watch.map { WatchList($0.wanted) }
         self.node = node
         ring = Self.ring(of: node)
         register()
@@ -49,6 +51,7 @@ final class ChatSession: StreamSubscriber {
     init(arriving key: SessionKey, of userID: UserID, node: ChatNode) {
         self.key = key
         self.userID = userID
+        watchList = node.world.clients[ChatClient.number(of: userID)].watch.map { _ in WatchList([]) }
         self.node = node
         ring = Self.ring(of: node)
         phase = .ready
@@ -87,22 +90,29 @@ final class ChatSession: StreamSubscriber {
             let ready = StreamEvent(kind: .ready, body: [])
             let sequence = ring.append(ready)
             deliver { $0.opened(snapshots, sequence: sequence) }
+            setNotifications(client?.watch)
+            // Production begins with the user's stream. That matters only to a session that follows its acks.
+            if watchList != nil { followUser(from: snapshots) }
             for guild in guilds {
                 guard let subscription = subscriptions[guild.key] else { continue }
                 if let snapshot = snapshots.guilds[guild.id] {
-                    follow(subscription, from: snapshot)
+                    follow(subscription, from: snapshot, ready: snapshots)
                 } else {
                     openLater(guild, subscription)
                 }
             }
-            if let subscription = subscriptions[.user(userID)] {
-                node.registry.becomeLive(subscription, at: snapshots.user.position, visibility: nil)
-            }
+            if watchList == nil { followUser(from: snapshots) }
             hearLateNews()
         }
     }
 
+    private func followUser(from snapshot: ReadySnapshot) {
+        guard let subscription = subscriptions[.user(userID)] else { return }
+        node.registry.becomeLive(subscription, at: snapshot.user.position, visibility: nil)
+    }
+
     private func takeAll(_ guilds: [ChatGuild], _ completion: @escaping (ReadySnapshot?) -> Void) {
+        guard watchList == nil else { return takeUserFirst(guilds, completion) }
         take(guilds[...], [:]) { [self] guilds in
             guard let guilds else { return completion(nil) }
             takeUser { [self] user in
@@ -112,14 +122,31 @@ final class ChatSession: StreamSubscriber {
         }
     }
 
+    /// Production's order, on which the mention counts of a watching session rely.
+    private func takeUserFirst(_ guilds: [ChatGuild], _ completion: @escaping (ReadySnapshot?) -> Void) {
+        let start = node.now
+        takeUser { [self] user in
+            guard let user else { return completion(nil) }
+            take(guilds[...], [:]) { [self] guilds in
+                guard let guilds else { return completion(nil) }
+                countUnopened(ReadySnapshot(guilds: guilds, user: user)) { [self] in
+                    var snapshot = $0
+                    if node.now - start >= WatchOpening.freshness { snapshot.isFresh = false }
+                    completion(snapshot)
+                }
+            }
+        }
+    }
+
     private func takeUser(_ completion: @escaping (UserSnapshot?) -> Void) {
-        let userID = userID
+        let (userID, isWatching) = (userID, watchList != nil)
         node.relays.whenReady(.user(userID)) { [self] isReady in
             guard isReady, phase == .opening else { return completion(nil) }
             node.call(Slot(of: userID), deadline: .seconds(5)) {
                 (owner: ChatNode, respond: @escaping (UserSnapshot?) -> Void) in
                 owner.user(userID) { owner in
-                    if let owner { owner.open(respond) } else { respond(nil) }
+                    guard let owner else { return respond(nil) }
+                    if isWatching { owner.openWithReadStates(respond) } else { owner.open(respond) }
                 }
             } _: {
                 completion($0)
@@ -164,6 +191,7 @@ final class ChatSession: StreamSubscriber {
     func receive(_ event: StreamEvent) {
         guard phase != .ended else { return }
         checkMayBeSeen(event)
+        checkBadgeMayBeSeen(event)
         let sequence = ring.append(event)
         client?.hear(connection, event, sequence: sequence)
     }
@@ -277,7 +305,10 @@ extension ChatSession: MovableSession {
     }
 
     func state(after sequence: UInt64) -> SessionState {
-        SessionState(lastSequence: ring.lastSequence, dispatchCount: ring.lastSequence - sequence, places: places)
+        var state = SessionState(
+            lastSequence: ring.lastSequence, dispatchCount: ring.lastSequence - sequence, places: places)
+        state.watch = watchList?.state
+        return state
     }
 
     /// Takes over the dispatches that another node held, and waits for the client.
@@ -299,7 +330,10 @@ extension ChatSession: MovableSession {
 /// The state that a client receives when its session opens.
 struct ReadySnapshot {
     let guilds: [GuildID: GuildSnapshot]
-    let user: UserSnapshot
+    var user: UserSnapshot
+    /// As in `WatchOpening`.
+    var isFresh = true
+    var countedUpTo = MessageID(0)
 
     /// Where a channel stands, as far as this says.
     func head(of channel: ChannelID) -> (sequence: SequenceNumber, epoch: Epoch) {

@@ -6,7 +6,7 @@ import FluxStore
 /// A whole cluster with its clients, on virtual time: nodes that share slots out (`ClusterWorld`) and own users, their
 /// conversations, and guilds whose channels are written to, read, fanned out and followed through production's `Lane`,
 /// `ChannelState`, `NonceTable`, `SnowflakeMinter`, `StreamPublisher`, `StreamSuccession`, `RelayHub`, `RelayLeases`,
-/// `SubscriptionRegistry` and `ReplayRing`; who may see what comes from `GuildState`.
+/// `SubscriptionRegistry`, `WatchRouter` and `ReplayRing`; who may see what comes from `GuildState`.
 /// Only their production surroundings are reimplemented here: threads, sockets, SQL.
 ///
 /// The seed decides everything: the same world makes the same history, event by event.
@@ -43,6 +43,8 @@ final class ChatWorld: @unchecked Sendable {
 
     let guilds: [ChatGuild]
     let society: Society
+    /// Nil if no client uses `watch`.
+    let watchWorkload: WatchWorkload?
     /// Where the channels are.
     let places: [ChannelID: ChatPlace]
     private let usedSlots: [Bool]
@@ -61,7 +63,9 @@ final class ChatWorld: @unchecked Sendable {
     init(seed: UInt64, configuration: SimulationConfiguration, bug: PlantedBug?, isTraced: Bool) {
         self.configuration = configuration
         self.bug = bug
-        random = SplitMix64(seed: seed &* 0x2545_F491_4F6C_DD1D &+ 1)
+        var random = SplitMix64(seed: seed &* 0x2545_F491_4F6C_DD1D &+ 1)
+        watchWorkload = configuration.watchingClients > 0 ? WatchWorkload(using: &random) : nil
+        self.random = random
         auditor = Auditor(isTraced: isTraced)
         access = AccessRecord(clients: configuration.clients)
         var guilds: [ChatGuild] = []

@@ -17,6 +17,9 @@ final class GuildOwner: ChannelHome {
     @exclusivity(unchecked) var version: UInt64
     /// Whose sessions listen.
     @exclusivity(unchecked) var watchers = GuildWatchers()
+    /// What a snapshot's body would tell.
+    private(set) var newestMessages = ChannelMap<MessageID>()
+    var roles: [UserID: [RoleID]] = [:]
     let turns = Turns()
     /// Whether a change of the guild itself has no fate yet.
     @exclusivity(unchecked) var isCommitting = false
@@ -33,6 +36,8 @@ final class GuildOwner: ChannelHome {
         publisher = StreamPublisher(key: guild.key, epoch: epoch, at: node.now)
         succession = StreamSuccession(
             epoch: epoch, start: publisher.position, inherited: RelayView(heads: state.heads, version: version))
+        for channel in stored.guild.channels { newestMessages[channel.id] = channel.lastMessageID }
+        for entry in stored.guild.members { roles[entry.member.userID] = entry.member.roles }
         node.relays.streamBegan(guild.key, at: publisher.position, now: node.now)
     }
 
@@ -60,11 +65,19 @@ final class GuildOwner: ChannelHome {
     }
 
     func publish(
-        _ kind: EventKind, body: [UInt8], _ head: ChannelHead, _ message: MessageID?, lastMessageID: MessageID?
+        _ kind: EventKind, body: [UInt8], _ head: ChannelHead, _ message: MessageID?, mentioned: Mentioned?,
+        lastMessageID: MessageID?
     ) {
         state.advance(head.channelID, lastMessageID: lastMessageID, lastSequence: head.sequence, epoch: head.epoch)
+        newestMessages[head.channelID] = lastMessageID
+        if let changed = mentioned ?? (kind == .messageDelete ? Mentioned(everyone: true) : nil) {
+            state.note(changed, of: message, in: head.channelID, at: moment)
+        }
+        var mentioned = mentioned
+        if kind == .messageCreate { mentioned?.category = guild.id }
         let event = publisher.next(
-            kind, body: body, audience: .viewers(of: head.channelID), mark: .log(head, kind, messageID: message))
+            kind, body: body, audience: .viewers(of: head.channelID), mark: .log(head, kind, messageID: message),
+            mentioned: mentioned)
         node.relays.publish(event, of: guild.key)
     }
 
@@ -163,6 +176,10 @@ struct GuildSnapshot {
     let visibility: ChannelVisibility
     /// Where each channel stands.
     let heads: [ChannelID: ChannelHead]
+    let newestMessages: ChannelMap<MessageID>
+    /// The member's.
+    let roles: [RoleID]
+    let mentions: GuildMentions
 }
 
 extension ChannelEventPage {

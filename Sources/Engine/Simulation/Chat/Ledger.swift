@@ -26,6 +26,9 @@ struct Ledger {
     var reactions: [Int: ReactionFold.Key] = [:]
     /// Changes of members who had been told that they may not do that any more.
     var afterTaking: Set<Int> = []
+    /// Of creates and edits in guilds, if some client uses `watch`: the message as it was published.
+    var texts: [Int: Message] = [:]
+    private var creations: [MessageID: Int] = [:]
     private var placesOfMessages: [MessageID: Int] = [:]
 
     /// The number under which the decision is found again; it is what the event's body and the message's text are made of.
@@ -33,6 +36,7 @@ struct Ledger {
         decisions.append(decision)
         times.append(time)
         places.append(place(of: decision))
+        if decision.kind == .create { creations[decision.message] = decisions.count - 1 }
         return decisions.count - 1
     }
 
@@ -46,6 +50,11 @@ struct Ledger {
 
     /// Where the message stands; nil for one about which nothing was decided.
     func place(of message: MessageID) -> Int? { placesOfMessages[message] }
+
+    /// The decision that created a message; nil if there is no such message in the channel.
+    func creation(of message: MessageID, in channel: ChannelID) -> Int? {
+        creations[message].flatMap { decisions[$0].channel == channel ? $0 : nil }
+    }
 
     static func body(_ number: Int) -> [UInt8] {
         withUnsafeBytes(of: UInt64(number).littleEndian) { Array($0) }

@@ -17,7 +17,9 @@ struct MessageDatabase {
 
     /// A committed message.
     struct Row {
-        let message: Message
+        var message: Message
+        /// As it was created. Mentions are counted by this, whatever an edit says (protocol 9.2).
+        let original: Message
         /// Which decision its text comes from.
         var version: Int
         var isDeleted = false
@@ -55,6 +57,7 @@ struct MessageDatabase {
     private(set) var logs = ChannelMap<Log>()
     /// The rows of guilds and their members.
     var guilds = GuildTable()
+    var readMarks: [UserID: [ChannelID: StoredMark]] = [:]
     private(set) var people = PeopleDatabase()
     private(set) var violations: [String] = []
 
@@ -102,7 +105,9 @@ struct MessageDatabase {
         switch change {
         case .createMessage(let row): create(row.message)
         case .updateMessage(let row, let entry):
-            append(entry, change.subject).rows[row.message.id]?.version = Ledger.number(in: entry.payload) ?? -1
+            let log = append(entry, change.subject)
+            log.rows[row.message.id]?.message = row.message
+            log.rows[row.message.id]?.version = Ledger.number(in: entry.payload) ?? -1
         case .deleteMessages(let ids, _, let entry):
             let log = append(entry, change.subject)
             for id in ids { log.rows[id]?.isDeleted = true }
@@ -114,7 +119,8 @@ struct MessageDatabase {
         case .reaction(let reaction, let entry):
             append(entry, change.subject).take(reaction, Ledger.number(in: entry.payload))
         case .statements(let statements): run(statements)
-        case .clearReactions, .counter: break
+        case .counter(_, let statement): setReadState(statement)
+        case .clearReactions: break
         }
     }
 
@@ -137,7 +143,7 @@ struct MessageDatabase {
         if let last = log.order.last, last >= message.id {
             violations.append("I2: in channel \(channel) id \(message.id) follows \(last)")
         }
-        log.rows[message.id] = Row(message: message, version: number ?? -1)
+        log.rows[message.id] = Row(message: message, original: message, version: number ?? -1)
         log.order.append(message.id)
         guard case .string(let text)? = message.nonce else { return }
         let key = NonceTable.Key(authorID: message.authorID, nonce: text)

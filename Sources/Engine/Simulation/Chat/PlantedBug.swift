@@ -40,4 +40,10 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case frozenTooEarly
     /// Verdicts count whether or not their voters live.
     case votesOfTheDead
+    /// A session that has moved does not get back what it watched.
+    case watchListLostInMove
+    /// A recount of mentions is taken although Postgres has not reached the event that caused it.
+    case recountBeforeCommit
+    /// A MESSAGE_ACK goes straight to the session that asked, so its node does not announce the next message.
+    case acksBypassRouter
 }

@@ -33,10 +33,10 @@ struct SimulatedChannelHost: ChannelHost {
         _ kind: EventKind, body: [UInt8], _ head: ChannelHead, about id: MessageID?, mentioned: Mentioned?,
         lastMessageID: MessageID?
     ) {
-        home.publish(kind, body: body, head, id, lastMessageID: lastMessageID)
+        home.publish(kind, body: body, head, id, mentioned: mentioned, lastMessageID: lastMessageID)
     }
 
-    func committed(_ message: Message) {}
+    func committed(_ message: Message) { home.node.noteSent(message) }
     func failed(_ message: Message) {}
 
     func read(_ message: MessageID, _ completion: @escaping (Message?) -> Void) {

@@ -11,6 +11,8 @@ public struct SimulationConfiguration: Sendable, Equatable {
     public var channelsPerGuild = 2
     /// How many clients, each of which listens to every guild.
     public var clients = 8
+    /// How many of them use `watch`, at most. With none, nobody mentions or acks either.
+    public var watchingClients = 4
     /// The operations per second of all clients together.
     public var operationsPerSecond = 110.0
     /// The mean time between two faults, in seconds.

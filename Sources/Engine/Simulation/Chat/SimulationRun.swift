@@ -10,6 +10,8 @@ public struct SimulationRun: Sendable {
         public var operations: Int
         /// The number of injected faults.
         public var faults: Int
+        /// How often the paths of watched channels were taken.
+        public var watch: WatchCounts
         /// The violations, each with its time.
         public var violations: [String]
         /// The trace of the run, if one was wanted.
@@ -42,7 +44,8 @@ public struct SimulationRun: Sendable {
         let auditor = world.auditor
         world.dismantle()
         return Report(
-            seed: seed, operations: auditor.operations, faults: auditor.faults, violations: auditor.violations,
+            seed: seed, operations: auditor.operations, faults: auditor.faults, watch: auditor.watch,
+            violations: auditor.violations,
             trace: auditor.lines, digest: auditor.digest)
     }
 }
@@ -53,7 +56,7 @@ extension ChatWorld {
         clients.allSatisfy(\.isSettled) && moderation.isSettled
             && nodes.all.allSatisfy {
                 $0.isRunning && !$0.isPaused && $0.lane.rowCount == 0 && $0.held.isEmpty && $0.calls.isEmpty
-                    && $0.sends.isEmpty
+                    && $0.sends.isEmpty && !$0.isRecounting
                     && $0.people.isAtRest && $0.arrivals.count == 0
             } && messages.people.outbox.isEmpty
     }
@@ -71,7 +74,10 @@ extension ChatWorld {
         let standings = channels.map { ($0, self.standings(in: $0)) }
         let stored = Set(messages.logs.values.lazy.flatMap(\.order))
         for client in clients {
-            for (channel, standings) in standings { audit(channel, standings, of: client) }
+            for (channel, standings) in standings where client.watches(channel) {
+                audit(channel, standings, of: client)
+            }
+            auditBadges(of: client)
             let lost = client.acknowledged.filter { !stored.contains($0.value) }
             for (send, message) in lost.sorted(by: { $0.key < $1.key }) {
                 auditor.violate(now, "I3: \(message), nonce \(client.number).\(send), was acknowledged and is lost")

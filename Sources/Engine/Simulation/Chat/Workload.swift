@@ -32,8 +32,9 @@ extension ChatWorld {
     private func operate() {
         let client = pick(clients)
         auditor.operations += 1
+        if client.watch != nil, let watchWorkload, chance(watchWorkload.browsing) { return client.browse() }
         switch Int.random(in: 0..<200, using: &random) {
-        case 0..<84: client.write(in: pick(pick(guilds).channels))
+        case 0..<84: if let channel = client.channelToWriteIn() { client.write(in: channel) }
         case 84..<102: client.sendDirectly()
         case 102..<107: client.changeRelationship()
         case 107..<130: client.repeatSend()

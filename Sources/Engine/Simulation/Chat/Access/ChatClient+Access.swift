@@ -15,25 +15,35 @@ extension ChatClient {
             guard let channel = body(of: event)?["id"]?.snowflakeValue else {
                 return violate("CHANNEL_CREATE of nothing")
             }
-            reveal(channel)
+            reveal(channel, newest: body(of: event)?["last_message_id"]?.snowflakeValue)
         case .guildDelete:
             guard let id = body(of: event)?["id"]?.snowflakeValue else { return violate("GUILD_DELETE of nothing") }
             for channel in world.guilds.first(where: { $0.id == id })?.channels ?? [] { views[channel] = nil }
         case .guildCreate:
-            guard case .array(let channels)? = body(of: event)?["channels"] else {
+            guard let guild = body(of: event), let id = guild["id"]?.snowflakeValue,
+                case .array(let channels)? = guild["channels"]
+            else {
                 return violate("GUILD_CREATE without channels")
             }
-            for channel in channels.compactMap(\.snowflakeValue) { reveal(channel) }
+            watch?.roles[id] = guild["roles"]?.arrayValue?.compactMap(\.snowflakeValue)
+            for channel in channels {
+                if let id = channel["id"]?.snowflakeValue {
+                    reveal(id, newest: channel["last_message_id"]?.snowflakeValue)
+                }
+            }
+        case .watchAck, .channelUnread, .mentionsUpdate, .messageAck: heardOfBadges(event)
         default: receivedOwn(event)
         }
     }
 
     private func body(of event: StreamEvent) -> JSON? { try? JSON.parse(event.body) }
 
-    private func reveal(_ channel: ChannelID) {
+    private func reveal(_ channel: ChannelID, newest: MessageID?) {
         guard views[channel] == nil else { return violate("channel \(channel) is shown a second time") }
         let view = View()
         views[channel] = view
+        resetBadge(of: channel, newest: newest)
+        guard watches(channel) else { return }
         view.waiting = []
         fetch(channel, view)
     }
@@ -46,9 +56,11 @@ extension ChatClient {
             view.head = head
             view.base = view.head
             view.start = view.head
-        } else {
+        } else if watches(channel) {
             view.waiting = []
             ask(channel, view)
+        } else {
+            view.abandonRequests()
         }
     }
 
@@ -59,19 +71,19 @@ extension ChatClient {
 
     /// Asks the channel after a while, unless the connection has gone by then, or the channel.
     func ask(_ channel: ChannelID, _ view: View, after wait: Duration) {
-        onThisConnection(after: wait) { client in
-            if client.views[channel] === view { client.ask(channel, view) }
+        onThisConnection(after: wait) { [generation = view.generation] client in
+            if client.views[channel] === view, view.generation == generation { client.ask(channel, view) }
         }
     }
 
     /// Asks for the newest messages of a channel of which nothing is known.
     private func fetch(_ channel: ChannelID, _ view: View) {
-        let userID = userID
+        let (userID, generation) = (userID, view.generation)
         ask(of: channel) { owner, respond in
             owner.newest(for: userID, respond)
         } _: { client, page in
             // It may have gone out of view meanwhile, or been asked for twice.
-            guard client.views[channel] === view, view.base == nil else { return }
+            guard client.views[channel] === view, view.generation == generation, view.base == nil else { return }
             if let page { return client.fetched(channel, view, page) }
             client.ask(channel, view, after: .milliseconds(500))
         }
@@ -80,6 +92,7 @@ extension ChatClient {
     private func fetched(_ channel: ChannelID, _ view: View, _ page: NewestPage) {
         for decision in page.versions { checkMayRead(decision, of: channel) }
         for decision in page.versions { _ = view.messages.show(world.ledger.places[decision], as: decision) }
+        for decision in page.versions { learn(of: world.ledger.decisions[decision].message, in: channel) }
         for (key, decision) in page.reactions { _ = view.reactions.show(key, as: decision) }
         view.base = page.base
         view.start = page.head

@@ -70,8 +70,8 @@ extension ChatSession {
                 case .refused?: leave(guild)
                 case .opened(let snapshot)?:
                     doubtedLosses.remove(guild.id)
-                    receive(StreamEvent(kind: .guildCreate, body: Self.body(of: guild, snapshot.visibility)))
-                    follow(subscription, from: snapshot)
+                    receive(StreamEvent(kind: .guildCreate, body: Self.body(of: guild, snapshot)))
+                    follow(subscription, from: snapshot, ready: nil)
                 }
             }
         }
@@ -83,7 +83,9 @@ extension ChatSession {
     }
 
     /// Lets a guild's events follow what the client was told of it.
-    func follow(_ subscription: Subscription, from snapshot: GuildSnapshot) {
+    /// - Parameter ready: nil if the guild comes after READY.
+    func follow(_ subscription: Subscription, from snapshot: GuildSnapshot, ready: ReadySnapshot?) {
+        prepareWatching(subscription.key.id, snapshot, ready: ready)
         continueStream(subscription, after: snapshot.position, visibility: snapshot.visibility)
     }
 
@@ -108,9 +110,12 @@ extension ChatSession {
     func stopWatching(_ key: StreamKey) { node.stopWatching(key, as: userID) }
 
     /// Builds the part of a GUILD_CREATE that the simulation reads.
-    private static func body(of guild: ChatGuild, _ visibility: ChannelVisibility) -> [UInt8] {
-        let channels = guild.channels.filter(visibility.contains).map { JSON($0) }
-        return (["id": JSON(guild.id), "channels": .array(channels)] as JSON).encoded()
+    private static func body(of guild: ChatGuild, _ snapshot: GuildSnapshot) -> [UInt8] {
+        let channels = guild.channels.filter(snapshot.visibility.contains).map { id -> JSON in
+            ["id": JSON(id), "last_message_id": snapshot.newestMessages[id].map { JSON($0) } ?? .null]
+        }
+        let roles = snapshot.roles.map { JSON($0) }
+        return (["id": JSON(guild.id), "channels": .array(channels), "roles": .array(roles)] as JSON).encoded()
     }
 
     /// Says so if the event is of something that was taken from the session's user and not given back (I7).

@@ -22,7 +22,7 @@ extension GuildOwner {
         case refused
     }
 
-    private var moment: Timestamp { Timestamp(milliseconds: world.wallClock(of: node.id)) }
+    var moment: Timestamp { Timestamp(milliseconds: world.wallClock(of: node.id)) }
 
     /// Whether the member has all of these permissions in the channel now.
     func permits(_ needed: Permissions, to userID: UserID, in channel: ChannelID) -> Bool {
@@ -38,7 +38,9 @@ extension GuildOwner {
         return .opened(
             GuildSnapshot(
                 position: publisher.position, visibility: visibility,
-                heads: Dictionary(uniqueKeysWithValues: state.heads.map { ($0.channelID, $0) })))
+                heads: Dictionary(uniqueKeysWithValues: state.heads.map { ($0.channelID, $0) }),
+                newestMessages: newestMessages, roles: roles[userID] ?? [],
+                mentions: state.mentions(for: userID, in: visibility, at: moment)))
     }
 
     func watch(_ userID: UserID, on peer: NodeID) { watchers.begin(userID, on: peer, at: publisher.position) }
@@ -112,7 +114,9 @@ extension GuildOwner {
             node.relays.publish(next, of: guild.key)
         }
         for change in plan.changes {
-            if case .memberRemoved(let userID) = change { watchers.forget(userID) }
+            guard case .memberRemoved(let userID) = change else { continue }
+            watchers.forget(userID)
+            roles[userID] = nil
         }
     }
 

@@ -4,7 +4,7 @@ import FluxStore
 /// The rows of one guild, in memory: what its owner commits and the next one loads.
 struct GuildRows {
     let guild: Guild
-    let everyone: Role
+    let roles: [Role]
     private(set) var channels: [Channel]
     private(set) var members: [Member]
     private(set) var invite: Invite
@@ -14,21 +14,24 @@ struct GuildRows {
     /// Returns the data that `GuildLoading` reads.
     /// - Parameters:
     ///   - users: the accounts of all who may be members.
-    ///   - head: where a channel's log stands.
+    ///   - log: a channel's.
     func loaded(
-        users: [UserID: User], head: (ChannelID) -> (sequence: SequenceNumber, epoch: Epoch)
+        users: [UserID: User], log: (ChannelID) -> MessageDatabase.Log
     ) -> LoadedGuild {
-        LoadedGuild(
-            guild: guild, roles: [everyone],
+        var loaded = LoadedGuild(
+            guild: guild, roles: roles,
             channels: channels.map { row in
                 var channel = row
-                (channel.lastSeq, channel.epoch) = head(row.id)
+                (channel.lastSeq, channel.epoch) = log(row.id).head
+                channel.lastMessageID = log(row.id).order.last
                 return channel
             },
             members: members.compactMap { member in
                 users[member.userID].map { GuildMember(member: member, user: $0) }
             },
             inviteCount: 1, banCount: 0, version: version)
+        for channel in channels { loaded.newestMentions[channel.id] = log(channel.id).newestMention }
+        return loaded
     }
 
     /// Does what a statement says. - Returns: false for one of which nothing is known here.

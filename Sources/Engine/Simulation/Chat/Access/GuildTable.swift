@@ -13,6 +13,11 @@ struct GuildTable {
 
     subscript(id: GuildID) -> GuildRows? { guilds[id] }
 
+    /// A member of the guild that a channel belongs to.
+    func member(_ userID: UserID, around channel: ChannelID) -> Member? {
+        guilds.values.first { $0.channels.contains { $0.id == channel } }?.members.first { $0.userID == userID }
+    }
+
     /// Runs the statements of one mutation. - Returns: the names of those of which nothing is known here.
     mutating func run(_ statements: [Statement]) -> [String] {
         statements.filter { statement in

@@ -12,7 +12,7 @@ extension MessageDatabase {
     func loadGuild(_ id: GuildID) -> StoredGuild? {
         guilds[id].map { rows in
             StoredGuild(
-                guild: rows.loaded(users: guilds.users) { log(of: $0).head }, invites: [rows.invite])
+                guild: rows.loaded(users: guilds.users, log: log), invites: [rows.invite])
         }
     }
 

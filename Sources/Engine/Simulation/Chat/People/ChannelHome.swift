@@ -17,5 +17,6 @@ protocol ChannelHome: AnyObject {
     /// Sends an entry of the channel's log to those who may see it.
     /// - Parameter lastMessageID: of the newest message then.
     func publish(
-        _ kind: EventKind, body: [UInt8], _ head: ChannelHead, _ message: MessageID?, lastMessageID: MessageID?)
+        _ kind: EventKind, body: [UInt8], _ head: ChannelHead, _ message: MessageID?, mentioned: Mentioned?,
+        lastMessageID: MessageID?)
 }

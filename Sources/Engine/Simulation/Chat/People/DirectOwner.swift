@@ -51,7 +51,8 @@ final class DirectOwner: ChannelHome {
     }
 
     func publish(
-        _ kind: EventKind, body: [UInt8], _ head: ChannelHead, _ message: MessageID?, lastMessageID: MessageID?
+        _ kind: EventKind, body: [UInt8], _ head: ChannelHead, _ message: MessageID?, mentioned: Mentioned?,
+        lastMessageID: MessageID?
     ) {
         if kind == .messageCreate { self.head.lastMessageID = message }
         (self.head.lastSequence, self.head.epoch) = (head.sequence, head.epoch)

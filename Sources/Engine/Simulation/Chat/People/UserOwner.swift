@@ -15,6 +15,7 @@ final class UserOwner {
     @exclusivity(unchecked) private(set) var state: UserState
     @exclusivity(unchecked) private var conversations: ConversationLogs
     private(set) var isActive = true
+    var readMarks: [ChannelID: StoredMark]
 
     // Changes, one after the other.
     let turns = Turns()
@@ -28,12 +29,13 @@ final class UserOwner {
     private var asked = 0
     private var isComparisonDue = false
 
-    init(_ loaded: LoadedUser, node: ChatNode, epoch: Epoch) {
+    init(_ loaded: LoadedUser, readMarks: [ChannelID: StoredMark], node: ChatNode, epoch: Epoch) {
         userID = loaded.user.id
         self.node = node
         self.epoch = epoch
         slot = Slot(of: loaded.user.id)
         state = UserState(loaded)
+        self.readMarks = readMarks
         conversations = ConversationLogs(of: loaded.user.id)
         for direct in loaded.directMessages { conversations.begin(direct.channel) }
         let key = StreamKey.user(loaded.user.id)
@@ -59,7 +61,7 @@ final class UserOwner {
     var key: StreamKey { publisher.key }
     var position: StreamPosition { publisher.position }
     /// Stands for all durable things that the user's sessions are shown.
-    private var version: UInt64 { state.digest &+ conversations.digest }
+    var version: UInt64 { state.digest &+ conversations.digest }
     private var view: RelayView { RelayView(version: version) }
     /// Whether no call is in flight.
     var isQuiet: Bool { turns.isIdle && waitingLooks.isEmpty }
@@ -137,7 +139,7 @@ final class UserOwner {
 
     /// Passes an event to the user's sessions.
     /// - Parameter version: of all that is shown once the event is; nil if another one follows that belongs to it.
-    private func emit(
+    func emit(
         _ kind: EventKind, body: [UInt8], audience: Audience = .everyone, control: StreamControl? = nil,
         version: UInt64?
     ) {
@@ -273,4 +275,6 @@ struct UserSnapshot {
     let position: StreamPosition
     var relationships: [UserID: Relationship.Kind] = [:]
     var heads: [ChannelID: DirectHead] = [:]
+    /// Only for a watching session.
+    var readStates: [ChannelID: ReadAck] = [:]
 }

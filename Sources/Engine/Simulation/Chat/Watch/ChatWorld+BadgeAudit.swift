@@ -1,0 +1,32 @@
+import FluxCore
+
+extension ChatWorld {
+    /// A watching client shows every channel with newer messages as unread, and has the stored number of mentions.
+    func auditBadges(of client: ChatClient) {
+        guard let watch = client.watch else { return }
+        for channel in guilds.flatMap(\.channels) where client.views[channel] != nil {
+            guard let badge = watch.badges[channel] else { continue }
+            let name = "client \(client.number), channel \(channel)"
+            if !badge.isUnread, let message = messages.log(of: channel).messages(after: badge.readMark).first {
+                auditor.violate(now, "I6: \(name): shows as read at \(badge.readMark), before \(message.id)")
+            }
+            guard let shown = badge.mentions, let member = messages.guilds.member(client.userID, around: channel)
+            else { continue }
+            // The two marks differ if a mark or its event was lost with the user's owner, or the member's own message was retracted.
+            let stored =
+                messages.readMarks[client.userID]?[channel]?.messageID
+                ?? .lowest(atMilliseconds: member.joinedAt.milliseconds)
+            let counts = [badge.readMark, stored].compactMap {
+                messages.mentions(of: client.userID, in: channel, after: $0)
+            }
+            guard let least = counts.min(), let most = counts.max() else { continue }
+            if least == most { auditor.watch.exactCounts += 1 }
+            if !(least...most).contains(shown) {
+                auditor.violate(
+                    now,
+                    "\(shown > most ? "I5" : "I6"): \(name): shows \(shown) mentions, not \(shown > most ? most : least)"
+                )
+            }
+        }
+    }
+}

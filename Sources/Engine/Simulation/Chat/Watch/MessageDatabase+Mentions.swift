@@ -1,0 +1,61 @@
+import FluxCore
+import FluxRealtime
+import FluxStore
+
+/// A row of `read_states`.
+struct StoredMark {
+    let messageID: MessageID
+    let version: Int64
+}
+
+/// Read states and mention counts, under the rules of `ReadStates` but without its limits and blocks.
+extension MessageDatabase {
+    /// Runs `Statement.setReadState`.
+    mutating func setReadState(_ statement: Statement) {
+        let values = statement.parameters.compactMap {
+            if case .intArray(let column) = $0 { column.first } else { nil }
+        }
+        let ids = values.map { Snowflake(UInt64(bitPattern: $0)) }
+        guard values[4] > readMarks[ids[0]]?[ids[1]]?.version ?? 0 else { return }
+        readMarks[ids[0], default: [:]][ids[1]] = StoredMark(messageID: ids[2], version: values[4])
+    }
+
+    /// Returns what `ReadStates.list` reads.
+    func readStates(of userID: UserID) -> [ChannelID: (state: ReadAck, version: Int64)] {
+        var states: [ChannelID: (state: ReadAck, version: Int64)] = [:]
+        for (channel, mark) in readMarks[userID] ?? [:] {
+            guard let count = mentions(of: userID, in: channel, after: mark.messageID) else { continue }
+            states[channel] = (
+                ReadAck(channelID: channel, messageID: mark.messageID, mentionCount: count), mark.version
+            )
+        }
+        return states
+    }
+
+    /// Returns what `ReadStates.count` reads.
+    func count(_ question: MentionQuestion) -> MentionCount? {
+        let (userID, channel) = (question.userID, question.channelID)
+        let mark = question.readUpTo ?? readMarks[userID]?[channel]?.messageID ?? question.joinedAt
+        let log = log(of: channel)
+        let head = LogHead(seq: log.head.sequence, epoch: log.head.epoch, lastMessageID: log.order.last)
+        return mentions(of: userID, in: channel, after: mark).map { MentionCount(count: $0, head: head) }
+    }
+
+    /// How many stored messages after an id mention a member; nil for somebody who is none.
+    func mentions(of userID: UserID, in channel: ChannelID, after mark: MessageID) -> Int? {
+        guard let roles = guilds.member(userID, around: channel)?.roles else { return nil }
+        return log(of: channel).messages(after: mark).count { $0.mentions(userID, withRoles: roles) }
+    }
+}
+
+extension MessageDatabase.Log {
+    /// The messages after an id that are not deleted, as they were created, newest first.
+    func messages(after mark: MessageID) -> [Message] {
+        order.reversed().prefix { $0 > mark }.compactMap { rows[$0] }.filter { !$0.isDeleted }.map(\.original)
+    }
+
+    /// The newest message that mentions anybody.
+    var newestMention: MessageID? {
+        order.last { id in rows[id].map { !$0.isDeleted && !Mentioned($0.original).isEmpty } ?? false }
+    }
+}

@@ -1,0 +1,76 @@
+import FluxCore
+import FluxRealtime
+import FluxStore
+
+/// How far a watching client's user has read in guilds' channels. As in production, a mark is published at once and written behind, so
+/// its row, its event or both may be lost with this owner.
+extension UserOwner {
+    /// An ack. An id from the future is cut to the channel's newest message.
+    func acknowledge(_ ack: ReadAck, from session: ChatSession) {
+        guard ack.messageID > .lowest(atMilliseconds: node.timestamp.milliseconds) else { return tell(ack, session) }
+        node.askOwner(of: ack.channelID) { owner, respond in
+            respond(owner.state.lastMessageID)
+        } _: { [self] (newest: MessageID?) in
+            guard let newest else { return }
+            var ack = ack
+            ack.messageID = min(ack.messageID, newest)
+            tell(ack, session)
+        }
+    }
+
+    private func tell(_ ack: ReadAck, _ session: ChatSession) {
+        guard mark(ack) else { return }
+        let body: JSON = [
+            "channel_id": JSON(ack.channelID), "message_id": JSON(ack.messageID), "manual": .bool(ack.isManual),
+        ]
+        guard world.bug != .acksBypassRouter else {
+            return session.node.perform { session.receive(StreamEvent(kind: .messageAck, body: body.encoded())) }
+        }
+        emit(.messageAck, body: body.encoded(), version: version)
+    }
+
+    /// Moves a mark: only forward, unless by hand. - Returns: whether it has moved.
+    @discardableResult
+    func mark(_ ack: ReadAck) -> Bool {
+        let (channel, former) = (ack.channelID, readMarks[ack.channelID])
+        guard isActive, ack.isManual || ack.messageID > former?.messageID ?? MessageID(0) else { return false }
+        let mark = StoredMark(messageID: ack.messageID, version: (former?.version ?? 0) + 1)
+        readMarks[channel] = mark
+        let state = ReadState(
+            userID: userID, channelID: channel, lastMessageID: mark.messageID, mentionCount: 0,
+            updatedAt: node.timestamp)
+        let change = Change.counter(CounterKey(kind: 1, userID, channel), .setReadState(state, version: mark.version))
+        try? node.commit(change, slot: slot, epoch: epoch) { _ in }
+        return true
+    }
+
+    /// As `open`, with the read states: the stored ones, or those still being stored where they are newer.
+    func openWithReadStates(_ respond: @escaping (UserSnapshot?) -> Void) {
+        open { [self] snapshot in
+            guard let snapshot else { return respond(nil) }
+            world.read(for: node) { [userID] in
+                $0.readStates(of: userID)
+            } _: { [self] stored in
+                guard isActive, let stored else { return respond(nil) }
+                var snapshot = snapshot
+                snapshot.readStates = stored.mapValues(\.state)
+                for (channel, mark) in readMarks where mark.version > stored[channel]?.version ?? 0 {
+                    snapshot.readStates[channel] = ReadAck(channelID: channel, messageID: mark.messageID)
+                }
+                respond(snapshot)
+            }
+        }
+    }
+}
+
+extension ChatNode {
+    /// A message is durable. A moment later it counts as its author's ack, of which nobody is told.
+    func noteSent(_ message: Message) {
+        guard message.guildID != nil, world.clients[ChatClient.number(of: message.authorID)].watch != nil else {
+            return
+        }
+        schedule(in: 100) { [unowned self] in
+            tell(message.authorID, { $0.mark(ReadAck(channelID: message.channelID, messageID: message.id)) }, { _ in })
+        }
+    }
+}
