@@ -11,6 +11,8 @@ package struct Mentioned: Sendable, Equatable {
     package var everyone: Bool
     /// The category above a new message's channel, or its guild if there is none. Nil if it is not known.
     package var category: Snowflake?
+    /// Whether a new message comes late and was edited meanwhile. It then counts for others than it mentions now.
+    var isEdited = false
 
     package init(author: UserID? = nil, users: [UserID] = [], roles: [RoleID] = [], everyone: Bool = false) {
         self.author = author
@@ -23,6 +25,7 @@ package struct Mentioned: Sendable, Equatable {
         self.init(
             author: message.belongs(to: message.authorID) ? message.authorID : nil, users: message.mentions,
             roles: message.mentionRoles, everyone: message.mentionEveryone)
+        isEdited = message.editedAt != nil
     }
 
     /// Reads a message object, for the events of an owner of wire version 6 or less.
@@ -32,6 +35,7 @@ package struct Mentioned: Sendable, Equatable {
             users: message["mentions"]?.arrayValue?.compactMap { $0["id"]?.snowflakeValue } ?? [],
             roles: message["mention_roles"]?.arrayValue?.compactMap(\.snowflakeValue) ?? [],
             everyone: message["mention_everyone"]?.boolValue ?? false)
+        isEdited = message["edited_timestamp"]?.stringValue != nil
     }
 
     /// Whether it mentions nobody. The author does not count.
@@ -54,6 +58,7 @@ extension Mentioned: WireCodable {
         writer.list(roles)
         writer.bool(everyone)
         writer.optional(category)
+        writer.bool(isEdited)
     }
 
     package init(from reader: inout WireReader) throws(WireError) {
@@ -61,6 +66,7 @@ extension Mentioned: WireCodable {
             author: try reader.optional(), users: try reader.list(), roles: try reader.list(),
             everyone: try reader.bool())
         category = try reader.optional()
+        isEdited = try reader.bool()
     }
 }
 

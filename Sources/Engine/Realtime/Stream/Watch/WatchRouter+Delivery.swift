@@ -34,7 +34,7 @@ extension WatchRouter {
         except watched: UInt64
     ) {
         guard let message = NewMessage(event, in: activity.id, of: guildID) else { return }
-        activity.created(message.id, mentionsAnybody: !message.mentioned.isEmpty)
+        activity.created(message.id, mentionsAnybody: !message.mentioned.isEmpty || message.mentioned.isEdited)
         lastDelivery += 1
         let delivery = lastDelivery
         var readers = RunReaders(EventRun([event]))
@@ -49,6 +49,12 @@ extension WatchRouter {
             guard let version = guild.subscription.flatMap({ readers.version(for: $0) }) else { continue }
             send(version, to: guild)
             count(message, for: guild)
+        }
+        if message.mentioned.isEdited {
+            for guild in index.sessions(mentionedBy: Mentioned(everyone: true), in: event.audience)
+            where guild.subscription.flatMap({ readers.version(for: $0) }) != nil {
+                recounts.request(message.head, for: guild)
+            }
         }
         for guild in index.sessions(notifiedIn: message.places) {
             if let version = guild.subscription.flatMap({ readers.version(for: $0) }) { send(version, to: guild) }
@@ -126,6 +132,7 @@ extension WatchRouter {
                 guard let message = NewMessage(event, in: channel, of: guild.id) else { break }
                 let isConcerned = message.mentioned.author == user || guild.isMentioned(by: message.mentioned)
                 if isConcerned { count(message, for: guild) }
+                if message.mentioned.isEdited { recounts.request(message.head, for: guild) }
                 let isRead = guild.list.hasRead(message.id, in: channel)
                 let isShown = guild.shownUnread[channel].map { $0 < message.id } ?? false
                 if !isRead { guild.shownUnread[channel] = MessageID(0) }
