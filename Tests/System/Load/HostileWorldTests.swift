@@ -14,7 +14,7 @@ extension HeavyTests {
                 "--authority", certificate.certificate, "--sessions", "40", "--hostile", "\(hostile)", "--seed",
                 "\(seed)",
                 "--rate", "30", "--burst", "3", "--duration", "3600", "--drain", "60", "--heartbeat", "20", "--repeats",
-                "50", "--marks", "--new-tokens",
+                "50", "--marks", "--new-tokens", "--watch",
             ]
         }
 
