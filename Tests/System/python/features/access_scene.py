@@ -30,7 +30,7 @@ POLL = {"question": {"text": "When?"}, "answers": [{"poll_media": {"text": "Now"
 class Listener:
     """A session that keeps every frame, also as a line for patterns: the event's name or op:NUMBER, then the data."""
 
-    def __init__(self, client, resumes=None):
+    def __init__(self, client, resumes=None, **identify):
         self.socket = connect(client.url.replace("http", "ws", 1) + "/?v=10&encoding=json", proxy=None, max_size=None,
                               open_timeout=TIMEOUT, close_timeout=1).__enter__()
         self.frames, self.lines, self.is_closed = [], [], False
@@ -39,7 +39,7 @@ class Listener:
         if resumes:
             self.send(6, {"token": token, "session_id": resumes.ready["session_id"], "seq": 1})
         else:
-            self.send(2, {"token": token, "properties": {}, "intents": 0x0331FFFF})
+            self.send(2, {"token": token, "properties": {}, "intents": 0x0331FFFF, **identify})
         self.wait("READY|RESUMED")
         self.ready = next((frame["d"] for frame in self.frames if frame.get("t") == "READY"), None)
 
@@ -297,9 +297,17 @@ class Scene:
     def members_of(self, place):
         return [one for loss, one in self.members.items() if place not in (DM, GROUP) or loss in IN_CONVERSATIONS]
 
-    def listen(self, client, resumes=None):
-        self.listeners.append(Listener(client, resumes))
+    def listen(self, client, resumes=None, **identify):
+        self.listeners.append(Listener(client, resumes, **identify))
         return self.listeners[-1]
+
+    def watch(self, member):
+        """Two sessions with `watch`: one looks at every channel and at a member list, and one at nothing."""
+        looking, hidden = self.listen(member, watch=[]), self.listen(member, watch=[])
+        looking.send(14, {"guild_id": self.guild, "channel_id": self.channels[TEXT], "range": [0, 99]})
+        looking.send(102, {"channels": list(self.channels.values())})
+        looking.wait("WATCH_ACK")
+        return looking, hidden
 
     def connect(self):
         """Gives everybody a `session`. `user` is on the stage, and those who have a DM are in its call."""
@@ -310,6 +318,7 @@ class Scene:
             client.session.wait("VOICE_SERVER_UPDATE")
         for member in self.members.values():
             self.owner.delete(f"/channels/{self.channels[PRIVATE_THREAD]}/thread-members/{member.id}")
+            member.watching = self.watch(member)
 
     def take_access(self):
         owner, members = self.owner, self.members
@@ -348,6 +357,11 @@ class Scene:
             self.owner.patch(f"{self.path}/roles/{self.staff}", {"permissions": str(permissions)})
         for member in self.members_of(DM):
             self.owner.post(f"/channels/{member.dm}/messages/{Names(self, DM, member).own_message}/ack", {})
+        looking, hidden = self.members[KEEPER].watching
+        for channel in (self.channels[place] for place in (TEXT, THREAD)):
+            self.owner.delete(f"/channels/{channel}/messages/{self.owner.send(channel, '@everyone')['id']}")
+        hidden.wait(f"MENTIONS_UPDATE.*{self.channels[TEXT]}")
+        looking.wait("MEMBER_LIST_UPDATE")
 
     def drain(self):
         """Returns when the sessions have got the events so far: it marks the guild's stream and each person's own."""
@@ -358,8 +372,8 @@ class Scene:
             client.session.wait(f"USER_NOTE_UPDATE.*{mark}")
         self.owner.session.wait(f"GUILD_MEMBER_UPDATE.*{mark}")
         for member in self.members.values():
-            for client in member, member.bot:
-                client.session.wait(f"GUILD_DELETE.*{self.guild}|GUILD_MEMBER_UPDATE.*{mark}")
+            for session in member.session, member.bot.session, *member.watching:
+                session.wait(f"GUILD_DELETE.*{self.guild}|GUILD_MEMBER_UPDATE.*{mark}")
 
     def close(self):
         for listener in self.listeners:

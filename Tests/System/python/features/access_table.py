@@ -269,7 +269,7 @@ EVENTS = [
         MESSAGE_REACTION_REMOVE MESSAGE_REACTION_REMOVE_ALL MESSAGE_REACTION_REMOVE_EMOJI MESSAGE_POLL_VOTE_ADD MESSAGE_POLL_VOTE_REMOVE
         TYPING_START THREAD_CREATE THREAD_UPDATE THREAD_DELETE THREAD_LIST_SYNC THREAD_MEMBER_UPDATE THREAD_MEMBERS_UPDATE WEBHOOKS_UPDATE
         VOICE_STATE_UPDATE VOICE_SERVER_UPDATE CALL_CREATE CALL_UPDATE CALL_DELETE STAGE_INSTANCE_CREATE STAGE_INSTANCE_UPDATE
-        STAGE_INSTANCE_DELETE CHANNEL_INFO"""),
+        STAGE_INSTANCE_DELETE CHANNEL_INFO WATCH_ACK CHANNEL_UNREAD MENTIONS_UPDATE MEMBER_LIST_UPDATE"""),
     ([GUILD, *CHANNELS], {"block"}, "READ_RECEIPT"),
     ([GUILD, *CHANNELS], STAFF, "INVITE_CREATE INVITE_DELETE"),
 ]
@@ -313,8 +313,7 @@ EXEMPT = {
     "It answers the caller's own request, which has an entry.": """
         INTERACTION_CREATE INTERACTION_SUCCESS INTERACTION_FAILURE INTERACTION_MODAL_CREATE APPLICATION_COMMAND_AUTOCOMPLETE_RESPONSE
         VOICE_REFUSAL op:101""",
-    "It needs a session with `watch`; test_member_list.py tries it as a stranger and after losses.": "op:14 MEMBER_LIST_UPDATE",
     "It keeps the connection and carries no data of its own.": "op:0 op:1 op:7 op:9 op:10 op:11",
     "test_access.py opens and resumes a session after each loss.": "op:2 op:6 READY RESUMED",
-    "It needs a session that watches channels; test_watch.py tries it after each loss.": "op:102 WATCH_ACK CHANNEL_UNREAD MENTIONS_UPDATE",
+    "Scene.watch sends it before and after each loss.": "op:14 op:102",
 }

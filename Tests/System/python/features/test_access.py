@@ -112,12 +112,14 @@ class Run:
                     self.faults["events", member.loss].append(f"RESUME {'lacks' if may_see else 'replays'} a message of the {place.name}")
 
     def sessions_from_now_on(self):
-        """Of each member and their bot: the session that saw the loss, from here on, and a new one."""
+        """Of each member and their bot: the sessions that saw the loss, from here on, and new ones."""
         sessions = []
         for member in self.scene.members.values():
             for client in member, member.bot:
                 for session, start in (client.session, len(client.session.frames)), (self.scene.listen(client), 0):
                     sessions.append(SimpleNamespace(member=member, listener=session, start=start))
+            sessions += [SimpleNamespace(member=member, listener=one, start=len(one.frames)) for one in member.watching]
+            sessions += [SimpleNamespace(member=member, listener=one, start=0) for one in self.scene.watch(member)]
         return sessions
 
     def try_without_access(self, requests):
@@ -198,7 +200,8 @@ def test_every_request_works_with_access(run):
 
 def test_every_secret_and_event_shows_with_access(run):
     keeper = run.scene.members[KEEPER]
-    names = {frame.get("t") for client in (keeper, keeper.bot, run.scene.owner) for frame in client.session.frames}
+    sessions = keeper.session, keeper.bot.session, run.scene.owner.session, *keeper.watching
+    names = {frame.get("t") for session in sessions for frame in session.frames}
     assert set(EVENT_NEEDS) - names == set()
     secrets = {secret: place.name for (place, _), secret in run.scene.secrets.items() if place is not ANYWHERE}
     assert [place for secret, place in secrets.items() if secret not in run.seen_with_access] == []
