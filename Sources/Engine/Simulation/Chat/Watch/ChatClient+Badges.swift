@@ -75,7 +75,11 @@ extension ChatClient {
         if !isWatched {
             world.auditor.watch.notifications += 1
             world.auditor.trace(world.now, "client \(number) is notified of \(message.id) in \(channel.short)")
-            if !isDue(message, in: guild, watch) { violate("I6: is sent \(message.id), which does not concern it") }
+            // A successor's correction names no category, so it goes to all who want all messages somewhere in the guild.
+            let mayNotify = event.mentioned?.category == nil && watch.notifying?.guild == guild.id
+            if !mayNotify, !isDue(message, in: guild, watch) {
+                violate("I6: is sent \(message.id), which does not concern it")
+            }
         }
         badge.newest = max(badge.newest, message.id)
         if message.authorID == userID {
