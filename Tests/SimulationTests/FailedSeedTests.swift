@@ -15,6 +15,14 @@ import Testing
     @Test(arguments: [(2_109_821_065, 29)])
     func aFormerOwnerServesNoLog(seed: UInt64, seconds: Int) { replay(seed, for: seconds) }
 
+    /// A correction went to a watching client that wants all messages of another channel, which the check did not allow.
+    @Test func aCorrectionMayNotify() {
+        var world = SimulationConfiguration(seconds: 12, watchingClients: 5)
+        (world.nodes, world.guilds, world.clients) = (2, 2, 5)
+        (world.faultInterval, world.operationsPerSecond) = (0.7, 60)
+        #expect(SimulationRun.run(seed: 225, world).violations == [])
+    }
+
     private func replay(_ seed: UInt64, for seconds: Int) {
         #expect(SimulationRun.run(seed: seed, SimulationConfiguration(seconds: seconds)).violations == [])
     }
