@@ -24,7 +24,7 @@ struct MemberRequestQueue {
     private var nextChunk = 0
     private var chunkCount = 1
     private var failures = 0
-    private var question: Question?
+    @Boxed private var question: Question?
 
     /// Every request that has no whole answer yet.
     var requests: [MemberRequest] { Array(waiting) }

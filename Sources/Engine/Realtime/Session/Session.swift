@@ -51,13 +51,13 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     /// Ops 31 and 43 that came before READY.
     var earlyRequests: [InfoRequest] = []
     /// Where the session lives, once it has left the node that its id names.
-    var home: SessionHome?
+    @Boxed var home: SessionHome?
     /// When it was offered to another node last, in milliseconds of the engine's clock.
     var offeredAt: UInt64?
     /// Another node is taking the session.
-    var departure: SessionDeparture?
+    @Boxed var departure: SessionDeparture?
     /// The session came from another node, which has not let go of it yet: nothing of it may reach the client.
-    var claim: SessionClaim?
+    @Boxed var claim: SessionClaim?
     /// Sends that arrived while the guild of their channel was being looked up, in order.
     var unroutedSends: [ChannelID: [(ticket: UInt64, body: JSON)]] = [:]
 

@@ -52,7 +52,7 @@ package final class Subscription {
     /// The epoch of the owner that gave the snapshot; of a session that moved, of the place from which it goes on.
     package var snapshotEpoch: Epoch = 0
     /// Where the subscription goes on, while it waits for what the relay holds: its session has moved to this loop.
-    package var continuesFrom: StreamPosition?
+    @Boxed package var continuesFrom: StreamPosition?
     /// The group that holds this subscription while it is live, and where in it.
     package var group: SubscriberGroup?
     package var indexInGroup = 0

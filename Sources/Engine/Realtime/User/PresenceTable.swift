@@ -10,6 +10,11 @@ import OrderedCollections
 struct PresenceTable {
     static let maximumActivities = 8
 
+    /// Made once, and shared by all users.
+    private static let clientStatuses: [PresenceStatus: JSON] = PresenceStatus.allCases.reduce(into: [:]) {
+        $0[$1] = ["web": .string($1.rawValue)]
+    }
+
     private struct Entry {
         var presence: SessionPresence
         var isAbsent = false
@@ -23,7 +28,7 @@ struct PresenceTable {
     /// The status that the user chose for all sessions; nil where each speaks for itself.
     var chosenStatus: PresenceStatus?
     /// The custom status that the user chose for all sessions.
-    var customStatus: Activity?
+    @Boxed var customStatus: Activity?
 
     var sessionCount: Int { sessions.count }
     var references: [SessionReference] { sessions.values.compactMap(\.reference) }
@@ -115,7 +120,7 @@ struct PresenceTable {
         }
         return Presence(
             userID: userID, status: status, activities: .array(activities.map(\.json)),
-            clientStatus: .object(JSONObject([.init(key: "web", value: .string(status.rawValue))])))
+            clientStatus: Self.clientStatuses[status] ?? .null)
     }
 
     private static func rank(_ status: PresenceStatus) -> Int {

@@ -33,7 +33,7 @@ distributed actor UserActor: KeyedActor {
     /// How far the conversations were shown.
     var conversations: ConversationLogs
     /// When the conversations are compared with what is stored, if that is due.
-    var comparison: Scheduled<Void>?
+    @Boxed var comparison: Scheduled<Void>?
     /// Conversations of `openDirects` that are not stored as open yet, and who waits for that.
     private var unsettledOpenings = 0
     private var openingWaiters: [CheckedContinuation<Void, Never>] = []
@@ -55,7 +55,7 @@ distributed actor UserActor: KeyedActor {
     /// A look into the outbox that waits for its turn; who wants one meanwhile waits for the same.
     var nextLook: Task<Void, Never>?
     /// The data read with the account, kept until it is used or too old.
-    private var fresh: FreshUser?
+    @Boxed private var fresh: FreshUser?
     /// Whether the outbox was looked into since the activation.
     var isCaughtUp = false
     /// Coalesced values whose fate is not known.
@@ -63,7 +63,7 @@ distributed actor UserActor: KeyedActor {
     /// Who waits until there are none.
     var countersSettled: [CheckedContinuation<Void, Never>] = []
     /// When the actor has something to do by itself.
-    var alarm: Scheduled<Void>?
+    @Boxed var alarm: Scheduled<Void>?
 
     /// Stands for what the actor itself knows of what is shown; nil if it has to be computed anew.
     private var ownDigest: UInt64?
@@ -87,7 +87,7 @@ distributed actor UserActor: KeyedActor {
         user = loaded.user
         state = UserState(loaded)
         guildIDs = loaded.guildIDs
-        fresh = FreshUser(loaded, at: loop.services.clock.milliseconds)
+        _fresh = Boxed(wrappedValue: FreshUser(loaded, at: loop.services.clock.milliseconds))
         directs = loaded.directMessages.reduce(into: [:]) { $0[$1.channel.id] = $1.channel }
         openDirects = Set(loaded.directMessages.filter(\.isOpen).map(\.channel.id))
         presence = PresenceTable()

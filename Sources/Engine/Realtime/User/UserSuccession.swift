@@ -26,7 +26,7 @@ package struct UserSuccession {
     package var inheritedVersion: UInt64 = 0
 
     /// The last event before something was passed over that nobody listened to; nil while nothing was.
-    private var gap: StreamPosition?
+    @Boxed private var gap: StreamPosition?
 
     package init(epoch: Epoch, start: StreamPosition) {
         self.epoch = epoch

@@ -6,7 +6,7 @@ struct VoicePlaces {
     private var hosts: [SessionKey: Set<VoiceHost>] = [:]
     /// When sessions left without naming a host. A host that was unknown then is told when it claims.
     private var leftAt: [SessionKey: Timestamp] = [:]
-    private var newest: VoiceClaim?
+    @Boxed private var newest: VoiceClaim?
 
     /// Returns the hosts that get the wish.
     mutating func route(_ wish: VoiceStateRequest) -> Set<VoiceHost> {

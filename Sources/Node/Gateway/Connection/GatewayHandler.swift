@@ -39,7 +39,7 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
 
     var context: ChannelHandlerContext?
     /// Needed until the handshake is answered and the session is there.
-    var upgrade: GatewayUpgrade?
+    @Boxed var upgrade: GatewayUpgrade?
     let isBatched: Bool
     let isSecure: Bool
     let isFromBotRun: Bool
