@@ -58,9 +58,7 @@ struct ClientPort: HTTPChannelHandler {
         channel.eventLoop.makeCompletedFuture {
             guard gateway.connections.admit(channel) else { throw ChannelError.ioOnClosedChannel }
             try channel.syncOptions?.setOption(.tcpOption(.tcp_nodelay), value: 1)
-            // A connection keeps its buffer, so it starts small. It grows for a sender that a turn's few reads would hold up.
-            try channel.syncOptions?.setOption(
-                .recvAllocator, value: AdaptiveRecvByteBufferAllocator(minimum: 512, initial: 512, maximum: 64 << 10))
+            try ReadBufferAllocator.install(on: channel)
             let pipeline = channel.pipeline.syncOperations
             if let tls = configuration.tls { try pipeline.addHandler(tls.makeHandler()) }
             let router = channel.eventLoop.makePromise(of: RouterChannel?.self)
