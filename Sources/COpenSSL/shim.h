@@ -27,13 +27,6 @@ static inline long flux_BIO_get_mem_data(BIO *bio, const unsigned char **bytes) 
     return length;
 }
 
-/// BIO_get_mem_ptr: how many bytes a memory BIO has allocated.
-static inline size_t flux_BIO_mem_capacity(BIO *bio) {
-    BUF_MEM *memory = NULL;
-    BIO_get_mem_ptr(bio, &memory);
-    return memory == NULL ? 0 : memory->max;
-}
-
 /// BIO_reset: forgets the unread bytes of a memory BIO.
 static inline int flux_BIO_reset(BIO *bio) { return BIO_reset(bio); }
 

@@ -6,9 +6,7 @@ import Testing
 /// The key for the kernel, on any kernel. `test_kernel_tls.py` tries the kernel itself.
 @Suite struct SentRecordsTests {
     private static func carry(from sender: TLSConnection, to receiver: TLSConnection) {
-        var bytes = ByteBuffer()
-        sender.drainOutput(into: &bytes)
-        while bytes.readableBytes > 0 { bytes.moveReaderIndex(forwardBy: receiver.receive(bytes.readableBytesView)) }
+        receiver.receive(sender.takeOutput())
     }
 
     @Test(arguments: [0, 1, 300]) func theKeyContinuesWhereOpenSSLStopped(records: Int) throws {
@@ -16,8 +14,7 @@ import Testing
         func connection(_ configuration: TLSConfiguration) throws -> TLSConnection {
             var configuration = configuration
             configuration.usesKernel = true
-            return try TLSConnection(
-                context: TLSContextHandle(configuration), role: configuration.role, serverName: nil)
+            return try TLSConnection(context: TLSContextHandle(configuration), serverName: nil)
         }
         let server = try connection(.server(identity: authority.issue(TestCertificates.request("localhost"))))
         let client = try connection(.init(role: .client(authoritiesPEM: authority.identity.certificateChainPEM)))
@@ -34,7 +31,7 @@ import Testing
         let number: [UInt8] = [0, 0, 0, 0] + Array(buffer: ByteBuffer(integer: key.record))
         let (header, nonce): ([UInt8], [UInt8]) = ([23, 3, 3, 0, 18], zip(key.iv, number).map { $0 ^ $1 })
         let sealed = AuthenticatedCipher(.aes256GCM, key: key.key)?.seal([2, 23], nonce: nonce, header: header) ?? []
-        _ = client.receive(ByteBufferView(header + sealed))
+        client.receive(ByteBuffer(bytes: header + sealed))
         var plain = ByteBuffer()
         while case .advanced = client.read(into: &plain) {}
         let expected: [UInt8] = Array(repeating: 1, count: records) + [2]

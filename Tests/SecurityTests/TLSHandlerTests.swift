@@ -24,6 +24,41 @@ import Testing
         #expect(pair.client.recorder.errors.isEmpty && pair.server.recorder.errors.isEmpty)
     }
 
+    @Test(arguments: [16, 8192, Int.max]) func recordsOfAllSizesArriveBeforeTheGoodbyeAndNothingAfterIt(size: Int)
+        throws
+    {
+        let pair = try EmbeddedPair.trusting()
+        defer { pair.finish() }
+        try pair.exchange()
+        let messages = [1, 511, 512, 513, 16_383, 16_384, 16_385, 65_537, 2].map(SecureRandom.bytes)
+        for message in messages { pair.client.send(message) }
+        pair.client.channel.close(promise: nil)
+        let bytes = try pair.client.takeOutput() + Array("after the end".utf8)
+        for start in stride(from: 0, to: bytes.count, by: size) {
+            pair.server.channel.pipeline.fireChannelRead(ByteBuffer(bytes: bytes[start...].prefix(size)))
+        }
+        #expect(pair.server.recorder.received == Array(messages.joined()))
+        #expect(pair.server.recorder.errors.isEmpty)
+        #expect(!pair.server.channel.isActive)
+    }
+
+    @Test func keepsNoBufferOfTheSocketEvenInTheMiddleOfARecord() throws {
+        let pair = try EmbeddedPair.trusting()
+        defer { pair.finish() }
+        try pair.exchange()
+        let message = SecureRandom.bytes(20_000)
+        pair.client.send(message)
+        var written = try #require(try pair.client.channel.readOutbound(as: ByteBuffer.self))
+        #expect(written.modifyIfUniquelyOwned { _ in } != nil)
+        let bytes = Array(buffer: written)
+        for piece in [bytes[..<3], bytes[3..<18_000], bytes[18_000...]] {
+            var read = ByteBuffer(bytes: piece)
+            try pair.server.channel.writeInbound(read)
+            #expect(read.modifyIfUniquelyOwned { _ in } != nil)
+        }
+        #expect(pair.server.recorder.received == message)
+    }
+
     @Test func tellsWhatWasAgreedOn() throws {
         let authority = try TestCertificates.authority()
         let identity = try authority.issue(TestCertificates.request("localhost"))

@@ -1,14 +1,12 @@
 import COpenSSL
 import NIOCore
 
-/// One TLS connection over two memory BIOs: encrypted bytes in and out, plain bytes in and out, no socket.
+/// One TLS connection over ``TLSBuffers``: encrypted bytes in and out, plain bytes in and out, no socket.
 ///
 /// Not Sendable: one handler uses it, on one event loop. Every failure empties the thread's OpenSSL error queue, so that
 /// the next connection on this loop does not read a foreign reason.
 ///
-/// Memory: network bytes go in by chunks of at most ``inputChunk`` bytes, each consumed before the next, so the inbound BIO never
-/// holds more than one chunk; OpenSSL keeps at most one record (16 KiB) beside it and gives that buffer back
-/// when the connection is idle. The outbound BIO is emptied after every step and replaced when one step made it large.
+/// Memory: OpenSSL keeps at most one record (16 KiB) for each direction, and gives those buffers back when the connection is idle.
 final class TLSConnection {
     /// The result of asking OpenSSL to go on.
     enum Step: Equatable {
@@ -18,25 +16,18 @@ final class TLSConnection {
         case wantsInput
         /// The peer sent close_notify.
         case closedByPeer
-        /// It is over, for this reason. An alert may wait in the outbound BIO.
+        /// It is over, for this reason. An alert may wait in the output.
         case failed(String)
     }
-
-    /// Most network bytes that one ``receive(_:)`` takes.
-    static let inputChunk = 4096
 
     /// Most plain bytes that a record carries.
     static let recordByteCount = 16 * 1024
 
     /// Room for plain bytes that a read is given at least.
-    private static let smallestRead = 512
-
-    /// Above this an idle connection's outbound BIO is replaced by a new one.
-    private static let idleOutputCapacity = 8 * 1024
+    static let smallestRead = 512
 
     private let ssl: OpaquePointer
-    private let input: OpaquePointer
-    private var output: OpaquePointer
+    private let buffers = TLSBuffers()
 
     /// Set if the kernel may take over the sending.
     let sentRecords: SentRecords?
@@ -44,24 +35,22 @@ final class TLSConnection {
     /// Keeps the context, and with it the ALPN list, alive.
     private let context: TLSContextHandle
 
-    init(context: TLSContextHandle, role: TLSConfiguration.Role, serverName: String?) throws(TLSError) {
+    var configuration: TLSConfiguration { context.configuration }
+
+    init(context: TLSContextHandle, serverName: String?) throws(TLSError) {
         guard let ssl = SSL_new(context.pointer) else {
             throw .configuration(OpenSSLError.takeReason(otherwise: "no connection"))
         }
-        guard let input = BIO_new(BIO_s_mem()), let output = BIO_new(BIO_s_mem()) else {
+        guard let bio = buffers.makeBIO() else {
             SSL_free(ssl)
             throw .configuration("out of memory")
         }
-        flux_BIO_set_retry_when_empty(input)
-        flux_BIO_set_retry_when_empty(output)
-        // From here on `ssl` owns both BIOs.
-        SSL_set_bio(ssl, input, output)
+        // From here on `ssl` owns the BIO. It is freed in `deinit`, before `buffers`.
+        SSL_set_bio(ssl, bio, bio)
         self.context = context
         self.ssl = ssl
-        self.input = input
-        self.output = output
         sentRecords = context.usesKernel ? SentRecords(of: ssl) : nil
-        switch role {
+        switch context.configuration.role {
         case .server: SSL_set_accept_state(ssl)
         case .client:
             SSL_set_connect_state(ssl)
@@ -84,14 +73,8 @@ final class TLSConnection {
         }
     }
 
-    /// Hands over the peer's next bytes, at most ``inputChunk`` of them, and says how many were taken.
-    func receive(_ bytes: ByteBufferView) -> Int {
-        let count = min(bytes.count, Self.inputChunk)
-        let taken = withContiguousBytes(of: bytes.prefix(count)) { buffer in
-            BIO_write(input, buffer.baseAddress, Int32(buffer.count))
-        }
-        return max(0, Int(taken))
-    }
+    /// Hands over the peer's next bytes. They are held until ``handshake()`` and ``read(into:)`` have consumed them.
+    func receive(_ bytes: ByteBuffer) { buffers.appendInput(bytes) }
 
     /// Goes on with the handshake.
     func handshake() -> Step {
@@ -117,7 +100,7 @@ final class TLSConnection {
         return result > 0 ? .advanced(Int(result)) : step(after: result)
     }
 
-    /// Puts our close_notify into the outbound BIO, once.
+    /// Puts our close_notify into the output, once.
     func close() {
         guard SSL_is_init_finished(ssl) == 1, SSL_get_shutdown(ssl) & SSL_SENT_SHUTDOWN == 0 else { return }
         if SSL_shutdown(ssl) < 0 { ERR_clear_error() }
@@ -136,27 +119,10 @@ final class TLSConnection {
     var owesKeyUpdate: Bool { SSL_get_key_update_type(ssl) != SSL_KEY_UPDATE_NONE }
 
     /// Number of encrypted bytes for the peer.
-    var outputByteCount: Int { Int(BIO_ctrl_pending(output)) }
+    var outputByteCount: Int { buffers.outputByteCount }
 
-    /// Takes all encrypted bytes for the peer away, appended to `buffer`.
-    func drainOutput(into buffer: inout ByteBuffer) {
-        var start: UnsafePointer<UInt8>?
-        let count = flux_BIO_get_mem_data(output, &start)
-        guard count > 0, let start else { return }
-        buffer.writeBytes(UnsafeRawBufferPointer(start: start, count: count))
-        _ = flux_BIO_reset(output)
-    }
-
-    /// Gives the memory of a large step back. Call it when the connection falls idle, with nothing to drain.
-    func trimOutput() {
-        guard flux_BIO_mem_capacity(output) > Self.idleOutputCapacity, BIO_ctrl_pending(output) == 0,
-            let fresh = BIO_new(BIO_s_mem())
-        else { return }
-        flux_BIO_set_retry_when_empty(fresh)
-        // Frees the BIO in use and owns the new one.
-        SSL_set0_wbio(ssl, fresh)
-        output = fresh
-    }
+    /// Takes all encrypted bytes for the peer away.
+    func takeOutput() -> ByteBuffer { buffers.takeOutput() }
 
     /// The negotiated parameters. Meaningful after the handshake.
     var summary: TLSHandshake {

@@ -5,12 +5,7 @@ import NIOConcurrencyHelpers
 /// ``replace(with:)`` and ``reload()`` concern handlers made afterwards. Connections that stand keep what they began with,
 /// and a new configuration that cannot be used leaves the old one in force.
 public final class TLSContext: Sendable {
-    private struct State: Sendable {
-        var configuration: TLSConfiguration
-        var handle: TLSContextHandle
-    }
-
-    private let state: NIOLockedValueBox<State>
+    private let handle: NIOLockedValueBox<TLSContextHandle>
 
     /// Reads the configuration's identity anew, for ``reload()``.
     private let readIdentity: (@Sendable () throws(TLSError) -> TLSIdentity)?
@@ -18,8 +13,7 @@ public final class TLSContext: Sendable {
     /// A context of a whole configuration.
     public init(_ configuration: TLSConfiguration) throws(TLSError) {
         self.readIdentity = nil
-        self.state = NIOLockedValueBox(
-            State(configuration: configuration, handle: try TLSContextHandle(configuration)))
+        self.handle = NIOLockedValueBox(try TLSContextHandle(configuration))
     }
 
     /// A server's context with the identity of two PEM files, which ``reload()`` reads again.
@@ -34,21 +28,20 @@ public final class TLSContext: Sendable {
         var configuration = TLSConfiguration(role: .server(), identity: try readIdentity())
         adjust(&configuration)
         self.readIdentity = readIdentity
-        self.state = NIOLockedValueBox(
-            State(configuration: configuration, handle: try TLSContextHandle(configuration)))
+        self.handle = NIOLockedValueBox(try TLSContextHandle(configuration))
     }
 
     /// Puts another configuration in force for new connections.
     public func replace(with configuration: TLSConfiguration) throws(TLSError) {
-        let handle = try TLSContextHandle(configuration)
-        state.withLockedValue { $0 = State(configuration: configuration, handle: handle) }
+        let replacement = try TLSContextHandle(configuration)
+        handle.withLockedValue { $0 = replacement }
     }
 
     /// Reads the certificate and key files again and puts them in force for new connections. Does nothing for a context
     /// that was not made of files. Blocks on the files.
     public func reload() throws(TLSError) {
         guard let readIdentity else { return }
-        var configuration = state.withLockedValue(\.configuration)
+        var configuration = handle.withLockedValue(\.configuration)
         configuration.identity = try readIdentity()
         try replace(with: configuration)
     }
@@ -58,8 +51,6 @@ public final class TLSContext: Sendable {
     /// - Parameter serverName: for a client, the host name or address that the server's certificate must carry; nil checks
     ///   the chain alone. Ignored by a server.
     public func makeHandler(serverName: String? = nil) throws(TLSError) -> TLSHandler {
-        let (configuration, handle) = state.withLockedValue { ($0.configuration, $0.handle) }
-        let connection = try TLSConnection(context: handle, role: configuration.role, serverName: serverName)
-        return TLSHandler(connection: connection, configuration: configuration)
+        TLSHandler(connection: try TLSConnection(context: handle.withLockedValue { $0 }, serverName: serverName))
     }
 }

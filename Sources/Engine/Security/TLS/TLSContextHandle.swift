@@ -6,6 +6,7 @@ import COpenSSL
 /// `SSL_new` from any thread, and its reference count is atomic.
 final class TLSContextHandle: @unchecked Sendable {
     let pointer: OpaquePointer
+    let configuration: TLSConfiguration
     let usesKernel: Bool
 
     /// The protocol list that the ALPN callback reads; lives as long as the context.
@@ -16,6 +17,7 @@ final class TLSContextHandle: @unchecked Sendable {
             throw .configuration(OpenSSLError.takeReason(otherwise: "no context"))
         }
         self.pointer = pointer
+        self.configuration = configuration
         usesKernel = if case .server = configuration.role { configuration.usesKernel } else { false }
         if usesKernel { SentRecords.prepare(pointer) }
         self.protocols = .allocate(capacity: 1)
@@ -73,6 +75,8 @@ final class TLSContextHandle: @unchecked Sendable {
     private func setTrust(_ configuration: TLSConfiguration) throws(TLSError) {
         switch configuration.role {
         case .server(nil):
+            // Without authorities there is nothing to complete a chain from, but OpenSSL would try in every handshake.
+            flux_SSL_CTX_set_mode(pointer, Int(SSL_MODE_NO_AUTO_CHAIN))
             try check(
                 SSL_CTX_set_num_tickets(pointer, configuration.issuesTickets ? 1 : 0) == 1, "the number of tickets")
         case .server(let authorities?):

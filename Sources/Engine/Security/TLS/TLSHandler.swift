@@ -35,7 +35,6 @@ public final class TLSHandler: ChannelDuplexHandler {
     }
 
     private let connection: TLSConnection
-    private let configuration: TLSConfiguration
     private var state = State.idle
     private var writes = TLSWriteQueue()
     /// Once it is set, none of OpenSSL's output may leave: it would repeat the kernel's nonces.
@@ -45,7 +44,7 @@ public final class TLSHandler: ChannelDuplexHandler {
     private var readIsDue = false
 
     /// Events not yet passed to the pipeline, in delivery order: the handshake, the received data, the end.
-    private var agreement: TLSHandshake?
+    private var isHandshakeEventDue = false
     private var plain = ByteBuffer()
     private var ending: Ending?
 
@@ -57,10 +56,11 @@ public final class TLSHandler: ChannelDuplexHandler {
     /// Why the connection is over, until the pipeline hears of it.
     private var failure: TLSError?
 
-    init(connection: TLSConnection, configuration: TLSConfiguration) {
+    init(connection: TLSConnection) {
         self.connection = connection
-        self.configuration = configuration
     }
+
+    private var configuration: TLSConfiguration { connection.configuration }
 
     // MARK: Life
 
@@ -119,18 +119,13 @@ public final class TLSHandler: ChannelDuplexHandler {
 
     /// Calls nobody.
     private func takeIn(_ encrypted: ByteBuffer, _ allocator: ByteBufferAllocator) {
-        var encrypted = encrypted
-        if plain.readableBytes == 0 { plain = allocator.buffer(capacity: encrypted.readableBytes) }
-        while encrypted.readableBytes > 0, takesInput {
-            let taken = connection.receive(encrypted.readableBytesView)
-            guard taken > 0 else {
-                ending = .failure(.protocolViolation("out of memory"))
-                break
-            }
-            encrypted.moveReaderIndex(forwardBy: taken)
-            advanceHandshake()
-            decrypt()
+        guard takesInput else { return }
+        if plain.readableBytes == 0 {
+            plain = allocator.buffer(capacity: encrypted.readableBytes + TLSConnection.smallestRead)
         }
+        connection.receive(encrypted)
+        advanceHandshake()
+        decrypt()
         if plain.readableBytes == 0 { plain = ByteBuffer() }
     }
 
@@ -151,7 +146,10 @@ public final class TLSHandler: ChannelDuplexHandler {
     }
 
     private func tellWhatCame(_ context: ChannelHandlerContext) {
-        if let agreement = agreement.take() { context.fireUserInboundEventTriggered(agreement) }
+        if isHandshakeEventDue {
+            isHandshakeEventDue = false
+            context.fireUserInboundEventTriggered(connection.summary)
+        }
         guard plain.readableBytes > 0 else { return }
         let delivery = plain
         plain = ByteBuffer()
@@ -195,14 +193,13 @@ public final class TLSHandler: ChannelDuplexHandler {
         case .wantsInput:
             break
         case .advanced:
-            let summary = connection.summary
-            guard isAcceptable(summary) else {
+            guard isPeerAcceptable() else {
                 ending = .failure(.peerRefused)
                 return
             }
             deadline.cancel()
             state = .open(Directions())
-            agreement = summary
+            isHandshakeEventDue = true
         case .closedByPeer:
             ending = .failure(.handshakeFailed("the peer closed"))
         case .failed(let reason):
@@ -210,9 +207,9 @@ public final class TLSHandler: ChannelDuplexHandler {
         }
     }
 
-    private func isAcceptable(_ peer: TLSHandshake) -> Bool {
+    private func isPeerAcceptable() -> Bool {
         if let pinned = configuration.pinnedAuthority, !connection.peerLeads(toAuthority: pinned) { return false }
-        return configuration.acceptsPeer?(peer.peerFingerprint ?? []) ?? true
+        return configuration.acceptsPeer?(connection.summary.peerFingerprint ?? []) ?? true
     }
 
     private func decrypt() {
@@ -282,7 +279,6 @@ public final class TLSHandler: ChannelDuplexHandler {
         while context.channel.isWritable, writes.hasFlushed {
             guard encryptBatch(context) else { return }
         }
-        connection.trimOutput()
         context.flush()
     }
 
@@ -297,29 +293,22 @@ public final class TLSHandler: ChannelDuplexHandler {
             return true
         }
         while let record = batch.popFirst() {
-            // A memory BIO takes every byte and renegotiation is off, so a write is whole or the connection is broken.
+            // The BIO takes every byte and renegotiation is off, so a write is whole or the connection is broken.
             guard case .advanced(record.readableBytes) = connection.write(record.readableBytesView) else {
                 batch.fail(TLSError.closed)
                 fail(context, with: .protocolViolation("a record could not be written"))
                 return false
             }
         }
-        writeOutput(context, promise: batch.combinedPromise(on: context.eventLoop))
+        context.write(wrapOutboundOut(connection.takeOutput()), promise: batch.combinedPromise(on: context.eventLoop))
         return true
     }
 
     /// Writes and flushes what OpenSSL has for the peer of its own accord.
     private func sendOutput(_ context: ChannelHandlerContext) {
         guard kernel == nil, connection.outputByteCount > 0 else { return }
-        writeOutput(context, promise: nil)
-        connection.trimOutput()
+        context.write(wrapOutboundOut(connection.takeOutput()), promise: nil)
         context.flush()
-    }
-
-    private func writeOutput(_ context: ChannelHandlerContext, promise: EventLoopPromise<Void>?) {
-        var encrypted = context.channel.allocator.buffer(capacity: connection.outputByteCount)
-        connection.drainOutput(into: &encrypted)
-        context.write(wrapOutboundOut(encrypted), promise: promise)
     }
 
     // MARK: Ending

@@ -39,7 +39,7 @@ struct TLSWriteQueue {
     /// Plain bytes of one batch: a few records, so that the channel's own queue notices soon when it has enough.
     private static let batchByteCount = 4 * TLSConnection.recordByteCount
 
-    private var writes = MarkedCircularBuffer<Write>(initialCapacity: 4)
+    private var writes = MarkedCircularBuffer<Write>(initialCapacity: 2)
 
     /// Bytes that wait, flushed or not.
     private(set) var byteCount = 0
