@@ -10,7 +10,8 @@ export default {
   output: {
     dir: ".cache/merged",
     entryFileNames: "[name]-[hash].js",
-    chunkFileNames: "[name]-[hash].js",
+    // Without esbuild's hash: a second one only lengthens every import.
+    chunkFileNames: ({ name }) => `${name.replace(/-[A-Z0-9]{8}$/, "")}-[hash].js`,
     manualChunks(id, { getModuleInfo, getModuleIds }) {
       first ??= reachable(
         [...getModuleIds()].find((name) => name.endsWith(entry)),

@@ -60,6 +60,6 @@ else:
     for path, (gzip, brotli) in sizes.items():
         print(f"{path.relative_to(dist)!s:44} {path.stat().st_size:8} gzip {gzip:7} brotli {brotli:7}")
     first = sum(gzip for path, (gzip, _) in sizes.items() if path.suffix == ".js" and path.name in page)
-    print(f"log-in and first channel: {first / 1000:.1f} kB of script (gzip), of {BUDGET}")
+    print(f"first channel: {first / 1000:.1f} kB of script (gzip), of {BUDGET}")
     if first > BUDGET * 1000:
         raise SystemExit("That is too much: see README.md, 'What loads when'.")

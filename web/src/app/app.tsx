@@ -4,7 +4,6 @@ import { isVoice } from "../core/model/types";
 import { firstPaint, markFirstPaint } from "../core/page/first-paint";
 import { parseRoute, type Route } from "../core/routes";
 import { client } from "../core/start";
-import { AuthForm } from "../features/account/account";
 import { Slot } from "../features/slots/slots";
 import { Boundary, lazy } from "../ui/boundary";
 import { DialogHost } from "../ui/dialog-host";
@@ -21,6 +20,7 @@ import { Mounted } from "./mounts";
 import { Overlays } from "./overlays";
 import { useGlobalShortcuts } from "./shortcuts";
 
+const AuthScreen = lazy(() => import("./auth-screen").then((module) => module.AuthScreen));
 const Invitation = lazy(() => import("./lazy").then((module) => module.Invitation));
 const Tooltips = lazy(() => firstPaint.then(() => import("../ui/tooltips")).then((view) => view.Tooltips));
 const SettingsScreen = lazy(() => import("./settings").then((settings) => settings.SettingsScreen));
@@ -36,7 +36,7 @@ export function App() {
   useEffect(() => {
     // A channel says so itself, when its messages are there.
     const isChannel = route.at === "channel" ? route.guild || route.channel : route.at === "home" && homePath();
-    if (phase === "out" || (phase === "in" && !isChannel)) markFirstPaint();
+    if (phase === "in" && !isChannel) markFirstPaint();
   }, [phase, route]);
   const justLoggedIn = useRef(false);
   if (phase === "out") justLoggedIn.current = true;
@@ -80,32 +80,6 @@ function SplashScreen() {
     <main className="door starting" aria-busy={!problem} aria-label={t.starting}>
       <Logo />
       {problem && <p role="alert">{`${problem} ${t.retrying}`}</p>}
-    </main>
-  );
-}
-
-/** The URL stays the same while logged out, so that its route opens after the log-in. */
-function AuthScreen({ route }: { route: Route }) {
-  const code = route.at === "invite" ? route.code : undefined;
-  const isForm = route.at === "login" || route.at === "register";
-  return (
-    <main className="door">
-      <Logo />
-      <div className="card">
-        {code && (
-          <Boundary of={code}>
-            <Invitation code={code} />
-          </Boundary>
-        )}
-        <AuthForm
-          key={isForm ? route.at : ""}
-          start={
-            route.at === "login" || !(code || route.at === "home" || route.at === "register") ? "login" : "register"
-          }
-          stay={!isForm}
-          {...(code ? { invite: code } : {})}
-        />
-      </div>
     </main>
   );
 }

@@ -18,6 +18,8 @@ syncViewportHeight();
 preventStrayDrops();
 client.notifications.setNavigate(navigate);
 client.notifications.setFormatter((text, guild) => excerpt(text, namesIn(guild)));
+// The forms load while the server is asked whether somebody is logged in.
+if (!client.hasLogin) import("./auth-screen").catch(console.warn);
 void mountFeatures();
 const root = document.getElementById("root");
 syncAppearance().then(() => root && createRoot(root).render(<App />));

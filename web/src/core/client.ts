@@ -32,6 +32,8 @@ export type MemberFilter = { users: readonly Id[] } | { query: string } | { onli
 /** The state and actions available to every feature. Made once, in core/start.ts, and imported from there as `client`. */
 export interface Client {
   readonly phase: Value<Phase>;
+  /** Whether this browser had a log-in stored when the page loaded. */
+  readonly hasLogin: boolean;
   readonly connection: Value<ConnectionStatus>;
   /** Whether READY has arrived. Until then the store holds the last visit's snapshot. */
   readonly isSynced: Value<boolean>;

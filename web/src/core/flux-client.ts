@@ -41,6 +41,7 @@ const loginKey = "flux.login";
 /** Joins the parts of core: what one of them tells goes to the others from here. */
 export class FluxClient implements Client {
   readonly phase = new Cell<Phase>("starting");
+  readonly hasLogin = readLogin() !== undefined;
   readonly isSynced = new Cell(false);
   readonly limits = new Cell<Limits>({ fileSize: 25 << 20, files: 10, text: defaultMessageLength });
   readonly hasStorage = new Cell(true);
