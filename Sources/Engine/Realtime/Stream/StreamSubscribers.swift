@@ -8,7 +8,7 @@ final class StreamSubscribers {
     var succession: (from: StreamPosition, start: StreamPosition)?
     private(set) var groups: [SubscriberGroup] = []
     /// Those that are not live yet.
-    var waiting: [Subscription] = []
+    var waiting = ObjectList<Subscription>()
     var byUser: [UserID: [Subscription]] = [:]
     /// Nil unless a session here watches channels of this guild's stream.
     var watchIndex: WatchIndex?

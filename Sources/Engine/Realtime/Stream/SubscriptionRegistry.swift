@@ -37,7 +37,7 @@ package final class SubscriptionRegistry {
         }
         own.remove(at: index)
         stream.byUser[user] = own.isEmpty ? nil : own
-        if subscription.group == nil { stream.waiting.removeAll { $0 === subscription } }
+        if subscription.group == nil { stream.waiting.remove(subscription) }
         stream.leaveGroup(subscription)
         if let guild = subscription.watched { watching.remove(guild, from: stream) }
         subscription.phase = .ended
@@ -262,22 +262,15 @@ package final class SubscriptionRegistry {
 
     /// Makes a subscription live once the loop has reached its position.
     private func settle(_ subscription: Subscription, in stream: StreamSubscribers) {
-        if goLiveIfReached(subscription, in: stream) { stream.waiting.removeAll { $0 === subscription } }
+        guard case .ahead(let position) = subscription.phase, stream.position >= position else { return }
+        subscription.phase = .live
+        stream.waiting.remove(subscription)
+        stream.joinGroup(subscription)
+        if let guild = subscription.watched { guild.index.add(guild) }
     }
 
     private func settleWaiting(in stream: StreamSubscribers) {
-        guard !stream.waiting.isEmpty else { return }
-        var hasSettled = false
-        for subscription in stream.waiting where goLiveIfReached(subscription, in: stream) { hasSettled = true }
-        if hasSettled { stream.waiting.removeAll { $0.group != nil } }
-    }
-
-    private func goLiveIfReached(_ subscription: Subscription, in stream: StreamSubscribers) -> Bool {
-        guard case .ahead(let position) = subscription.phase, stream.position >= position else { return false }
-        subscription.phase = .live
-        stream.joinGroup(subscription)
-        if let guild = subscription.watched { guild.index.add(guild) }
-        return true
+        for subscription in stream.waiting { settle(subscription, in: stream) }
     }
 
     /// One event to one subscription that stands outside the groups.

@@ -9,7 +9,7 @@ extension WatchRouter {
         lastDelivery += 1
         let watched = lastDelivery
         var readers = RunReaders(run)
-        for list in watchers[channel] ?? [] {
+        for list in watchers[channel] ?? ObjectList() {
             guard let guild = list.guilds[guildID], guild.isLive, let subscription = guild.subscription,
                 let version = readers.version(for: subscription)
             else { continue }

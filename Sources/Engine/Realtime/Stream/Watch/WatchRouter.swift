@@ -6,7 +6,7 @@ import FluxCore
 package final class WatchRouter {
     package let recounts = RecountQueue()
     /// The lists that name a channel, whether or not their sessions may view it. A list without guilds is not here.
-    private(set) var watchers: [ChannelID: [WatchList]] = [:]
+    private(set) var watchers: [ChannelID: ObjectList<WatchList>] = [:]
     /// Counts the deliveries, for `WatchedGuild.lastDelivery`.
     var lastDelivery: UInt64 = 0
     /// How many times an event was handed to a subscriber here.
@@ -141,13 +141,12 @@ package final class WatchRouter {
     }
 
     private func link(_ list: WatchList, to channels: [ChannelID]) {
-        for channel in channels { watchers[channel, default: []].append(list) }
+        for channel in channels { watchers[channel, default: ObjectList()].append(list) }
     }
 
     private func unlink(_ list: WatchList, from channels: [ChannelID]) {
         for channel in channels {
-            guard let position = watchers[channel]?.lastIndex(where: { $0 === list }) else { continue }
-            watchers[channel]?.remove(at: position)
+            watchers[channel]?.remove(list)
             if watchers[channel]?.isEmpty == true { watchers[channel] = nil }
         }
     }
