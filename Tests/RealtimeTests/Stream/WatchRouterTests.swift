@@ -59,9 +59,10 @@ import Testing
             ReadAck(channelID: channel, messageID: MessageID(id)), for: try #require(watcher.watchList))
     }
 
-    private func answer(_ batch: [RecountQueue.Question], _ count: Int, upTo seq: UInt64) {
+    private func answer(_ batch: [RecountQueue.Question], _ count: Int, upTo seq: UInt64, isSeen: Bool = true) {
         let head = LogHead(seq: Int64(seq), epoch: 1, lastMessageID: MessageID(seq))
-        _ = recounts.finish(batch, with: batch.map { _ in MentionCount(count: count, head: head) })
+        _ = recounts.finish(
+            batch, with: batch.map { _ in MentionCount(count: count, head: head) }, unseen: isSeen ? [] : [channel])
     }
 
     @Test func aMessageVisitsNobodyWhoKnowsThatItsChannelIsUnread() throws {
@@ -112,7 +113,7 @@ import Testing
         // Postgres is ahead, so the client counts message 4 twice.
         answer(recounts.take(), 2, upTo: 4)
         publish(.messageCreate, 4, mention)
-        _ = recounts.finish(recounts.take(), with: nil)
+        _ = recounts.finish(recounts.take(), with: nil, unseen: [])
         answer(recounts.take(), 2, upTo: 4)
         #expect(watcher.take() == ["mentionsUpdate 2", "messageCreate 4", "mentionsUpdate 2"])
         #expect(recounts.take().isEmpty && bystander.take() == ["channelUnread 1"])
@@ -129,6 +130,30 @@ import Testing
             StreamEvent(kind: .channelUpdate, body: [], audience: .nobody, control: .access([change])), of: key)
         answer(batch, 5, upTo: 2)
         #expect(batch.count == 1 && watcher.take() == ["channelDelete "])
+    }
+
+    @Test func aCountWaitsForTheEventsThatItIncludes() throws {
+        let watcher = try join(1)
+        publish(.messageDelete, 2, about: 1, Mentioned(everyone: true))
+        for _ in 1...1_000 { answer(recounts.take(), 5, upTo: 9, isSeen: false) }
+        #expect(watcher.take() == [])
+        answer(recounts.take(), 5, upTo: 9)
+        #expect(watcher.take() == ["mentionsUpdate 5"])
+    }
+
+    @Test func aRelayKnowsWhichHeadsItHasNotReached() {
+        func head(_ epoch: Epoch, _ seq: Int64) -> ChannelHead {
+            ChannelHead(channelID: channel, sequence: seq, epoch: epoch)
+        }
+        let start = StreamPosition(epoch: 2, number: 0)
+        let home = Relay(homeAt: start, at: 0)
+        #expect(home.hasSeen(head(2, 9)) && !home.hasSeen(head(3, 9)))
+
+        var relay = Relay(registeringAt: 0)
+        #expect(relay.hasSeen(head(0, 0)) && !relay.hasSeen(head(1, 1)))
+        let welcome = RelayWelcome(owner: NodeID(1), continuation: .begins(start, RelayView(heads: [head(2, 5)])))
+        _ = relay.welcomed(welcome, isHere: false)
+        #expect([head(1, 3), head(2, 5), head(2, 6), head(3, 4)].map(relay.hasSeen) == [true, true, false, false])
     }
 
     @Test func anOlderOwnersEventsAreReadOrRecountedForAll() throws {

@@ -1,3 +1,4 @@
+import FluxCore
 import FluxStore
 
 /// The shell around `RecountQueue`: one query at a time for each loop.
@@ -8,14 +9,38 @@ extension RealtimeLoop {
             let batch = registry.watching.recounts.take()
             guard !batch.isEmpty else { return }
             let finished = onThisLoop { [weak self] (answers: [MentionCount?]?) in
-                guard let self else { return }
-                recountMentions(in: registry.watching.recounts.finish(batch, with: answers))
+                self?.finishRecounts(batch, with: answers)
             }
             let (readStates, questions, logger) = (services.readStates, batch.map(\.question), services.logger)
             Task {
                 do { finished(try await readStates.count(questions)) } catch {
                     logger.warning("mentions could not be counted: \(error)")
                     finished(nil)
+                }
+            }
+        }
+    }
+
+    private func finishRecounts(_ batch: [RecountQueue.Question], with answers: [MentionCount?]?) {
+        findUnseen(RecountQueue.heads(of: batch, in: answers)) { loop, unseen in
+            loop.recountMentions(in: loop.registry.watching.recounts.finish(batch, with: answers, unseen: unseen))
+        }
+    }
+
+    /// Asks the guilds' relays which of these heads they have not reached. Calls back on this loop, behind the events up to the others.
+    private func findUnseen(
+        _ heads: [StreamKey: [ChannelHead]], _ completion: @escaping (RealtimeLoop, Set<ChannelID>) -> Void
+    ) {
+        guard !heads.isEmpty else { return completion(self, []) }
+        let (services, here) = (services, index)
+        let gathered = LoopConfined((remaining: heads.count, unseen: Set<ChannelID>(), completion: completion))
+        for (key, heads) in heads {
+            services.run(onLoopOf: key) { home in
+                let unseen = home.relays.unseen(heads, of: key)
+                services.run(on: here) { loop in
+                    gathered.value.unseen.formUnion(unseen)
+                    gathered.value.remaining -= 1
+                    if gathered.value.remaining == 0 { gathered.value.completion(loop, gathered.value.unseen) }
                 }
             }
         }

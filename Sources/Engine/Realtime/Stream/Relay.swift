@@ -146,6 +146,14 @@ package struct Relay {
         ring.events(after: position).map { Array($0) + held.filter { $0.position > position } }
     }
 
+    /// Whether the relay has passed on a channel's log up to a head that Postgres has, and so every change of access before it.
+    func hasSeen(_ head: ChannelHead) -> Bool {
+        // An owner on this node passes on what it commits, but a later one may exist.
+        if standing == .home { return head.epoch <= position?.epoch ?? 0 }
+        guard let seen = view.heads[head.channelID] else { return head.sequence == 0 }
+        return (head.epoch, head.sequence) <= (seen.epoch, seen.sequence)
+    }
+
     private mutating func take(_ event: StreamEvent) {
         position = event.position
         ring.append(event)

@@ -17,6 +17,8 @@ package final class RelayHub {
     private var relays: [StreamKey: Relay] = [:]
     /// The nodes that are, or were, sent something.
     private var audience: Set<NodeID> = []
+    /// The nodes that a relay may follow. Each frame without a lease calls `mistrust`, which must not look at all relays again.
+    private var followed: Set<NodeID> = []
     private var loopBatches: [[Entry]]
     private var peerBatches: [NodeID: [Entry]] = [:]
     /// Room for the next batches.
@@ -82,6 +84,12 @@ package final class RelayHub {
         guard hasApplied(key, position) else { return false }
         flush()
         return true
+    }
+
+    /// Returns the channels whose heads the relay has not reached. What it has reached is handed to the loops first.
+    package func unseen(_ heads: [ChannelHead], of key: StreamKey) -> [ChannelID] {
+        flush()
+        return heads.filter { relays[key]?.hasSeen($0) != true }.map(\.channelID)
     }
 
     /// Returns the relay's events after `position`, for a session that moved; nil if it does not reach back so far.
@@ -217,6 +225,7 @@ package final class RelayHub {
         guard relays[key]?.registration == registration, relays[key]?.standing == .registering,
             let result = relays[key]?.welcomed(welcome, isHere: welcome.owner == node)
         else { return }
+        followed.insert(welcome.owner)
         if result.isBroken { breakOff(key) }
         if let succession = result.succession { succeed(key, succession) }
         if !result.events.isEmpty, let loops = relays[key]?.loops {
@@ -264,6 +273,7 @@ package final class RelayHub {
 
     /// The link to a node was lost, or its lease had run out: what came from there may be incomplete.
     package func mistrust(_ peer: NodeID) {
+        guard followed.remove(peer) != nil else { return }
         for key in relays.compactMap({ $1.standing == .following(peer) ? $0 : nil }) { registerAgain(key) }
     }
 

@@ -50,6 +50,8 @@ final class ChatNode {
     var broken: BrokenSessions?
     /// Whether recounts of mentions are queued or in flight.
     var isRecounting = false
+    /// Where each channel's log stood when it was last recounted.
+    var recountedHeads: [ChannelID: ChannelHead] = [:]
 
     // Serving.
     var sessions: [SessionKey: ChatSession] = [:]

@@ -75,20 +75,34 @@ package final class RecountQueue {
         return batch
     }
 
+    /// The heads that a batch was counted at, by stream: one for each channel, as one query sees one moment.
+    package static func heads(of batch: [Question], in answers: [MentionCount?]?) -> [StreamKey: [ChannelHead]] {
+        var (heads, known): ([StreamKey: [ChannelHead]], Set<ChannelID>) = ([:], [])
+        for case (let asked, let answer?) in zip(batch, answers ?? []) {
+            let channel = asked.question.channelID
+            guard known.insert(channel).inserted else { continue }
+            heads[.guild(asked.guild.id), default: []].append(
+                ChannelHead(channelID: channel, sequence: answer.head.seq, epoch: answer.head.epoch))
+        }
+        return heads
+    }
+
     /// Dispatches the answers that hold, and queues those again that came too early.
-    /// - Parameter answers: in the order of the batch; nil if Postgres could not be asked.
+    /// - Parameters:
+    ///   - answers: in the order of the batch; nil if Postgres could not be asked.
+    ///   - unseen: the channels whose `heads` have not reached this loop (`RelayHub.unseen`). A loss of access may come before them (I7).
     /// - Returns: the milliseconds until the next `take`.
-    package func finish(_ batch: [Question], with answers: [MentionCount?]?) -> Int64 {
+    package func finish(_ batch: [Question], with answers: [MentionCount?]?, unseen: Set<ChannelID>) -> Int64 {
         var isWaiting = false
         for (position, asked) in batch.enumerated() {
             let (guild, channel) = (asked.guild, asked.question.channelID)
             guard guild.subscription != nil, let recount = guild.recounts[channel], recount.ticket == asked.ticket
             else { continue }
-            guard let answers, !guild.isBuffering,
+            guard let answers, !guild.isBuffering, !unseen.contains(channel),
                 answers[position].map({ $0.head.seq >= asked.neededSequence }) ?? true
             else {
                 guild.recounts[channel]?.ticket = 0
-                guild.recounts[channel]?.attempts += answers == nil ? 0 : 1
+                guild.recounts[channel]?.attempts += answers == nil || unseen.contains(channel) ? 0 : 1
                 queue.append((guild, channel))
                 isWaiting = true
                 continue

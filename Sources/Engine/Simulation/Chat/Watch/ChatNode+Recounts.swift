@@ -1,3 +1,4 @@
+import FluxCore
 import FluxRealtime
 import FluxStore
 
@@ -13,10 +14,13 @@ extension ChatNode {
                 batch.map(\.question).map($0.count)
             } _: { [self] in
                 var answers = $0
+                let heads = RecountQueue.heads(of: batch, in: answers)
                 if world.bug == .recountBeforeCommit {
                     for index in batch.indices { answers?[index]?.head.seq = .max }
                 }
-                recountMentions(in: registry.watching.recounts.finish(batch, with: answers))
+                let unseen = heads.flatMap { relays.unseen($0.value, of: $0.key) }
+                for head in heads.values.joined() { recountedHeads[head.channelID] = head }
+                recountMentions(in: registry.watching.recounts.finish(batch, with: answers, unseen: Set(unseen)))
             }
         }
     }

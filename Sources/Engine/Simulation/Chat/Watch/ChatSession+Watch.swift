@@ -72,19 +72,22 @@ extension ChatSession {
     }
 
     /// Says so if a CHANNEL_UNREAD or a MENTIONS_UPDATE tells of what happened in a channel after it was taken (I7).
-    ///
-    /// A node that is cut off from the guild's owner does not know of the loss, and may still answer a recount. That is a known limit.
     func checkBadgeMayBeSeen(_ event: StreamEvent) {
         guard event.kind == .channelUnread || event.kind == .mentionsUpdate, world.access.hasLost(userID),
             let body = try? JSON.parse(event.body), let channel = body["channel_id"]?.snowflakeValue,
             let taken = world.access.taken(channel, from: userID),
-            case .guild(let guild)? = world.places[channel], node.relays.hasApplied(guild.key, taken.position),
             let number = body["last_message_id"]?.snowflakeValue.flatMap({ world.ledger.creation(of: $0, in: channel) })
-                ?? world.messages.log(of: channel).entries.last?.decision,
+                ?? lastCounted(in: channel),
             world.ledger.decisions[number].epoch >= taken.position.epoch,
             world.ledger.times[number] > taken.acknowledgedAt
         else { return }
         world.auditor.violate(
             world.now, "I7: user \(userID) is told \(event.kind) of channel \(channel), as it is after it was taken")
+    }
+
+    /// The newest decision that the node's last recount of a channel has read.
+    private func lastCounted(in channel: ChannelID) -> Int? {
+        let head = node.recountedHeads[channel]?.sequence ?? 0
+        return world.messages.log(of: channel).entries.last { $0.sequence <= head && $0.decision != nil }?.decision
     }
 }
