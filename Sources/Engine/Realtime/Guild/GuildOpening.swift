@@ -10,6 +10,13 @@ struct GuildOpeningRequest: Equatable {
     var largeThreshold: Int
     var wantsPresences: Bool
     var hasLazyMembers = false
+    /// The guild's channels and threads in which the member has a read state.
+    var readChannels: [ChannelID] = []
+}
+
+extension WireVersion {
+    /// A guild's snapshot says which threads' read states a session may be shown.
+    fileprivate static let readThreads = WireVersion(rawValue: 8)
 }
 
 extension GuildOpeningRequest: WireCodable {
@@ -19,6 +26,7 @@ extension GuildOpeningRequest: WireCodable {
         writer.signed(largeThreshold)
         writer.bool(wantsPresences)
         if writer.version.rawValue >= 3 { writer.bool(hasLazyMembers) }
+        if writer.version >= .readThreads { writer.list(readChannels) }
     }
 
     init(from reader: inout WireReader) throws(WireError) {
@@ -26,6 +34,7 @@ extension GuildOpeningRequest: WireCodable {
             userID: try reader.value(), node: try reader.value(), largeThreshold: try reader.signed(),
             wantsPresences: try reader.bool())
         if reader.version.rawValue >= 3 { hasLazyMembers = try reader.bool() }
+        if reader.version >= .readThreads { readChannels = try reader.list() }
     }
 }
 
@@ -41,6 +50,11 @@ struct GuildOpening {
     var hasLazyMembers = false
     /// The member's roles; nil from an owner of wire version 6 or less.
     var roles: [RoleID]?
+    /// The threads among the request's `readChannels` that the member sees; none from an owner of wire version 7 or less.
+    var readThreads: Set<ChannelID> = []
+
+    /// Whether READY may show the member's read state of a channel or thread.
+    func showsReadState(of id: ChannelID) -> Bool { visibility.contains(id) || readThreads.contains(id) }
 }
 
 extension GuildOpening: WireCodable {
@@ -51,6 +65,7 @@ extension GuildOpening: WireCodable {
         writer.value(mentions)
         if writer.version.rawValue >= 3 { writer.bool(hasLazyMembers) }
         if writer.version >= .watch { writer.list(roles ?? []) }
+        if writer.version >= .readThreads { writer.list(Array(readThreads)) }
     }
 
     init(from reader: inout WireReader) throws(WireError) {
@@ -60,6 +75,7 @@ extension GuildOpening: WireCodable {
         if !reader.isAtEnd { mentions = try reader.value() }
         if reader.version.rawValue >= 3 { hasLazyMembers = try reader.bool() }
         if reader.version >= .watch { roles = try reader.list() }
+        if reader.version >= .readThreads { readThreads = Set(try reader.list(of: ChannelID.self)) }
     }
 }
 

@@ -17,6 +17,9 @@ extension GuildState {
             mentions: mentions(for: request.userID, in: visibility, at: now))
         answer.hasLazyMembers = isLazy
         answer.roles = members[request.userID]?.member.roles
+        for id in request.readChannels {
+            if let thread = threads[id], sees(request.userID, thread) { answer.readThreads.insert(id) }
+        }
         return answer
     }
 

@@ -57,7 +57,7 @@ extension Session {
             opening.readStates = { ready.readStates }
             // A new owner does not name a channel whose last mention was deleted.
             for state in ready.isFresh ? [:] : ready.readStates
-            where state.value.mentionCount > 0 && guild.visibility.contains(state.key) {
+            where state.value.mentionCount > 0 && guild.showsReadState(of: state.key) {
                 opening.recounts.append(.start(of: state.key))
             }
         }

@@ -93,7 +93,7 @@ distributed actor SessionActor: KeyedActor {
             guard session.phase == .opening else { return loop.users.sessionEnded(session, watching: []) }
             let guildIDs = opening.guildIDs.filter(session.serves)
             for id in guildIDs { session.subscribe(to: .guild(id)) }
-            let guilds = await openGuilds(guildIDs)
+            let guilds = await openGuilds(guildIDs, readStates: opening.readStates)
             let countedUpTo = await completeReadStates(of: &opening, guilds)
             guard session.phase == .opening else {
                 for guild in guilds where guild.answer.opening != nil {
@@ -191,21 +191,26 @@ distributed actor SessionActor: KeyedActor {
             hasLazyMembers: session.request.hasLazyMembers)
     }
 
-    private func openGuilds(_ ids: [GuildID]) async -> [(id: GuildID, answer: Answer)] {
-        let (request, loop) = (guildRequest, loop)
+    private func openGuilds(_ ids: [GuildID], readStates: [ReadStateSpan]) async -> [(id: GuildID, answer: Answer)] {
+        let (common, loop, read) = (guildRequest, loop, Dictionary(grouping: readStates, by: \.guildID))
+        let request = { @Sendable (id: GuildID) in
+            var request = common
+            request.readChannels = read[id]?.map(\.channelID) ?? []
+            return request
+        }
         // A task group would cost a trip through another thread.
-        if ids.count == 1 { return [(ids[0], await Self.ask(ids[0], request: request, on: loop))] }
+        if ids.count == 1 { return [(ids[0], await Self.ask(ids[0], request: request(ids[0]), on: loop))] }
         var answers: [GuildID: Answer] = [:]
         await withTaskGroup(of: (GuildID, Answer).self) { group in
             var remaining = ids.makeIterator()
             for _ in 0..<Self.concurrentGuilds {
                 guard let id = remaining.next() else { break }
-                group.addTask { (id, await Self.ask(id, request: request, on: loop)) }
+                group.addTask { (id, await Self.ask(id, request: request(id), on: loop)) }
             }
             for await (id, answer) in group {
                 answers[id] = answer
                 if let next = remaining.next() {
-                    group.addTask { (next, await Self.ask(next, request: request, on: loop)) }
+                    group.addTask { (next, await Self.ask(next, request: request(next), on: loop)) }
                 }
             }
         }
@@ -221,7 +226,7 @@ distributed actor SessionActor: KeyedActor {
         { return .refused } catch { return .notNow }
     }
 
-    /// Leaves out the channels that the user may not view, where no badge could be cleared, and adds those that they have never opened
+    /// Leaves out the channels and threads that the user may not view, where no badge could be cleared, and adds those that they have never opened
     /// and are mentioned in.
     /// - Returns: the id up to which those counts may include messages that are newer than the guilds' snapshots; nil if
     ///   Postgres could not be asked.
@@ -247,7 +252,7 @@ distributed actor SessionActor: KeyedActor {
             }
         }
         let isHidden = { (span: ReadStateSpan) in
-            span.guildID.flatMap { openings[$0] }.map { !$0.visibility.contains(span.channelID) } ?? false
+            span.guildID.flatMap { openings[$0] }.map { !$0.showsReadState(of: span.channelID) } ?? false
         }
         guard !counts.isEmpty || opening.readStates.contains(where: isHidden) else { return countedUpTo }
         opening.sections[index].json = opening.readStates.select(

@@ -148,6 +148,29 @@ def test_a_thread_is_watched_by_its_own_id(club):
         assert news(club, session, thread) == [("TYPING_START", None), ("MESSAGE_CREATE", message)]
 
 
+def test_ready_has_the_read_states_of_the_threads_in_view(club):
+    owner, member, closed = club.owner, club.member, make_channel(club)
+    session, threads, marks = member.connect(watch=[]), {}, {}
+    for name, parent, kind in [("open", club.channel, 11), ("archived", club.channel, 11), ("private", club.channel, 12),
+                               ("removed", club.channel, 12), ("hidden", closed, 11)]:
+        thread = threads[name] = owner.post(f"/channels/{parent}/threads", {"name": name, "type": kind})["id"]
+        owner.put(f"/channels/{thread}/thread-members/{member.id}")
+        marks[name] = ack(member, session, thread, owner.send(thread, "read")["id"])
+        owner.send(thread, f"<@{member.id}>")
+    owner.patch(f"/channels/{threads['archived']}", {"archived": True})
+    owner.delete(f"/channels/{threads['removed']}/thread-members/{member.id}")
+    owner.put(f"/channels/{closed}/permissions/{member.id}", {"type": 1, "deny": VIEW})
+
+    def shown(**options):
+        entries = {entry["id"]: entry for entry in member.connect(**options).ready["read_state"]["entries"]}
+        return {name: (entries[thread]["last_message_id"], entries[thread]["mention_count"])
+                for name, thread in threads.items() if thread in entries}
+
+    expected = {name: (marks[name], 1) for name in ("open", "archived", "private")}
+    until(lambda: shown(watch=[]) == expected)
+    assert shown() == expected
+
+
 @pytest.mark.parametrize("loss", ["overwrite", "thread", "kick"])
 def test_nothing_follows_a_loss_of_access(club, loss):
     owner, member, channel = club.owner, club.member, club.channel
