@@ -59,10 +59,10 @@ import Testing
             ReadAck(channelID: channel, messageID: MessageID(id)), for: try #require(watcher.watchList))
     }
 
-    private func answer(_ batch: [RecountQueue.Question], _ count: Int, upTo seq: UInt64, isSeen: Bool = true) {
+    private func answer(_ batch: [RecountQueue.Question], _ count: Int, upTo seq: UInt64, relayed: Int64? = 0) {
         let head = LogHead(seq: Int64(seq), epoch: 1, lastMessageID: MessageID(seq))
-        _ = recounts.finish(
-            batch, with: batch.map { _ in MentionCount(count: count, head: head) }, unseen: isSeen ? [] : [channel])
+        let heads = relayed.map { [ChannelHead(channelID: channel, sequence: max($0, head.seq), epoch: 1)] } ?? []
+        _ = recounts.finish(batch, with: batch.map { _ in MentionCount(count: count, head: head) }, relayed: heads)
     }
 
     @Test func aMessageVisitsNobodyWhoKnowsThatItsChannelIsUnread() throws {
@@ -113,7 +113,7 @@ import Testing
         // Postgres is ahead, so the client counts message 4 twice.
         answer(recounts.take(), 2, upTo: 4)
         publish(.messageCreate, 4, mention)
-        _ = recounts.finish(recounts.take(), with: nil, unseen: [])
+        _ = recounts.finish(recounts.take(), with: nil, relayed: [])
         answer(recounts.take(), 2, upTo: 4)
         #expect(watcher.take() == ["mentionsUpdate 2", "messageCreate 4", "mentionsUpdate 2"])
         #expect(recounts.take().isEmpty && bystander.take() == ["channelUnread 1"])
@@ -135,25 +135,37 @@ import Testing
     @Test func aCountWaitsForTheEventsThatItIncludes() throws {
         let watcher = try join(1)
         publish(.messageDelete, 2, about: 1, Mentioned(everyone: true))
-        for _ in 1...1_000 { answer(recounts.take(), 5, upTo: 9, isSeen: false) }
+        for _ in 1...1_000 { answer(recounts.take(), 5, upTo: 9, relayed: nil) }
         #expect(watcher.take() == [])
         answer(recounts.take(), 5, upTo: 9)
         #expect(watcher.take() == ["mentionsUpdate 5"])
     }
 
-    @Test func aRelayKnowsWhichHeadsItHasNotReached() {
+    @Test func anAckAfterAMoveWaitsForWhatTheSessionGotElsewhere() throws {
+        let watcher = try join(1)
+        try ack(2, watcher)
+        answer(recounts.take(), 0, upTo: 2, relayed: 3)
+        #expect(watcher.take() == [])
+        // The channel goes on, and the recount does not chase it.
+        answer(recounts.take(), 1, upTo: 3, relayed: 4)
+        #expect(watcher.take() == ["channelUnread 3", "mentionsUpdate 1"])
+    }
+
+    @Test func aRelayKnowsWhichHeadsItHasNotReached() throws {
         func head(_ epoch: Epoch, _ seq: Int64) -> ChannelHead {
             ChannelHead(channelID: channel, sequence: seq, epoch: epoch)
         }
         let start = StreamPosition(epoch: 2, number: 0)
         let home = Relay(homeAt: start, at: 0)
-        #expect(home.hasSeen(head(2, 9)) && !home.hasSeen(head(3, 9)))
+        #expect(home.head(reaching: head(2, 9)) == head(2, 9) && home.head(reaching: head(3, 9)) == nil)
 
         var relay = Relay(registeringAt: 0)
-        #expect(relay.hasSeen(head(0, 0)) && !relay.hasSeen(head(1, 1)))
-        let welcome = RelayWelcome(owner: NodeID(1), continuation: .begins(start, RelayView(heads: [head(2, 5)])))
+        #expect(relay.head(reaching: head(0, 0)) != nil && relay.head(reaching: head(1, 1)) == nil)
+        let owner = try #require(NodeID(rawValue: 1))
+        let welcome = RelayWelcome(owner: owner, continuation: .begins(start, RelayView(heads: [head(2, 5)])))
         _ = relay.welcomed(welcome, isHere: false)
-        #expect([head(1, 3), head(2, 5), head(2, 6), head(3, 4)].map(relay.hasSeen) == [true, true, false, false])
+        let reached = [head(1, 3), head(2, 5), head(2, 6), head(3, 4)].map(relay.head(reaching:))
+        #expect(reached == [head(2, 5), head(2, 5), nil, nil])
     }
 
     @Test func anOlderOwnersEventsAreReadOrRecountedForAll() throws {

@@ -287,7 +287,8 @@ distributed actor GuildActor: KeyedActor {
     /// A member's session asks for the guild. Its events are wanted from here on; the answer says as of where it is.
     distributed func open(_ request: GuildOpeningRequest) throws -> GuildOpening {
         let position = home.publisher.position
-        guard let opening = home.state?.opening(request, at: position) else { throw APIError.unknownGuild }
+        guard var opening = home.state?.opening(request, at: position) else { throw APIError.unknownGuild }
+        opening.mentions.isOwnerNew = loop.now < home.presenceBacklog.beganAt + WatchOpening.freshness
         home.watch(request.userID, on: request.node)
         if request.wantsPresences, !opening.hasLazyMembers { home.presenceBacklog.isHeard = true }
         return opening

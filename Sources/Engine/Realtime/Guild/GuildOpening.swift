@@ -15,7 +15,7 @@ struct GuildOpeningRequest: Equatable {
 }
 
 extension WireVersion {
-    /// A guild's snapshot says which threads' read states a session may be shown.
+    /// A guild's snapshot says which threads' read states a session may be shown, and whether its owner is new.
     fileprivate static let readThreads = WireVersion(rawValue: 8)
 }
 
@@ -86,6 +86,8 @@ package struct GuildMentions: Equatable {
     package var channels: [ChannelID] = []
     /// The heads of those in which the member's count may have changed lately; nil from an owner of wire version 6 or less.
     package var recent: [ChannelHead]?
+    /// Whether the owner began less than `WatchOpening.freshness` ago. `recent` then lacks the deletions under the one before.
+    package var isOwnerNew = false
 }
 
 extension GuildMentions: WireCodable {
@@ -94,6 +96,7 @@ extension GuildMentions: WireCodable {
             writer.value(since)
             writer.list(channels)
             if writer.version >= .watch { writer.list(recent ?? []) }
+            if writer.version >= .readThreads { writer.bool(isOwnerNew) }
         }
     }
 
@@ -101,7 +104,8 @@ extension GuildMentions: WireCodable {
         self = try reader.record { fields throws(WireError) in
             GuildMentions(
                 since: try fields.value(), channels: try fields.list(),
-                recent: fields.version >= .watch ? try fields.list(of: ChannelHead.self) : nil)
+                recent: fields.version >= .watch ? try fields.list(of: ChannelHead.self) : nil,
+                isOwnerNew: fields.version >= .readThreads ? try fields.bool() : false)
         }
     }
 }

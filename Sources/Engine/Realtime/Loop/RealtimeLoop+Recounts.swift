@@ -22,25 +22,25 @@ extension RealtimeLoop {
     }
 
     private func finishRecounts(_ batch: [RecountQueue.Question], with answers: [MentionCount?]?) {
-        findUnseen(RecountQueue.heads(of: batch, in: answers)) { loop, unseen in
-            loop.recountMentions(in: loop.registry.watching.recounts.finish(batch, with: answers, unseen: unseen))
+        askRelays(RecountQueue.heads(of: batch, in: answers)) { loop, relayed in
+            loop.recountMentions(in: loop.registry.watching.recounts.finish(batch, with: answers, relayed: relayed))
         }
     }
 
-    /// Asks the guilds' relays which of these heads they have not reached. Calls back on this loop, behind the events up to the others.
-    private func findUnseen(
-        _ heads: [StreamKey: [ChannelHead]], _ completion: @escaping (RealtimeLoop, Set<ChannelID>) -> Void
+    /// Asks the guilds' relays how far they are. Calls back on this loop, behind the events that they have passed on.
+    private func askRelays(
+        _ heads: [StreamKey: [ChannelHead]], _ completion: @escaping (RealtimeLoop, [ChannelHead]) -> Void
     ) {
         guard !heads.isEmpty else { return completion(self, []) }
         let (services, here) = (services, index)
-        let gathered = LoopConfined((remaining: heads.count, unseen: Set<ChannelID>(), completion: completion))
+        let gathered = LoopConfined((remaining: heads.count, relayed: [ChannelHead](), completion: completion))
         for (key, heads) in heads {
             services.run(onLoopOf: key) { home in
-                let unseen = home.relays.unseen(heads, of: key)
+                let relayed = home.relays.heads(reaching: heads, of: key)
                 services.run(on: here) { loop in
-                    gathered.value.unseen.formUnion(unseen)
+                    gathered.value.relayed += relayed
                     gathered.value.remaining -= 1
-                    if gathered.value.remaining == 0 { gathered.value.completion(loop, gathered.value.unseen) }
+                    if gathered.value.remaining == 0 { gathered.value.completion(loop, gathered.value.relayed) }
                 }
             }
         }

@@ -56,7 +56,7 @@ extension Session {
             opening.countedUpTo = ready.countedUpTo
             opening.readStates = { ready.readStates }
             // A new owner does not name a channel whose last mention was deleted.
-            for state in ready.isFresh ? [:] : ready.readStates
+            for state in ready.isFresh && !guild.mentions.isOwnerNew ? [:] : ready.readStates
             where state.value.mentionCount > 0 && guild.showsReadState(of: state.key) {
                 opening.recounts.append(.start(of: state.key))
             }

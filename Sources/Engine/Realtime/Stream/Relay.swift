@@ -146,12 +146,12 @@ package struct Relay {
         ring.events(after: position).map { Array($0) + held.filter { $0.position > position } }
     }
 
-    /// Whether the relay has passed on a channel's log up to a head that Postgres has, and so every change of access before it.
-    func hasSeen(_ head: ChannelHead) -> Bool {
-        // An owner on this node passes on what it commits, but a later one may exist.
-        if standing == .home { return head.epoch <= position?.epoch ?? 0 }
-        guard let seen = view.heads[head.channelID] else { return head.sequence == 0 }
-        return (head.epoch, head.sequence) <= (seen.epoch, seen.sequence)
+    /// How far the relay has passed on a channel's log; nil if not yet up to the head that Postgres has.
+    func head(reaching stored: ChannelHead) -> ChannelHead? {
+        let seen = view.heads[stored.channelID] ?? .start(of: stored.channelID)
+        if !seen.isBehind(stored) { return seen }
+        // An owner on this node has passed on what it has committed, but a later one may exist.
+        return standing == .home && stored.epoch <= position?.epoch ?? 0 ? stored : nil
     }
 
     private mutating func take(_ event: StreamEvent) {

@@ -86,10 +86,10 @@ package final class RelayHub {
         return true
     }
 
-    /// Returns the channels whose heads the relay has not reached. What it has reached is handed to the loops first.
-    package func unseen(_ heads: [ChannelHead], of key: StreamKey) -> [ChannelID] {
+    /// The relay's heads of the channels in which it has reached those of Postgres. The events up to them are handed to the loops first.
+    package func heads(reaching stored: [ChannelHead], of key: StreamKey) -> [ChannelHead] {
         flush()
-        return heads.filter { relays[key]?.hasSeen($0) != true }.map(\.channelID)
+        return stored.compactMap { relays[key]?.head(reaching: $0) }
     }
 
     /// Returns the relay's events after `position`, for a session that moved; nil if it does not reach back so far.

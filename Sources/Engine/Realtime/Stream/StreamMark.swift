@@ -20,4 +20,6 @@ public struct ChannelHead: Sendable, Equatable {
         self.sequence = sequence
         self.epoch = epoch
     }
+
+    func isBehind(_ other: ChannelHead) -> Bool { (epoch, sequence) < (other.epoch, other.sequence) }
 }

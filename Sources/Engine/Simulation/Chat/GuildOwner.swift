@@ -9,6 +9,7 @@ final class GuildOwner: ChannelHome {
     let guild: ChatGuild
     let node: ChatNode
     let epoch: Epoch
+    let beganAt: UInt64
     @exclusivity(unchecked) var publisher: StreamPublisher
     let succession: StreamSuccession
     /// Who may do what, and where each channel stands.
@@ -31,6 +32,7 @@ final class GuildOwner: ChannelHome {
         self.guild = guild
         self.node = node
         self.epoch = epoch
+        beganAt = node.now
         state = GuildState(stored.guild, invites: stored.invites, bans: [])
         version = stored.guild.version
         publisher = StreamPublisher(key: guild.key, epoch: epoch, at: node.now)

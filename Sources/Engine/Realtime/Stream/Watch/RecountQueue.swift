@@ -12,7 +12,19 @@ struct Recount {
     var checksUnread: Bool
     /// Names the question in flight; 0 while it is queued.
     var ticket: UInt64 = 0
+    /// How many answers were compared with `needed`.
     var attempts = 0
+
+    /// After so many attempts a lagging answer is taken: by then the change is committed or withdrawn.
+    private static let maximumAttempts = 600
+
+    /// Whether Postgres had come far enough. - Parameter epoch: as in `RecountQueue.Question`.
+    mutating func isMet(by answer: MentionCount, relayed: ChannelHead, in epoch: Epoch) -> Bool {
+        // The session may have got events elsewhere that this loop never saw. The relay has seen them all.
+        if attempts == 0, checksUnread || needed.sequence == 0, needed.isBehind(relayed) { needed = relayed }
+        defer { attempts += 1 }
+        return answer.head.seq >= needed.sequence || needed.epoch < epoch || attempts >= Self.maximumAttempts
+    }
 }
 
 /// One loop's recounts of mentions (protocol 10.7). It decides what to ask and which answers hold; its owner asks Postgres.
@@ -24,14 +36,13 @@ package final class RecountQueue {
     package static let batchSize = 256
     /// How long the first question waits for the commit, and a repeated one for the next attempt, in milliseconds.
     package static let delay: Int64 = 100
-    /// After so many attempts a lagging answer is taken: by then the change is committed or withdrawn.
-    private static let maximumAttempts = 600
 
     package struct Question {
         package let question: MentionQuestion
         fileprivate let guild: WatchedGuild
         fileprivate let ticket: UInt64
-        fileprivate let neededSequence: SequenceNumber
+        /// The stream's epoch before Postgres was asked. What an earlier owner had not committed by then, it never will (I1).
+        fileprivate let epoch: Epoch
     }
 
     /// Called when the queue was idle and has work. Call `take` after `delay`, and again after each `finish`, until it gives nothing.
@@ -43,9 +54,7 @@ package final class RecountQueue {
     /// Queues a recount, in place of the one that is queued or in flight.
     func request(_ needed: ChannelHead, for guild: WatchedGuild, shown: Int? = nil, checksUnread: Bool = false) {
         let former = guild.recounts[needed.channelID]
-        let later = former.map {
-            ($0.needed.epoch, $0.needed.sequence) > (needed.epoch, needed.sequence) ? $0.needed : needed
-        }
+        let later = former.map { needed.isBehind($0.needed) ? $0.needed : needed }
         guild.recounts[needed.channelID] = Recount(
             needed: later ?? needed, shown: shown, checksUnread: checksUnread || former?.checksUnread == true)
         guard former?.ticket != 0 else { return }
@@ -61,15 +70,12 @@ package final class RecountQueue {
             else { continue }
             lastTicket += 1
             guild.recounts[channel]?.ticket = lastTicket
-            // What an earlier owner has not committed by now, it never will (I1).
-            let isFinal = recount.needed.epoch < guild.index.stream.position.epoch
             batch.append(
                 Question(
                     question: MentionQuestion(
                         userID: subscription.subscriber.userID, channelID: channel, readUpTo: guild.list.marks[channel],
                         joinedAt: guild.joinedAt),
-                    guild: guild, ticket: lastTicket,
-                    neededSequence: isFinal || recount.attempts >= Self.maximumAttempts ? 0 : recount.needed.sequence))
+                    guild: guild, ticket: lastTicket, epoch: guild.index.stream.position.epoch))
         }
         if batch.isEmpty { (isIdle, queue) = (true, []) }
         return batch
@@ -90,26 +96,29 @@ package final class RecountQueue {
     /// Dispatches the answers that hold, and queues those again that came too early.
     /// - Parameters:
     ///   - answers: in the order of the batch; nil if Postgres could not be asked.
-    ///   - unseen: the channels whose `heads` have not reached this loop (`RelayHub.unseen`). A loss of access may come before them (I7).
+    ///   - relayed: from `RelayHub.heads(reaching:of:)`. A channel that is missing waits: a loss of access may be on its way (I7).
     /// - Returns: the milliseconds until the next `take`.
-    package func finish(_ batch: [Question], with answers: [MentionCount?]?, unseen: Set<ChannelID>) -> Int64 {
+    package func finish(_ batch: [Question], with answers: [MentionCount?]?, relayed: [ChannelHead]) -> Int64 {
+        let relayed = Dictionary(relayed.map { ($0.channelID, $0) }) { first, _ in first }
         var isWaiting = false
         for (position, asked) in batch.enumerated() {
             let (guild, channel) = (asked.guild, asked.question.channelID)
-            guard guild.subscription != nil, let recount = guild.recounts[channel], recount.ticket == asked.ticket
+            guard guild.subscription != nil, var recount = guild.recounts[channel], recount.ticket == asked.ticket
             else { continue }
-            guard let answers, !guild.isBuffering, !unseen.contains(channel),
-                answers[position].map({ $0.head.seq >= asked.neededSequence }) ?? true
-            else {
-                guild.recounts[channel]?.ticket = 0
-                guild.recounts[channel]?.attempts += answers == nil || unseen.contains(channel) ? 0 : 1
+            var holds = answers != nil && !guild.isBuffering
+            if holds, let answer = answers?[position] {
+                holds = relayed[channel].map { recount.isMet(by: answer, relayed: $0, in: asked.epoch) } ?? false
+            }
+            guard holds else {
+                recount.ticket = 0
+                guild.recounts[channel] = recount
                 queue.append((guild, channel))
                 isWaiting = true
                 continue
             }
             guild.recounts[channel] = nil
             if guild.recounts.isEmpty { guild.recounts = [:] }
-            if let answer = answers[position] { tell(guild, answer, to: recount) }
+            if let answer = answers?[position] { tell(guild, answer, to: recount) }
         }
         if answers == nil { return 10 * Self.delay }
         // A long queue leaves Postgres a pause for other work.

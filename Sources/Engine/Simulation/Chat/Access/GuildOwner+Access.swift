@@ -35,12 +35,14 @@ extension GuildOwner {
     func open(_ userID: UserID, on peer: NodeID) -> Opening {
         guard let visibility = state.visibility(of: userID) else { return .refused }
         watch(userID, on: peer)
+        var mentions = state.mentions(for: userID, in: visibility, at: moment)
+        mentions.isOwnerNew = node.now < beganAt + WatchOpening.freshness
         return .opened(
             GuildSnapshot(
                 position: publisher.position, visibility: visibility,
                 heads: Dictionary(uniqueKeysWithValues: state.heads.map { ($0.channelID, $0) }),
                 newestMessages: newestMessages, roles: roles[userID] ?? [],
-                mentions: state.mentions(for: userID, in: visibility, at: moment)))
+                mentions: mentions))
     }
 
     func watch(_ userID: UserID, on peer: NodeID) { watchers.begin(userID, on: peer, at: publisher.position) }

@@ -18,9 +18,9 @@ extension ChatNode {
                 if world.bug == .recountBeforeCommit {
                     for index in batch.indices { answers?[index]?.head.seq = .max }
                 }
-                let unseen = heads.flatMap { relays.unseen($0.value, of: $0.key) }
+                let relayed = heads.flatMap { relays.heads(reaching: $0.value, of: $0.key) }
                 for head in heads.values.joined() { recountedHeads[head.channelID] = head }
-                recountMentions(in: registry.watching.recounts.finish(batch, with: answers, unseen: Set(unseen)))
+                recountMentions(in: registry.watching.recounts.finish(batch, with: answers, relayed: relayed))
             }
         }
     }

@@ -56,7 +56,9 @@ extension ChatSession {
             opening.countedUpTo = ready.countedUpTo
             opening.readStates = { ready.user.readStates }
             for (channel, state) in ready.user.readStates.sorted(by: { $0.key < $1.key })
-            where !ready.isFresh && state.mentionCount > 0 && guild.visibility.contains(channel) {
+            where (!ready.isFresh || guild.mentions.isOwnerNew) && state.mentionCount > 0
+                && guild.visibility.contains(channel)
+            {
                 opening.recounts.append(ChannelHead(channelID: channel, sequence: 0, epoch: 0))
             }
         }
