@@ -76,12 +76,24 @@ def community_screens(nia, greta, node: Node) -> Screens:
         page.keyboard.press("Enter")
         page.get_by_role("list", name="Results").wait_for()
 
+    def forum(*buttons: str, post: bool = False) -> Callable[[], None]:
+        def show() -> None:
+            found = next(one["id"] for one in call("GET", f"/guilds/{guild}/channels") if one["type"] == 15)
+            if post:
+                found = call("GET", f"/channels/{found}/threads/search?answered=true")["threads"][0]["id"]
+            at(f"{club}/{found}", *buttons)()
+
+        return show
+
     menu = "Community menu"
     return {
         "poll-and-components": at("plans"),
         "new-poll": at("plans", "Create poll"),
         "thread": at("Ropes"),
         "threads": at("plans", "Threads"),
+        "forum": forum(),
+        "new-post": forum("New post"),
+        "post": forum(post=True),
         "search": search,
         "commands": commands,
         "guild-profile": at(club, menu, "Edit community profile"),

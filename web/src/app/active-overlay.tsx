@@ -1,10 +1,11 @@
-import { isThread } from "../core/model/types";
+import { isPost, isThread } from "../core/model/types";
 import { hideOverlay, type Overlay, overlay } from "../core/overlays";
 import { client } from "../core/start";
 import { ChannelMenu } from "../features/channels/menu";
 import { NewChannel } from "../features/channels/new-channel";
 import { Topic } from "../features/channels/topic";
 import { ConversationMenu } from "../features/direct/menu";
+import { PostMenu } from "../features/forums/post-menu";
 import { FolderChoice, FolderMenu } from "../features/guilds/folder-menu";
 import { GuildMenu } from "../features/guilds/menu";
 import { NewGuild } from "../features/guilds/new-guild";
@@ -30,6 +31,7 @@ export function ActiveOverlay() {
     case "folder-choice":
       return <FolderChoice {...active} onClose={hideOverlay} />;
     case "channel-menu":
+      if (isPost(client.store.channels.peek(active.id))) return <PostMenu {...active} onClose={hideOverlay} />;
       if (isThread(client.store.channels.peek(active.id))) return <ThreadMenu {...active} onClose={hideOverlay} />;
       return <ChannelMenu {...active} onClose={hideOverlay} />;
     case "conversation-menu":

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { useEffect } from "react";
 import { appStrings } from "strings/app";
 import { railStrings } from "strings/rail";
-import { type Channel, ChannelType, type Id } from "../core/model/types";
+import { type Channel, ChannelType, type Id, isForum, isPost } from "../core/model/types";
 import { showOverlay } from "../core/overlays";
 import { markFirstPaint } from "../core/page/first-paint";
 import { routePath } from "../core/routes";
@@ -26,6 +26,8 @@ import { backRoute } from "./last-visited";
 const DirectTitle = lazy(() => import("./lazy").then((module) => module.DirectTitle));
 const FindThread = lazy(() => import("./lazy").then((module) => module.FindThread));
 const ThreadNote = lazy(() => import("./lazy").then((module) => module.ThreadNote));
+const Forum = lazy(() => import("../features/forums/forum").then((module) => module.Forum));
+const PostBar = lazy(() => import("./lazy").then((module) => module.PostBar));
 const GettingStarted = lazy(() => import("./lazy").then((module) => module.GettingStarted));
 const InviteLink = lazy(() => import("./lazy").then((module) => module.InviteLink));
 
@@ -63,7 +65,7 @@ export function ChannelPage({ guild, channel: id, message, members }: ChannelPag
           </Boundary>
         )}
         <Slot name="header" props={{ channel: id, guild: channel.guild_id }} />
-        <PinsButton channel={id} />
+        {!isForum(channel) && <PinsButton channel={id} />}
         {members && (
           <IconButton
             icon="members"
@@ -86,7 +88,18 @@ export function ChannelPage({ guild, channel: id, message, members }: ChannelPag
       </header>
       <Banners />
       <Slot name="room" props={{ channel }} />
-      <ChannelView channel={id} message={message} beginning={<EmptyChannel channel={channel} />} />
+      {isPost(channel) && (
+        <Boundary fallback={<div className="post-bar" />}>
+          <PostBar post={channel} />
+        </Boundary>
+      )}
+      {isForum(channel) ? (
+        <Boundary fallback={<div className="page-waits" aria-busy="true" />}>
+          <Forum key={id} forum={channel} />
+        </Boundary>
+      ) : (
+        <ChannelView channel={id} message={message} beginning={<EmptyChannel channel={channel} />} />
+      )}
     </>
   );
 }

@@ -4,6 +4,7 @@
  */
 export { DirectList } from "../features/direct/list";
 export { DirectTitle } from "../features/direct/title";
+export { PostBar } from "../features/forums/post-bar";
 export { Friends } from "../features/friends/friends";
 export { Invitation } from "../features/invites/invitation";
 export { InviteLink } from "../features/invites/invite-link";

@@ -2,10 +2,11 @@ import { useEffect, useRef } from "react";
 import { appStrings } from "strings/app";
 import { threadStrings } from "strings/thread";
 import { activeChannel } from "../core/active-channel";
-import type { Channel, Id } from "../core/model/types";
+import { type Channel, type Id, isPost } from "../core/model/types";
 import { channelPath } from "../core/routes";
 import { client } from "../core/start";
 import { iconOf } from "../features/channels/kind";
+import { PostBar } from "../features/forums/post-bar";
 import { ChannelView } from "../features/messages/channel-view";
 import { PinsButton } from "../features/pins/pins-button";
 import { ThreadMenuButton } from "../features/threads/menu-button";
@@ -38,6 +39,7 @@ export function ThreadPanel({ guild, channel, id }: { guild: Id; channel: Id; id
           <Icon name="close" />
         </Link>
       </header>
+      {thread && isPost(thread) && <PostBar post={thread} />}
       {thread ? (
         <ChannelView channel={id} />
       ) : (
@@ -54,14 +56,15 @@ export function ThreadPanel({ guild, channel, id }: { guild: Id; channel: Id; id
 
 function ThreadTitle({ thread }: { thread: Channel }) {
   const t = useStrings(threadStrings);
+  const state = isPost(thread) ? undefined : thread.thread_metadata;
   return (
     <>
       <Icon name={iconOf(thread)} />
       <h2 dir="auto" tabIndex={-1}>
         {thread.name}
       </h2>
-      {thread.thread_metadata?.archived && <span className="tag">{t.archived}</span>}
-      {thread.thread_metadata?.locked && <span className="tag">{t.locked}</span>}
+      {state?.archived && <span className="tag">{t.archived}</span>}
+      {state?.locked && <span className="tag">{t.locked}</span>}
       <ThreadMenuButton channel={thread.id} />
       <PinsButton channel={thread.id} />
       <Link className="tool" to={channelPath(thread)} {...tooltip(t.fullView)}>

@@ -1,4 +1,5 @@
 import type { Api } from "./api/api";
+import type { Upload } from "./api/upload";
 import type { Payload } from "./gateway/payloads";
 import type { Histories } from "./history/histories";
 import type { Id } from "./model/types";
@@ -50,6 +51,8 @@ export interface Client {
   readonly queries: Queries;
   /** Calls to the REST API; they fail with an `ApiError`. */
   readonly api: Api;
+  /** Posts a form with files, without a timeout. Messages go through the outbox instead. */
+  readonly upload: Upload;
   readonly notifications: Notifications;
   readonly limits: Value<Limits>;
 

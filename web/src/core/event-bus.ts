@@ -6,7 +6,8 @@ const listeners = new Set<Handlers>();
 /**
  * Calls the handlers for each later event, after the store has applied it. Returns the unsubscribe function. READY means that events may
  * have been missed. The client emits these of its own: LOGGED_OUT, CHANNEL_PRESSED (a channel), MENTION_PRESSED (a user id), SHORTCUT (an
- * action), CHANNEL_WATCHED (the id of a channel whose earlier events were missed) and WATCH_RESUMED (nothing was watched until now).
+ * action), JUMP_PRESSED (the `channel_id` and `id` of a message in an open channel), CHANNEL_WATCHED (the id of a channel whose earlier
+ * events were missed) and WATCH_RESUMED (nothing was watched until now).
  */
 export function subscribe(handlers: Handlers): () => void {
   listeners.add(handlers);

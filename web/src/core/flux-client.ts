@@ -60,6 +60,7 @@ export class FluxClient implements Client {
     withLock: (task) => withLock("refresh", task),
   });
   readonly api: Api = new HttpApi(this.#auth);
+  readonly upload = createUploader(this.#auth);
 
   readonly #gateway = new Gateway({
     auth: this.#auth,
@@ -76,7 +77,7 @@ export class FluxClient implements Client {
   readonly outbox: LocalOutbox = new LocalOutbox({
     sender: new JobSender({
       api: this.api,
-      upload: createUploader(this.#auth),
+      upload: this.upload,
       me: () => this.store.me.get(),
       send: (message) => this.#gateway.sendMessage(message),
     }),

@@ -60,7 +60,22 @@ export const ChannelType = {
   thread: 11,
   privateThread: 12,
   stage: 13,
+  forum: 15,
+  media: 16,
 } as const;
+
+/** An emoji as a forum names it: one of its guild by id, or a character. */
+export interface ForumEmoji {
+  emoji_id: Id | null;
+  emoji_name: string | null;
+}
+
+export interface ForumTag extends ForumEmoji {
+  id: Id;
+  name: string;
+  /** Only moderators may apply it. */
+  moderated: boolean;
+}
 
 export interface Channel {
   id: Id;
@@ -93,6 +108,17 @@ export interface Channel {
   /** Present when the person has joined the thread. */
   member?: object | undefined;
   message_count?: number;
+  /** See core/model/forum.ts. */
+  flags?: number;
+  available_tags?: ForumTag[];
+  default_reaction_emoji?: ForumEmoji | null;
+  default_sort_order?: number | null;
+  default_forum_layout?: number;
+  default_tag_setting?: "match_some" | "match_all";
+  default_thread_rate_limit_per_user?: number;
+  /** Only posts have it. */
+  applied_tags?: Id[];
+  answer_id?: Id | null;
 }
 
 /** Whether it is a voice channel or a stage. */
@@ -102,6 +128,16 @@ export function isVoice({ type }: Channel): boolean {
 
 export function isThread(channel: Channel | undefined): boolean {
   return channel?.thread_metadata !== undefined;
+}
+
+/** Whether a channel holds posts instead of messages. */
+export function isForum(channel: Channel | undefined): boolean {
+  return channel?.type === ChannelType.forum || channel?.type === ChannelType.media;
+}
+
+/** Whether it is a thread of a forum. Its first message has its id. */
+export function isPost(channel: Channel | undefined): boolean {
+  return channel?.applied_tags !== undefined;
 }
 
 export interface Emoji {

@@ -2,7 +2,13 @@ import type { Store } from "../store/store";
 import { Permission } from "./permissions";
 import { type Channel, ChannelType, type Id } from "./types";
 
-const homes: readonly number[] = [ChannelType.text, ChannelType.news, ChannelType.voice];
+const homes: readonly number[] = [
+  ChannelType.text,
+  ChannelType.news,
+  ChannelType.voice,
+  ChannelType.forum,
+  ChannelType.media,
+];
 
 /** The channels of a guild into which the user may put a webhook. */
 export function webhookChannels(store: Store, guild: Id): Channel[] {

@@ -32,7 +32,7 @@ export class LocalDrafts implements Drafts {
   }
 
   set(channel: Id, draft: Draft): void {
-    const isEmpty = draft.content === "" && draft.files.length === 0 && !draft.reply;
+    const isEmpty = draft.content === "" && draft.files.length === 0 && !draft.reply && !draft.post?.title;
     if (isEmpty) this.#drafts.delete(channel);
     else this.#drafts.put(channel, draft);
     this.#dirty.add(channel);

@@ -6,6 +6,7 @@ import {
   type Guild,
   type Id,
   isByWebhook,
+  isPost,
   type Member,
   type Message,
   type OwnUser,
@@ -129,7 +130,11 @@ const reducers: Record<string, (store: MemoryStore, d: never) => void> = {
     const place = d.guild_id ?? "";
     store.channelIds.update(place, (ids) => ids.filter((id) => id !== d.id));
   },
-  THREAD_CREATE: putThread,
+  THREAD_CREATE(store, d: Channel & { newly_created?: boolean }) {
+    putThread(store, d);
+    // A forum is unread while it has a new post.
+    if (d.newly_created && d.parent_id && isPost(d)) advanceLastMessage(store, d.parent_id, d.id);
+  },
   THREAD_UPDATE: putThread,
   THREAD_DELETE(store, d: Channel) {
     dropChannel(store, d.id);

@@ -13,7 +13,8 @@ export function snapshot(store: MemoryStore): Ready | undefined {
   const channels = (place: Id, index = store.channelIds) =>
     (index.peek(place) ?? []).flatMap((id) => {
       const channel = store.channels.peek(id);
-      if (!channel) return [];
+      // Scrolling through a forum brings thousands of archived posts. Only those that were opened are worth keeping.
+      if (!channel || (channel.thread_metadata?.archived && !store.readStates.peek(id))) return [];
       const { last = null, seq = 0, epoch = 0 } = store.heads.peek(id) ?? {};
       return [
         { ...channel, last_message_id: last, last_seq: seq, epoch, message_count: store.threadSizes.peek(id) ?? 0 },

@@ -55,6 +55,8 @@ export interface Store extends LiveTables {
   lastMessage(channel: Id): Id | null;
   /** The number of the last event that is known of a channel. */
   lastSeq(channel: Id): number;
+  /** The last message that the person has read, or the moment at which they joined the guild. */
+  readUpTo(channel: Id): Id | null;
   /** Who writes in the channel at this moment, without oneself. */
   typing(channel: Id): readonly Id[];
   /** How far the others have read, in a direct message. */

@@ -1,5 +1,5 @@
 import { Permission } from "../../core/model/permissions";
-import { type Channel, ChannelType } from "../../core/model/types";
+import { type Channel, ChannelType, isForum } from "../../core/model/types";
 import type { IconName } from "../../ui/icon";
 
 /** The sign before a channel's name. */
@@ -9,6 +9,7 @@ export function iconOf(channel: Channel): IconName {
   if (channel.type === ChannelType.voice) return "sound";
   if (channel.type === ChannelType.stage) return "stage";
   if (isPrivate(channel)) return "lock";
+  if (isForum(channel)) return "forum";
   return channel.type === ChannelType.news ? "news" : "text";
 }
 

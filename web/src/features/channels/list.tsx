@@ -1,7 +1,7 @@
 import { channelListStrings } from "strings/channelList";
 import { emit } from "../../core/event-bus";
 import { Permission } from "../../core/model/permissions";
-import { type Channel, ChannelType, type Id, isVoice } from "../../core/model/types";
+import { type Channel, ChannelType, type Id, isForum, isVoice } from "../../core/model/types";
 import { showOverlay } from "../../core/overlays";
 import { parseStringList, persisted } from "../../core/persisted";
 import { channelPath } from "../../core/routes";
@@ -135,6 +135,7 @@ function ChannelLink({ channel, isOpen, isCollapsed }: ChannelLinkProps) {
   const notes = [
     icon === "lock" && t.locked,
     isVoice(channel) && t.voice,
+    isForum(channel) && t.forum,
     isMuted && t.muted,
     isMentioned ? t.mentions(mentions) : isNew && t.unread,
     hasDraft && !isOpen && t.draft,

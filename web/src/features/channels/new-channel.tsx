@@ -11,7 +11,7 @@ import { Field, RadioGroup, Switch } from "../../ui/field";
 import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 
-type Kind = "text" | "voice" | "stage";
+type Kind = "text" | "voice" | "forum" | "stage";
 
 interface NewChannelProps {
   guild: Id;
@@ -76,6 +76,7 @@ export function NewChannel({ guild, parent, kind, onClose }: NewChannelProps) {
           options={[
             { value: "text", label: t.text, hint: t.textHint },
             { value: "voice", label: t.voiceKind, hint: t.voiceHint },
+            { value: "forum", label: t.forum, hint: t.forumHint },
             { value: "stage", label: t.stage, hint: t.stageHint },
           ]}
         />

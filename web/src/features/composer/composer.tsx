@@ -6,7 +6,7 @@ import { isEphemeral } from "../../core/history/ephemeral";
 import { Permission } from "../../core/model/permissions";
 import { type Id, MessageType } from "../../core/model/types";
 import { applySubstitution, expandBuiltIn, parseReaction } from "../../core/outbox/built-in";
-import type { Draft, DraftFile } from "../../core/outbox/outbox";
+import type { Draft } from "../../core/outbox/outbox";
 import { client } from "../../core/start";
 import { Boundary, lazy } from "../../ui/boundary";
 import { Button, IconButton } from "../../ui/button";
@@ -16,8 +16,8 @@ import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { whenEmojiLoaded } from "../emoji/load";
 import { EmojiPopover } from "../emoji/popover";
-import { formatBytes } from "../files/size";
 import { Slot } from "../slots/slots";
+import { checkFiles } from "./check-files";
 import { convertEmoticons } from "./emoticons";
 import { useGlobalInput } from "./global-input";
 import { lengthOf } from "./keys";
@@ -98,16 +98,8 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
     if (next.trim()) sendTyping();
   };
 
-  const add = (files: readonly File[], [folder]: readonly string[] = []) => {
-    if (!mayAddFiles) return setProblem(t.noFiles);
-    const fitting: DraftFile[] = [];
-    let refused = folder && t.folder(folder);
-    for (const file of files) {
-      if (file.size > limits.fileSize) refused = t.tooLarge({ name: file.name, size: formatBytes(limits.fileSize) });
-      else if (file.size === 0) refused = t.empty(file.name);
-      else if (draft.files.length + fitting.length >= limits.files) refused = t.tooMany(limits.files);
-      else fitting.push({ file });
-    }
+  const add = (files: readonly File[], folders?: readonly string[]) => {
+    const { fitting, refused } = checkFiles(channel, files, folders);
     setProblem(refused);
     if (fitting.length > 0) change({ files: [...draft.files, ...fitting] });
     box.current?.focus();

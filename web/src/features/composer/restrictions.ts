@@ -3,7 +3,7 @@ import { serverNow } from "../../core/clock";
 import { getStrings } from "../../core/i18n/strings";
 import { formatDateTime } from "../../core/i18n/times";
 import { isTimedOut, Permission } from "../../core/model/permissions";
-import { type Id, RelationshipType } from "../../core/model/types";
+import { type Id, isPost, RelationshipType } from "../../core/model/types";
 import { client } from "../../core/start";
 
 /** Why the user cannot send in a channel, or undefined. Read it inside `useValue`. */
@@ -25,7 +25,9 @@ export function readOnlyReason(id: Id): string | undefined {
   return store.permissions({ channel: id }) & Permission.sendMessages
     ? undefined
     : channel.thread_metadata?.locked
-      ? t.locked
+      ? isPost(channel)
+        ? t.lockedPost
+        : t.locked
       : t.mayNot;
 }
 

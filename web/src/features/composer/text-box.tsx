@@ -27,6 +27,8 @@ interface TextBoxProps {
   onChange(value: string): void;
   /** Enter, while no word is being composed and nothing is chosen from a list. */
   onSend(): void;
+  /** Enter makes a line, and only Ctrl+Enter sends. */
+  multiline?: boolean;
   /** Other keys, before anything else is done with them; `event.preventDefault()` takes one. */
   onKey?(event: KeyboardEvent<HTMLTextAreaElement>): void;
   ref?: Ref<TextBoxHandle>;
@@ -39,6 +41,7 @@ export function TextBox({
   value,
   onChange,
   onSend,
+  multiline,
   onKey,
   ref,
   label,
@@ -82,7 +85,7 @@ export function TextBox({
       type(event.currentTarget, next.text);
       event.currentTarget.setSelectionRange(next.start, next.start + next.text.length);
       event.preventDefault();
-    } else if (event.key === "Enter" && enterSends(event, text.slice(0, selectionStart), isTouch())) {
+    } else if (event.key === "Enter" && enterSends(event, text.slice(0, selectionStart), multiline || isTouch())) {
       event.preventDefault();
       onSend();
     }

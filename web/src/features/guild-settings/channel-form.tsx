@@ -1,9 +1,8 @@
 import { useState } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
 import { deleteChannel } from "../../core/deletions";
-import { formatDuration } from "../../core/i18n/times";
 import { Permission } from "../../core/model/permissions";
-import { type Channel, ChannelType, type Guild, isVoice } from "../../core/model/types";
+import { type Channel, ChannelType, type Guild, isForum, isVoice } from "../../core/model/types";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { ConfirmButton } from "../../ui/confirm-button";
@@ -15,11 +14,10 @@ import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { AccessList } from "./access-list";
+import { ForumFields, forumValues } from "./forum-fields";
 import { isPrivate, withPrivacy } from "./overwrites";
 import { save } from "./saving";
-
-/** The choices for slow mode, in seconds. */
-const slowModes = [0, 5, 10, 30, 60, 300, 900, 3600, 21_600];
+import { SlowModeSelect } from "./slow-mode-select";
 
 /** A channel's name, what it is for, and who may do what in it. */
 export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel }) {
@@ -43,6 +41,7 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
     user_limit: channel.user_limit ?? 0,
     nsfw: channel.nsfw ?? false,
     permission_overwrites: channel.permission_overwrites ?? [],
+    ...forumValues(channel),
   });
   const { value } = edit;
   const isCategory = channel.type === ChannelType.category;
@@ -75,7 +74,6 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
   const bitrates = [...new Set([16_000, 32_000, 64_000, ...(isStage ? [] : [96_000]), value.bitrate])].sort(
     (a, b) => a - b,
   );
-  const slow = String(value.rate_limit_per_user);
   return (
     <div className="sheet">
       <p>
@@ -100,6 +98,7 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
           dir="auto"
         />
       )}
+      {isForum(channel) && <ForumFields forum={channel} value={value} onChange={edit.change} />}
       {!isCategory && (
         <div className="short">
           <Select
@@ -114,18 +113,12 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
         </div>
       )}
       {isText && (
-        <div className="short">
-          <Select
-            label={t.slow}
-            hint={t.slowHint}
-            value={slow}
-            onChange={(seconds) => edit.change({ rate_limit_per_user: Number(seconds) })}
-            options={[...new Set([...slowModes, Number(slow)])].map((seconds) => ({
-              value: String(seconds),
-              label: seconds ? formatDuration(seconds) : t.slowOff,
-            }))}
-          />
-        </div>
+        <SlowModeSelect
+          label={t.slow}
+          hint={t.slowHint}
+          seconds={value.rate_limit_per_user}
+          onChange={(rate_limit_per_user) => edit.change({ rate_limit_per_user })}
+        />
       )}
       {isVoice(channel) && (
         <>

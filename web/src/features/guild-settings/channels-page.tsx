@@ -60,6 +60,7 @@ function List({ guild }: { guild: Id }) {
 
 function iconOf({ type }: Channel): IconName {
   if (type === ChannelType.category) return "category";
+  if (type === ChannelType.forum || type === ChannelType.media) return "forum";
   if (type === ChannelType.stage) return "stage";
   return type === ChannelType.voice ? "sound" : type === ChannelType.news ? "news" : "text";
 }

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useState } from "react";
 import { jumpStrings } from "strings/jump";
 import { Permission } from "../../core/model/permissions";
-import type { Id, Message } from "../../core/model/types";
+import { type Id, isForum, type Message } from "../../core/model/types";
 import { openDirectChannel } from "../../core/relationships";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
@@ -124,5 +124,6 @@ function MessagePreview({ message }: { message: Message }) {
 
 function canSendTo(target: Target): boolean {
   if (target.kind !== "channel") return target.kind === "person";
+  if (isForum(target.channel)) return false;
   return (client.store.permissions({ channel: target.key }) & Permission.sendMessages) !== 0n;
 }

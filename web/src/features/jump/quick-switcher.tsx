@@ -108,6 +108,8 @@ export function TargetIcon({ target }: { target: Target }) {
     [ChannelType.voice]: "sound",
     [ChannelType.stage]: "stage",
     [ChannelType.news]: "news",
+    [ChannelType.forum]: "forum",
+    [ChannelType.media]: "forum",
     [ChannelType.group]: "members",
   } as const;
   return <Icon name={icons[channel.type as keyof typeof icons] ?? "text"} />;

@@ -1,4 +1,4 @@
-import { type KeyboardEvent, type ReactNode, useMemo, useState } from "react";
+import { type KeyboardEvent, type ReactNode, useEffect, useMemo, useState } from "react";
 import { markdownStrings } from "strings/markdown";
 import { formatFullDate } from "../../core/i18n/times";
 import type { Id } from "../../core/model/types";
@@ -218,6 +218,10 @@ function ChannelLink({ id, message }: { id: Id; message?: Id | undefined }) {
   const channel = useValue(() => client.store.channels.get(id), [id]);
   const name = useValue(() => namesIn(undefined).channel(id), [id]);
   const t = useStrings(markdownStrings);
+  const isUnknown = !channel;
+  useEffect(() => {
+    if (isUnknown) import("./find-post").then(({ findPost }) => findPost(id), console.warn);
+  }, [id, isUnknown]);
   if (!channel) return <span className="mention">{`#${name}`}</span>;
   return (
     <Link className="mention" to={channelPath(channel, message)}>

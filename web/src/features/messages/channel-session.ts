@@ -1,7 +1,7 @@
 import { serverNow } from "../../core/clock";
 import type { Timeline } from "../../core/history/histories";
 import { compareIds, isAfter } from "../../core/model/ids";
-import type { Id, Message } from "../../core/model/types";
+import { type Id, isPost, type Message } from "../../core/model/types";
 import { Cell, Computed } from "../../core/reactive";
 import { client } from "../../core/start";
 import type { ListHandle } from "../../ui/list/list";
@@ -68,6 +68,8 @@ export class ChannelSession {
       await Promise.race([isClear, sleep(syncTimeoutMs)]);
     }
     const isUnread = store.unread({ channel: this.channel }).unread;
+    // A post is read from its first message on, however old it is.
+    const isUnopenedPost = isPost(store.channels.peek(this.channel)) && !store.readStates.peek(this.channel);
     const loaded = histories.open(this.channel);
     await Promise.race([loaded, sleep(catchUpTimeoutMs)]);
     if (!histories.get(this.channel)?.messages.length) await loaded;
@@ -76,7 +78,7 @@ export class ChannelSession {
     const hasJustWritten =
       last && last.author.id === store.me.get()?.id && Math.abs(serverNow() - Date.parse(last.timestamp)) < 5000;
     if (hasJustWritten) this.#readTracker.caughtUp();
-    const upTo = isUnread && !hasJustWritten ? this.#readUpTo() : null;
+    const upTo = isUnread && !hasJustWritten && !isUnopenedPost ? this.#readUpTo() : null;
     // The line has its place before anything counts as read.
     if (upTo !== null) this.divider.set(upTo);
     const saved = savedAnchor(this.channel);
@@ -86,7 +88,9 @@ export class ChannelSession {
         ? { to: saved.key, offset: saved.offset }
         : upTo !== null
           ? { after: upTo, share: 0.25 }
-          : undefined;
+          : isUnopenedPost
+            ? { to: this.channel, share: 0.25 }
+            : undefined;
     const target = destination && (await this.#find(destination));
     if (message && target) this.target.set(message);
     this.#awaitsUnread = !target && destination !== undefined && "after" in destination;

@@ -22,6 +22,8 @@ export interface Slots {
   composer: InChannel & { text: string; setText(text: string): void; field: HTMLTextAreaElement; onSent(): void };
   /** Beside the emoji button. A tool that sends a message calls `onSent`. */
   "composer-tool": InChannel & { onSent(): void };
+  /** Above the title in the form for a new post. `channel` is the forum. */
+  "post-form": InChannel;
   /** Among the buttons above a channel. */
   header: InChannel;
   /** At the end of those buttons. */

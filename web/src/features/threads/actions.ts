@@ -3,9 +3,10 @@ import { optimistic } from "../../core/actions";
 import { getStrings } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id, isThread, type Message, MessageType } from "../../core/model/types";
-import { channelPath, routePath } from "../../core/routes";
+import { channelPath, parseRoute, routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { roomyScreen } from "../../ui/media";
+import { currentPath, navigate } from "../../ui/router";
 import { tryOrToast } from "../../ui/toast";
 
 /** The flag of a message at which a thread was started. The thread has the message's id. */
@@ -58,6 +59,15 @@ export function changeThread({ id, name, thread_metadata }: Channel, change: Cha
       () => client.api.patch(`/channels/${id}`, change),
     ),
   );
+}
+
+/** Deletes a thread, and leaves it for its channel if it is open. */
+export async function deleteThread(thread: Channel): Promise<void> {
+  await client.api.delete(`/channels/${thread.id}`);
+  const route = parseRoute(currentPath.get());
+  const isOpen = route.at === "channel" && [route.channel, route.thread].includes(thread.id);
+  if (isOpen) navigate(channelPath({ ...thread, id: thread.parent_id ?? "" }), true);
+  client.applyOptimistic("THREAD_DELETE", thread);
 }
 
 /** Adds somebody to a thread, or removes them. */

@@ -1,6 +1,7 @@
 import { threadStrings } from "strings/thread";
-import type { Id } from "../../core/model/types";
+import { type Id, isPost } from "../../core/model/types";
 import { showOverlay } from "../../core/overlays";
+import { client } from "../../core/start";
 import { IconButton } from "../../ui/button";
 import { useStrings } from "../../ui/strings";
 
@@ -9,7 +10,7 @@ export function ThreadMenuButton({ channel }: { channel: Id }) {
   return (
     <IconButton
       icon="more"
-      label={t.menu}
+      label={isPost(client.store.channels.peek(channel)) ? t.postMenu : t.menu}
       aria-haspopup="menu"
       onClick={(event) => showOverlay({ type: "channel-menu", id: channel, at: event.currentTarget })}
     />

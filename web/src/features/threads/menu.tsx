@@ -2,7 +2,7 @@ import { useState } from "react";
 import { threadStrings } from "strings/thread";
 import { formatDuration } from "../../core/i18n/times";
 import type { Channel, Id } from "../../core/model/types";
-import { channelPath, parseRoute } from "../../core/routes";
+import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { copyToClipboard } from "../../ui/copy";
@@ -11,12 +11,12 @@ import { openDialog } from "../../ui/dialog-host";
 import { Field, Select } from "../../ui/field";
 import { Menu } from "../../ui/menu";
 import type { Anchor } from "../../ui/popover";
-import { currentPath, navigate } from "../../ui/router";
+import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useContributions } from "../slots/slots";
-import { changeThread, setMember, threadPermissions } from "./actions";
+import { changeThread, deleteThread, setMember, threadPermissions } from "./actions";
 import { ThreadMembers } from "./members";
 
 /** The menu of a thread. */
@@ -30,13 +30,7 @@ export function ThreadMenu({ id, at, onClose }: { id: Id; at: Anchor; onClose():
   const { archived, locked } = thread.thread_metadata;
   const mayEdit = permissions.manage || (thread.owner_id === me && !locked);
   const parent = channelPath({ ...thread, id: thread.parent_id ?? "" });
-  const remove = () =>
-    tryOrToast(t.notChanged, async () => {
-      await client.api.delete(`/channels/${id}`);
-      const route = parseRoute(currentPath.get());
-      if (route.at === "channel" && [route.channel, route.thread].includes(id)) navigate(parent, true);
-      client.applyOptimistic("THREAD_DELETE", thread);
-    });
+  const remove = () => tryOrToast(t.notChanged, () => deleteThread(thread));
   return (
     <Menu
       label={t.menu}

@@ -3,7 +3,7 @@ import { threadReasonsStrings } from "strings/threadReasons";
 import { subscribe } from "../../core/event-bus";
 import { addErrorMessages } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
-import { type Channel, type Id, isThread } from "../../core/model/types";
+import { type Channel, type Id, isPost, isThread } from "../../core/model/types";
 import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
 import { IconButton } from "../../ui/button";
@@ -34,7 +34,7 @@ function ListButton({ channel }: { channel: Id }) {
 
 mount("header", ListButton, ({ channel }) => supportsThreads(channel));
 mount("header", ThreadMenuButton, inThread);
-mount("beginning", Starter, inThread);
+mount("beginning", Starter, (place) => inThread(place) && !isPost(client.store.channels.get(place.channel)));
 mount("message", ThreadBelow, ({ message }) => threadIdOf(message));
 
 contribute("message-menu", ({ message }) => [

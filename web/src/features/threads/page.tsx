@@ -1,7 +1,7 @@
 import type { ReactElement } from "react";
 import { useEffect, useState } from "react";
 import { threadStrings } from "strings/thread";
-import { type Channel, type Id, MessageType } from "../../core/model/types";
+import { type Channel, type Id, isPost, MessageType } from "../../core/model/types";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Link } from "../../ui/link";
@@ -33,6 +33,8 @@ export function FindThread({ id, children }: { id: Id; children: ReactElement })
 export function ThreadNote({ thread }: { thread: Channel }) {
   const t = useStrings(threadStrings);
   const parent = useValue(() => client.store.channels.get(thread.parent_id ?? ""), [thread.parent_id]);
+  // A post shows its state in a bar of its own.
+  if (parent && isPost(thread)) return <Link to={channelPath(parent)}>{t.postWithin(parent.name ?? "")}</Link>;
   return (
     <>
       {parent && <Link to={channelPath(parent)}>{t.within(parent.name ?? "")}</Link>}

@@ -1,0 +1,39 @@
+import type { Channel, Id, Message } from "../../core/model/types";
+import type { Draft } from "../../core/outbox/outbox";
+import { newKey } from "../../core/outbox/queue";
+import { client } from "../../core/start";
+import { cacheThread } from "../threads/actions";
+
+export const emptyDraft: Draft = { content: "", files: [] };
+
+/** A draft that is sent again unchanged has the same nonce, so a lost response makes no second post. */
+const nonces = new WeakMap<Draft, string>();
+
+/** Creates a post with the files of the forum's draft, and then discards the draft. `onProgress` gets a share from 0 to 1. */
+export async function createPost(
+  forum: Id,
+  { name, tags, content }: { name: string; tags: readonly Id[]; content: string },
+  onProgress: (share: number) => void,
+  signal: AbortSignal,
+): Promise<Channel> {
+  const draft = client.drafts.get(forum);
+  const nonce = nonces.get(draft) ?? newKey();
+  nonces.set(draft, nonce);
+  const attachments = draft.files.map(({ file, description }, id) => ({ id, filename: file.name, description }));
+  const body = { name, applied_tags: tags, message: { content, attachments, nonce, enforce_nonce: true } };
+  const form = new FormData();
+  form.append("payload_json", JSON.stringify(body));
+  for (const [index, { file }] of draft.files.entries()) form.append(`files[${index}]`, file, file.name);
+  const size = draft.files.reduce((sum, { file }) => sum + file.size, 0);
+
+  type Created = Channel & { message?: Message };
+  const path = `/channels/${forum}/threads`;
+  const { message, ...post } = await (size > 0
+    ? client.upload<Created>(path, form, (bytes) => onProgress(Math.min(1, bytes / size)), signal)
+    : client.api.post<Created>(path, body));
+  cacheThread(post);
+  // One's own post is no news.
+  client.histories.markRead(forum, post.id);
+  if (client.drafts.get(forum) === draft) client.drafts.set(forum, emptyDraft);
+  return post;
+}

@@ -1,0 +1,94 @@
+import { type Handlers, subscribe } from "../../core/event-bus";
+import { applyEvent, emptyBlock, type LogEvent, messageIdOf, withReaction } from "../../core/history/block";
+import type { Emoji, Id, Message } from "../../core/model/types";
+import { batch } from "../../core/reactive";
+import { client } from "../../core/start";
+import { Table } from "../../core/store/table";
+import { fetchPosts, type Page } from "./requests";
+
+/** Between the requests for single posts, so that a flood of new posts stays below the rate limit. */
+const pauseMs = 100;
+
+const events = [
+  "MESSAGE_UPDATE",
+  "MESSAGE_REACTION_ADD",
+  "MESSAGE_REACTION_REMOVE",
+  "MESSAGE_REACTION_REMOVE_ALL",
+  "MESSAGE_REACTION_REMOVE_EMOJI",
+];
+
+/** The first messages of a forum's posts. Those on screen are kept current, together with their posts' counts. */
+export class FirstMessages {
+  /** Null: the post has none. */
+  readonly #messages = new Table<Message | null>();
+  /** Each post's seq when it was fetched. */
+  readonly #fetchedAt = new Map<Id, number>();
+  readonly #wanted = new Set<Id>();
+  readonly #forum: Id;
+  #isFetching = false;
+
+  constructor(forum: Id) {
+    this.#forum = forum;
+  }
+
+  /** Undefined until it is fetched. Read it inside `useValue`. */
+  get(post: Id): Message | null | undefined {
+    return this.#messages.get(post);
+  }
+
+  add({ threads, first_messages: messages }: Page): void {
+    batch(() => {
+      for (const { id, last_seq: seq = 0 } of threads) {
+        this.#fetchedAt.set(id, seq);
+        this.#messages.put(id, messages.find((message) => message.id === id) ?? null);
+      }
+    });
+  }
+
+  /** Follows a post until the returned function is called. It is fetched if something has happened in it unseen. */
+  watch(post: Id): () => void {
+    const catchUp = () => client.store.lastSeq(post) > (this.#fetchedAt.get(post) ?? -1) && this.#request(post);
+    const onDelete = ({ id, ids = [id] }: { id: Id; ids?: Id[] }) => ids.includes(post) && this.#request(post);
+    const handlers: Handlers = {
+      ...Object.fromEntries(events.map((t) => [t, (d: LogEvent["d"]) => this.#apply(post, { t, d })])),
+      MESSAGE_DELETE: onDelete,
+      MESSAGE_DELETE_BULK: onDelete,
+      CHANNEL_WATCHED: (channel: Id) => channel === post && catchUp(),
+    };
+    const stops = [subscribe(handlers), client.watch.add(post), () => this.#wanted.delete(post)];
+    catchUp();
+    return () => {
+      for (const stop of stops) stop();
+    };
+  }
+
+  /** Shows the user's own reaction before the server has it. */
+  setOwnReaction(post: Id, emoji: Emoji, isOn: boolean): void {
+    const message = this.#messages.peek(post);
+    if (message) this.#messages.put(post, withReaction(message, emoji, true, isOn));
+  }
+
+  #apply(post: Id, event: LogEvent): void {
+    const message = this.#messages.peek(post);
+    if (!message || messageIdOf(event) !== post) return;
+    const block = applyEvent({ ...emptyBlock, messages: [message] }, event, client.store.me.get()?.id ?? "", false);
+    this.#messages.put(post, block.messages[0] ?? null);
+  }
+
+  async #request(post: Id): Promise<void> {
+    this.#wanted.add(post);
+    if (this.#isFetching) return;
+    this.#isFetching = true;
+    for (const id of this.#wanted) {
+      this.#wanted.delete(id);
+      const range = { min_id: String(BigInt(id) - 1n), max_id: String(BigInt(id) + 1n) };
+      // After a failure the card goes without, until the list is fetched again.
+      await fetchPosts(this.#forum, range).then(
+        (page) => this.add(page),
+        () => {},
+      );
+      await new Promise((done) => setTimeout(done, pauseMs));
+    }
+    this.#isFetching = false;
+  }
+}

@@ -1,0 +1,81 @@
+import { useEffect, useRef, useState } from "react";
+import type { Channel, Id } from "../../core/model/types";
+import { markFirstPaint } from "../../core/page/first-paint";
+import { parseRoute } from "../../core/routes";
+import { client } from "../../core/start";
+import { currentPath } from "../../ui/router";
+import { useValue } from "../../ui/value";
+import { readOnlyReason } from "../composer/restrictions";
+import { useWatch } from "../message-card/use-watch";
+import { isPageFocused } from "../messages/channel-session";
+import { NewPost } from "./new-post";
+import { Posts } from "./posts";
+import { Filters, SearchBar } from "./toolbar";
+import { Visit } from "./visit";
+
+/** A forum's posts, or the form for a new one. */
+export function Forum({ forum }: { forum: Channel }) {
+  const { id } = forum;
+  const [visit] = useState(() => Visit.of(forum));
+  const list = useValue(() => visit.list.get(), [visit]);
+  const mayPost = useValue(() => !readOnlyReason(id), [id]);
+  const isWriting = useValue(() => visit.isWriting.get(), [visit]) && mayPost;
+  const open = useValue(() => channelRoute()?.thread, []);
+  const element = useRef<HTMLDivElement>(null);
+  useWatch(id, true);
+  useMarkRead(id);
+  useEffect(() => markFirstPaint(), []);
+  useEffect(() => list.open(), [list]);
+  useEffect(() => () => visit.leave(channelRoute()?.channel), [visit]);
+  useEffect(() => {
+    if (open) return;
+    element.current?.querySelector<HTMLElement>(`[data-post="${visit.opened}"]`)?.focus({ preventScroll: true });
+    visit.opened = undefined;
+  }, [visit, open]);
+
+  const write = (title: string) => {
+    const draft = client.drafts.get(id);
+    if (title && !draft.post?.title) client.drafts.set(id, { ...draft, post: { tags: [], ...draft.post, title } });
+    visit.isWriting.set(true);
+  };
+  const stopWriting = () => {
+    visit.isWriting.set(false);
+    requestAnimationFrame(() => element.current?.querySelector<HTMLElement>(".forum-new")?.focus());
+  };
+  return (
+    <div ref={element} className="forum">
+      {isWriting ? (
+        <NewPost
+          forum={forum}
+          onClose={stopWriting}
+          onPosted={() => {
+            visit.isWriting.set(false);
+            visit.setFilter({ text: "" });
+          }}
+        />
+      ) : (
+        <>
+          <SearchBar visit={visit} onWrite={mayPost ? write : undefined} />
+          <Filters forum={forum} visit={visit} filter={list.filter} />
+          <Posts forum={forum} visit={visit} list={list} open={open} mayPost={mayPost} />
+        </>
+      )}
+    </div>
+  );
+}
+
+function channelRoute() {
+  const route = parseRoute(currentPath.get());
+  return route.at === "channel" ? route : undefined;
+}
+
+/** A forum is read once its list was seen, whether or not its posts were opened. */
+function useMarkRead(forum: Id): void {
+  const newest = useValue(() => client.isSynced.get() && client.store.lastMessage(forum), [forum]);
+  useEffect(() => {
+    const mark = () => newest && isPageFocused() && client.histories.markRead(forum, newest);
+    mark();
+    addEventListener("focus", mark);
+    return () => removeEventListener("focus", mark);
+  }, [forum, newest]);
+}

@@ -1,0 +1,113 @@
+import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useLayoutEffect, useState } from "react";
+import type { Id } from "../../core/model/types";
+
+const gap = 8;
+/** So many pixels above and below the screen are drawn too, and scrolling draws anew in steps of half as many. */
+const overscan = 400;
+
+interface GridProps {
+  label: string;
+  ids: readonly Id[];
+  /** Whether more will follow. */
+  hasMore: boolean;
+  /** The number of columns and the height of a cell at a width, in pixels. */
+  layout(width: number): { columns: number; height: number };
+  render(id: Id): ReactNode;
+  scroller: RefObject<HTMLDivElement>;
+  initialTop: number;
+  onScroll(top: number): void;
+  onNearEnd(): void;
+  /** Below the last row. */
+  children: ReactNode;
+}
+
+/** A virtual grid of equal cells. Arrow keys, Home and End move between their links. */
+export function Grid(props: GridProps) {
+  const { label, ids, hasMore, layout, render, scroller, onScroll, onNearEnd, children } = props;
+  const [initialTop] = useState(props.initialTop);
+  const [view, setView] = useState({ top: initialTop, width: 0, height: 0 });
+  /** Its cell stays drawn, so that scrolling does not lose the focus. */
+  const [focused, setFocused] = useState<Id>();
+  const [wanted, setWanted] = useState<{ id: Id }>();
+  const { columns, height } = layout(view.width);
+  const step = height + gap;
+  const isMeasured = view.width > 0;
+  const first = Math.max(0, Math.floor((view.top - overscan) / step)) * columns;
+  const end = Math.ceil((view.top + view.height + overscan) / step) * columns;
+
+  useLayoutEffect(() => {
+    const element = scroller.current;
+    if (!element) return;
+    const update = () => {
+      const top = element.scrollTop - (element.scrollTop % (overscan / 2));
+      const next = { top, width: element.clientWidth, height: element.clientHeight };
+      setView((now) => (now.top === top && now.width === next.width && now.height === next.height ? now : next));
+    };
+    update();
+    const observer = new ResizeObserver(update);
+    observer.observe(element);
+    element.addEventListener("scroll", update, { passive: true });
+    return () => {
+      observer.disconnect();
+      element.removeEventListener("scroll", update);
+    };
+  }, [scroller]);
+  useLayoutEffect(() => {
+    if (isMeasured) scroller.current?.scrollTo(0, initialTop);
+  }, [scroller, isMeasured, initialTop]);
+  useEffect(() => {
+    if (isMeasured && hasMore && end + 4 * columns >= ids.length) onNearEnd();
+  });
+  useLayoutEffect(() => {
+    const link = wanted && scroller.current?.querySelector<HTMLElement>(`[data-post="${wanted.id}"]`);
+    link?.focus({ preventScroll: true });
+    link?.closest("li")?.scrollIntoView({ block: "nearest" });
+  }, [scroller, wanted]);
+
+  const move = (event: KeyboardEvent<HTMLElement>) => {
+    if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    const now = ids.indexOf(focused ?? "");
+    const right = event.currentTarget.closest("[dir=rtl]") ? -1 : 1;
+    const targets: Record<string, number> = {
+      ArrowDown: now + columns,
+      ArrowUp: now - columns,
+      ...(columns > 1 && { ArrowRight: now + right, ArrowLeft: now - right }),
+      Home: 0,
+      End: ids.length - 1,
+    };
+    const id = ids[targets[event.key] ?? -1];
+    if (!id) return;
+    event.preventDefault();
+    setFocused(id);
+    setWanted({ id });
+  };
+
+  const drawn = ids.slice(first, end).map((id, index) => ({ id, index: first + index }));
+  const kept = { id: focused ?? "", index: ids.indexOf(focused ?? "") };
+  if (kept.index >= end) drawn.push(kept);
+  else if (kept.index >= 0 && kept.index < first) drawn.unshift(kept);
+  return (
+    <div ref={scroller} className="forum-grid" onScroll={(event) => onScroll(event.currentTarget.scrollTop)}>
+      <ul aria-label={label} style={{ height: Math.ceil(ids.length / columns) * step }} onKeyDown={move}>
+        {isMeasured &&
+          drawn.map(({ id, index }) => (
+            <li
+              key={id}
+              aria-setsize={hasMore ? -1 : ids.length}
+              aria-posinset={index + 1}
+              style={{
+                top: Math.floor(index / columns) * step,
+                insetInlineStart: `calc((100% + ${gap}px) * ${(index % columns) / columns})`,
+                width: `calc((100% + ${gap}px) / ${columns} - ${gap}px)`,
+                height,
+              }}
+              onFocus={() => setFocused(id)}
+            >
+              {render(id)}
+            </li>
+          ))}
+      </ul>
+      {children}
+    </div>
+  );
+}
