@@ -158,8 +158,8 @@ let package = Package(
         .target(
             name: "FluxData",
             dependencies: [
-                "CPNG", "FluxCore", "FluxSecurity", "FluxStore", "FluxAPI", "FluxConfiguration", nioCore, nioPosix,
-                concurrencyHelpers, logging,
+                "CPNG", "FluxCore", "FluxSecurity", "FluxStore", "FluxCommands", "FluxAPI", "FluxConfiguration",
+                nioCore, nioPosix, concurrencyHelpers, logging,
             ],
             path: "Sources/Node/Data", swiftSettings: strict),
         .target(

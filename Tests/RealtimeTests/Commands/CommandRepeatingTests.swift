@@ -185,6 +185,7 @@ import Testing
                 (.updateSettings, ["theme": "light"]), (.updateProfile, ["global_name": "Ada"]),
                 (.saveMessage(direct, MessageID(4)), .null), (.unsaveMessage(MessageID(4)), .null),
                 (.dismissMention(MessageID(4)), .null),
+                (.reminder(.set(direct, MessageID(5))), ["due_at": .null]),
             ]
             return operations.enumerated().map { number, command in
                 UserCommand(

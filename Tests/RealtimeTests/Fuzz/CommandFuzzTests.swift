@@ -114,6 +114,7 @@ import Testing
         (.setNote(UserID(2)), ["note": "n"]),
         (.saveMessage(ChannelID(3), MessageID(4)), [:]),
         (.dismissMention(MessageID(4)), [:]),
+        (.reminder(.set(ChannelID(3), MessageID(4))), ["due_at": .null]),
     ]
 
     @Test func bodiesOfUserCommandsAreRefusedOrPlanned() {

@@ -34,6 +34,24 @@ struct UserSubjectTests {
         #expect(counts == [1, 1, 0])
     }
 
+    @Test func aReminderFiresOnlyWhilePendingAndReplacesTheOldestAtTheLimit() throws {
+        func reminder(_ number: UInt64) -> Reminder {
+            Reminder(
+                id: Snowflake(number), kind: .message, scopeID: Snowflake(1),
+                dueAt: Timestamp(milliseconds: 1_000 - Int64(number)))
+        }
+        let held = (1...200 as ClosedRange<UInt64>).map { (Snowflake($0), reminder($0).json.encoded()) }
+        let full = state([.reminders: Dictionary(uniqueKeysWithValues: held)])
+        func fire(pending: Reminder?) throws -> [UserChange] {
+            var planning = UserPlanning(now: .now()) { Snowflake(1) }
+            planning.dueReminder = pending
+            return try full.plan(.fire(pending?.id ?? Snowflake(1)), .null, planning).changes
+        }
+        #expect(try fire(pending: nil) == [])
+        #expect(try fire(pending: reminder(7)).count == 1)
+        #expect(try fire(pending: reminder(201)).dropLast() == [.entry(.reminders, Snowflake(200), nil)])
+    }
+
     @Test func aDismissalForgetsExpiredOnesOrElseTheOldestAtTheLimit() {
         let planning = UserPlanning(now: .now()) { Snowflake(1) }
         let recent = Snowflake.lowest(atMilliseconds: planning.now.milliseconds).rawValue

@@ -46,6 +46,12 @@ extension ChannelOperation: WireCodable {
         case .send(let attachments):
             writer.byte(2)
             writer.list(attachments)
+        case .sendScheduled(let id, let revision, let attachments):
+            writer.require(WireVersion(rawValue: 8))
+            writer.byte(35)
+            writer.value(id)
+            writer.signed(revision)
+            writer.list(attachments)
         case .edit(let id, let attachments):
             writer.byte(3)
             id.encode(to: &writer)
@@ -171,6 +177,8 @@ extension ChannelOperation: WireCodable {
         case 21: self = .expunge(try reader.value(), file: try reader.optional())
         case 22: self = .expungeMany(try reader.list())
         case 30: self = .showPreviews(try reader.value(), editedAt: try reader.optional(), links: try reader.list())
+        case 35:
+            self = .sendScheduled(try reader.value(), revision: try reader.signed(), attachments: try reader.list())
         case 40: self = .changeGroup(try reader.value())
         case 70: self = .setRinging(try reader.bool())
         case let other: throw .unknownCase(UInt64(other))

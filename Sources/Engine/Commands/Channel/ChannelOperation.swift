@@ -13,6 +13,8 @@ public enum ChannelOperation: Sendable, Equatable {
     case get
     /// Body: the message create. The files have been stored by the edge.
     case send(attachments: [Attachment])
+    /// Sends the caller's scheduled message, unless it was sent or has another revision. Body: the message create.
+    case sendScheduled(Snowflake, revision: Int64, attachments: [Attachment])
     /// Body: the message edit. The new files have been stored by the edge.
     case edit(MessageID, attachments: [Attachment])
     case delete(MessageID)
@@ -66,6 +68,8 @@ extension ChannelOperation: CommandOperation {
         case .send, .pin, .onBehalf: true
         case .changeGroup: true
         case .setRinging: false
+        // Its row goes with the commit of the message.
+        case .sendScheduled: false
         case .get, .history, .message, .listReactions, .pins, .events, .voters: false
         // These set a state. The edge knows a message that is gone by its tombstone (`Realtime.perform`).
         case .edit, .addReaction, .removeReaction, .clearReactions, .unpin, .delete, .bulkDelete, .typing: false

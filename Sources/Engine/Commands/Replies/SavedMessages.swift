@@ -8,6 +8,8 @@ public struct SavedMessages: TypedReply {
         public let messageID: MessageID
         /// No two bookmarks of a person have the same, so it serves as the cursor of a page.
         public let savedAt: Timestamp
+        /// When the person wants to be reminded of it.
+        public package(set) var dueAt: Timestamp?
 
         package init(channelID: ChannelID, messageID: MessageID, savedAt: Timestamp) {
             (self.channelID, self.messageID, self.savedAt) = (channelID, messageID, savedAt)
@@ -17,10 +19,16 @@ public struct SavedMessages: TypedReply {
             channelID = try json.required("channel_id", \.snowflakeValue)
             messageID = try json.required("message_id", \.snowflakeValue)
             savedAt = try json.required("saved_at") { $0.stringValue.flatMap(Timestamp.init(iso8601:)) }
+            dueAt = json["due_at"]?.stringValue.flatMap(Timestamp.init(iso8601:))
         }
 
         public var json: JSON {
-            ["channel_id": JSON(channelID), "message_id": JSON(messageID), "saved_at": .string(savedAt.iso8601)]
+            var object = JSONObject()
+            object["channel_id"] = JSON(channelID)
+            object["message_id"] = JSON(messageID)
+            object["saved_at"] = .string(savedAt.iso8601)
+            object["due_at"] = dueAt.map { .string($0.iso8601) }
+            return .object(object)
         }
     }
 

@@ -45,6 +45,7 @@ public enum UserOperation: Sendable, Equatable {
     case saveMessage(ChannelID, MessageID)
     case unsaveMessage(MessageID)
     case dismissMention(MessageID)
+    case reminder(ReminderOperation)
 
     /// The server sends an event to the user's sessions. Body: its `d`. Answered with a `UserReach`.
     case publish(EventKind)
@@ -75,6 +76,7 @@ extension UserOperation: CommandOperation {
             .openDirectMessage, .closeDirectMessage, .updateSettings, .updateGuildSettings, .setNote,
             .saveMessage, .unsaveMessage, .dismissMention:
             true
+        case .reminder(let operation): operation.isRecorded
         }
     }
 }
@@ -108,7 +110,7 @@ extension UserOperation: WireCodable {
         case .setNote(let id): put(18, id)
         case .delete: put(19, since: WireVersion(rawValue: 2))
         case .publish(let kind):
-            put(20, since: WireVersion(rawValue: 3))
+            put(20, since: max(WireVersion(rawValue: 3), kind.since))
             writer.byte(kind.rawValue)
         case .reach: put(21, since: WireVersion(rawValue: 3))
         case .secondFactorChanged: put(22, since: WireVersion(rawValue: 3))
@@ -116,6 +118,9 @@ extension UserOperation: WireCodable {
         case .saveMessage(let channelID, let messageID): put(24, channelID, messageID, since: WireVersion(rawValue: 6))
         case .unsaveMessage(let id): put(25, id, since: WireVersion(rawValue: 6))
         case .dismissMention(let id): put(26, id, since: WireVersion(rawValue: 6))
+        case .reminder(let operation):
+            put(27, since: WireVersion(rawValue: 8))
+            writer.value(operation)
         }
     }
 
@@ -147,6 +152,7 @@ extension UserOperation: WireCodable {
         case 24: self = .saveMessage(try reader.value(), try reader.value())
         case 25: self = .unsaveMessage(try reader.value())
         case 26: self = .dismissMention(try reader.value())
+        case 27: self = .reminder(try reader.value())
         case let other: throw .unknownCase(UInt64(other))
         }
     }

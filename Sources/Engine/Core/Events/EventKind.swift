@@ -88,6 +88,9 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case channelUnread = 85
     case mentionsUpdate = 86
     case memberListUpdate = 87
+    case reminderCreate = 88
+    case reminderDelete = 89
+    case scheduledMessageUpdate = 90
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
     public var name: String {
@@ -192,6 +195,9 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
         case .channelUnread: "CHANNEL_UNREAD"
         case .mentionsUpdate: "MENTIONS_UPDATE"
         case .memberListUpdate: "MEMBER_LIST_UPDATE"
+        case .reminderCreate: "REMINDER_CREATE"
+        case .reminderDelete: "REMINDER_DELETE"
+        case .scheduledMessageUpdate: "SCHEDULED_MESSAGE_UPDATE"
         }
     }
 }
@@ -244,7 +250,9 @@ extension EventKind {
             .userSettingsUpdate, .userGuildSettingsUpdate, .userNoteUpdate, .sessionsReplace, .interactionSuccess,
             .interactionFailure, .channelRecipientAdd, .channelRecipientRemove, .applicationCommandAutocompleteResponse,
             .interactionModalCreate, .reportUpdate, .announcementUpdate, .voiceRefusal, .callCreate, .callUpdate,
-            .callDelete, .recentMentionDelete, .savedMessageCreate, .savedMessageDelete:
+            .callDelete, .recentMentionDelete, .savedMessageCreate, .savedMessageDelete, .reminderCreate,
+            .reminderDelete,
+            .scheduledMessageUpdate:
             true
         default: false
         }

@@ -35,6 +35,8 @@ public enum MessageLimits {
     public static let snapshotFlag = 1 << 14
     /// The message consists of components alone (`IS_COMPONENTS_V2`). Once set it stays.
     public static let componentsFlag = 1 << 15
+    /// Flux's own: the server sent the message at a time that its author chose. So it does not say that they have read the channel.
+    package static let scheduledFlag = 1 << 29
     /// The flags that a sender may set; besides these 4096, silent.
     public static let senderFlags = suppressEmbedsFlag | 4096 | voiceFlag | componentsFlag
 }

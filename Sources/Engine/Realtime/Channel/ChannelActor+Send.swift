@@ -24,6 +24,8 @@ struct PendingSend: Sendable {
     var stickers: [Sticker.Item]?
     /// The emoji in its text that the author may not use, if they had to be looked up.
     var deniedEmoji: Set<EmojiID>?
+    /// The scheduled message that it is.
+    var scheduled: ScheduledMessage.Attempt?
     /// Gets the message when it is durable; or an `APIError`, or `SlotLoss` where the new owner has to be asked.
     let answer: @Sendable (Result<Message, any Error>) -> Void
 
@@ -128,7 +130,7 @@ extension ChannelActor {
         do throws(CommitRefusal) {
             try show(
                 composed.message, by: author, mentions: composed.mentions, referenced: composed.referenced,
-                nonce: nonce, key: key, answers: [send.answer])
+                nonce: nonce, key: key, scheduled: send.scheduled, answers: [send.answer])
             slowmode.began(caller.userID, seconds: pause, at: services.clock.milliseconds)
             home?.accepted(composed.message, from: caller)
         } catch .laneIsFull {
@@ -165,6 +167,7 @@ extension ChannelActor {
             stickerIDs: draft.stickerIDs,
             flags: draft.flags, nonce: draft.nonce, seq: 0, epoch: state.epoch)
         message.stickers = stickers
+        if send.scheduled != nil { message.flags |= MessageLimits.scheduledFlag }
         send.admitted?.sender.sign(&message)
         try show(draft.components, in: &message, among: send.attachments)
         // Text goes through without its embeds; where nothing is left, the sender is told why.
@@ -228,9 +231,10 @@ extension ChannelActor {
     /// Commits a new message and shows it to everyone.
     func show(
         _ message: Message, by author: ChatPerson, mentions: [User], referenced: Message.Referenced,
-        nonce: NonceTable.Key?, key: NonceTable.Key? = nil, answers: [ChannelWriter<ChannelActorHost>.Answer]
+        nonce: NonceTable.Key?, key: NonceTable.Key? = nil, scheduled: ScheduledMessage.Attempt? = nil,
+        answers: [ChannelWriter<ChannelActorHost>.Answer]
     ) throws(CommitRefusal) {
-        try writer.create(message, nonce: nonce, key: key, answers: answers) { shown in
+        try writer.create(message, nonce: nonce, key: key, scheduled: scheduled, answers: answers) { shown in
             services.measurements.messageAccepted()
             var json = JSONWriter(capacity: 896 + shown.content.utf8.count)
             shown.write(

@@ -25,6 +25,7 @@ distributed actor ChannelActor: KeyedActor {
     /// A message is pinned or unpinned when the one before it is stored so, or is not.
     let pinTurns = AsyncLock()
     let pollTurns = AsyncLock()
+    let scheduleTurns = AsyncLock()
     var limits: ChannelRateLimits
     var slowmode: SlowmodeClock
     /// How many times a DM began to read whether its people block one another.
@@ -84,6 +85,8 @@ distributed actor ChannelActor: KeyedActor {
         return switch command.operation {
         case .get: try get(command)
         case .send(let attachments): try await send(command, attachments: attachments)
+        case .sendScheduled(let id, let revision, let attachments):
+            try await send(ScheduledMessage.Attempt(id: id, revision: revision), command, attachments: attachments)
         case .edit(let id, let attachments): try await edit(id, command, attachments: attachments)
         case .delete(let id): try await delete(id, command)
         case .bulkDelete: try await bulkDelete(command)

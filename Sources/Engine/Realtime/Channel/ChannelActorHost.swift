@@ -45,7 +45,7 @@ final class ChannelActorHost: ChannelHost {
 
     func committed(_ message: Message) {
         services.measurements.becameFinal(message.id, at: services.clock.wallMilliseconds)
-        if message.belongs(to: message.authorID), conversation.participant(message.authorID)?.user.isBot == false {
+        if message.acksForAuthor, conversation.participant(message.authorID)?.user.isBot == false {
             loop.sentMarks.note(SentMark(channelID: message.channelID, messageID: message.id), by: message.authorID)
         }
         services.pushQueue.note(message)

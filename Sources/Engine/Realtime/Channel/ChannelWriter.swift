@@ -62,13 +62,14 @@ package final class ChannelWriter<Host: ChannelHost> {
     /// Gives a new message its number, hands it to the lane and publishes it. The broadcast does not wait for the commit.
     /// - Parameter makeBody: encodes the MESSAGE_CREATE, once the lane has taken the message.
     package func create(
-        _ unnumbered: Message, nonce: NonceTable.Key?, key: NonceTable.Key?, answers: [Answer],
-        makeBody: (Message) -> [UInt8]
+        _ unnumbered: Message, nonce: NonceTable.Key?, key: NonceTable.Key?, scheduled: ScheduledMessage.Attempt? = nil,
+        answers: [Answer], makeBody: (Message) -> [UInt8]
     ) throws(CommitRefusal) {
         var numbered = unnumbered
         numbered.seq = state.takeSequence()
         let message = numbered
-        let row = MessageRow(message, idempotencyKey: key?.idempotencyKey)
+        var row = MessageRow(message, idempotencyKey: key?.idempotencyKey)
+        row.scheduled = scheduled
         try commit(.createMessage(row), sequence: message.seq) { writer, result in
             writer.finishCreate(message, nonce: nonce, key: key, result)
         }

@@ -18,3 +18,8 @@ extension SentMark: WireCodable {
         self.init(channelID: try reader.value(), messageID: try reader.value())
     }
 }
+
+extension Message {
+    /// Whether it marks its channel as read for its author (protocol 9.2).
+    var acksForAuthor: Bool { belongs(to: authorID) && flags & MessageLimits.scheduledFlag == 0 }
+}

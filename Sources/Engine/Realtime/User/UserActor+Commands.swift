@@ -124,6 +124,8 @@ extension UserActor {
             case .acknowledge(let channelID, _):
                 try await gather(state.unknownChannels(in: command), into: &planning)
                 guard !planning.unreachable.contains(channelID) else { throw APIError.missingAccess }
+            case .reminder(.fire(let id)):
+                planning.dueReminder = try await Reminders(services.database).due(id, of: userID)
             case .acknowledgeMany:
                 try await gather(state.unknownChannels(in: command), into: &planning)
             default: break

@@ -18,6 +18,8 @@ package struct UserPlanning {
     var sequences: [MessageID: SequenceNumber] = [:]
     /// The stored receipts of the DM that the request names.
     var receipts: [Receipt] = []
+    /// The pending reminder that the command names, if its time has come.
+    var dueReminder: Reminder?
     /// The next id; throws `.notCommitted` where the node may mint none.
     var mint: () throws(APIError) -> Snowflake
 

@@ -52,6 +52,7 @@ extension UserState {
         case .saveMessage(let channelID, let messageID): return try saveMessage(messageID, in: channelID, planning)
         case .unsaveMessage(let id): return unsaveMessage(id)
         case .dismissMention(let id): return dismissMention(id, planning)
+        case .reminder(let operation): return try plan(operation, command.body, planning)
 
         case .get, .updateProfile, .delete, .listDirectMessages, .openDirectMessage, .closeDirectMessage, .publish,
             .reach, .secondFactorChanged:

@@ -61,6 +61,9 @@ extension BatchPlan {
             case .createMessage(let row):
                 created.append(row)
                 creating.append(position)
+                if let attempt = row.scheduled {
+                    control.append(Step(statement: .finish(attempt), mutations: [position]))
+                }
             case .updateMessage(let row, let entry):
                 updated.append(row)
                 updating.append(position)

@@ -44,6 +44,8 @@ public struct MessageRow: Sendable {
     public var message: Message
     /// The sender's key where there was no nonce: what makes its repeats one message (I4).
     public var idempotencyKey: UInt64?
+    /// The scheduled message that it was, which is removed in the same transaction.
+    public var scheduled: ScheduledMessage.Attempt?
 
     public init(_ message: Message, idempotencyKey: UInt64? = nil) {
         self.message = message

@@ -58,5 +58,6 @@ public struct Migration: Sendable {
             34, "thread_defaults_and_filters", PackageResources._034_thread_defaults_and_filters_sql, oldestReader: 11),
         Migration(35, "oauth2", PackageResources._035_oauth2_sql, oldestReader: 11),
         Migration(36, "emoji_and_incidents", PackageResources._036_emoji_and_incidents_sql, oldestReader: 11),
+        Migration(37, "later", PackageResources._037_later_sql, oldestReader: 11),
     ]
 }

@@ -12,12 +12,21 @@ extension Services {
         of request: APIRequest, in channel: ChannelID, author: UserID? = nil, message: (JSON) -> JSON? = { $0 },
         _ write: (JSON, [Attachment]) async throws -> Value
     ) async throws -> Value {
+        try await withMessageBody(of: request, channel: { _ in channel }, author: author, message: message, write)
+    }
+
+    /// The same for a body that names its channel. - Parameter channel: finds it in a form's body, before the files are kept.
+    func withMessageBody<Value>(
+        of request: APIRequest, channel: (JSON) async throws -> ChannelID, author: UserID? = nil,
+        message: (JSON) -> JSON? = { $0 }, _ write: (JSON, [Attachment]) async throws -> Value
+    ) async throws -> Value {
         guard request.contentType == "multipart/form-data" else { return try await write(request.json(), []) }
         let form = try await MultipartForm.read(request.http, limits: multipart(), spool: spool)
         if let author = author ?? request.credential?.userID {
             try await attachments.checkQuota(of: author, adding: form.files)
         }
         let body = request.context.version.upgraded(body: form.payload ?? .object(JSONObject()))
+        let channel = try await channel(body)
         let files = try await attachments.keep(form.files, describedBy: message(body), in: channel).map(\.attachment)
         do {
             try await request.recheckAccess()

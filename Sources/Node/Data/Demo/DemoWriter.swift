@@ -209,6 +209,10 @@ struct DemoWriter {
         let messages = try scribe.messages(of: talk, in: channelID, files: files, &identifiers)
         var past = HistoryWriter(of: channelID)
         statements += try past.write(messages)
+        if scribe.guildID == nil, readers == DemoSchedules.people, let last = messages.last?.message {
+            statements += DemoSchedules.statements(
+                of: try id(of: DemoCommunity.visitor), after: last, id: identifiers.next(at: now), at: now)
+        }
         for name in readers {
             let read = messages.dropLast(name == DemoCommunity.visitor ? unread : 0).last ?? messages.last
             guard let read = read?.message else { continue }

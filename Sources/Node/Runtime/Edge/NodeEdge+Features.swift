@@ -20,6 +20,7 @@ extension NodeEdge {
                 services: services, queue: queue, outgoing: outgoing, userAgent: configuration.previews.userAgent,
                 logger: logger)
         }
+        let push = WebPushClient(database, http: outgoing, contact: origin)
         let resizer = ImageResizer(cache: copier.storage.images, logger: logger)
         let features: [any Feature] = [
             ServerFeature(services: services),
@@ -51,9 +52,9 @@ extension NodeEdge {
                 system: accounts, services: services, gate: store.settings.registrationGate,
                 provider: configuration.openIDProvider(origin: accounts.origin, http: outgoing),
                 mail: try configuration.mailServer(on: group).map { AccountMail(system: accounts, server: $0) }),
-            PushFeature(
-                services: services, queue: engine.realtime.pushQueue,
-                client: WebPushClient(database, http: outgoing, contact: origin), logger: logger),
+            PushFeature(services: services, queue: engine.realtime.pushQueue, client: push, logger: logger),
+            ReminderFeature(services: services, database: database, client: push),
+            ScheduledMessageFeature(services: services, database: database),
             FileFeature(
                 copier: copier, resizer: resizer, adminState: administration.adminState, database: database, node: node,
                 readiness: readiness, logger: logger),

@@ -16,6 +16,7 @@ from dashboard import Dashboard
 from klipy import gif
 from machine import sql
 from test_groups import befriend
+from test_scheduling import later, schedule
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import connect
 
@@ -90,6 +91,7 @@ class Names:
     """What {name} stands for in an entry, for one member in one place. All of it is made before anybody loses access."""
 
     me, thumb, heart, answer = "@me", "👍", "💙", "1"
+    tomorrow = later(days=1)
     picture = "data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNgAAAAAgABSK+kcQAAAABJRU5ErkJggg=="
 
     def __init__(self, scene, place, member):
@@ -132,6 +134,10 @@ class Names:
     @per("place", "member")
     def own_message(self):
         return self.member.send(self.channel, "mine", message_reference={"message_id": self.message})["id"]
+
+    @per("place", "member")
+    def scheduled(self):
+        return schedule(self.member, self.channel, "later")["scheduled_message_id"]
 
     @per("place", "member")
     def own_poll(self):

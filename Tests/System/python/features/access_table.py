@@ -94,7 +94,12 @@ ENTRIES = [
         entry("POST /read-states/ack-bulk", VIEW, {"read_states": [{"channel_id": "{channel}", "message_id": "{message}"}]},
               filters=True),
         entry("PUT /users/@me/saved-messages/{channel}/{message}", HISTORY),
+        entry("PUT /users/@me/saved-messages/{channel}/{message}", HISTORY, {"due_at": "{tomorrow}"}),
         entry("GET /users/@me/saved-messages", HISTORY, filters=True),
+        entry("GET /users/@me/reminders", HISTORY, query="upcoming=true", filters=True),
+        entry("POST /users/@me/scheduled-messages", {"time-out"},
+              {"channel_id": "{channel}", "content": "later", "scheduled_timestamp": "{tomorrow}"}),
+        entry("POST /users/@me/scheduled-messages/{scheduled}/send", WRITE),
         entry(f"POST {M}/reports", HISTORY, {"category": "spam"}),
         entry(f"POST {C}/typing", WRITE),
         entry(f"POST {C}/messages", WRITE, SAY),
@@ -294,6 +299,8 @@ EXEMPT = {
         /users/@me/server /users/@me/settings /users/@me/guilds/{guild}/settings DELETE:/users/@me/relationships/{user}
         PATCH:/users/@me/relationships/{user} POST:/guilds /users/@me/mentions/{message} /users/@me/saved-messages/ids
         DELETE:/users/@me/saved-messages/{channel}/{message} RECENT_MENTION_DELETE SAVED_MESSAGE_CREATE SAVED_MESSAGE_DELETE
+        GET:/users/@me/scheduled-messages /users/@me/scheduled-messages/{scheduled} /users/@me/reminders/{reminder}
+        SCHEDULED_MESSAGE_UPDATE REMINDER_CREATE REMINDER_DELETE
         /oauth2/tokens /oauth2/tokens/{application}
         USER_UPDATE USER_SETTINGS_UPDATE USER_GUILD_SETTINGS_UPDATE USER_NOTE_UPDATE SESSIONS_REPLACE MESSAGE_ACK RELATIONSHIP_ADD
         RELATIONSHIP_UPDATE RELATIONSHIP_REMOVE op:3""",

@@ -12,6 +12,7 @@ from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from dashboard import REDIRECT, Dashboard
 from test_groups import befriend
+from test_scheduling import SCHEDULED, later, schedule
 
 EMBED = {"title": "Title", "description": "Text", "url": "http://127.0.0.1/", "image": {"url": "http://127.0.0.1/a.png"},
          "fields": [{"name": "Name", "value": "Value"}]}
@@ -67,6 +68,8 @@ class World:
     hook = functools.cached_property(lambda self: self.owner.post(f"/channels/{self.channel}/webhooks", {"name": "Hook"}))
     dashboard = functools.cached_property(lambda self: Dashboard(self.owner, self.application))
     bearer = functools.cached_property(lambda self: self.dashboard.sign_in(self.member, "identify guilds.join"))
+    scheduled = functools.cached_property(lambda self: schedule(self.owner, self.channel, "Hello")["scheduled_message_id"])
+    reminder = property(lambda self: self.message)
     application = property(lambda self: self.bot.id)
     webhook = property(lambda self: self.hook["id"])
     token = property(lambda self: self.hook["token"])
@@ -174,6 +177,13 @@ def new_rule(w):
     return RULE
 
 
+def new_scheduled(w):
+    """A person has room for 100."""
+    for id in {one["scheduled_message_id"] for one in w.owner.get(SCHEDULED)} - {w.scheduled}:
+        w.owner.delete(f"{SCHEDULED}/{id}")
+    return {**MESSAGE, "channel_id": w.channel, "scheduled_timestamp": later()}
+
+
 def github(w):
     commit = {"id": "0" * 40, "message": "Fix", "url": "http://127.0.0.1/c", "author": {"name": "Ada"}}
     return Valid({"ref": "refs/heads/main", "commits": [commit], "repository": {"full_name": "a/b"}, "sender": {"login": "ada"}},
@@ -276,6 +286,9 @@ BODIES = {
     "PATCH /users/@me": lambda w: {"bio": "Hello"},
     "PATCH /users/@me/settings": lambda w: {"theme": "dark", "restricted_guilds": ["1"]},
     "PATCH /users/@me/guilds/{guild}/settings": lambda w: {"channel_overrides": [{"channel_id": w.channel, "muted": True}]},
+    "PUT /users/@me/saved-messages/{channel}/{message}": lambda w: {"due_at": later()},
+    "POST /users/@me/scheduled-messages": new_scheduled,
+    "PATCH /users/@me/scheduled-messages/{scheduled}": lambda w: {**MESSAGE, "scheduled_timestamp": later()},
     "PUT /users/@me/notes/{user}": lambda w: {"note": "Hello"},
     "POST /users/@me/relationships": lambda w: {"username": w.member.name},
     "PUT /users/@me/relationships/{user}": lambda w: Valid({"type": 1}, path={"user": w.friend}),
@@ -328,14 +341,14 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /stage-instances/{channel} /sticker-packs /users/@me /users/@me/archive/{code} /users/@me/channels /users/@me/connections
         /users/@me/guilds /users/@me/guilds/{guild}/member /users/@me/mentions /users/@me/notes/{user} /users/@me/push
         /users/@me/relationships /users/@me/security /users/@me/server /users/@me/settings /users/{user} /users/{user}/profile
-        /users/@me/saved-messages /users/@me/saved-messages/ids
+        /users/@me/saved-messages /users/@me/saved-messages/ids /users/@me/scheduled-messages /users/@me/reminders
         /voice/regions /webhooks/{webhook} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/messages/{message}
     """,
     "POST": """
         /admin/users/{user}/logout /applications/{application}/bot /applications/{application}/bot/reset /auth/logout /auth/oidc/start
         /auth/verify/resend /channels/{channel}/polls/{message}/expire /channels/{channel}/thread-members/{user} /channels/{channel}/typing
         /guilds/{guild}/delete /guilds/{guild}/imported-authors/{author}/claims/{user}/confirm /invites/{code} /users/@me/push/test
-        /applications/{application}/secret
+        /applications/{application}/secret /users/@me/scheduled-messages/{scheduled}/send
     """,
     "DELETE": """
         /admin/address-bans /admin/announcement /admin/channels/{channel}/messages/{message} /admin/files /admin/guilds/{guild}
@@ -350,13 +363,13 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /guilds/{guild}/members/{user} /guilds/{guild}/members/{user}/roles/{role} /guilds/{guild}/roles/{role} /invites/{code}
         /stage-instances/{channel} /users/@me/guilds/{guild} /users/@me/notices/{notice} /users/@me/push /users/@me/relationships/{user}
         /users/@me/mentions/{message} /users/@me/saved-messages/{channel}/{message} /oauth2/tokens/{application}
+        /users/@me/scheduled-messages/{scheduled} /users/@me/reminders/{reminder}
         /webhooks/{webhook} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/messages/{message}
     """,
     "PUT": """
         /channels/{channel}/messages/pins/{message} /channels/{channel}/messages/{message}/reactions/{emoji}/{user}
         /channels/{channel}/pins/{message} /channels/{channel}/recipients/{user} /channels/{channel}/thread-members/{user}
         /guilds/{guild}/imported-authors/{author}/claims/{user} /guilds/{guild}/members/{user}/roles/{role}
-        /users/@me/saved-messages/{channel}/{message}
     """,
 }.items() for path in paths.split()}
 

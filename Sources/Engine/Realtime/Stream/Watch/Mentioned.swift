@@ -23,7 +23,7 @@ package struct Mentioned: Sendable, Equatable {
 
     package init(_ message: Message) {
         self.init(
-            author: message.belongs(to: message.authorID) ? message.authorID : nil, users: message.mentions,
+            author: message.acksForAuthor ? message.authorID : nil, users: message.mentions,
             roles: message.mentionRoles, everyone: message.mentionEveryone)
         isEdited = message.editedAt != nil
     }

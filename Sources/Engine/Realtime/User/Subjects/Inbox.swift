@@ -41,17 +41,27 @@ extension UserState {
         -> UserPlan
     {
         guard self[.savedMessages][messageID] == nil else { return UserPlan() }
+        return UserPlan(changes: try changes(saving: bookmark(of: messageID, in: channelID, at: planning.now)))
+    }
+
+    /// The message's bookmark, or a new one.
+    func bookmark(of messageID: MessageID, in channelID: ChannelID, at now: Timestamp) -> SavedMessages.Bookmark {
+        let bookmarks = bookmarks
         let latest = bookmarks.map(\.savedAt.milliseconds).max() ?? 0
-        let bookmark = SavedMessages.Bookmark(
-            channelID: channelID, messageID: messageID,
-            savedAt: Timestamp(milliseconds: max(planning.now.milliseconds, latest + 1)))
-        return UserPlan(
-            changes: try changes(
-                setting: messageID, to: bookmark.json.encoded(), in: .savedMessages, whenFull: .tooManyBookmarks))
+        return bookmarks.first { $0.messageID == messageID }
+            ?? SavedMessages.Bookmark(
+                channelID: channelID, messageID: messageID,
+                savedAt: Timestamp(milliseconds: max(now.milliseconds, latest + 1)))
+    }
+
+    func changes(saving bookmark: SavedMessages.Bookmark) throws(APIError) -> [UserChange] {
+        try changes(
+            setting: bookmark.messageID, to: bookmark.json.encoded(), in: .savedMessages, whenFull: .tooManyBookmarks)
     }
 
     func unsaveMessage(_ messageID: MessageID) -> UserPlan {
-        UserPlan(changes: self[.savedMessages][messageID] == nil ? [] : [.entry(.savedMessages, messageID, nil)])
+        guard self[.savedMessages][messageID] != nil else { return UserPlan() }
+        return UserPlan(changes: [.entry(.savedMessages, messageID, nil)] + changes(dismissing: messageID))
     }
 
     /// Never fails: at the limit, the dismissal of the oldest message is forgotten.

@@ -5,7 +5,7 @@ import FluxStore
 ///
 /// A subject says how it is shown. `UserState` stores, applies and digests all subjects alike.
 package struct UserSubject: Sendable, Equatable {
-    static let all: [UserSubject] = [.guildSettings, .notes, .savedMessages, .dismissedMentions]
+    static let all: [UserSubject] = [.guildSettings, .notes, .savedMessages, .dismissedMentions, .reminders]
 
     let table: PersonalTable
     let part: StableHash.Part
@@ -21,7 +21,7 @@ extension StableHash {
     /// The parts of what a user's sessions are shown. A new one goes last, because nodes of different versions compare digests.
     enum Part: UInt64 {
         case relationship = 1
-        case settings, guildSettings, note, face, guild, openConversation, savedMessage, dismissedMention
+        case settings, guildSettings, note, face, guild, openConversation, savedMessage, dismissedMention, reminder
     }
 }
 

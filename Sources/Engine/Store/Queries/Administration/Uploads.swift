@@ -60,6 +60,7 @@ public struct Uploads: Sendable {
             "uploads.room",
             """
             SELECT q.bytes - (SELECT coalesce(sum(bytes), 0)::bigint FROM uploads WHERE user_id = $1)
+                - (SELECT coalesce(sum(bytes), 0)::bigint FROM scheduled_uploads WHERE user_id = $1)
             FROM file_quotas q WHERE q.user_id IN (0, $1) ORDER BY q.user_id DESC LIMIT 1
             """, [.int8])
         static let setQuota = PreparedQuery(

@@ -68,9 +68,12 @@ public struct FilesInUse: Sendable {
         static let others = PreparedQuery("filesInUse.others", otherKeys)
 
         static let hasTable = PreparedQuery("filesInUse.hasTable", "SELECT to_regclass($1) IS NOT NULL", [.text])
-        static let laterTables = ["stickers", "application_emojis"].map { table in
-            (table, PreparedQuery("filesInUse.\(table)", "SELECT format('emojis/%s', id) FROM \(table)"))
-        }
+        static let laterTables = [
+            "stickers": "SELECT format('emojis/%s', id) FROM stickers",
+            "application_emojis": "SELECT format('emojis/%s', id) FROM application_emojis",
+            "scheduled_uploads":
+                "SELECT key FROM scheduled_uploads JOIN files ON name = id::text WHERE key IS NOT NULL",
+        ].map { table, sql in (table, PreparedQuery("filesInUse.\(table)", sql)) }
 
         static let sample = PreparedQuery(
             "filesInUse.sample",

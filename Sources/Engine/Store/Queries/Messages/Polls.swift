@@ -1,6 +1,6 @@
 import FluxCore
 
-/// Reads of polls' votes, and the list of polls that are due to close.
+/// Reads of polls' votes.
 public struct Polls: Sendable {
     private let database: Database
 
@@ -28,13 +28,6 @@ public struct Polls: Sendable {
                 Statement(Queries.voters, [.id(channelID), .id(id), .int(answer), .id(after), .int(limit)])))
     }
 
-    /// Gives out up to 100 polls whose time is over. One that is still open a minute later is given out again.
-    public func takeDue() async throws(StoreError) -> [(channelID: ChannelID, messageID: MessageID)] {
-        try await database.run(Statement(Queries.takeDue)).map { row throws(StoreError) in
-            (try row.id(0), try row.id(1))
-        }
-    }
-
     /// Forgets a poll whose message or channel is gone.
     public func forget(_ id: MessageID, in channelID: ChannelID) async throws(StoreError) {
         try await database.run(Statement(Queries.forget, [.id(channelID), .id(id)]))
@@ -57,14 +50,6 @@ public struct Polls: Sendable {
             ORDER BY v.user_id LIMIT $5
             """, [.int8, .int8, .int8, .int8, .int4])
 
-        static let takeDue = PreparedQuery(
-            "polls.takeDue",
-            """
-            UPDATE polls SET due = now() + interval '1 minute' WHERE (channel_id, message_id) IN (
-                SELECT channel_id, message_id FROM polls WHERE due <= now() ORDER BY due LIMIT 100 FOR UPDATE SKIP LOCKED)
-            RETURNING channel_id, message_id
-            """)
-
         static let forget = PreparedQuery(
             "polls.forget", "DELETE FROM polls WHERE channel_id = $1 AND message_id = $2", [.int8, .int8])
 
@@ -82,6 +67,11 @@ public struct Polls: Sendable {
             ON CONFLICT (channel_id, message_id, user_id) DO UPDATE SET answers = $4
             """, [.int8, .int8, .int8, .int8Array])
     }
+}
+
+extension DueTable {
+    /// The polls that are to close.
+    public static let polls = DueTable("polls", keys: ["channel_id", "message_id"])
 }
 
 extension Statement {

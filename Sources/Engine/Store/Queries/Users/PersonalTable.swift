@@ -11,8 +11,10 @@ public struct PersonalTable: Sendable, Hashable {
         "saved_messages", key: "message_id", value: "save_data", isJSON: true, limit: 500)
     public static let dismissedMentions = PersonalTable(
         "dismissed_mentions", key: "message_id", value: "dismissed_at", limit: 2_000)
+    public static let reminders = PersonalTable(
+        "reminders", key: "subject_id", value: "reminder", isJSON: true, limit: 200)
 
-    public static let all = [notes, guildSettings, savedMessages, dismissedMentions]
+    public static let all = [notes, guildSettings, savedMessages, dismissedMentions, reminders]
 
     /// One person's values, in UTF-8.
     public typealias Entries = [Snowflake: [UInt8]]

@@ -21,7 +21,7 @@ struct AccountArchive {
             response: [
                 "version": .integer, "created_at": .time, "user": .ownUser, "settings": .object,
                 "logins": .list(.object), "relationships": .list(.object), "guilds": .list(.object),
-                "messages": .list(.object),
+                "scheduled_messages": .list(.object), "messages": .list(.object),
             ]
         ) { request in
             let ticket = try request.text("code")
@@ -66,6 +66,12 @@ struct AccountArchive {
             writer.field("scopes", grant.scopes.names)
             writer.field("authorized_at", grant.createdAt)
         }
+        writer.key("scheduled_messages")
+        writer.beginArray()
+        for message in try await ScheduledMessages(system.database).list(of: userID) {
+            message.write(to: &writer, origin: system.origin.text)
+        }
+        writer.endArray()
         writer.key("messages")
         writer.beginArray()
         return writer.bytes

@@ -6,15 +6,15 @@ import FluxStore
 public struct PollFeature: Feature {
     public let tag = "Messages"
     private let services: Services
-    private let polls: Polls
+    private let database: Database
 
     public init(services: Services, database: Database) {
         self.services = services
-        polls = Polls(database)
+        self.database = database
     }
 
     public var jobs: [Job] {
-        [Job("polls.close", every: .seconds(5)) { try await closeDue() }]
+        [Job("polls.close", due: .polls, in: database, every: .seconds(5)) { try await close($0) }]
     }
 
     public var routes: [Route] {
@@ -43,19 +43,13 @@ public struct PollFeature: Feature {
         }
     }
 
-    /// Closes polls whose time is over. One that fails does not hold up the others, and is due again later.
-    private func closeDue() async throws {
-        var failure: (any Error)?
-        for (channel, message) in try await polls.takeDue() {
-            do {
-                _ = try await services.owners.perform(
-                    ChannelCommand(caller: .nobody, operation: .closePoll(message)), on: channel)
-            } catch let error as APIError where error.status == 404 || error == .notAPoll {
-                try await polls.forget(message, in: channel)
-            } catch {
-                failure = error
-            }
+    private func close(_ due: DueTable.Item) async throws {
+        let (channel, message) = (due.keys[0], due.keys[1])
+        do {
+            _ = try await services.owners.perform(
+                ChannelCommand(caller: .nobody, operation: .closePoll(message)), on: channel)
+        } catch let error as APIError where error.status == 404 || error == .notAPoll {
+            try await Polls(database).forget(message, in: channel)
         }
-        if let failure { throw failure }
     }
 }

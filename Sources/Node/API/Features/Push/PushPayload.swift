@@ -6,6 +6,18 @@ enum PushPayload {
     ///   - message: the message object, as its receiver may read it.
     ///   - channel: its channel object.
     static func of(_ message: JSON, in channel: JSON) -> JSON {
+        let author = message["author"] ?? .null
+        let fields: [(String, JSON?)] = [
+            ("type", "message"), ("message_id", message["id"]), ("channel_id", channel["id"]),
+            ("guild_id", channel["guild_id"]), ("channel_name", channel["name"]?.stringValue.map { cut($0, to: 100) }),
+            ("author_id", author["id"]), ("author_name", cut(name(of: author), to: 80)),
+            ("author_avatar", author["avatar"]), ("text", cut(text(of: message), to: 300)),
+        ]
+        return .object(JSONObject(fields.map { .init(key: $0, value: $1 ?? .null) }))
+    }
+
+    /// A message in plain words.
+    static func text(of message: JSON) -> String {
         var text = message["content"]?.stringValue ?? ""
         if text.isEmpty { text = Message.text(ofComponents: message["components"] ?? .null) }
         for user in message["mentions"]?.arrayValue ?? [] {
@@ -23,21 +35,14 @@ enum PushPayload {
             // The server does not know the device's language.
             if message.elements("attachments").first?["waveform"] != nil { text = "🎤" }
         }
-        let author = message["author"] ?? .null
-        let fields: [(String, JSON?)] = [
-            ("type", "message"), ("message_id", message["id"]), ("channel_id", channel["id"]),
-            ("guild_id", channel["guild_id"]), ("channel_name", channel["name"]?.stringValue.map { cut($0, to: 100) }),
-            ("author_id", author["id"]), ("author_name", cut(name(of: author), to: 80)),
-            ("author_avatar", author["avatar"]), ("text", cut(text, to: 300)),
-        ]
-        return .object(JSONObject(fields.map { .init(key: $0, value: $1 ?? .null) }))
+        return text
     }
 
-    private static func name(of user: JSON) -> String {
+    static func name(of user: JSON) -> String {
         user["global_name"]?.stringValue ?? user["username"]?.stringValue ?? ""
     }
 
-    private static func cut(_ text: String, to count: Int) -> JSON {
+    static func cut(_ text: String, to count: Int) -> JSON {
         .string(text.unicodeScalars.count > count ? String(text.unicodeScalars.prefix(count - 1)) + "…" : text)
     }
 }

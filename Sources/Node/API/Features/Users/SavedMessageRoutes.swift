@@ -14,7 +14,8 @@ struct SavedMessageRoutes {
             query: ["limit?": .range(1, 100), "before?": .time],
             response: [
                 "results": .list([
-                    "save_data": ["channel_id": .id, "message_id": .id, "saved_at": .time], "message": .message,
+                    "save_data": ["channel_id": .id, "message_id": .id, "saved_at": .time, "due_at?": .time],
+                    "message": .message,
                 ]),
                 "has_more": .bool,
             ]
@@ -25,7 +26,10 @@ struct SavedMessageRoutes {
         ) {
             .json(.array(try await saved($0).bookmarks.map { JSON($0.messageID) }))
         }
-        Route(.put, "/users/@me/saved-messages/{channel}/{message}", "Bookmark a message", access: .person) {
+        Route(
+            .put, "/users/@me/saved-messages/{channel}/{message}", "Bookmark a message", access: .person,
+            body: ["due_at?": .nullable(.time)]
+        ) {
             try await save($0)
         }
         Route(.delete, "/users/@me/saved-messages/{channel}/{message}", "Remove a bookmark", access: .person) {
@@ -65,14 +69,17 @@ struct SavedMessageRoutes {
 
     private func save(_ request: APIRequest) async throws -> APIResponse {
         let (channel, message) = (try request.id("channel"), try request.id("message"))
+        let body = try await request.json()
+        let operation: UserOperation =
+            body["due_at"] == nil ? .saveMessage(channel, message) : .reminder(.set(channel, message))
         _ = try await services.channelReply(.message(message), on: channel, request)
         do {
-            return try await services.perform(.saveMessage(channel, message), request)
+            return try await services.perform(operation, request, body: body)
         } catch let error as APIError where error.code == SavedMessages.fullCode {
             // The person cannot remove a bookmark that the list leaves out, so such a one must not keep its place from a new one.
             guard let lost = try await oldestUnreadable(request) else { throw error }
             _ = try await services.perform(.unsaveMessage(lost), request)
-            return try await services.perform(.saveMessage(channel, message), request)
+            return try await services.perform(operation, request, body: body)
         }
     }
 

@@ -1,0 +1,53 @@
+import FluxCore
+
+/// A table whose rows ask for work at the time in their column `due`. Null asks for none.
+///
+/// A row is given out at least once. Its work takes effect exactly once if the transaction that has the effect also changes the
+/// row, so that a second run finds nothing to do, however late it comes.
+public struct DueTable: Sendable {
+    /// A row that a node has taken.
+    public struct Item: Sendable {
+        /// The values of the table's key columns.
+        public let keys: [Snowflake]
+        /// Postgres's clock. An owner whose own clock is behind goes by this one.
+        public let now: Timestamp
+    }
+
+    /// The most rows that one call gives out.
+    public static let batchSize = 100
+    /// Taking a row moves its `due` this far ahead, so it is given out again if its work fails or its node dies.
+    public static let retrySeconds = 30
+
+    private let take, clear: PreparedQuery
+
+    /// - Parameter keys: the `bigint` columns that name a row. They also order rows of the same time.
+    init(_ name: String, keys: [String]) {
+        let list = keys.joined(separator: ", ")
+        let isSame = keys.map { "t.\($0) = chosen.\($0)" }.joined(separator: " AND ")
+        let isGiven = keys.enumerated().map { "\($1) = $\($0 + 1)" }.joined(separator: " AND ")
+        take = PreparedQuery(
+            "\(name).takeDue",
+            """
+            WITH chosen AS (
+                SELECT due, \(list) FROM \(name) WHERE due <= now() ORDER BY due, \(list)
+                LIMIT \(Self.batchSize) FOR UPDATE SKIP LOCKED
+            ), taken AS (UPDATE \(name) t SET due = now() + interval '\(Self.retrySeconds) seconds' FROM chosen WHERE \(isSame))
+            SELECT ARRAY[\(list)], now() FROM chosen ORDER BY due, \(list)
+            """)
+        clear = PreparedQuery(
+            "\(name).clearDue", "UPDATE \(name) SET due = NULL WHERE \(isGiven)", keys.map { _ in .int8 },
+            repeatable: true)
+    }
+
+    /// Gives out the rows that are due, the longest waiting first. Nodes that ask at the same moment get different ones.
+    public func takeDue(in database: Database) async throws(StoreError) -> [Item] {
+        try await database.run(Statement(take)).map { row throws(StoreError) in
+            Item(keys: try row.ids(0), now: try row.timestamp(1))
+        }
+    }
+
+    /// Gives a row out no more. It is for rows whose owner is gone.
+    public func clear(_ item: Item, in database: Database) async throws(StoreError) {
+        try await database.run(Statement(clear, item.keys.map { .id($0) }))
+    }
+}

@@ -1,0 +1,193 @@
+import FluxCore
+
+extension DueTable {
+    public static let scheduledMessages = DueTable("scheduled_messages", keys: ["channel_id", "id"])
+}
+
+/// People's scheduled messages. No actor keeps them, so a row's lock decides between an edit and a try to send it.
+public struct ScheduledMessages: Sendable {
+    /// What follows a try that sent nothing.
+    public enum Next: Sendable {
+        /// It waits for its time as before.
+        case unchanged
+        case retry(afterSeconds: Int)
+        /// It waits for its author, who is reminded of it.
+        case fail(APIError)
+    }
+
+    private let database: Database
+
+    public init(_ database: Database) { self.database = database }
+
+    /// A person's, the earliest first.
+    public func list(of user: UserID) async throws(StoreError) -> [ScheduledMessage] {
+        try await database.run(Statement(Queries.list, [.id(user)])).map(Self.read)
+    }
+
+    public func find(_ id: Snowflake, of user: UserID) async throws(StoreError) -> ScheduledMessage? {
+        try await first(Statement(Queries.find, [.id(id), .id(user)]))
+    }
+
+    /// Stores a new one. - Returns: it, or the author's earlier one with this nonce; nil at the limit.
+    public func add(_ message: ScheduledMessage, nonce: String?) async throws(StoreError) -> ScheduledMessage? {
+        let answers = try await database.transaction([
+            Statement(Queries.turn, [.id(message.authorID)]), .insertScheduledMessage(message, nonce: nonce),
+            Statement(Queries.added, [.id(message.id), .id(message.authorID), .text(nonce)]),
+        ])
+        return try answers.last?.first.map(Self.read)
+    }
+
+    /// Stores an edit. False if the message has changed since it was read, or is being sent.
+    public func update(_ message: ScheduledMessage) async throws(StoreError) -> Bool {
+        let values: [SQLValue] = [
+            .timestamp(message.sendAt), .bytes(message.body.encoded()), .bool(message.failure != nil),
+        ]
+        return try await database.run(Statement(Queries.update, message.attempt.values + values)).affectedCount > 0
+    }
+
+    /// Cancels one. Nil if it is gone, or is being sent.
+    public func remove(_ id: Snowflake, of user: UserID) async throws(StoreError) -> ScheduledMessage? {
+        try await first(Statement(Queries.remove, [.id(id), .id(user)]))
+    }
+
+    // MARK: Sending
+
+    /// Begins a try, or joins the one that runs. Nil if the message is gone, or is not due.
+    /// - Parameter author: who asks to send it now, whatever its time.
+    public func begin(_ id: Snowflake, askedBy author: UserID? = nil) async throws(StoreError) -> ScheduledMessage? {
+        try await first(Statement(Queries.begin, [.id(id), .id(author)]))
+    }
+
+    /// Whether the try still runs. It does not once its message is stored.
+    public func isRunning(_ attempt: ScheduledMessage.Attempt) async throws(StoreError) -> Bool {
+        try await !database.run(Statement(Queries.running, attempt.values)).isEmpty
+    }
+
+    /// Ends a try, which cannot commit from then on. Without effect if it is over.
+    public func end(_ attempt: ScheduledMessage.Attempt, _ next: Next) async throws(StoreError) {
+        let statement =
+            switch next {
+            case .unchanged: Statement(Queries.release, attempt.values)
+            case .retry(let seconds): Statement(Queries.retry, attempt.values + [.int(seconds)])
+            case .fail(let error): Statement(Queries.fail, attempt.values + [.bytes(error.encoded())])
+            }
+        try await database.run(statement)
+    }
+
+    /// Whether an administrator has locked the account.
+    public func isLocked(_ author: UserID) async throws(StoreError) -> Bool {
+        try await !database.run(Statement(Queries.locked, [.id(author)])).isEmpty
+    }
+
+    private func first(_ statement: Statement) async throws(StoreError) -> ScheduledMessage? {
+        try await database.run(statement).first.map(Self.read)
+    }
+
+    private static func read(_ row: Row) throws(StoreError) -> ScheduledMessage {
+        let id = try row.id(0)
+        func json(_ column: Column) throws(StoreError) -> JSON? {
+            guard let bytes = try row.optionalBytes(column) else { return nil }
+            guard let json = try? JSON.parse(bytes) else { throw .corrupt("scheduled message \(id)") }
+            return json
+        }
+        var message = ScheduledMessage(
+            id: id, authorID: try row.id(1), channelID: try row.id(2), sendAt: try row.timestamp(3),
+            body: try json(4) ?? [:],
+            attachments: try json(5)?.elements("attachments").compactMap(MessageExtras.attachment) ?? [])
+        (message.failure, message.revision) = (try json(6), try row.int(7))
+        return message
+    }
+
+    enum Queries {
+        private static let columns = "id, user_id, channel_id, send_at, body, files, failure, revision"
+
+        private static func query(_ name: String, _ sql: String, _ types: [SQLType]) -> PreparedQuery {
+            PreparedQuery("scheduledMessages.\(name)", sql, types)
+        }
+
+        /// Changes a row that is still at the revision $2.
+        private static func revising(_ changes: String) -> String {
+            "UPDATE scheduled_messages SET revision = revision + 1, is_sending = false, \(changes) WHERE id = $1 AND revision = $2"
+        }
+
+        static let list = query(
+            "list", "SELECT \(columns) FROM scheduled_messages WHERE user_id = $1 ORDER BY send_at, id", [.int8])
+        static let find = query(
+            "find", "SELECT \(columns) FROM scheduled_messages WHERE id = $1 AND user_id = $2", [.int8, .int8])
+        // One at a time, for the limit, and wholly before or after the account's deletion.
+        static let turn = query("turn", "SELECT FROM users WHERE id = $1 FOR NO KEY UPDATE", [.int8])
+        static let insert = query(
+            "insert",
+            """
+            INSERT INTO scheduled_messages (id, user_id, channel_id, send_at, due, body, files, nonce)
+            SELECT $1, id, $3, $4, $4, $5, $6, $7 FROM users WHERE id = $2 AND NOT is_deleted_person(is_bot, username)
+                AND (SELECT count(*) FROM scheduled_messages WHERE user_id = $2) < \(ScheduledMessage.limit)
+            ON CONFLICT DO NOTHING
+            """, [.int8, .int8, .int8, .timestamptz, .bytea, .bytea, .text])
+        static let added = query(
+            "added", "SELECT \(columns) FROM scheduled_messages WHERE user_id = $2 AND (id = $1 OR nonce = $3)",
+            [.int8, .int8, .text])
+        static let update = query(
+            "update",
+            revising(
+                "send_at = $3, body = $4, failure = CASE WHEN $5 THEN failure END, due = CASE WHEN NOT $5 THEN $3 END")
+                + " AND NOT is_sending", [.int8, .int8, .timestamptz, .bytea, .bool])
+        static let remove = query(
+            "remove",
+            "DELETE FROM scheduled_messages WHERE id = $1 AND user_id = $2 AND NOT is_sending RETURNING \(columns)",
+            [.int8, .int8])
+        static let begin = query(
+            "begin",
+            """
+            UPDATE scheduled_messages SET is_sending = true, due = now() + interval '\(DueTable.retrySeconds) seconds'
+            WHERE id = $1 AND coalesce(user_id = $2, is_sending OR failure IS NULL AND send_at <= now()) RETURNING \(columns)
+            """, [.int8, .int8])
+        static let running = query(
+            "running", "SELECT FROM scheduled_messages WHERE id = $1 AND revision = $2", [.int8, .int8])
+        static let release = query(
+            "release", revising("due = CASE WHEN failure IS NULL THEN send_at END"), [.int8, .int8])
+        // Not before the author's earlier messages that wait for the same limit, so that their order stays.
+        static let retry = query(
+            "retry",
+            revising(
+                """
+                failure = NULL, send_at = least(send_at, now()), due = greatest(now() + $3 * interval '1 second', (
+                    SELECT max(e.due) FROM scheduled_messages e
+                    WHERE (e.user_id, e.channel_id) = (scheduled_messages.user_id, scheduled_messages.channel_id)
+                        AND e.id < $1 AND e.send_at <= now() AND NOT e.is_sending))
+                """), [.int8, .int8, .int4])
+        static let fail = query(
+            "fail",
+            """
+            WITH failed AS (\(revising("failure = $3, due = NULL")) RETURNING user_id, channel_id)
+            INSERT INTO pending_reminders
+            SELECT user_id, $1, \(Reminder.Kind.scheduledMessage.rawValue), channel_id, now(), now() FROM failed
+            ON CONFLICT DO NOTHING
+            """, [.int8, .int8, .bytea])
+        static let finish = query("finish", "SELECT finish_scheduled_message($1, $2)", [.int8, .int8])
+        static let locked = query("locked", "SELECT FROM account_locks WHERE user_id = $1", [.int8])
+    }
+}
+
+extension ScheduledMessage.Attempt {
+    fileprivate var values: [SQLValue] { [.id(id), .int(revision)] }
+}
+
+extension Statement {
+    /// Stores a scheduled message, unless its author has reached the limit or has one with this nonce.
+    public static func insertScheduledMessage(_ message: ScheduledMessage, nonce: String? = nil) -> Statement {
+        let files: JSON = ["attachments": .array(message.attachments.map { MessageExtras.encode($0) })]
+        return Statement(
+            ScheduledMessages.Queries.insert,
+            [
+                .id(message.id), .id(message.authorID), .id(message.channelID), .timestamp(message.sendAt),
+                .bytes(message.body.encoded()), message.attachments.isEmpty ? .null : .bytes(files.encoded()),
+                .text(nonce),
+            ])
+    }
+
+    /// Removes the scheduled message of a try. Postgres refuses it if the try is over.
+    static func finish(_ attempt: ScheduledMessage.Attempt) -> Statement {
+        Statement(ScheduledMessages.Queries.finish, attempt.values)
+    }
+}

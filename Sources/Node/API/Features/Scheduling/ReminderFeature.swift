@@ -1,0 +1,100 @@
+import FluxCommands
+import FluxCore
+import FluxStore
+
+/// Fires, pushes and lists reminders (docs/api/scheduling.md). A message's reminder is set with its bookmark.
+public struct ReminderFeature: Feature {
+    /// How long a push service that fails is tried again.
+    private static let pushSeconds: Int64 = 3_600
+    /// Subjects that a list reads at a time.
+    private static let concurrency = 16
+
+    public let tag = "Users"
+    private let services: Services
+    private let database: Database
+    private let reminders: Reminders
+    private let client: WebPushClient
+    private let sources: [Reminder.Kind: ReminderSource]
+
+    /// - Parameter sources: those of other features' subjects.
+    public init(
+        services: Services, database: Database, client: WebPushClient, sources: [Reminder.Kind: ReminderSource] = [:]
+    ) {
+        (self.services, self.database, self.client) = (services, database, client)
+        reminders = Reminders(database)
+        var sources = sources
+        sources[.message] = ReminderContent.ofMessage(services, database)
+        sources[.scheduledMessage] = ReminderContent.ofFailedMessage(database)
+        self.sources = sources
+    }
+
+    public var jobs: [Job] {
+        [
+            Job("reminders.fire", due: .reminders, in: database) { try await fire($0.keys[1], of: $0.keys[0]) },
+            Job("reminders.push", due: .reminderPushes, in: database) { try await push($0) },
+        ]
+    }
+
+    public var routes: [Route] {
+        Route(
+            .get, "/users/@me/reminders", "List reminders", access: .person, query: ["upcoming?": .bool],
+            response: .list([
+                "id": .id, "type": .choice("message", "event", "scheduled_message"), "due_at": .time,
+                "guild_id": .nullable(.id), "channel_id": .nullable(.id), "title": .text, "text": .text,
+            ])
+        ) { request in
+            let user = try request.caller.userID
+            let listed =
+                try request.query.flag("upcoming") == true ? try await upcoming(request) : try await fired(request)
+            let shown = try await boundedMap(listed, concurrency: Self.concurrency) { try await show($0, to: user) }
+            return .json(.array(shown.compactMap { $0.map(JSON.object) }))
+        }
+        Route(.delete, "/users/@me/reminders/{reminder}", "Dismiss a reminder", access: .person) { request in
+            try await services.perform(.reminder(.dismiss(request.id("reminder"))), request)
+        }
+    }
+
+    private func fired(_ request: APIRequest) async throws -> [Reminder] {
+        let reply = try await services.userReply(.reminder(.list), request)
+        return try JSON.parse(reply.body).arrayValue?.compactMap(Reminder.init(json:)) ?? []
+    }
+
+    private func upcoming(_ request: APIRequest) async throws -> [Reminder] {
+        let now = Timestamp.now()
+        return try SavedMessages(await services.userReply(.savedMessages, request)).bookmarks.compactMap { bookmark in
+            guard let dueAt = bookmark.dueAt, dueAt > now else { return nil }
+            return Reminder(id: bookmark.messageID, kind: .message, scopeID: bookmark.channelID, dueAt: dueAt)
+        }.sorted { (left: Reminder, right: Reminder) in left.dueAt < right.dueAt }
+    }
+
+    /// Nil if the person is not to hear of it.
+    private func show(_ reminder: Reminder, to user: UserID) async throws -> JSONObject? {
+        try await unlessHidden { try await sources[reminder.kind]?(reminder, user) }??.json(of: reminder)
+    }
+
+    private func fire(_ id: Snowflake, of user: UserID) async throws {
+        guard let reminder = try await reminders.due(id, of: user) else { return }
+        guard try await show(reminder, to: user) != nil else { return try await reminders.drop(reminder, of: user) }
+        do {
+            _ = try await services.owners.perform(
+                UserCommand(caller: Caller(userID: user, isBot: false), operation: .reminder(.fire(id))))
+        } catch let error as APIError where error == .unauthorized || error == .onlyPeople {
+            try await reminders.drop(reminder, of: user)
+        }
+    }
+
+    /// A node that dies before it has noted a push leaves it to be sent again. Its topic makes that replace the first.
+    private func push(_ item: DueTable.Item) async throws {
+        let (user, login) = (item.keys[0], item.keys[2])
+        guard let (reminder, firedAt) = try await reminders.push(item) else { return }
+        if let device = try await client.subscriptions.find(of: login), let shown = try await show(reminder, to: user),
+            try await !services.reach(of: user).wantsQuiet
+        {
+            let outcome = try await client.send(
+                ["type": "reminder", "reminder": .object(shown)], topic: "reminder \(reminder.id)", to: device,
+                of: login)
+            if case .failed = outcome, item.now < firedAt.adding(seconds: Self.pushSeconds) { return }
+        }
+        try await reminders.finishPush(item)
+    }
+}
