@@ -49,26 +49,9 @@ distributed actor GuildActor: KeyedActor {
         _ address: ActorAddress, epoch: Epoch, services: RealtimeServices
     ) async throws -> GuildActor {
         let id = GuildID(address.key)
-        var state: GuildState?
-        var version: UInt64 = 0
-        var owing: [ChannelID] = []
-        let voiceRows: [JSON]
+        var stored: StoredGuild
         do {
-            if let loaded = try await load(id, services) {
-                // A later owner has written already. What that has shown would be told once more by whoever comes from here (I2).
-                guard loaded.newestEpoch <= epoch else { throw SlotLoss.notBegun }
-                let invites = loaded.inviteCount == 0 ? [] : try await services.invites.list(guildID: id)
-                let bans = loaded.banCount == 0 ? [] : try await allBans(of: id, services)
-                services.users.remember(loaded.members.map(\.user))
-                version = loaded.version
-                voiceRows = loaded.voiceStates
-                owing = loaded.channelsWithVoids
-                state = GuildState(loaded, invites: invites, bans: bans)
-            } else {
-                state = nil
-                // A deleted guild may have left some.
-                voiceRows = try await VoiceStates(services.database).list(of: id)
-            }
+            stored = try await StoredGuild.load(id, at: epoch, services)
         } catch let loss as SlotLoss {
             throw loss
         } catch {
@@ -77,17 +60,18 @@ distributed actor GuildActor: KeyedActor {
         }
         let loop = try RealtimeLoop.requireCurrent()
         try services.requireOwned(address.slot, at: epoch)
-        for channel in state?.channels.keys ?? [:].keys {
+        for channel in stored.state?.channels.keys ?? [:].keys {
             services.channels.learn(channel, ChannelLocation(guildID: id))
         }
         for entry in services.slotMemories.take(guild: id, at: epoch)?.presences ?? []
-        where state?.isMember(entry.presence.userID) == true {
-            state?.setPresence(entry.presence)
+        where stored.state?.isMember(entry.presence.userID) == true {
+            stored.state?.setPresence(entry.presence)
         }
-        let home = GuildHome(guildID: id, epoch: epoch, state: state, version: version, loop: loop)
-        if !voiceRows.isEmpty { home.voiceCoordinator.restore(voiceRows.compactMap(VoiceState.init(stored:))) }
-        // Who has deleted their account while an older node had the guild, which let them stay.
-        let gone = state?.members.values.map(\.user).filter(\.isDeleted) ?? []
+        let home = GuildHome(guildID: id, epoch: epoch, state: stored.state, version: stored.version, loop: loop)
+        if !stored.voiceRows.isEmpty {
+            home.voiceCoordinator.restore(stored.voiceRows.compactMap(VoiceState.init(stored:)))
+        }
+        let (gone, owing) = (stored.deletedMembers, stored.channelsWithVoids)
         if !gone.isEmpty {
             Task {
                 for user in gone {
@@ -100,23 +84,9 @@ distributed actor GuildActor: KeyedActor {
         }
         // Channels of which somebody may show what never came to be, and whom nobody may ask for long.
         if !owing.isEmpty {
-            Task { [owing] in for channel in owing { try? await services.channel(channel).wake() } }
+            Task { for channel in owing { try? await services.channel(channel).wake() } }
         }
         return GuildActor(home, address: address, loop: loop, system: services.system)
-    }
-
-    private static func load(_ id: GuildID, _ services: RealtimeServices) async throws(StoreError) -> LoadedGuild? {
-        if let small = try await services.smallGuilds.value(of: id) { return small }
-        return try await GuildLoading(services.database).load(id)
-    }
-
-    private static func allBans(of id: GuildID, _ services: RealtimeServices) async throws(StoreError) -> [Ban] {
-        var bans: [Ban] = []
-        while true {
-            let page = try await services.bans.list(guildID: id, after: bans.last?.userID, limit: Bans.pageLimit)
-            bans += page.map(\.ban)
-            if page.count < Bans.pageLimit { return bans }
-        }
     }
 
     /// The unstored state that the guild's next owner needs.

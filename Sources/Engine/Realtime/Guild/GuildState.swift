@@ -76,6 +76,7 @@ package struct GuildState {
             emojis[emoji.id] = emoji
         }
         for sticker in loaded.stickers { stickers[sticker.id] = sticker }
+        members.reserveCapacity(loaded.members.count)
         for entry in loaded.members {
             // A role whose deletion is committed may still stand in a member that was read just before.
             var member = entry.member

@@ -1,0 +1,52 @@
+import FluxCluster
+import FluxCore
+import FluxStore
+
+/// What a new owner reads about a guild, ready for its actor.
+struct StoredGuild {
+    /// Nil if there is no such guild.
+    var state: GuildState?
+    var version: UInt64 = 0
+    var voiceRows: [JSON] = []
+    var channelsWithVoids: [ChannelID] = []
+    /// Who has deleted their account while an older node had the guild, which let them stay.
+    var deletedMembers: [User] = []
+
+    /// - Throws: `StoreError`; `SlotLoss` if a later owner has written already.
+    static func load(_ id: GuildID, at epoch: Epoch, _ services: RealtimeServices) async throws -> StoredGuild {
+        if let small = try await services.smallGuilds.value(of: id) {
+            services.users.remember(small.members.map(\.user))
+            return try await complete(small, at: epoch, services)
+        }
+        // 100,000 members take over a second. A loop that is silent for so long has its node voted dead, and so would the next owner's.
+        return try await withTaskExecutorPreference(globalConcurrentExecutor) {
+            guard let large = try await GuildLoading(services.database).load(id) else {
+                // A deleted guild may have left some.
+                return StoredGuild(voiceRows: try await VoiceStates(services.database).list(of: id))
+            }
+            return try await complete(large, at: epoch, services)
+        }
+    }
+
+    private static func complete(_ loaded: LoadedGuild, at epoch: Epoch, _ services: RealtimeServices) async throws
+        -> StoredGuild
+    {
+        // What a later owner has shown would be told once more by whoever comes from here (I2).
+        guard loaded.newestEpoch <= epoch else { throw SlotLoss.notBegun }
+        let invites = loaded.inviteCount == 0 ? [] : try await services.invites.list(guildID: loaded.guild.id)
+        let bans = loaded.banCount == 0 ? [] : try await allBans(of: loaded.guild.id, services)
+        return StoredGuild(
+            state: GuildState(loaded, invites: invites, bans: bans), version: loaded.version,
+            voiceRows: loaded.voiceStates, channelsWithVoids: loaded.channelsWithVoids,
+            deletedMembers: loaded.members.filter(\.user.isDeleted).map(\.user))
+    }
+
+    private static func allBans(of id: GuildID, _ services: RealtimeServices) async throws(StoreError) -> [Ban] {
+        var bans: [Ban] = []
+        while true {
+            let page = try await services.bans.list(guildID: id, after: bans.last?.userID, limit: Bans.pageLimit)
+            bans += page.map(\.ban)
+            if page.count < Bans.pageLimit { return bans }
+        }
+    }
+}
