@@ -16,7 +16,7 @@ from servers import PROGRAMS, SERVERS, Room
 RATES = [10, 50, 200, 500, 800, 1000, 1200, 1400, 1600, 1800, 2000, 2400, 2800, 3400, 4000]
 SHOWN = [50, 200, 500]
 YARDSTICK = "uWebSockets"
-COLOURS = ["#2563c9", "#7aa5ea", "#0e7490", "#c2410c", "#555555", "#15803d", "#9333ea"]
+COLOURS = ["#2563c9", "#7aa5ea", "#0e7490", "#c2410c", "#555555", "#888888", "#aaaaaa", "#15803d", "#9333ea"]
 
 
 class Step(NamedTuple):

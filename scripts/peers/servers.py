@@ -60,9 +60,9 @@ def uwebsockets(stack: ExitStack, _: Path, size: int) -> Room:
     return Room([process], [connect(stack, port).upgrade("/") for _ in range(size)], frame(text(1000)))
 
 
-def floor(stack: ExitStack, _: Path, size: int) -> Room:
+def floor(stack: ExitStack, _: Path, size: int, tick: int = 0) -> Room:
     port = free_port()
-    process = start(stack, PROGRAMS / "floor", port, size)
+    process = start(stack, PROGRAMS / "floor", port, size, tick)
     return Room([process], [connect(stack, port) for _ in range(size)], frame(text(1000)))
 
 
@@ -113,6 +113,8 @@ SERVERS: dict[str, Callable[[ExitStack, Path, int], Room]] = {
     "Flux, all loops": lambda stack, home, size: flux(stack, home, size, one_loop=False),
     "uWebSockets": uwebsockets,
     "floor": floor,
+    "floor, 16 ms": lambda stack, home, size: floor(stack, home, size, 16),
+    "floor, 48 ms": lambda stack, home, size: floor(stack, home, size, 48),
     "NATS": nats,
     "ejabberd": ejabberd,
 }
