@@ -69,6 +69,15 @@ import Testing
         }
     }
 
+    @Test(arguments: [(1 as Int64, 8 as Int64), (2, 8), (3, 10), (20, 28)])
+    func theLoopRestsAsLongAsItWroteUpToAStep(writing: Int64, next: Int64) {
+        var schedule = FlushSchedule<Connection>(pace: Pace(), now: Loop.time(0))
+        for _ in 0..<8 { _ = schedule.add(.normal, for: Connection(), at: Loop.time(0)) }
+        _ = schedule.step(at: Loop.time(4))
+        let deadline = schedule.nextStep(after: Loop.time(4 + writing))
+        #expect(deadline == Loop.time(next))
+    }
+
     @Test(arguments: [(false, 17 as Int64), (true, 49)]) func eventsWithATickBetweenThemLeaveAtOnce(
         isBatched: Bool, gap: Int64
     ) {

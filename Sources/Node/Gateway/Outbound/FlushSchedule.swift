@@ -27,7 +27,8 @@ struct FlushState {
 /// Decides when the connections of one loop are written to. It does no I/O and reads no clock.
 ///
 /// A busy connection is written to once in a tick. A tick has several steps, over which the connections are spread evenly. Ticks are
-/// counted in steps, and late steps are not made up for: an overloaded loop makes fewer and larger writes.
+/// counted in steps, and late steps are not made up for. The loop also rests after a step for as long as its writes took, up to the
+/// length of a step. So a loop with many busy connections makes fewer and larger writes, instead of filling its core with them.
 ///
 /// A connection stands at most once in each of the three queues (I8). A write takes all that it holds, so order is kept.
 struct FlushSchedule<Connection: PacedConnection> {
@@ -41,6 +42,8 @@ struct FlushSchedule<Connection: PacedConnection> {
     private var steps: [[Connection]]
     private var currentStep = 0
     private var lastStep: NIODeadline
+    /// When the step began whose writes are not over yet.
+    private var writingSince: NIODeadline?
     private var busyCount = 0
     /// Counts the connections that became busy, to spread them.
     private var arrivals: UInt = 0
@@ -90,8 +93,9 @@ struct FlushSchedule<Connection: PacedConnection> {
         return false
     }
 
-    /// When ``step(at:)`` is to be called; nil if nothing waits.
-    func nextStep(after now: NIODeadline) -> NIODeadline? {
+    /// The writes of a turn are over. - Returns: when ``step(at:)`` is to be called; nil if nothing waits.
+    mutating func nextStep(after now: NIODeadline) -> NIODeadline? {
+        if let start = writingSince.take() { lastStep = max(lastStep, now + min(now - start, pace.step) - pace.step) }
         guard !isEmpty else { return nil }
         let earliest = max(lastStep + pace.step, now + Self.rest)
         guard busyCount == 0 else { return earliest }
@@ -102,6 +106,7 @@ struct FlushSchedule<Connection: PacedConnection> {
     mutating func step(at now: NIODeadline) -> [Connection] {
         // A timer is always a little late, which must not add up.
         lastStep = now < lastStep + pace.step * 2 ? lastStep + pace.step : now
+        writingSince = now
         currentStep = (currentStep + 1) % steps.count
         var due: [Connection] = []
         for connection in exchange(&steps[currentStep], with: []) {
