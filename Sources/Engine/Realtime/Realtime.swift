@@ -103,7 +103,8 @@ public final class Realtime: SessionService, Sendable {
                 if command.operation == .listIntegrations {
                     return try await self.services.listIntegrationsBesideOlderOwner(for: command.caller, in: guild)
                 }
-                guard case .integration(let operation) = command.operation else { throw CallError.unknownTarget }
+                guard case .integration(let operation) = command.operation, command.operation.versionOfCluster == nil
+                else { throw CallError.unknownTarget }
                 return try await self.services.performBesideOlderOwner(operation, command, on: guild)
             }
         }
@@ -116,6 +117,9 @@ public final class Realtime: SessionService, Sendable {
         do {
             return try await carryOut(tries) { try await self.services.channel(channel).perform(command) }
         } catch {
+            if case .crosspost(.publish(let id)) = command.operation, error == .alreadyCrossposted, tries.isRepeat {
+                return try await perform(ChannelCommand(caller: command.caller, operation: .message(id)), on: channel)
+            }
             guard case .delete(let message) = command.operation, error == .unknownMessage, tries.isRepeat,
                 await isDeleted(message, in: channel)
             else { throw error }

@@ -201,6 +201,7 @@ public enum ConfigurationSchema {
         case .friendRequest: "Friend requests."
         case .applicationCreate: "New applications and bot tokens."
         case .search: "Searches."
+        case .crosspost: "Messages that one announcement channel publishes."
         case .gitHubDelivery: "Deliveries from GitHub to one webhook, shown or not."
         case .register: "New accounts, per IP address, except loopback."
         case .login: "Logins, per IP address, except loopback."

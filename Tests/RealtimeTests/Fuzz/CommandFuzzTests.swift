@@ -115,6 +115,8 @@ import Testing
         (.saveMessage(ChannelID(3), MessageID(4)), [:]),
         (.dismissMention(MessageID(4)), [:]),
         (.reminder(.set(ChannelID(3), MessageID(4))), ["due_at": .null]),
+        (.expectDirectMessage(proposed: ChannelID(3), from: UserID(2)), [:]),
+        (.acceptMessageRequest(ChannelID(3)), ["consent_status": 2]),
     ]
 
     @Test func bodiesOfUserCommandsAreRefusedOrPlanned() {
@@ -282,6 +284,8 @@ import Testing
             .voters(MessageID(5), answer: 2, after: UserID(3), limit: 25), .expunge(MessageID(5), file: file.id),
             .expungeMany([MessageID(5), MessageID(6)]),
             .showPreviews(MessageID(5), editedAt: nil, links: ["https://a.example/"]),
+            .crosspost(.publish(MessageID(5))),
+            .crosspost(.deliver(MessageID(5), from: ChannelID(3), in: GuildID(7), by: WebhookID(9))),
         ] {
             add(ChannelCommand(caller: caller, operation: operation, body: ["content": "c"]))
         }

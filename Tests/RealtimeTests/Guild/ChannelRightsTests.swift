@@ -86,6 +86,9 @@ import Testing
         let integrations: [IntegrationOperation] = [
             .createWebhook(one, token: "t", origin: "o"), .updateWebhook(one, origin: "o"), .deleteWebhook(one),
             .setCommandPermissions(one, other), .createWebhook(one, token: "t", origin: "o", application: other),
+            .follow(
+                FollowedChannel(id: one, name: "n", guildID: other, guildName: "g", guildIcon: nil), into: one,
+                token: "t"),
         ]
         let operations = integrations.map(GuildOperation.integration)
         var writer = WireWriter(version: .current)

@@ -6,14 +6,6 @@ import Testing
 
 /// Sessions while messages arrive at full speed: built, cut, moved, taken over. Nothing may be lost, repeated or out of order (I6).
 @Suite(.serialized) struct SessionLoadTests {
-    private func conversation(of one: Caller, with other: Caller, _ node: TestNode) async throws -> ChannelID {
-        let reply = try await node.realtime.perform(
-            UserCommand(
-                caller: one, operation: .openDirectMessage,
-                body: ["recipient_id": .string(other.userID.description)]))
-        return try #require(try JSON.parse(reply.body)["id"]?.snowflakeValue)
-    }
-
     @Test func sessionsBuiltUnderLoadMissNothingOfGuildsAndConversations() async throws {
         try await TestNode.run { node in
             let owner = try await node.person("owner")
@@ -22,7 +14,7 @@ import Testing
             let second = try await node.guild(of: owner)
             try await node.join(member, guild, by: owner)
             try await node.join(member, second, by: owner)
-            let direct = try await conversation(of: owner, with: member, node)
+            let direct = try await node.direct(owner, with: member)
             let places = [guild.channel, second.channel, direct]
             let clients = try await Traffic.run(by: owner, in: places, on: node, senders: 6) { traffic in
                 try await traffic.flow(50)
@@ -83,7 +75,7 @@ import Testing
             let member = try await node.person("member")
             let guild = try await node.guild(of: owner)
             try await node.join(member, guild, by: owner)
-            let direct = try await conversation(of: owner, with: member, node)
+            let direct = try await node.direct(owner, with: member)
             try await Traffic.run(by: owner, in: [guild.channel, direct], on: node) { traffic in
                 var client = try await node.connect(member, loop: 0)
                 var journey = Journey(identifier: client.sessionID)

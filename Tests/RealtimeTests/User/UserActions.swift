@@ -15,11 +15,13 @@ extension TestNode {
         return reply.body.isEmpty ? .null : try JSON.parse(reply.body)
     }
 
-    /// The DM of two people.
+    /// The DM of two people, which is no message request.
     func direct(_ caller: Caller, with peer: Caller) async throws -> ChannelID {
         let channel = try await act(
             .openDirectMessage, ["recipient_id": .string(peer.userID.description)], as: caller)
-        return try #require(channel["id"]?.snowflakeValue)
+        let id = try #require(channel["id"]?.snowflakeValue)
+        if !caller.isBot, !peer.isBot { try await act(.acceptMessageRequest(id), as: peer) }
+        return id
     }
 
     /// Makes two people friends, and returns when both have heard of it.

@@ -57,6 +57,10 @@ extension NodeProcess {
         guard let id = answer.body["id"]?.stringValue else {
             throw HarnessError("no conversation was opened: \(answer.status) \(answer.text)")
         }
+        let peer = self.client(other)
+        defer { peer.close() }
+        // Accepts the message request. An older node knows none, and refuses.
+        _ = try await peer.send(.PUT, "/api/v10/channels/\(id)/recipients/@me", ["consent_status": 2])
         return id
     }
 }

@@ -98,6 +98,9 @@ extension ChannelOperation: WireCodable {
             writer.require(.voice)
             writer.byte(70)
             writer.bool(rings)
+        case .crosspost(let operation):
+            writer.byte(50)
+            writer.value(operation)
         case .changeGroup(let change):
             writer.byte(40)
             writer.value(change)
@@ -180,6 +183,7 @@ extension ChannelOperation: WireCodable {
         case 35:
             self = .sendScheduled(try reader.value(), revision: try reader.signed(), attachments: try reader.list())
         case 40: self = .changeGroup(try reader.value())
+        case 50: self = .crosspost(try reader.value())
         case 70: self = .setRinging(try reader.bool())
         case let other: throw .unknownCase(UInt64(other))
         }

@@ -48,6 +48,7 @@ public enum ChannelOperation: Sendable, Equatable {
     case vote(MessageID)
     case voters(MessageID, answer: Int, after: UserID?, limit: Int)
     case closePoll(MessageID)
+    case crosspost(CrosspostOperation)
 
     /// Deletes a message, or one of its files, for a server's administrator. The route has checked that right.
     case expunge(MessageID, file: AttachmentID?)
@@ -67,7 +68,7 @@ extension ChannelOperation: CommandOperation {
         // The channel knows a message by its key, also the one that tells of a pin.
         case .send, .pin, .onBehalf: true
         case .changeGroup: true
-        case .setRinging: false
+        case .setRinging, .crosspost: false
         // Its row goes with the commit of the message.
         case .sendScheduled: false
         case .get, .history, .message, .listReactions, .pins, .events, .voters: false

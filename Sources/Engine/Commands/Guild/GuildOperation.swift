@@ -135,6 +135,7 @@ extension GuildOperation: CommandOperation {
         case .thread(.start, _, _), .safety(.createRule, _), .safety(.updateSettings, _), .safety(.beginLockdown, _):
             WireVersion(rawValue: 3)
         case .sticker(.create): StickerOperation.since
+        case .integration(.follow): CrosspostOperation.since
         case .setIncidentActions, .countPrune, .prune, .bulkBan: WireVersion(rawValue: 7)
         default: nil
         }

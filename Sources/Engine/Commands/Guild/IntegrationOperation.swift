@@ -10,6 +10,8 @@ public enum IntegrationOperation: Sendable, Equatable {
     case updateWebhook(WebhookID, origin: String)
     /// The caller is as for `updateWebhook`.
     case deleteWebhook(WebhookID)
+    /// Makes a channel follow another one, which the edge has checked that the caller can read.
+    case follow(FollowedChannel, into: ChannelID, token: String)
     /// Body: `permissions`. The id is a command's, or the application's for all its commands.
     case setCommandPermissions(ApplicationID, Snowflake)
 }
@@ -31,6 +33,12 @@ extension IntegrationOperation: WireCodable {
             writer.byte(2)
             writer.value(id)
             writer.string(origin)
+        case .follow(let source, let channelID, let token):
+            writer.require(CrosspostOperation.since)
+            writer.byte(6)
+            writer.value(source)
+            writer.value(channelID)
+            writer.string(token)
         case .deleteWebhook(let id):
             writer.byte(3)
             writer.value(id)
@@ -51,6 +59,7 @@ extension IntegrationOperation: WireCodable {
             self = .createWebhook(
                 try reader.value(), token: try reader.string(), origin: try reader.string(),
                 application: try reader.value(ApplicationID.self))
+        case 6: self = .follow(try reader.value(), into: try reader.value(), token: try reader.string())
         case let other: throw .unknownCase(UInt64(other))
         }
     }

@@ -5,4 +5,6 @@ public enum ChannelBucket: UInt8, Sendable, CaseIterable {
     case bulkDelete = 3
     case reaction = 4
     case typing = 5
+    /// Counted for the channel as a whole, from its stored crossposts.
+    case crosspost = 6
 }

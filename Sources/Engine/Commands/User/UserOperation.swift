@@ -46,6 +46,10 @@ public enum UserOperation: Sendable, Equatable {
     case unsaveMessage(MessageID)
     case dismissMention(MessageID)
     case reminder(ReminderOperation)
+    /// The server asks before it makes a stranger's DM with the user. Answered with the id that the channel is to have.
+    case expectDirectMessage(proposed: ChannelID, from: UserID)
+    /// Body: `consent_status`.
+    case acceptMessageRequest(ChannelID)
 
     /// The server sends an event to the user's sessions. Body: its `d`. Answered with a `UserReach`.
     case publish(EventKind)
@@ -70,11 +74,11 @@ extension UserOperation: CommandOperation {
     package var isRecorded: Bool {
         switch self {
         case .get, .listRelationships, .listDirectMessages, .receipts, .settings, .note, .acknowledge,
-            .acknowledgeMany, .publish, .reach, .secondFactorChanged, .savedMessages:
+            .acknowledgeMany, .publish, .reach, .secondFactorChanged, .savedMessages, .expectDirectMessage:
             false
         case .updateProfile, .delete, .requestFriend, .setRelationship, .removeRelationship, .updateRelationship,
             .openDirectMessage, .closeDirectMessage, .updateSettings, .updateGuildSettings, .setNote,
-            .saveMessage, .unsaveMessage, .dismissMention:
+            .saveMessage, .unsaveMessage, .dismissMention, .acceptMessageRequest:
             true
         case .reminder(let operation): operation.isRecorded
         }
@@ -121,6 +125,8 @@ extension UserOperation: WireCodable {
         case .reminder(let operation):
             put(27, since: WireVersion(rawValue: 8))
             writer.value(operation)
+        case .expectDirectMessage(let id, let senderID): put(40, id, senderID, since: WireVersion(rawValue: 8))
+        case .acceptMessageRequest(let id): put(41, id, since: WireVersion(rawValue: 8))
         }
     }
 
@@ -153,6 +159,8 @@ extension UserOperation: WireCodable {
         case 25: self = .unsaveMessage(try reader.value())
         case 26: self = .dismissMention(try reader.value())
         case 27: self = .reminder(try reader.value())
+        case 40: self = .expectDirectMessage(proposed: try reader.value(), from: try reader.value())
+        case 41: self = .acceptMessageRequest(try reader.value())
         case let other: throw .unknownCase(UInt64(other))
         }
     }

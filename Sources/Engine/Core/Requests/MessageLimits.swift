@@ -23,6 +23,12 @@ public enum MessageLimits {
     public static let attachmentDescription = 1024
     /// Bytes of `components` as they are stored: all that the other limits allow of any script in a few menus.
     public static let componentBytes = 256 * 1024
+    /// The message has been published to its channel's followers (`CROSSPOSTED`).
+    public static let crosspostedFlag = 1
+    /// The message is a follower's copy of a published one (`IS_CROSSPOST`).
+    public static let crosspostCopyFlag = 2
+    /// The message that this one was a copy of is deleted (`SOURCE_MESSAGE_DELETED`).
+    public static let sourceDeletedFlag = 8
     /// The message shows no embeds.
     public static let suppressEmbedsFlag = 4
     /// Only the person who began the interaction sees the message.

@@ -32,7 +32,8 @@ extension Message {
     private var borrowedFiles: Set<[UInt8]> {
         let shown = embeds.uploads(under: Self.mediaKeys) + components.uploads(under: Self.mediaKeys)
         guard !shown.isEmpty else { return [] }
-        return Set(shown).subtracting(attachments.map { Array(FileAddress.storedAddress(of: $0, in: channelID).utf8) })
+        return Set(shown).subtracting(
+            attachments.map { Array(FileAddress.storedAddress(of: $0, in: fileChannelID).utf8) })
     }
 }
 

@@ -65,7 +65,7 @@ extension Message {
         writer.beginArray()
         let inside = filesInside
         for attachment in attachments where !inside.contains(attachment.id) {
-            attachment.write(to: &writer, base: mediaBase.origin, channelID: channelID)
+            attachment.write(to: &writer, base: mediaBase.origin, channelID: fileChannelID)
         }
         writer.endArray()
         writer.field("embeds", embeds, mediaBase: mediaBase)

@@ -8,6 +8,7 @@ public enum MessageKind: Int, Sendable {
     case channelIconChanged = 5
     case pinned = 6
     case joined = 7
+    case channelFollowed = 12
     case threadCreated = 18
     case reply = 19
     case slashCommand = 20

@@ -8,6 +8,7 @@ public struct MessageReference: Sendable, Equatable {
 
     public var kind: Kind
     public var channelID: ChannelID
+    /// 0 in a reference to the channel itself.
     public var messageID: MessageID
     /// Nil in a direct conversation.
     public var guildID: GuildID?
@@ -24,7 +25,7 @@ public struct MessageReference: Sendable, Equatable {
         writer.beginObject()
         writer.field("type", kind.rawValue)
         writer.field("channel_id", channelID)
-        writer.field("message_id", messageID)
+        if messageID != MessageID(0) { writer.field("message_id", messageID) }
         if let guildID { writer.field("guild_id", guildID) }
         writer.endObject()
     }

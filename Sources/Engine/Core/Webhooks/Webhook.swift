@@ -1,4 +1,4 @@
-/// An incoming webhook: whoever has its token may write in its channel (protocol 5.9).
+/// An incoming webhook, whose token lets anybody write in its channel (protocol 5.9), or the follower of an announcement channel.
 public struct Webhook: Sendable, Equatable {
     public static let perChannel = 15
     public static let perGuild = 1000
@@ -12,6 +12,8 @@ public struct Webhook: Sendable, Equatable {
     public var token: String
     /// The application that a person made it for, through OAuth2.
     public var grantedTo: ApplicationID?
+    /// The channel that it follows. A follower's token is never shown or accepted.
+    public var sourceChannelID: ChannelID?
 
     public init(
         id: WebhookID, guildID: GuildID, channelID: ChannelID, creator: User, face: WebhookProfile, token: String
@@ -25,20 +27,30 @@ public struct Webhook: Sendable, Equatable {
     }
 
     /// The application that it was made for, or whose bot made it.
-    public var applicationID: ApplicationID? { grantedTo ?? (creator.isBot ? creator.id : nil) }
+    public var applicationID: ApplicationID? {
+        grantedTo ?? (creator.isBot && sourceChannelID == nil ? creator.id : nil)
+    }
 
     /// Writes the webhook object. Somebody who has only the token does not learn who made it.
     public func write(to writer: inout JSONWriter, origin: String, withCreator: Bool) {
+        write(to: &writer, origin: origin, withCreator: withCreator, source: nil)
+    }
+
+    /// The same, with what a follower shows of the channel that it follows.
+    public func write(to writer: inout JSONWriter, origin: String, withCreator: Bool, source: FollowedChannel?) {
         writer.beginObject()
         writer.field("id", id)
-        writer.field("type", 1)
+        writer.field("type", sourceChannelID == nil ? 1 : 2)
         writer.field("guild_id", guildID)
         writer.field("channel_id", channelID)
         writer.field("name", face.name)
         writer.field("avatar", face.avatar)
         writer.field("application_id", applicationID)
-        writer.field("token", token)
-        writer.field("url", "\(origin)/api/webhooks/\(id)/\(token)")
+        if sourceChannelID == nil {
+            writer.field("token", token)
+            writer.field("url", "\(origin)/api/webhooks/\(id)/\(token)")
+        }
+        source?.writeFields(to: &writer)
         if withCreator {
             writer.key("user")
             creator.write(to: &writer)

@@ -30,13 +30,15 @@ extension ChannelActor {
         return .nothing
     }
 
-    private struct Overtaken: Error {}
+    /// Another change of a message came between a decision and its commit.
+    struct Overtaken: Error {}
 }
 
 extension PreviewQueue {
     /// Notes a message after its commit. One without a link takes no lock.
     func note(_ message: Message, in conversation: any Conversation) {
-        guard let request = PreviewRequest(message) else { return }
+        // A copy gets the previews of its source.
+        guard !message.isCrosspostCopy, let request = PreviewRequest(message) else { return }
         // The token of a webhook or an interaction grants the right to embed.
         if message.webhookID == nil {
             let permissions = try? conversation.permissions(of: message.authorID, in: message.channelID)

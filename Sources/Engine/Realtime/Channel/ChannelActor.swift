@@ -26,6 +26,7 @@ distributed actor ChannelActor: KeyedActor {
     let pinTurns = AsyncLock()
     let pollTurns = AsyncLock()
     let scheduleTurns = AsyncLock()
+    let crosspostTurns = AsyncLock()
     var limits: ChannelRateLimits
     var slowmode: SlowmodeClock
     /// How many times a DM began to read whether its people block one another.
@@ -112,6 +113,7 @@ distributed actor ChannelActor: KeyedActor {
         case .voters(let id, let answer, let after, let limit):
             try await voters(for: answer, of: id, after: after, limit: limit, command)
         case .closePoll(let id): try await closePoll(id, command)
+        case .crosspost(let operation): try await crosspost(operation, command)
         case .expunge(let id, let file): try await expunge(id, file: file)
         case .expungeMany(let ids): try await expunge(ids)
         case .showPreviews(let id, let editedAt, let links):

@@ -34,7 +34,8 @@ extension UserActor {
         // It would be on the list again.
         if event.kind == .channelUpdate, !openDirects.contains(event.channelID) { return }
         if event.kind == .messageCreate { openIfClosed(event.channelID, body: event.opening, shown: .part) }
-        emit(event.kind, body: event.body, intents: event.kind.directIntent ?? [], shown: shown)
+        let body = event.kind == .channelUpdate ? state.markingRequest(event.body, of: event.channelID) : event.body
+        emit(event.kind, body: body, intents: event.kind.directIntent ?? [], shown: shown)
     }
 
     /// Puts a DM on the user's list. - Parameter body: the `d` of its CHANNEL_CREATE.
@@ -43,7 +44,7 @@ extension UserActor {
         guard !openDirects.contains(channelID) else { return }
         openDirects.insert(channelID)
         commitOpening(of: channelID)
-        emit(.channelCreate, body: body, shown: shown)
+        emit(.channelCreate, body: state.markingRequest(body, of: channelID), shown: shown)
     }
 
     private func ask(_ question: DirectLogRequest) {

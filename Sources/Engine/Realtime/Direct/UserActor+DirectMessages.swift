@@ -9,6 +9,7 @@ extension UserActor {
     func receive(_ event: DirectEvent) {
         // The event is late, or the user was added again. Then the stored log makes up for it.
         guard !leftGroups.contains(event.channelID) else { return compareSoon() }
+        if event.kind == .typingStart, state.isMessageRequest(event.channelID) { return }
         let isFollowed = loop.relays.hasSubscribers(publisher.key)
         perform(
             conversations.receive(
@@ -18,11 +19,7 @@ extension UserActor {
     /// The conversations that the user has open.
     func listDirectMessages() async throws -> CommandReply {
         let list: [(channel: Channel, others: [User])] = try await openConversations()
-        return .ok { writer in
-            writer.beginArray()
-            for entry in list { entry.channel.write(to: &writer, recipients: entry.others) }
-            writer.endArray()
-        }
+        return .ok { write(list, to: &$0) }
     }
 
     /// Opens the conversation with another user, the same one every time, or begins one with several.
@@ -32,9 +29,13 @@ extension UserActor {
         if recipients.count > 1 { return try await beginGroup(with: recipients, command) }
         let channelID: ChannelID
         do {
-            guard try await services.users.user(peerID) != nil else { throw APIError.invalidRecipients }
-            channelID = try await services.directMessages.channel(
-                of: userID, and: peerID, proposed: try services.identifiers.next())
+            guard let peer = try await services.users.user(peerID) else { throw APIError.invalidRecipients }
+            if let known = try await services.directMessages.find(userID, peerID) {
+                channelID = known
+            } else {
+                channelID = try await services.directMessages.channel(
+                    of: userID, and: peerID, proposed: try await proposeDirectMessage(to: peer))
+            }
         } catch is StoreError { throw APIError.notCommitted }
         services.channels.learn(channelID, ChannelLocation(guildID: nil))
         if openDirects.contains(channelID) {
@@ -42,8 +43,11 @@ extension UserActor {
         } else {
             try await commit([.openDirectMessage(channelID, userID: userID)])
         }
-        let reply = try await services.channel(channelID).perform(
+        var reply = try await services.channel(channelID).perform(
             ChannelCommand(caller: command.caller, operation: .get))
+        // The other one has opened it too, but asked for nothing yet.
+        if try ChannelReply(reply).lastMessageID == nil { await acceptMessageRequest(channelID) }
+        reply = CommandReply(status: reply.status, body: state.markingRequest(reply.body, of: channelID))
         if openDirects.insert(channelID).inserted { emit(.channelCreate, body: reply.body) }
         return reply
     }

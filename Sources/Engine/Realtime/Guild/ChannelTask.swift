@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// Work that a guild gives to one of its channels after a commit. It is lost if their node dies in between.
@@ -7,6 +8,8 @@ enum ChannelTask: WireCodable, Equatable {
     case markStarter(MessageID)
     /// Posts the embed that tells moderators of a filtered message.
     case alert(about: UserID, in: ChannelID?, JSON)
+    /// Posts the notice that the channel follows another one.
+    case followed(FollowedChannel, by: UserID)
 
     func encode(to writer: inout WireWriter) {
         switch self {
@@ -18,6 +21,11 @@ enum ChannelTask: WireCodable, Equatable {
             writer.value(userID)
             writer.optional(source)
             writer.value(embed)
+        case .followed(let source, let userID):
+            writer.require(CrosspostOperation.since)
+            writer.byte(10)
+            writer.value(source)
+            writer.value(userID)
         }
     }
 
@@ -25,6 +33,7 @@ enum ChannelTask: WireCodable, Equatable {
         switch try reader.byte() {
         case 1: self = .markStarter(try reader.value())
         case 2: self = .alert(about: try reader.value(), in: try reader.optional(), try reader.value())
+        case 10: self = .followed(try reader.value(), by: try reader.value())
         case let number: throw .unknownCase(UInt64(number))
         }
     }
@@ -33,6 +42,7 @@ enum ChannelTask: WireCodable, Equatable {
 extension ChannelActor {
     func run(_ errand: ChannelTask) async throws {
         switch errand {
+        case .followed(let source, let userID): try await postFollowNotice(of: source, by: userID)
         case .markStarter(let id):
             try await withMessage(id) { channel, entry, message in
                 var changed = message

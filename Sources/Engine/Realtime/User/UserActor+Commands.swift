@@ -54,14 +54,18 @@ extension UserActor {
         guard !plan.changes.isEmpty else { return }
         // Values on their way would bring back what is deleted now.
         if plan.withdrawsReceipts { await settleCounters() }
+        var plan = plan
+        plan.changes += state.acceptingFriends(in: plan.changes)
         let writes = state.writes(for: plan.changes, at: .now())
+        let accepted = try await acceptances(in: plan.changes)
         // The language that is set is the account's.
         var speaking = user
         speaking.locale = plan.locale ?? user.locale
         let statements = writes.statements + (speaking == user ? [] : [.updateUser(speaking)])
         if !statements.isEmpty { try await commit(statements, record) }
         for counter in writes.counters { commit(counter, pending) }
-        let outcome = state.apply(plan.changes)
+        var outcome = state.apply(plan.changes)
+        outcome.events += accepted
         if speaking != user { showProfile(speaking, shown: .part) }
         await settle(plan, outcome)
     }
@@ -69,6 +73,10 @@ extension UserActor {
     private func settle(_ plan: UserPlan, _ outcome: UserOutcome) async {
         for (index, event) in outcome.events.enumerated() {
             emit(event.kind, body: event.body, shown: index == outcome.events.count - 1 ? .all : .part)
+        }
+        if outcome.events.isEmpty, case .entry? = plan.changes.first {
+            // Sessions go on under a later owner only if their last event has the stored state's digest.
+            emit(.userUpdate, body: [], audience: .nobody)
         }
         if outcome.presenceChanged {
             refreshChosenPresence()
@@ -126,6 +134,7 @@ extension UserActor {
                 guard !planning.unreachable.contains(channelID) else { throw APIError.missingAccess }
             case .reminder(.fire(let id)):
                 planning.dueReminder = try await Reminders(services.database).due(id, of: userID)
+            case .expectDirectMessage: planning.openDirects = openDirects
             case .acknowledgeMany:
                 try await gather(state.unknownChannels(in: command), into: &planning)
             default: break
@@ -211,10 +220,11 @@ extension UserActor {
 
     // MARK: Reading
 
-    /// The user has sent a message: everything up to it counts as read.
+    /// The user has sent a message: everything up to it counts as read, and a message request as accepted.
     func sent(_ mark: SentMark) {
         // A mark comes a moment late, and would bring back the read state of a group that the user has left meanwhile.
         guard !leftGroups.contains(mark.channelID) else { return }
+        if state.isMessageRequest(mark.channelID) { Task { await self.acceptMessageRequest(mark.channelID) } }
         let plan = state.plan(sent: mark.messageID, in: mark.channelID)
         guard !plan.changes.isEmpty else { return }
         let pending = PendingCounters()

@@ -36,9 +36,7 @@ extension UserActor {
         var readStates: [ReadStateSpan] = []
         var sections = [
             section("private_channels") { writer in
-                writer.beginArray()
-                for entry in conversations { entry.channel.write(to: &writer, recipients: entry.others) }
-                writer.endArray()
+                write(conversations, to: &writer)
             },
             section("relationships") { state.writeRelationships(peers, to: &$0) },
             section("presences") { writer in
@@ -107,6 +105,7 @@ extension UserState {
                 shown.lastMessageID = mark.lastMessageID
                 shown.mentionCount = mark.markedCount
             }
+            if entry.guildID == nil, isMessageRequest(shown.channelID) { shown.mentionCount = 0 }
             write(shown, entry.guildID, entry)
         }
         // The store leaves out channels that are gone or of guilds that were left; what is newer than a second is missing

@@ -34,6 +34,9 @@ package struct UserSettings: Sendable, Equatable {
     /// Whether the person lets others of a DM know how far they have read, and is let know (protocol 10.3).
     var readReceipts: Bool { object["read_receipts"]?.boolValue ?? true }
 
+    /// Whether a stranger's first DM arrives as a request. Otherwise it arrives like any other.
+    var takesMessageRequests: Bool { object["message_requests"]?.boolValue ?? true }
+
     /// Who may ask for friendship.
     enum FriendSource: String {
         case all
@@ -117,6 +120,7 @@ package struct UserSettings: Sendable, Equatable {
         for key in ["read_receipts", "default_guilds_restricted", "message_display_compact", "developer_mode"] {
             _ = reader.bool(key)
         }
+        _ = reader.bool("message_requests")
         _ = reader.string("theme", length: 1...32)
         _ = reader.string("locale", length: 2...16)
         _ = reader.snowflakes("restricted_guilds", count: 0...PersonalTable.guildSettings.limit)

@@ -53,6 +53,8 @@ extension UserState {
         case .unsaveMessage(let id): return unsaveMessage(id)
         case .dismissMention(let id): return dismissMention(id, planning)
         case .reminder(let operation): return try plan(operation, command.body, planning)
+        case .expectDirectMessage(let id, let senderID): return try expectDirectMessage(id, from: senderID, planning)
+        case .acceptMessageRequest(let id): return try acceptMessageRequest(id, command.body)
 
         case .get, .updateProfile, .delete, .listDirectMessages, .openDirectMessage, .closeDirectMessage, .publish,
             .reach, .secondFactorChanged:

@@ -109,7 +109,7 @@ extension UserState {
 
     /// Returns the receipt for the DM's other recipients, if any of them may see it.
     private func receipt(for mark: ReadMark, _ planning: UserPlanning) -> UserChange? {
-        guard settings.readReceipts, !mark.isManual,
+        guard settings.readReceipts, !mark.isManual, !isMessageRequest(mark.channelID),
             let channel = planning.directChannels[mark.channelID], !channel.kind.isOfGuild,
             channel.recipients.contains(userID), let seq = planning.sequences[mark.lastMessageID]
         else { return nil }

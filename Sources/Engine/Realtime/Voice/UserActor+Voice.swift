@@ -41,7 +41,7 @@ extension UserActor {
 
     /// Shows the sessions how a call has changed. A new call opens its DM, as a message does.
     func receive(_ news: CallUpdate) {
-        guard !user.isBot else { return }
+        guard !user.isBot, !state.isMessageRequest(news.channelID) else { return }
         let (id, known) = (news.channelID, calls[news.channelID])
         calls[id] = news.states.isEmpty ? nil : news
         if !news.states.isEmpty, known == nil || news.ringing.contains(userID), !leftGroups.contains(id) {

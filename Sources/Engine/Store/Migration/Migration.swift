@@ -59,5 +59,6 @@ public struct Migration: Sendable {
         Migration(35, "oauth2", PackageResources._035_oauth2_sql, oldestReader: 11),
         Migration(36, "emoji_and_incidents", PackageResources._036_emoji_and_incidents_sql, oldestReader: 11),
         Migration(37, "later", PackageResources._037_later_sql, oldestReader: 11),
+        Migration(38, "announcements", PackageResources._038_announcements_sql, oldestReader: 11),
     ]
 }

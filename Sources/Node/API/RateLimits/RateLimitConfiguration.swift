@@ -44,6 +44,7 @@ public struct RateLimitConfiguration: Sendable {
         .friendRequest: Rule(tokens: 20, seconds: 60),
         .applicationCreate: Rule(tokens: 20, seconds: 60),
         .search: Rule(tokens: 10, seconds: 10),
+        .crosspost: Rule(tokens: 10, seconds: 3_600),
         .gitHubDelivery: Rule(tokens: 1_000, seconds: 10),
         .register: Rule(tokens: 10, seconds: 60),
         .login: Rule(tokens: 20, seconds: 60),

@@ -31,6 +31,8 @@ package enum DemoCommunity {
         var category: String?
         /// The role that alone sees it.
         var role: String?
+        /// Whether it follows the announcement channel of an earlier guild.
+        var isFollower = false
         /// How many of the newest messages ``DemoCommunity/visitor`` has not read.
         var unread = 0
         var talk: String
@@ -53,6 +55,8 @@ package enum DemoCommunity {
     struct Conversation {
         var people: [String]
         var name = ""
+        /// Whether the visitor has yet to accept it.
+        var isRequest = false
         var unread = 0
         var talk: String
     }
@@ -142,7 +146,9 @@ package enum DemoCommunity {
         emojis: [.hut, .marmot, .kettle], invite: "larchhut",
         channels: [
             Channel(name: "welcome", topic: "Who we are, and how the hut works", talk: welcome),
-            Channel(name: "notice-board", topic: "Dates and things that everyone should know", talk: noticeBoard),
+            Channel(
+                name: "notice-board", kind: .news, topic: "Dates and things that everyone should know",
+                talk: noticeBoard),
             Channel(
                 name: "saturday-tour", topic: "Who, where, when", category: "Trips", unread: 3, talk: saturdayTour),
             Channel(
@@ -175,6 +181,8 @@ package enum DemoCommunity {
         name: "Sunday Choir", description: "We sing, more or less together.", owner: "sofia",
         members: ["sofia", "nia", "greta", "oskar", "yusuf"], invite: "sundaychoir",
         channels: [
-            Channel(name: "rehearsals", talk: rehearsals), Channel(name: "Practice-room", kind: .voice, talk: ""),
+            Channel(name: "rehearsals", talk: rehearsals),
+            Channel(name: "hut-news", topic: "From the hut's notice board", isFollower: true, talk: ""),
+            Channel(name: "Practice-room", kind: .voice, talk: ""),
         ])
 }

@@ -16,6 +16,7 @@ struct DemoWriter {
     private let now = Timestamp.now()
     private var identifiers = ImportedIdentifiers()
     private var people: [String: UserID] = [:]
+    private var announcements = DemoAnnouncements()
 
     init(images: ImageStore, attachments: AttachmentStore, directMessages: DirectMessages, passwordHash: String) {
         self.images = images
@@ -136,7 +137,9 @@ struct DemoWriter {
             // Nobody has read what they may not see.
             let readers =
                 channel.role.flatMap { name in guild.roles.first { $0.name == name }?.members } ?? guild.members
-            try await write(talk, scribe, in: channelID, readers: readers, unread: channel.unread)
+            let messages = try await write(talk, scribe, in: channelID, readers: readers, unread: channel.unread)
+            statements += announcements.statements(
+                for: channel, id: channelID, in: row, messages: messages, webhookID: identifiers.next(at: now))
         }
     }
 
@@ -187,6 +190,10 @@ struct DemoWriter {
                         ownerID: members[0])))
         }
         statements += members.map { .openDirectMessage(channelID, userID: $0) }
+        if conversation.isRequest {
+            statements.append(
+                PersonalTable.messageRequests.setting(channelID, to: Array("\(members[1])".utf8), of: members[0]))
+        }
         try await write(
             talk, DemoHistoryWriter(people: people), in: channelID, readers: conversation.people,
             unread: conversation.unread)
@@ -194,9 +201,10 @@ struct DemoWriter {
 
     // MARK: Messages
 
+    @discardableResult
     private mutating func write(
         _ talk: Talk, _ scribe: DemoHistoryWriter, in channelID: ChannelID, readers: [String], unread: Int
-    ) async throws {
+    ) async throws -> [Message] {
         var files: [Int: [Attachment]] = [:]
         for (index, line) in talk.lines.enumerated() {
             for file in line.files {
@@ -220,6 +228,7 @@ struct DemoWriter {
                 userID: try id(of: name), channelID: channelID, lastMessageID: read.id, updatedAt: read.createdAt)
             statements.append(.setReadState(state, version: 1))
         }
+        return messages.map(\.message)
     }
 }
 

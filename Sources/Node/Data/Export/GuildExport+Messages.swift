@@ -47,7 +47,7 @@ extension GuildExport {
     private func ownFields(of past: ImportedMessage) async throws -> JSON {
         let message = past.message
         var own = JSONObject()
-        own["flags"] = JSON(message.flags & MessageLimits.senderFlags)
+        own["flags"] = JSON(message.flags & ExportFormat.messageFlags)
         own["pinnedAt"] = past.pinnedAt.map { .string($0.iso8601) }
         if message.face != nil { own["isWebhook"] = true }
         if message.tts { own["tts"] = true }
@@ -72,7 +72,7 @@ extension GuildExport {
         let inside = message.filesInside
         var files: [JSON] = []
         for file in message.attachments where !inside.contains(file.id) {
-            let address = try await media.file(file.id, named: file.filename, in: message.channelID)
+            let address = try await media.file(file.id, named: file.filename, in: message.fileChannelID)
             files.append(
                 .present([
                     "id": JSON(file.id), "url": .string(address), "fileName": .string(file.filename),
@@ -93,7 +93,8 @@ extension GuildExport {
 
     private static func exported(_ reference: MessageReference) -> JSON {
         [
-            "type": reference.kind == .forward ? "Forward" : "Default", "messageId": JSON(reference.messageID),
+            "type": reference.kind == .forward ? "Forward" : "Default",
+            "messageId": reference.messageID == MessageID(0) ? .null : JSON(reference.messageID),
             "channelId": JSON(reference.channelID), "guildId": text(reference.guildID?.description),
         ]
     }

@@ -5,6 +5,8 @@ enum ExportFormat {
     /// The file with the settings, roles and members of a Flux guild. Tools that read `*.json` pass it over.
     static let layoutFile = "guild.flux"
     static let layoutVersion = 1
+    /// The flags that move with a message. A follower's copy becomes a webhook's plain message, with files of its own.
+    static let messageFlags = MessageLimits.senderFlags | MessageLimits.crosspostedFlag
 
     static let messageKinds = [
         "Default": 0, "RecipientAdd": 1, "RecipientRemove": 2, "Call": 3, "ChannelNameChange": 4,

@@ -61,6 +61,7 @@ final class MessageImport {
         switch message.kind {
         case .threadCreated: return message.reference.flatMap { layout.channels[$0.channelID] }?.name ?? ""
         case .channelNameChanged: return String(source.content.trimmingPrefix("Changed the channel name: "))
+        case .channelFollowed: return source.content
         default: guard message.kind.isSentByPeople else { return "" }
         }
         var words = ExportedText()
@@ -82,7 +83,8 @@ final class MessageImport {
     private func readReference() {
         let json = source.json["reference"] ?? .null
         let channel = json["channelId"]?.snowflakeValue ?? message.channelID
-        guard let target = json["messageId"]?.snowflakeValue ?? (message.kind == .threadCreated ? channel : nil) else {
+        let implied = [MessageKind.threadCreated: channel, .channelFollowed: MessageID(0)][message.kind]
+        guard let target = json["messageId"]?.snowflakeValue ?? implied else {
             if message.kind == .reply { message.kind = .plain }
             return
         }
@@ -99,7 +101,7 @@ final class MessageImport {
 
     private func read(_ own: JSON) async throws {
         message.content = source.content
-        message.flags = (own["flags"]?.intValue ?? 0) & MessageLimits.senderFlags
+        message.flags = (own["flags"]?.intValue ?? 0) & ExportFormat.messageFlags
         message.tts = own["tts"] == true
         message.mentionEveryone = own["mentionsEveryone"] == true
         message.mentionRoles = own.elements("mentionedRoles").prefix(GuildLayout.limits.roles).compactMap(

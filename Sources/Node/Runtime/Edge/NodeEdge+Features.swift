@@ -36,6 +36,7 @@ extension NodeEdge {
             VoiceFeature(services: services),
             MessageFeature(services: services),
             PollFeature(services: services, database: database),
+            AnnouncementFeature(services: services, database: database),
             GIFFeature(
                 services: services, database: store.search,
                 provider: configuration.gifs.provider(http: outgoing, logger: logger)),

@@ -45,7 +45,7 @@ extension UserBucket {
         case .applicationCreate?: self = .applicationCreate
         case .search?: self = .search
         case .messageCreate?, .messageChange?, .bulkDelete?, .reaction?, .typing?, .gitHubDelivery?, .register?,
-            .login?, .refresh?:
+            .login?, .refresh?, .crosspost?:
             return nil
         }
     }
@@ -60,6 +60,7 @@ extension RateLimitBucket {
         case .bulkDelete: .bulkDelete
         case .reaction: .reaction
         case .typing: .typing
+        case .crosspost: .crosspost
         case .acknowledge, .guildChange, .guildCreate, .friendRequest, .applicationCreate, .search, .gitHubDelivery,
             .register, .login,
             .refresh:

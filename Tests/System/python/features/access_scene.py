@@ -150,6 +150,24 @@ class Names:
         self.member.own_guild = guild
         return self.member.get(f"/guilds/{guild}/channels")[0]["id"]
 
+    @per()
+    def news(self):
+        """An announcement channel that is lost together with the text channel."""
+        rules = self.boss.get(f"/channels/{self.scene.channels[TEXT]}")["permission_overwrites"]
+        return self.create("/guilds/{guild}/channels", {"name": "{secret}", "type": 5, "permission_overwrites": rules})
+
+    @per()
+    def open_news(self):
+        return self.create("/guilds/{guild}/channels", {"name": "news", "type": 5})
+
+    @per()
+    def announcement(self):
+        return self.boss.send(self.news, self.scene.secret(TEXT, HISTORY))["id"]
+
+    @per("member")
+    def own_announcement(self):
+        return self.member.send(self.news, "mine")["id"]
+
     @per("place")
     def webhook(self):
         return self.create("/channels/{channel}/webhooks", {"name": self.scene.secret(self.place, STAFF)})
@@ -350,6 +368,8 @@ class Scene:
         for loss, denied in ("hidden channel", VIEW_CHANNEL), ("no history", READ_HISTORY):
             for one, place in itertools.product(both(loss), (TEXT, VOICE, STAGE)):
                 owner.put(f"/channels/{self.channels[place]}/permissions/{one}", {"type": 1, "deny": str(denied)})
+            for one in both(loss):
+                owner.put(f"/channels/{Names(self, TEXT, members[loss]).news}/permissions/{one}", {"type": 1, "deny": str(denied)})
         # These follow through the outbox.
         owner.session.wait(f"GUILD_MEMBER_REMOVE.*{leaver.id}")
         members["kick"].session.wait(f"CHANNEL_DELETE.*{self.channels[GROUP]}")

@@ -58,6 +58,12 @@ class Client:
     def invite(self, other, channel):
         other.post(f"/invites/{self.post(f'/channels/{channel}/invites', {})['code']}", {})
 
+    def direct(self, other):
+        """The DM with another person, who has accepted it."""
+        channel = self.post("/users/@me/channels", {"recipient_id": other.id})["id"]
+        other.put(f"/channels/{channel}/recipients/@me")
+        return channel
+
     def send(self, channel, text, **more):
         return self.post(f"/channels/{channel}/messages", {"content": text, **more})
 

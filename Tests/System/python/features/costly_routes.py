@@ -63,6 +63,8 @@ class World:
     command = made("/applications/{application}/commands", COMMAND)
     guild_command = made("/applications/{application}/guilds/{guild}/commands", COMMAND)
     stage = made("/guilds/{guild}/channels", {"name": "stage", "type": 13})
+    follower = made("/guilds/{guild}/channels", {"name": "follower"})
+    news = made("/guilds/{guild}/channels", {"name": "news", "type": 5})
     room = made("/guilds/{guild}/channels", {"name": "room", "type": 2})
     bot = functools.cached_property(lambda self: self.owner.make_bot(self.guild))
     hook = functools.cached_property(lambda self: self.owner.post(f"/channels/{self.channel}/webhooks", {"name": "Hook"}))
@@ -299,6 +301,8 @@ BODIES = {
     "POST /channels/{channel}/call/ring": lambda w: Valid({"recipients": [w.friend]}, path={"channel": w.call()}),
     "POST /channels/{channel}/call/stop-ringing": lambda w: Valid({"recipients": [w.friend]}, path={"channel": w.call()}),
     "POST /channels/{channel}/webhooks": lambda w: {"name": "Hook"},
+    "POST /channels/{channel}/followers": lambda w: Valid({"webhook_channel_id": w.follower}, path={"channel": w.news}),
+    "PUT /channels/{channel}/recipients/{user}": lambda w: Valid({"consent_status": 2}, path={"channel": w.direct, "user": "@me"}),
     "PATCH /webhooks/{webhook}": lambda w: {"name": "Hook"},
     "PATCH /webhooks/{webhook}/{token}": lambda w: Valid({"name": "Hook"}, by="anyone"),
     "POST /webhooks/{webhook}/{token}": lambda w: Valid({"content": "Hello", "embeds": [EMBED]}, by="anyone"),
@@ -348,7 +352,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /admin/users/{user}/logout /applications/{application}/bot /applications/{application}/bot/reset /auth/logout /auth/oidc/start
         /auth/verify/resend /channels/{channel}/polls/{message}/expire /channels/{channel}/thread-members/{user} /channels/{channel}/typing
         /guilds/{guild}/delete /guilds/{guild}/imported-authors/{author}/claims/{user}/confirm /invites/{code} /users/@me/push/test
-        /applications/{application}/secret /users/@me/scheduled-messages/{scheduled}/send
+        /applications/{application}/secret /users/@me/scheduled-messages/{scheduled}/send /channels/{channel}/messages/{message}/crosspost
     """,
     "DELETE": """
         /admin/address-bans /admin/announcement /admin/channels/{channel}/messages/{message} /admin/files /admin/guilds/{guild}
@@ -368,7 +372,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
     """,
     "PUT": """
         /channels/{channel}/messages/pins/{message} /channels/{channel}/messages/{message}/reactions/{emoji}/{user}
-        /channels/{channel}/pins/{message} /channels/{channel}/recipients/{user} /channels/{channel}/thread-members/{user}
+        /channels/{channel}/pins/{message} /channels/{channel}/thread-members/{user}
         /guilds/{guild}/imported-authors/{author}/claims/{user} /guilds/{guild}/members/{user}/roles/{role}
     """,
 }.items() for path in paths.split()}

@@ -86,10 +86,12 @@ def test_only_wanted_messages_are_pushed(club, person, device):
     ada.send(channel(permission_overwrites=[{"id": ben.id, "type": 1, "deny": "1024"}]), f"hidden {call}")
     blocked.send(channel(), f"blocked {call}")
     ben.send(channel(), f"own {call}")
+    stranger = person()
+    stranger.send(stranger.post("/users/@me/channels", {"recipient_id": ben.id})["id"], f"request {call}")
 
     ada.send(was_muted, f"{call} it was ||the butler||")
     ada.send(channel(), f"<@&{role}>")
-    direct = ada.post("/users/@me/channels", {"recipient_id": ben.id})["id"]
+    direct = ada.direct(ben)
     ada.send(direct, "🔥" * 2000)
     assert {device.receive()["text"] for _ in range(3)} == {f"@{ben.name} it was ▮▮▮", f"<@&{role}>", "🔥" * 299 + "…"}
 

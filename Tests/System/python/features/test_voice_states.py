@@ -186,7 +186,7 @@ def test_a_stage(club):
 
 
 def test_a_call_rings_and_a_block_ends_it(club, person):
-    direct = club.owner.post("/users/@me/channels", {"recipient_id": club.member.id})["id"]
+    direct = club.owner.direct(club.member)
     call, caller, called = f"/channels/{direct}/call", Talker(club.owner), Talker(club.member, club.guild)
     called.join(room(club))
     assert Talker(person()).refused(direct) == 50001 and club.owner.refusal("POST", f"{call}/ring", {}) == (400, 40032)
@@ -244,7 +244,7 @@ def test_the_voice_gateway(club, cluster):
 @pytest.mark.long
 def test_a_ring_times_out_and_a_silent_client_leaves(club, monkeypatch):
     monkeypatch.setattr("client.TIMEOUT", 2 * TIMEOUT)
-    direct = club.owner.post("/users/@me/channels", {"recipient_id": club.member.id})["id"]
+    direct = club.owner.direct(club.member)
     caller, called = Talker(club.owner), Talker(club.member, club.guild)
     called.join(room(club))
     caller.join(direct)

@@ -27,13 +27,44 @@ extension GuildState {
                 new.channelID = reader.snowflake("channel_id").value ?? old.channelID
             }
             try reader.finish()
-            if new.channelID != old.channelID { try requireWebhookHome(new.channelID, request) }
+            if new.channelID != old.channelID {
+                try requireWebhookHome(new.channelID, request)
+                if new.sourceChannelID != nil { try requireFollowerHome(new.channelID) }
+            }
             return try put(new, over: old, origin: origin, request)
+        case .follow(let source, let channelID, let token):
+            return try follow(source, into: channelID, token: token, request)
         case .deleteWebhook(let id):
             return GuildPlan(changes: [.webhookDeleted(try webhookToManage(id, request))], reply: .nothing)
         case .setCommandPermissions(let applicationID, let id):
             return try setCommandPermissions(id, of: applicationID, request)
         }
+    }
+
+    /// To follow a channel again changes nothing, and answers with the same webhook.
+    private mutating func follow(
+        _ source: FollowedChannel, into channelID: ChannelID, token: String, _ request: GuildRequest
+    ) throws(APIError) -> GuildPlan {
+        try requireWebhookHome(channelID, request)
+        try requireFollowerHome(channelID)
+        guard let creator = members[request.callerID]?.user else { throw .missingAccess }
+        let known = request.planning.integrations.webhooks.first {
+            $0.channelID == channelID && $0.sourceChannelID == source.id
+        }
+        let id = try request.mint()
+        var webhook =
+            known
+            ?? Webhook(
+                id: id, guildID: guild.id, channelID: channelID, creator: creator, face: source.face, token: token)
+        webhook.sourceChannelID = source.id
+        var plan = try put(webhook, over: known, origin: "", request)
+        plan.reply = .ok { $0.json(["channel_id": JSON(source.id), "webhook_id": JSON(webhook.id)]) }
+        if known == nil { plan.errands[channelID] = .followed(source, by: creator.id) }
+        return plan
+    }
+
+    private func requireFollowerHome(_ channelID: ChannelID) throws(APIError) {
+        guard channels[channelID]?.kind == .text else { throw .wrongChannelKind }
     }
 
     private mutating func webhookToManage(_ id: WebhookID, _ request: GuildRequest) throws(APIError) -> Webhook {

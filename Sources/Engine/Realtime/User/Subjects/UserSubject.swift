@@ -5,7 +5,7 @@ import FluxStore
 ///
 /// A subject says how it is shown. `UserState` stores, applies and digests all subjects alike.
 package struct UserSubject: Sendable, Equatable {
-    static let all: [UserSubject] = [.guildSettings, .notes, .savedMessages, .dismissedMentions, .reminders]
+    static let all: [UserSubject] = [.guildSettings, .notes, .savedMessages, .dismissedMentions, .reminders, .messageRequests]
 
     let table: PersonalTable
     let part: StableHash.Part
@@ -22,6 +22,7 @@ extension StableHash {
     enum Part: UInt64 {
         case relationship = 1
         case settings, guildSettings, note, face, guild, openConversation, savedMessage, dismissedMention, reminder
+        case messageRequest
     }
 }
 

@@ -69,7 +69,8 @@ public struct PushSubscriptions: Sendable {
         return PushSubscription(endpoint: try row.text(0), publicKey: try row.bytes(1), authSecret: try row.bytes(2))
     }
 
-    /// The subscribed people whom these messages call, but for authors and those who have blocked them. Access is not checked.
+    /// The subscribed people whom these messages call, but for authors, those who have blocked them, and recipients of
+    /// message requests. Access is not checked.
     public func candidates(
         for places: [(channel: ChannelID, message: MessageID)], limit: Int
     ) async throws(StoreError) -> [Candidate] {
@@ -132,6 +133,8 @@ public struct PushSubscriptions: Sendable {
                 ) AS called (user_id, calling)
                 WHERE called.user_id <> m.author_id AND EXISTS (SELECT FROM push_subscriptions WHERE user_id = called.user_id)
                     AND \(ReadStates.Queries.isWelcome("m", "called.user_id"))
+                    AND (c.guild_id IS NOT NULL
+                        OR NOT EXISTS (SELECT FROM message_requests WHERE user_id = called.user_id AND channel_id = c.id))
                 GROUP BY 1, 2, c.id LIMIT $3
             )
             SELECT n.user_id, ARRAY(SELECT login_id FROM push_subscriptions WHERE user_id = n.user_id),

@@ -25,7 +25,7 @@ enum MessageExtras {
         if hasElements(message.components) { object["components"] = message.components }
         if hasElements(message.snapshots) { object["snapshots"] = message.snapshots }
         object["poll"] = message.poll
-        if !message.attachments.isEmpty { object["attachments"] = .array(message.attachments.map(encode)) }
+        if !message.attachments.isEmpty { object[filesKey(of: message)] = .array(message.attachments.map(encode)) }
         if !message.stickerIDs.isEmpty { object["stickers"] = .array(message.stickerIDs.map { JSON($0) }) }
         if !message.stickers.isEmpty { object["sticker_items"] = .array(message.stickers.map(\.json)) }
         if let reference = message.reference { object["reference"] = encode(reference) }
@@ -50,7 +50,7 @@ enum MessageExtras {
             message.mentionRoles = mentions["roles"]?.arrayValue?.compactMap(\.snowflakeValue) ?? []
             message.mentionEveryone = mentions["everyone"]?.boolValue ?? false
         }
-        message.attachments = json["attachments"]?.arrayValue?.compactMap(attachment) ?? []
+        message.attachments = json[filesKey(of: message)]?.arrayValue?.compactMap(attachment) ?? []
         message.stickerIDs = json["stickers"]?.arrayValue?.compactMap(\.snowflakeValue) ?? []
         message.stickers = json.elements("sticker_items").compactMap(Sticker.Item.init(json:))
         message.reference = json["reference"].flatMap(reference)
@@ -60,6 +60,11 @@ enum MessageExtras {
             message.face = WebhookProfile(name: name, avatar: face["avatar"]?.stringValue)
         }
         message.interaction = json["interaction"]
+    }
+
+    /// Triggers take what stands under `attachments` for the message's own files, and remove those with it.
+    private static func filesKey(of message: Message) -> String {
+        message.isCrosspostCopy ? "source_files" : "attachments"
     }
 
     private static func holdsAny(_ message: Message) -> Bool {

@@ -13,8 +13,10 @@ public struct PersonalTable: Sendable, Hashable {
         "dismissed_mentions", key: "message_id", value: "dismissed_at", limit: 2_000)
     public static let reminders = PersonalTable(
         "reminders", key: "subject_id", value: "reminder", isJSON: true, limit: 200)
+    public static let messageRequests = PersonalTable(
+        "message_requests", key: "channel_id", value: "sender_id", limit: 1_000)
 
-    public static let all = [notes, guildSettings, savedMessages, dismissedMentions, reminders]
+    public static let all = [notes, guildSettings, savedMessages, dismissedMentions, reminders, messageRequests]
 
     /// One person's values, in UTF-8.
     public typealias Entries = [Snowflake: [UInt8]]

@@ -16,6 +16,18 @@ public struct Webhooks: Sendable {
         try Self.read(try await database.run(Statement(Queries.list, [.id(guildID)])))
     }
 
+    /// Those of the channels that exist, as their followers show them.
+    public func followedChannels(_ ids: [ChannelID]) async throws(StoreError) -> [ChannelID: FollowedChannel] {
+        guard !ids.isEmpty else { return [:] }
+        var found: [ChannelID: FollowedChannel] = [:]
+        for row in try await database.run(Statement(Queries.followed, [.ids(ids)])) {
+            found[try row.id(0)] = FollowedChannel(
+                id: try row.id(0), name: try row.text(1), guildID: try row.id(2), guildName: try row.text(3),
+                guildIcon: try row.optionalText(4))
+        }
+        return found
+    }
+
     /// Keeps an avatar for as long as the channel exists, because a message there shows it.
     public func keepPicture(_ hash: String, in channelID: ChannelID) async throws(StoreError) {
         try await database.run(.keepWebhookPicture(hash, in: channelID))
@@ -30,16 +42,18 @@ public struct Webhooks: Sendable {
         try rows.map { row throws(StoreError) in
             var webhook = Webhook(
                 id: try row.id(0), guildID: try row.id(1), channelID: try row.id(2),
-                creator: try UserRow.read(row, from: 7),
+                creator: try UserRow.read(row, from: 8),
                 face: WebhookProfile(name: try row.text(3), avatar: try row.optionalText(4)), token: try row.text(5))
             webhook.grantedTo = try row.optionalID(6)
+            webhook.sourceChannelID = try row.optionalID(7)
             return webhook
         }
     }
 
     enum Queries {
         private static let standing = """
-            SELECT w.id, w.guild_id, w.channel_id, w.name, w.avatar, w.token, w.application_id, \(UserRow.columns)
+            SELECT w.id, w.guild_id, w.channel_id, w.name, w.avatar, w.token, w.application_id, w.source_channel_id,
+                \(UserRow.columns)
             FROM webhooks w JOIN users u ON u.id = w.creator_id
                 JOIN channels c ON c.id = w.channel_id AND c.deleted_at IS NULL
                 JOIN guilds g ON g.id = w.guild_id AND g.deleted_at IS NULL
@@ -48,12 +62,18 @@ public struct Webhooks: Sendable {
         static let find = PreparedQuery("webhooks.find", "\(standing) WHERE w.id = $1", [.int8])
         static let list = PreparedQuery("webhooks.list", "\(standing) WHERE w.guild_id = $1 ORDER BY w.id", [.int8])
 
+        static let followed = PreparedQuery(
+            "webhooks.followed",
+            """
+            SELECT c.id, c.name, g.id, g.name, g.icon FROM channels c JOIN guilds g ON g.id = c.guild_id
+            WHERE c.id = ANY ($1) AND c.deleted_at IS NULL AND g.deleted_at IS NULL
+            """, [.int8Array])
         static let insert = PreparedQuery(
             "webhooks.insert",
             """
-            INSERT INTO webhooks (id, guild_id, channel_id, creator_id, name, avatar, token, application_id)
-            VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING
-            """, [.int8, .int8, .int8, .int8, .text, .text, .text, .int8])
+            INSERT INTO webhooks (id, guild_id, channel_id, creator_id, name, avatar, token, application_id, source_channel_id)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) ON CONFLICT DO NOTHING
+            """, [.int8, .int8, .int8, .int8, .text, .text, .text, .int8, .int8])
 
         static let update = PreparedQuery(
             "webhooks.update", "UPDATE webhooks SET channel_id = $2, name = $3, avatar = $4 WHERE id = $1",
@@ -80,6 +100,7 @@ extension Statement {
             [
                 .id(webhook.id), .id(webhook.guildID), .id(webhook.channelID), .id(webhook.creator.id),
                 .text(webhook.face.name), .text(webhook.face.avatar), .text(webhook.token), .id(webhook.grantedTo),
+                .id(webhook.sourceChannelID),
             ])
     }
 

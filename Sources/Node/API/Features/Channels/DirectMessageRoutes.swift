@@ -16,19 +16,37 @@ struct DirectMessageRoutes {
             try await services.perform(.openDirectMessage, request, body: request.json())
         }
         Route(
-            .put, "/channels/{channel}/recipients/{user}", "Add a recipient", access: .person, limit: .guildChange
+            .put, "/channels/{channel}/recipients/{user}", "Add a recipient, or accept a message request",
+            access: .person, limit: .guildChange,
+            body: ["consent_status?": .choice(2)]
         ) { request in
+            if try await isOwnSideOfPair(request) {
+                return try await services.perform(
+                    .acceptMessageRequest(request.id("channel")), request, body: request.json())
+            }
             _ = try await services.channelReply(
                 .changeGroup(.add(request.userID())), on: request.id("channel"), request)
             return .noContent
         }
         Route(
-            .delete, "/channels/{channel}/recipients/{user}", "Remove a recipient", access: .person, limit: .guildChange
+            .delete, "/channels/{channel}/recipients/{user}", "Remove a recipient, or ignore a message request",
+            access: .person, limit: .guildChange
         ) { request in
+            if try await isOwnSideOfPair(request) {
+                _ = try await services.userReply(.closeDirectMessage(request.id("channel")), request)
+                return .noContent
+            }
             _ = try await services.channelReply(
                 .changeGroup(.remove(request.userID())), on: request.id("channel"), request)
             return .noContent
         }
+    }
+
+    /// Whether the path names the caller in a DM of two.
+    private func isOwnSideOfPair(_ request: APIRequest) async throws -> Bool {
+        guard try request.userID() == request.caller.userID else { return false }
+        return try await ChannelReply(services.channelReply(.get, on: request.id("channel"), request)).kind
+            == .directMessage
     }
 }
 

@@ -22,6 +22,7 @@ extension Schema {
                 "epoch?": .integer, "recipients?": .list(.user), "owner_id?": .nullable(.id), "icon?": .imageHash,
                 "thread_metadata?": .threadMetadata, "message_count?": .integer, "member_count?": .integer,
                 "total_message_sent?": .integer, "member?": .threadMember,
+                "is_message_request?": .bool, "is_message_request_timestamp?": .nullable(.time),
             ]))
     static let eventPage = named(
         "EventPage",

@@ -2,8 +2,10 @@ extension Schema {
     static let webhook = named(
         "Webhook",
         [
-            "id": .id, "type": .choice(1), "guild_id": .id, "channel_id": .id, "name": .text, "avatar": .imageHash,
-            "application_id": .nullable(.id), "token": .text, "url": .link, "user?": .user,
+            "id": .id, "type": .choice(1, 2), "guild_id": .id, "channel_id": .id, "name": .text, "avatar": .imageHash,
+            "application_id": .nullable(.id), "token?": .text, "url?": .link, "user?": .user,
+            "source_guild?": ["id": .id, "name": .text, "icon": .imageHash],
+            "source_channel?": ["id": .id, "name": .text],
         ])
     static let slackAttachment = named(
         "SlackAttachment",

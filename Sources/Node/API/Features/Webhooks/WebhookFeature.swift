@@ -32,10 +32,10 @@ public struct WebhookFeature: Feature {
             let channel = try request.id("channel")
             guard let guild = try await services.owners.guild(of: channel) else {
                 _ = try await services.channelReply(.get, on: channel, request)
-                return respond([])
+                return try await respond([])
             }
             try await requireManager(of: channel, in: guild, request)
-            return respond(try await webhooks.list(in: guild).filter { $0.channelID == channel })
+            return try await respond(webhooks.list(in: guild).filter { $0.channelID == channel })
         }
         Route(
             .get, "/guilds/{guild}/webhooks", "List a guild's webhooks", access: .user, response: .list(.webhook)
@@ -44,13 +44,13 @@ public struct WebhookFeature: Feature {
             let access = try await services.access(of: request.caller.userID, in: guild, channels: .all)
             try access.require(.manageWebhooks)
             // A token would let the caller write where they may not.
-            return respond(
-                try await webhooks.list(in: guild).filter {
+            return try await respond(
+                webhooks.list(in: guild).filter {
                     access.channels[$0.channelID]?.contains(.manageWebhooks) == true
                 })
         }
         Route(.get, "/webhooks/{webhook}", "Get a webhook", access: .user, response: .webhook) {
-            respond(try await find($0, toRead: true), to: $0)
+            try await respond(find($0, toRead: true), to: $0)
         }
         Route(
             .patch, "/webhooks/{webhook}", "Change a webhook", access: .user, limit: .guildChange,
@@ -60,7 +60,7 @@ public struct WebhookFeature: Feature {
             try await delete($0)
         }
         Route(.get, "/webhooks/{webhook}/{token}", "Get a webhook by token", access: .anyone, response: .webhook) {
-            respond(try await find($0, toRead: true), to: $0)
+            try await respond(find($0, toRead: true), to: $0)
         }
         Route(
             .patch, "/webhooks/{webhook}/{token}", "Change a webhook by token", access: .anyone, limit: .guildChange,
@@ -80,7 +80,10 @@ public struct WebhookFeature: Feature {
 
     private func update(_ request: APIRequest) async throws -> APIResponse {
         let webhook = try await find(request)
-        return try await perform(.updateWebhook(webhook.id, origin: origin), on: webhook.guildID, request)
+        let response = try await perform(.updateWebhook(webhook.id, origin: origin), on: webhook.guildID, request)
+        // A guild knows nothing of the channel that a follower follows.
+        guard webhook.sourceChannelID != nil, let changed = try await webhooks.find(webhook.id) else { return response }
+        return try await respond(changed, to: request)
     }
 
     private func delete(_ request: APIRequest) async throws -> APIResponse {
@@ -114,15 +117,33 @@ public struct WebhookFeature: Feature {
 
     // MARK: Responses
 
-    private func respond(_ webhook: Webhook, to request: APIRequest) -> APIResponse {
-        .writing { webhook.write(to: &$0, origin: origin, withCreator: request.credential != nil) }
+    private func respond(_ webhook: Webhook, to request: APIRequest) async throws -> APIResponse {
+        let source = try await sources(of: [webhook])[0]
+        return .writing {
+            webhook.write(to: &$0, origin: origin, withCreator: request.credential != nil, source: source)
+        }
     }
 
-    private func respond(_ list: [Webhook]) -> APIResponse {
-        .writing { writer in
+    private func respond(_ list: [Webhook]) async throws -> APIResponse {
+        let sources = try await sources(of: list)
+        return .writing { writer in
             writer.beginArray()
-            for webhook in list { webhook.write(to: &writer, origin: origin, withCreator: true) }
+            for (webhook, source) in zip(list, sources) {
+                webhook.write(to: &writer, origin: origin, withCreator: true, source: source)
+            }
             writer.endArray()
+        }
+    }
+
+    /// For each webhook the channel that it follows, as long as its creator can read that.
+    private func sources(of list: [Webhook]) async throws -> [FollowedChannel?] {
+        let channels = try await webhooks.followedChannels(list.compactMap(\.sourceChannelID))
+        guard !channels.isEmpty else { return list.map { _ in nil } }
+        return try await boundedMap(list, concurrency: 8) { webhook -> FollowedChannel? in
+            guard let source = webhook.sourceChannelID.flatMap({ channels[$0] }),
+                try await services.canFollow(source.id, in: source.guildID, as: webhook.creator.id)
+            else { return nil }
+            return source
         }
     }
 }
@@ -131,7 +152,8 @@ extension Webhooks {
     /// The webhook whose id and token stand in the path.
     func authenticate(_ request: APIRequest) async throws -> Webhook {
         guard let webhook = try await find(request.id("webhook")) else { throw APIError.unknownWebhook }
-        guard ConstantTime.equal(webhook.token.utf8, try request.text("token").utf8) else {
+        guard webhook.sourceChannelID == nil, ConstantTime.equal(webhook.token.utf8, try request.text("token").utf8)
+        else {
             throw APIError.invalidWebhookToken
         }
         return webhook

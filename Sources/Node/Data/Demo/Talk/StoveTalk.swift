@@ -171,6 +171,12 @@ extension DemoCommunity {
                 aylin: Card is printed! 100 pieces, the green came out well. I bring them on Saturday.
                 """),
         Conversation(
+            people: ["nia", "piotr"], isRequest: true,
+            talk: """
+                == 1d 19:40
+                piotr: Hello Nia, we have not met yet. Is there a bed left in the hut on Saturday?
+                """),
+        Conversation(
             people: ["nia", "ravi"],
             talk: """
                 == 3w sat 11:31

@@ -1,0 +1,54 @@
+import FluxCluster
+import FluxCore
+
+/// Publishing a message of an announcement channel, and bringing it to a channel that follows.
+public enum CrosspostOperation: Sendable, Equatable {
+    package static let since = WireVersion(rawValue: 8)
+
+    case publish(MessageID)
+    /// Makes, changes or empties this channel's copy, as the stored source requires. It may be repeated at any time. The server acts.
+    case deliver(MessageID, from: ChannelID, in: GuildID?, by: WebhookID)
+}
+
+extension CrosspostOperation: WireCodable {
+    public func encode(to writer: inout WireWriter) {
+        writer.require(Self.since)
+        switch self {
+        case .publish(let id):
+            writer.byte(1)
+            writer.value(id)
+        case .deliver(let id, let channelID, let guildID, let webhookID):
+            writer.byte(2)
+            writer.value(id)
+            writer.value(channelID)
+            writer.optional(guildID)
+            writer.value(webhookID)
+        }
+    }
+
+    public init(from reader: inout WireReader) throws(WireError) {
+        switch try reader.byte() {
+        case 1: self = .publish(try reader.value())
+        case 2:
+            self = .deliver(
+                try reader.value(), from: try reader.value(), in: try reader.optional(), by: try reader.value())
+        case let other: throw .unknownCase(UInt64(other))
+        }
+    }
+}
+
+extension FollowedChannel: WireCodable {
+    public func encode(to writer: inout WireWriter) {
+        writer.value(id)
+        writer.string(name)
+        writer.value(guildID)
+        writer.string(guildName)
+        writer.optional(guildIcon)
+    }
+
+    public init(from reader: inout WireReader) throws(WireError) {
+        self.init(
+            id: try reader.value(), name: try reader.string(), guildID: try reader.value(),
+            guildName: try reader.string(), guildIcon: try reader.optional())
+    }
+}

@@ -1,0 +1,115 @@
+import FluxCluster
+import FluxCommands
+import FluxCore
+import FluxStore
+
+/// Both ends of an announcement: publishing, and a follower's copy. `CrosspostJob` connects them (docs/api/announcements.md).
+extension ChannelActor {
+    /// One at a time and up to its commit, because each is decided by what Postgres has of those before it.
+    func crosspost(_ operation: CrosspostOperation, _ command: ChannelCommand) async throws -> CommandReply {
+        guard await crosspostTurns.enter() else { throw APIError.notCommitted }
+        defer { crosspostTurns.leave() }
+        do {
+            switch operation {
+            case .publish(let id): return try await publish(id, by: command.caller)
+            case .deliver(let id, let sourceID, let guildID, let webhookID):
+                try await deliver(MessageReference(channelID: sourceID, messageID: id, guildID: guildID), by: webhookID)
+                return .nothing
+            }
+        } catch is StoreError { throw APIError.notCommitted }
+    }
+
+    func postFollowNotice(of source: FollowedChannel, by userID: UserID) async throws {
+        guard let author = conversation.participant(userID) else { return }
+        try await postNotice(.channelFollowed, by: author, idempotencyKey: 0) { notice in
+            notice.content = source.face.name
+            notice.reference = MessageReference(channelID: source.id, messageID: MessageID(0), guildID: source.guildID)
+        }
+    }
+
+    // MARK: Publishing
+
+    private func publish(_ id: MessageID, by caller: Caller) async throws -> CommandReply {
+        try require(.sendMessages, of: caller)
+        guard conversation.channel(channelID)?.kind == .news else { throw APIError.wrongChannelKind }
+        let published = try await withMessage(id) { channel, entry, message in
+            // The response shows the message.
+            let needed: Permissions =
+                message.authorID == caller.userID
+                ? .sendMessages : [.sendMessages, .manageMessages, .readMessageHistory]
+            let right = WriteRight(caller: caller, needed: needed, reachesOthers: true)
+            try channel.check(right)
+            guard !message.isCrossposted else { throw APIError.alreadyCrossposted }
+            guard message.canBeCrossposted else { throw APIError.cannotBeCrossposted }
+            try await channel.checkCrosspostLimit()
+            return try await channel.change(entry, by: right) { $0.flags |= MessageLimits.crosspostedFlag }
+        }
+        return CommandReply(status: 200, body: try await render(published, for: caller.userID))
+    }
+
+    /// The window is longer than an idle channel stays in memory, so Postgres counts.
+    private func checkCrosspostLimit() async throws {
+        guard let rule = services.settings.rules().channelLimits[.crosspost],
+            let wait = try await Crossposts(services.database)
+                .wait(in: channelID, count: rule.tokens, window: Int(rule.milliseconds))
+        else { return }
+        throw APIError.rateLimited(retryAfter: Double(wait) / 1000)
+    }
+
+    // MARK: Copies
+
+    private func deliver(_ origin: MessageReference, by webhookID: WebhookID) async throws {
+        try requireMessages()
+        let source = try await services.messages.find(origin.messageID, in: origin.channelID, guildID: origin.guildID)
+        if let id = try await Crossposts(services.database).copy(of: origin.messageID, by: webhookID) {
+            try await withMessage(id) { channel, entry, copy in
+                var changed = copy
+                changed.mirror(source)
+                guard changed != copy, source == nil || channel.home?.blocks(changed) != true else {
+                    return try await channel.commitNothing()
+                }
+                try await channel.change(entry, by: nil) { $0.mirror(source) }
+            }
+        } else if let source {
+            guard let webhook = try await Webhooks(services.database).find(webhookID) else { return }
+            // It was moved meanwhile. The next pass finds its new channel.
+            guard webhook.channelID == channelID else { throw APIError.notCommitted }
+            try await createCopy(of: source, at: origin, by: webhook)
+        }
+    }
+
+    private func createCopy(of source: Message, at origin: MessageReference, by webhook: Webhook) async throws {
+        guard !isOver else { throw SlotLoss.notBegun }
+        var copy = Message(
+            id: try services.identifiers.next(above: state.lastMessageID), channelID: channelID, guildID: state.guildID,
+            authorID: webhook.id, reference: origin, seq: 0, epoch: state.epoch)
+        WebhookSender(face: webhook.face).sign(&copy)
+        copy.mirror(source)
+        guard home?.blocks(copy) != true else { return }
+        let author = ChatPerson(stranger: webhook.face.user(webhook.id))
+        _ = try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Message, any Error>) in
+            do {
+                try show(
+                    copy, by: author, mentions: [], referenced: .absent, nonce: nil,
+                    answers: [{ continuation.resume(with: $0) }])
+            } catch { continuation.resume(throwing: APIError.notCommitted) }
+        }
+    }
+
+    /// Changes a message's newest state, and returns when that is durable. An edit or a pin that comes in between is kept.
+    @discardableResult
+    private func change(_ entry: ActiveMessage, by right: WriteRight?, _ apply: (inout Message) -> Void) async throws
+        -> Message
+    {
+        for _ in 1...3 {
+            guard let former = entry.message else { throw APIError.unknownMessage }
+            var changed = former
+            apply(&changed)
+            do {
+                try await store(changed, in: entry, by: right) { if entry.message != former { throw Overtaken() } }
+                return changed
+            } catch is Overtaken {}
+        }
+        throw APIError.notCommitted
+    }
+}

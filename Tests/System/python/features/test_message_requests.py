@@ -1,0 +1,77 @@
+"""A stranger's first DM arrives as a request. test_push.py checks that it is not pushed."""
+import pytest
+from client import until
+from test_groups import befriend
+from test_voice_states import Talker
+
+
+def write(sender, recipient):
+    """The channel as the sender sees it, after a first message."""
+    channel = sender.post("/users/@me/channels", {"recipient_id": recipient.id})
+    return {**channel, "first": sender.send(channel["id"], "Hello")["id"]}
+
+
+def requests(person):
+    return [one["id"] for one in person.get("/users/@me/channels") if one.get("is_message_request")]
+
+
+def test_a_request_is_quiet_until_it_is_accepted(person):
+    ada, stranger = person(), person()
+    events, strangers = ada.connect(), Talker(stranger)
+    seen = write(stranger, ada)
+    channel, path = seen["id"], f"/channels/{seen['id']}"
+    assert events.expect("CHANNEL_CREATE", id=channel, is_message_request=True)["is_message_request_timestamp"]
+    events.expect("MESSAGE_CREATE", id=seen["first"])
+    ready = ada.connect().ready
+    assert ready["private_channels"][0]["is_message_request"] and [one["mention_count"] for one in ready["read_state"]["entries"]] == [0]
+
+    stranger.post(f"{path}/typing")
+    strangers.join(channel)
+    stranger.post(f"{path}/call/ring", {})
+    strangers.expect("CALL_UPDATE", ringing=[ada.id])
+    ada.post(f"{path}/messages/{seen['first']}/ack", {})
+    last = stranger.send(channel, "Anybody?")["id"]
+    events.expect("MESSAGE_CREATE", id=last)
+    assert not {"TYPING_START", "CALL_CREATE", "CALL_UPDATE"} & {one["t"] for one in events.passed}
+    assert stranger.get(f"{path}/receipts") == []
+    stranger.put(f"{path}/recipients/@me")
+    assert requests(ada) == [channel] and "is_message_request" not in str([seen, stranger.get(path), stranger.get("/users/@me/channels")])
+
+    assert ada.refusal("PUT", f"{path}/recipients/@me", {"consent_status": 1}) == (400, 50035)
+    ada.put(f"{path}/recipients/@me", {"consent_status": 2})
+    assert events.expect("CHANNEL_UPDATE", id=channel, is_message_request=False)["recipients"][0]["id"] == stranger.id
+    ada.post(f"{path}/messages/{last}/ack", {})
+    strangers.expect("READ_RECEIPT", message_id=last)
+    assert "CHANNEL_UPDATE" not in {one["t"] for one in strangers.passed}
+
+
+def test_an_ignored_request_comes_back_as_one_and_a_reply_accepts_it(person):
+    ada, stranger = person(), person()
+    events, channel = ada.connect(), write(stranger, ada)["id"]
+    events.expect("CHANNEL_CREATE", id=channel)
+    ada.delete(f"/channels/{channel}/recipients/@me")
+    assert ada.get("/users/@me/channels") == []
+    stranger.send(channel, "Please")
+    events.expect("CHANNEL_CREATE", id=channel, is_message_request=True)
+    assert ada.post("/users/@me/channels", {"recipient_id": stranger.id})["is_message_request"]
+    ada.send(channel, "Well?")
+    events.expect("CHANNEL_UPDATE", id=channel, is_message_request=False)
+    assert requests(ada) == []
+
+
+@pytest.mark.long
+def test_who_is_no_stranger(club, person):
+    ada, friend, asked, wanted, later = club.owner, person(), person(), person(), person()
+    befriend(ada, friend)
+    ada.put(f"/users/@me/relationships/{asked.id}", {})
+    for one, other in (wanted, ada), (ada, wanted):
+        one.post("/users/@me/channels", {"recipient_id": other.id})
+    for sender in friend, asked, wanted, ada.make_bot(club.guild):
+        write(sender, ada)
+    member = write(club.member, ada)["id"]
+    ada.patch("/users/@me/settings", {"message_requests": False})
+    write(later, ada)
+    until(lambda: len(ada.get("/users/@me/channels")) == 6)
+    assert requests(ada) == [member]
+    befriend(club.member, ada)
+    until(lambda: requests(ada) == [])
