@@ -1,0 +1,80 @@
+"""Ada's unread marks, counts and member list through edits, deletions and a kick. A reload must show the same."""
+
+import re
+
+import test_watch
+from playwright.sync_api import expect
+from test_member_list import members
+from test_talk import message, say
+from test_watch import Scene
+
+scene = test_watch.scene
+
+
+def shows(it: Scene, name: str, badge: str = "") -> None:
+    expect(it.link(name)).to_have_accessible_name(re.compile(rf"^{name}\W*{badge}$"))
+
+
+def keeps(it: Scene, name: str, badge: str = "") -> None:
+    """The badge is there, and a new session has it too."""
+    shows(it, name, badge)
+    sessions = len(it.received("READY"))
+    it.page.reload()
+    it.ada.until(lambda: len(it.received("READY")), sessions + 1)
+    it.watches(it.tour)
+    shows(it, name, badge)
+
+
+def own_id(person) -> str:
+    return person.call("GET", "/users/@me")["id"]
+
+
+def test_counts_follow_deletions_and_not_edits(scene):
+    it = scene()
+    plain, edited, deleted, *purged = say(it.ben, it.gear, "ropes", *[f"{it.at_ada} {n}" for n in range(4)])
+    shows(it, "gear", "4 mentions")
+    it.ben.call("PATCH", it.path(it.gear, plain), {"content": it.at_ada})
+    it.ben.call("PATCH", it.path(it.gear, edited), {"content": "nobody"})
+    it.ben.call("DELETE", it.path(it.gear, deleted))
+    keeps(it, "gear", "3 mentions")
+    it.hide()
+    it.ada.call("POST", it.path(it.gear, "bulk-delete"), {"messages": purged})
+    expect(it.page).to_have_title(re.compile(r"^\(1\) "))
+    it.show()
+    it.ben.call("DELETE", it.path(it.gear, edited))
+    keeps(it, "gear", "unread")
+    it.open("gear")
+    shows(it, "gear")
+    it.open("tour")
+    say(it.ben, it.gear, "axes")
+    keeps(it, "gear", "unread")
+
+
+def test_a_newcomer_has_nothing_unread_and_a_kicked_member_hears_nothing(server, people):
+    ada, ben = people("ada", server.nodes[0]), people("ben", server.nodes[-1])
+    it = Scene(ada, ben)
+    ada.call("PATCH", f"/guilds/{it.guild}", {"owner_id": own_id(ben)})
+    code = ben.call("POST", f"/channels/{it.tour['channel']}/invites", {})["code"]
+    say(ben, it.gear, f"{it.at_ada} before")
+    shows(it, "gear", "1 mention")
+    expect(members(ada).get_by_role("button", name=ben.name)).to_be_visible()
+
+    ben.call("DELETE", f"/guilds/{it.guild}/members/{own_id(ada)}")
+    expect(it.page.get_by_text("You are not in this community")).to_be_visible()
+    expect(it.page).not_to_have_title(re.compile(r"^\("))
+    expect(members(ada).get_by_role("button", name=ben.name)).to_have_count(0)
+    it.events.clear()
+    say(ben, it.gear, "@everyone meanwhile")
+    say(ben, it.tour, "she is gone")
+    ben.call("PATCH", f"/guilds/{it.guild}/members/@me", {"nick": "Boss"})
+    it.page.wait_for_timeout(1500)
+    assert [event["t"] for event in it.events if it.guild in str(event)] == []
+
+    ada.go(f"/invite/{code}").get_by_role("button", name="Join").click()
+    expect(message(it.page, "she is gone")).to_be_visible()
+    expect(members(ada).get_by_role("button", name="Boss")).to_be_visible()
+    keeps(it, "gear")
+    say(ben, it.gear, "welcome")
+    shows(it, "gear", "unread")
+    say(ben, it.gear, it.at_ada)
+    keeps(it, "gear", "1 mention")
