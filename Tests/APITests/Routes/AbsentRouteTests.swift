@@ -22,7 +22,6 @@ import Testing
     }
 
     private static let open = [
-        "/guilds/3/scheduled-events?with_user_count=true",
         "/guilds/3/regions",
         "/voice/regions",
     ]

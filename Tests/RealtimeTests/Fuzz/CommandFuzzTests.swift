@@ -63,6 +63,14 @@ import Testing
         (.prune, ["days": 7, "include_roles": ["3001"], "inactive": ["3"]]),
         (.setIncidentActions, ["invites_disabled_until": "2026-05-29T00:00:00Z", "dms_disabled_until": nil]),
         (.sticker(.create(Snowflake(78), .png)), ["name": "cat", "tags": "🐈", "description": "A cat"]),
+        (
+            .scheduledEvent(.create),
+            [
+                "name": "Picnic", "entity_type": 3, "entity_metadata": ["location": "The park"],
+                "scheduled_start_time": "2027-05-29T10:00:00Z", "scheduled_end_time": "2027-05-29T12:00:00Z",
+                "recurrence_rule": ["frequency": 1, "by_n_weekday": [["n": 2, "day": 5]]],
+            ]
+        ),
         (.reorderRoles, [["id": "3001", "position": 2], ["id": "3002", "position": 1]]),
         (
             .createInvite(GuildWorld.general, code: "abc"),

@@ -86,6 +86,11 @@ export function channelPath(channel: { id: Id; guild_id?: Id }, message?: Id): s
   });
 }
 
+/** The path of a scheduled event, which features/events opens. */
+export function eventPath(guild: Id, event: Id): string {
+  return joinPath("events", guild, event);
+}
+
 function joinPath(...parts: (string | undefined)[]): string {
   return parts
     .map((part) => (part === undefined ? "" : `/${part === "@me" ? part : encodeURIComponent(part)}`))

@@ -15,7 +15,7 @@ const maxPictureBytes = 3 << 20;
 const hashed = "/assets/";
 /** Files that people have uploaded; their addresses change with their content. */
 const uploads =
-  /^\/(attachments|external|avatars|banners|icons|emojis|stickers|guilds|embed|role-icons|app-icons|channel-icons)\//;
+  /^\/(attachments|external|avatars|banners|icons|emojis|stickers|guilds|guild-events|embed|role-icons|app-icons|channel-icons)\//;
 const servers = /^\/(api|gateway|metrics|livez|readyz)(\/|$)/;
 
 self.addEventListener("install", (event) => event.waitUntil(install()));

@@ -26,6 +26,8 @@ extension GuildOperation: WireCodable {
         case addMember
         case role, roleMemberCounts, bulkBan, countPrune, prune, preview, setIncidentActions
         case listIntegrations, deleteIntegration
+        // Since version 8.
+        case scheduledEvent
     }
 
     public func encode(to writer: inout WireWriter) {
@@ -87,6 +89,11 @@ extension GuildOperation: WireCodable {
             writer.require(operation.since)
             writer.byte(operation.rawValue)
             writer.value(id)
+        case .scheduledEvent(let operation, let id, let exception):
+            writer.require(ScheduledEventOperation.since)
+            writer.byte(operation.rawValue)
+            writer.optional(id)
+            writer.optional(exception)
         case .integration(let operation):
             writer.value(operation)
         case .sticker(let operation):
@@ -156,6 +163,8 @@ extension GuildOperation: WireCodable {
         case .thread: self = .thread(try Self.numbered(&reader), try reader.value(), target: try reader.optional())
         case .safety: self = .safety(try Self.numbered(&reader), rule: try reader.optional())
         case .voice: self = .voice(try Self.numbered(&reader), try reader.value())
+        case .scheduledEvent:
+            self = .scheduledEvent(try Self.numbered(&reader), try reader.optional(), exception: try reader.optional())
         case .integration: self = .integration(try reader.value())
         case .sticker: self = .sticker(try reader.value())
         case .addMember: self = .addMember(try reader.value())
@@ -231,6 +240,7 @@ extension GuildOperation: WireCodable {
         case .thread: .thread
         case .safety: .safety
         case .voice: .voice
+        case .scheduledEvent: .scheduledEvent
         case .integration: .integration
         case .sticker: .sticker
         case .role: .role

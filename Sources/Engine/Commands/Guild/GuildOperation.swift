@@ -103,6 +103,7 @@ public enum GuildOperation: Sendable, Equatable {
     case thread(ThreadOperation, Snowflake, target: Snowflake? = nil)
     case safety(SafetyOperation, rule: Snowflake? = nil)
     case voice(VoiceOperation, Snowflake)
+    case scheduledEvent(ScheduledEventOperation, Snowflake? = nil, exception: Snowflake? = nil)
     case integration(IntegrationOperation)
     case sticker(StickerOperation)
 }
@@ -134,6 +135,7 @@ extension GuildOperation: CommandOperation {
         switch self {
         case .thread(.start, _, _), .safety(.createRule, _), .safety(.updateSettings, _), .safety(.beginLockdown, _):
             WireVersion(rawValue: 3)
+        case .scheduledEvent(.create, _, _): ScheduledEventOperation.since
         case .sticker(.create): StickerOperation.since
         case .integration(.follow): CrosspostOperation.since
         case .setIncidentActions, .countPrune, .prune, .bulkBan: WireVersion(rawValue: 7)
@@ -146,6 +148,7 @@ extension GuildOperation: CommandOperation {
         switch self {
         case .thread(let operation, _, _): operation.isRead
         case .safety(let operation, _): operation.isRead
+        case .scheduledEvent(let operation, _, _): operation.isRead
         case .voice(let operation, _): operation.isRead
         case .sticker(let operation): operation.isRead
         case .get, .summary, .listChannels, .channel, .member, .listMembers, .searchMembers, .listBans, .getBan,

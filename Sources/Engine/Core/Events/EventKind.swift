@@ -91,6 +91,11 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case reminderCreate = 88
     case reminderDelete = 89
     case scheduledMessageUpdate = 90
+    case guildScheduledEventCreate = 91
+    case guildScheduledEventUpdate = 92
+    case guildScheduledEventDelete = 93
+    case guildScheduledEventUserAdd = 94
+    case guildScheduledEventUserRemove = 95
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
     public var name: String {
@@ -182,6 +187,11 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
         case .stageInstanceCreate: "STAGE_INSTANCE_CREATE"
         case .stageInstanceUpdate: "STAGE_INSTANCE_UPDATE"
         case .stageInstanceDelete: "STAGE_INSTANCE_DELETE"
+        case .guildScheduledEventCreate: "GUILD_SCHEDULED_EVENT_CREATE"
+        case .guildScheduledEventUpdate: "GUILD_SCHEDULED_EVENT_UPDATE"
+        case .guildScheduledEventDelete: "GUILD_SCHEDULED_EVENT_DELETE"
+        case .guildScheduledEventUserAdd: "GUILD_SCHEDULED_EVENT_USER_ADD"
+        case .guildScheduledEventUserRemove: "GUILD_SCHEDULED_EVENT_USER_REMOVE"
         case .recentMentionDelete: "RECENT_MENTION_DELETE"
         case .savedMessageCreate: "SAVED_MESSAGE_CREATE"
         case .savedMessageDelete: "SAVED_MESSAGE_DELETE"
@@ -216,6 +226,9 @@ extension EventKind {
         case .guildEmojisUpdate, .guildStickersUpdate: .guildExpressions
         case .guildIntegrationsUpdate, .integrationCreate, .integrationDelete: .guildIntegrations
         case .webhooksUpdate: .guildWebhooks
+        case .guildScheduledEventCreate, .guildScheduledEventUpdate, .guildScheduledEventDelete,
+            .guildScheduledEventUserAdd, .guildScheduledEventUserRemove:
+            .guildScheduledEvents
         case .inviteCreate, .inviteDelete: .guildInvites
         case .voiceStateUpdate: .guildVoiceStates
         case .presenceUpdate: .guildPresences

@@ -50,6 +50,7 @@ public struct Permissions: OptionSet, Hashable, Sendable {
     public static let sendMessagesInThreads = Permissions(rawValue: 1 << 38)
     public static let moderateMembers = Permissions(rawValue: 1 << 40)
     public static let createGuildExpressions = Permissions(rawValue: 1 << 43)
+    public static let createEvents = Permissions(rawValue: 1 << 44)
     public static let sendVoiceMessages = Permissions(rawValue: 1 << 46)
     public static let sendPolls = Permissions(rawValue: 1 << 49)
     public static let useExternalApps = Permissions(rawValue: 1 << 50)
@@ -57,7 +58,7 @@ public struct Permissions: OptionSet, Hashable, Sendable {
     public static let bypassSlowmode = Permissions(rawValue: 1 << 52)
 
     /// Every permission that has a name.
-    public static let all = Permissions(rawValue: 0x001E_497F_FFFF_FFFF)
+    public static let all = Permissions(rawValue: 0x001E_597F_FFFF_FFFF)
 
     /// The permissions of `@everyone` in a new guild.
     public static let everyoneDefault: Permissions = [

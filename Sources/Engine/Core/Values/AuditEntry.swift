@@ -26,6 +26,10 @@ public struct AuditEntry: Sendable, Equatable {
         case stageUpdate, stageDelete
         case stickerCreate = 90
         case stickerUpdate, stickerDelete
+        case eventCreate = 100
+        case eventUpdate, eventDelete
+        case eventExceptionCreate = 200
+        case eventExceptionUpdate, eventExceptionDelete
         case threadCreate = 110
         case threadUpdate, threadDelete
         case commandPermissionUpdate = 121

@@ -120,7 +120,7 @@ distributed actor GuildActor: KeyedActor {
         defer { turns.leave() }
         if let reply = try await replyToEarlierTry(of: command) { return reply }
         let stored = try await integrations(for: command)
-        let plan = try plan(command, people, stored)
+        let plan = try plan(command, people, stored, await timeZones(in: command))
         if plan.changes.contains(where: \.createsStage), services.system.hasOwner(olderThan: .voice) {
             throw APIError.voiceNeedsUpgrade
         }
@@ -188,12 +188,15 @@ distributed actor GuildActor: KeyedActor {
         try await loop.commit(.statements(statements), slot: slot, epoch: home.epoch).get()
     }
 
-    private func plan(_ command: GuildCommand, _ people: [UserID: User], _ stored: StoredIntegrations)
+    private func plan(
+        _ command: GuildCommand, _ people: [UserID: User], _ stored: StoredIntegrations, _ zones: TimeZones
+    )
         throws(APIError) -> GuildPlan
     {
         let identifiers = services.identifiers
         var planning = GuildPlanning(now: .now(), users: people) { () throws(APIError) in try identifiers.next() }
         planning.integrations = stored
+        planning.zones = zones
         planning.isConnected = home.watchers.isListening
         if case .create = command.operation {
             guard home.state == nil else { throw .missingAccess }
@@ -214,6 +217,11 @@ distributed actor GuildActor: KeyedActor {
         let ids = home.state?.unknownUsers(in: command) ?? [command.caller.userID]
         guard !ids.isEmpty else { return [:] }
         do { return try await services.userReads.batch(ids) } catch { throw APIError.notCommitted }
+    }
+
+    private func timeZones(in command: GuildCommand) async throws(APIError) -> TimeZones {
+        guard let names = home.state?.timeZones(in: command), !names.isEmpty else { return [:] }
+        do { return try await services.timeZones.zones(named: names) } catch { throw .notCommitted }
     }
 
     /// After the commit: the caller's answer waits until the change is in force (I7), and until those whom it concerns have

@@ -54,6 +54,7 @@ package enum GuildChange: Sendable, Equatable {
     /// Opened, or changed.
     case stageChanged(StageInstance)
     case stageClosed(StageInstance)
+    case scheduledEvent(ScheduledEventChange)
     /// Made, or changed.
     case webhookChanged(Webhook, from: Webhook?)
     case webhookDeleted(Webhook)

@@ -7,6 +7,8 @@ package struct GuildPlanning {
     var users: [UserID: User]
     /// Read only for the operations that need them.
     var integrations = StoredIntegrations()
+    /// Those that `GuildState.timeZones(in:)` named, if they exist.
+    var zones: TimeZones = [:]
     /// Whether a member has a session, also an invisible one.
     var isConnected: (UserID) -> Bool = { _ in false }
     /// The next id; throws `.notCommitted` where the node may mint none.

@@ -90,8 +90,11 @@ private struct AccessDifferences {
         var writer = JSONWriter()
         channel.write(to: &writer)
         let event = StreamEvent(kind: kind, body: writer.bytes, intents: kind.guildIntent ?? [])
-        let voice = state.voiceEvents(of: channel, isRevealed: kind == .channelCreate)
-        let events = kind == .channelCreate ? [event] + voice : voice + [event]
+        let isRevealed = kind == .channelCreate
+        let inside =
+            state.voiceEvents(of: channel, isRevealed: isRevealed)
+            + state.scheduledEvents(of: channel, isRevealed: isRevealed)
+        let events = isRevealed ? [event] + inside : inside + [event]
         known[channel.id] = events
         return events
     }

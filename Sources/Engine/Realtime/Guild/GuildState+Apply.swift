@@ -95,6 +95,7 @@ extension GuildState {
             return []
         case .stageChanged(let stage): return [apply(stage, isClosed: false)]
         case .stageClosed(let stage): return [apply(stage, isClosed: true)]
+        case .scheduledEvent(let change): return apply(change)
         case .webhookChanged(let new, let old): return webhookEvents(in: [new.channelID, (old ?? new).channelID])
         case .webhookDeleted(let old): return webhookEvents(in: [old.channelID])
         case .commandPermissionsChanged(let new, _):
@@ -255,6 +256,7 @@ extension GuildState {
         var threadLeavers: [ChannelID: [UserID]] = [:]
         for userID in userIDs {
             events += endVoiceState(of: userID)
+            events += removeInterests(of: userID)
             guard let user = members[userID]?.user else { continue }
             removeMember(userID)
             for id in threads.joined[userID, default: []] { threadLeavers[id, default: []].append(userID) }

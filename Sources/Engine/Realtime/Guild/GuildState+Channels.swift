@@ -86,6 +86,7 @@ extension GuildState {
             changes.append(.inviteDeleted(code: invite.code))
         }
         if let stage = stages[id] { changes.append(.stageClosed(stage)) }
+        changes += deletions(ofEventsIn: id)
         changes.append(.channelDeleted(id))
         var changed = guild
         if changed.systemChannelID == id { changed.systemChannelID = nil }

@@ -61,7 +61,9 @@ extension GuildState {
         writer.endArray()
         writeActiveThreads(for: userID, to: &writer)
         writeVoice(in: visibility, to: &writer)
-        for name in Self.emptyLists { writer.emptyListField(name) }
+        writer.key("guild_scheduled_events")
+        writeEvents(for: userID, in: visibility, withCount: true, to: &writer)
+        writer.emptyListField("soundboard_sounds")
         writer.endObject()
         return (visibility, writer.bytes)
     }
@@ -87,10 +89,6 @@ extension GuildState {
         newestMentions[channelID] = max(moment, newestMentions[channelID] ?? moment)
         recentMentions.append(mentioned, in: channelID, at: moment)
     }
-
-    private static let emptyLists: [StaticString] = [
-        "guild_scheduled_events", "soundboard_sounds",
-    ]
 
     /// In a large guild: the member's own, and everyone with a presence if these are shown.
     private func largeGuildMembers(around userID: UserID, wantsPresences: Bool) -> [UserID] {

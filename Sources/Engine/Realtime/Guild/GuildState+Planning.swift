@@ -35,6 +35,8 @@ extension GuildState {
         case .preview: return try showPreview(to: request.callerID)
         case .acceptInvite(let code): return try acceptInvite(code, request)
         case .thread(let operation, let id, let target): return try plan(operation, id, target: target, request)
+        case .scheduledEvent(let operation, let id, let exception):
+            return try plan(operation, id, exception: exception, request)
         case .integration(let operation): return try plan(operation, request)
         case .record:
             guard let entry = AuditEntry(json: command.body) else { throw .internalFailure }
@@ -49,6 +51,7 @@ extension GuildState {
         let actor = try actor(of: request)
         switch command.operation {
         case .create, .invite, .preview, .acceptInvite, .record, .publish, .thread, .integration: throw .missingAccess
+        case .scheduledEvent: throw .missingAccess
         case .safety(let operation, let rule): return try plan(operation, rule: rule, request, actor)
         case .voice(let operation, let id): return try plan(operation, id, request)
         case .access(let scope): return try showAccess(scope, request, actor)

@@ -55,6 +55,7 @@ extension GuildState {
         case .safetyChanged(let safety): [.putSafety(safety, of: guild.id)]
         case .stageChanged(let stage): [.putStage(stage)]
         case .stageClosed(let stage): [.deleteStage(stage)]
+        case .scheduledEvent(let change): [change.statement(in: guild.id)]
         case .webhookChanged(let webhook, let old):
             [old == nil ? Statement.insertWebhook(webhook) : .updateWebhook(webhook)]
                 + (webhook.face.avatar.map { [Statement.keepWebhookPicture($0, in: webhook.channelID)] } ?? [])

@@ -36,6 +36,7 @@ package struct GuildState {
     var filters: [RuleFilter] = []
     var safety = GuildSafety()
     var stages: [ChannelID: StageInstance] = [:]
+    var scheduledEvents = ScheduledEventTable()
     /// The voice states that were announced. The guild's `VoiceCoordinator` decides them.
     var voiceStates: [UserID: VoiceState] = [:]
     var voiceStartTimes = VoiceStartTimes()
@@ -91,6 +92,7 @@ package struct GuildState {
         filters = loaded.rules.map(RuleFilter.init)
         safety = loaded.safety
         for stage in loaded.stages { stages[stage.channelID] = stage }
+        for event in loaded.scheduledEvents { scheduledEvents.insert(event) }
         for state in loaded.voiceStates.compactMap(VoiceState.init(stored:))
         where state.channelID != nil && isMember(state.userID) {
             voiceStates[state.userID] = state

@@ -60,5 +60,6 @@ public struct Migration: Sendable {
         Migration(36, "emoji_and_incidents", PackageResources._036_emoji_and_incidents_sql, oldestReader: 11),
         Migration(37, "later", PackageResources._037_later_sql, oldestReader: 11),
         Migration(38, "announcements", PackageResources._038_announcements_sql, oldestReader: 11),
+        Migration(39, "scheduled_events", PackageResources._039_scheduled_events_sql, oldestReader: 11),
     ]
 }

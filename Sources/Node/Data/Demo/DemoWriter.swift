@@ -125,6 +125,9 @@ struct DemoWriter {
             scribe.emojis[emoji.name] = emoji.id
         }
         writeChannels(of: guild, scribe, founded: founded)
+        for event in DemoEvent.all where event.guild == guild.name {
+            statements += try await event.statements(id: identifiers.next(at: now), scribe, images: images, at: now)
+        }
         if let door = row.systemChannelID {
             statements.append(
                 .insertInvite(

@@ -80,6 +80,11 @@ final class GuildExport {
             loaded.stickers.map {
                 exported($0.item).overlaid(with: ["tags": .string($0.tags), "description": Self.text($0.description)])
             })
+        var events: [JSON] = []
+        for event in loaded.scheduledEvents.map(\.event) {
+            events.append(event.stored.overlaid(with: ["image": try await media.image(event.image)]))
+        }
+        layout["guild_scheduled_events"] = .array(events)
         layout["people"] = .array(people)
         let file = try media.create(ExportFormat.layoutFile)
         try file.write(contentsOf: JSON.object(layout).encoded())

@@ -102,6 +102,7 @@ struct ExportSummary {
         for person in json.elements("people") { survey.add(person: person, in: file) }
         for emoji in json.elements("emojis") { survey.add(emoji: emoji, in: file) }
         survey.stickers = json.elements("stickers")
+        survey.events = json.elements("guild_scheduled_events")
     }
 
     /// Tells by a file's first bytes how to get one that can be read.

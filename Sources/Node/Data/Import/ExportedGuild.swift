@@ -31,6 +31,7 @@ final class ExportedGuild {
     var layoutFile = ""
     /// The guild's own, as its layout file lists them.
     var stickers: [JSON] = []
+    var events: [JSON] = []
     private(set) var people: [UserID: (author: ImportedAuthor, avatar: Picture?, hasRoles: Bool)] = [:]
     private(set) var emojis: [EmojiID: (emoji: Emoji, picture: Picture?, uses: Int)] = [:]
     /// The roles that may use an emoji, as the layout file lists them.

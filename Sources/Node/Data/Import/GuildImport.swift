@@ -54,7 +54,8 @@ final class GuildImport {
         let authors = try await writePeople()
         // The first reservation may have expired meanwhile.
         try await reserveMembership()
-        try await writer.finish(guildRows() + channelRows(channels) + emojiRows() + stickerRows(), authors: authors)
+        try await writer.finish(
+            guildRows() + channelRows(channels) + emojiRows() + stickerRows() + eventRows(), authors: authors)
         report.say(
             """
             \(title): imported \(channels.reduce(0) { $0 + $1.lastSeq }) messages, \(channels.count { $0.kind.holdsMessages }) \
@@ -189,6 +190,33 @@ final class GuildImport {
             }
             let sticker = try await media.sticker(json, id: id, in: survey.layoutFile, of: guildID, creator: owner.id)
             if let sticker { rows.append(.putSticker(sticker)) }
+        }
+        return rows
+    }
+
+    /// Nobody is interested in them yet, because the guild has no members. The node brings their status up to date.
+    private func eventRows() async throws -> [Statement] {
+        var (rows, counts) = ([Statement](), [Bool: Int]())
+        for json in survey.events {
+            func skip(_ reason: String) {
+                report.problem(
+                    media.folder.name(of: survey.layoutFile), "event \(json.label("name") ?? "") skipped: \(reason)")
+            }
+            var event: ScheduledEvent
+            do { event = try ScheduledEvent(stored: json, guildID: guildID) } catch {
+                skip(error.fieldsAndReasons)
+                continue
+            }
+            if let id = event.channelID, survey.layout.channels[id]?.kind != (event.kind == .stage ? .stage : .voice) {
+                skip("its channel is missing")
+            } else if counts[event.isFinished] == ScheduledEvent.limit {
+                skip("a guild has at most \(ScheduledEvent.limit)")
+            } else {
+                counts[event.isFinished, default: 0] += 1
+                event.stageID = nil
+                event.image = try await media.image(.init(event.image, in: survey.layoutFile), of: event.name)
+                rows.append(.putEvent(event))
+            }
         }
         return rows
     }

@@ -22,6 +22,7 @@ extension NodeEdge {
         }
         let push = WebPushClient(database, http: outgoing, contact: origin)
         let resizer = ImageResizer(cache: copier.storage.images, logger: logger)
+        let events = ScheduledEventFeature(services: services, database: database)
         let features: [any Feature] = [
             ServerFeature(services: services),
             UserFeature(services: services),
@@ -34,6 +35,7 @@ extension NodeEdge {
             ChannelFeature(services: services),
             ThreadFeature(services: services),
             VoiceFeature(services: services),
+            events,
             MessageFeature(services: services),
             PollFeature(services: services, database: database),
             AnnouncementFeature(services: services, database: database),
@@ -54,7 +56,8 @@ extension NodeEdge {
                 provider: configuration.openIDProvider(origin: accounts.origin, http: outgoing),
                 mail: try configuration.mailServer(on: group).map { AccountMail(system: accounts, server: $0) }),
             PushFeature(services: services, queue: engine.realtime.pushQueue, client: push, logger: logger),
-            ReminderFeature(services: services, database: database, client: push),
+            ReminderFeature(
+                services: services, database: database, client: push, sources: [.event: events.reminderSource]),
             ScheduledMessageFeature(services: services, database: database),
             FileFeature(
                 copier: copier, resizer: resizer, adminState: administration.adminState, database: database, node: node,

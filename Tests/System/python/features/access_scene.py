@@ -197,6 +197,26 @@ class Names:
     def sticker(self):
         return self.create("/guilds/{guild}/stickers", {"name": self.scene.secret(GUILD, VIEW), "tags": "a", "file": self.picture})
 
+    @property
+    def new_event(self):
+        """The body of a daily event in the voice channel, or else an external one."""
+        return {"name": self.secret, "entity_type": 2 if self.channel else 3, "channel_id": self.channel,
+                "entity_metadata": {"location": "Here"}, "scheduled_start_time": self.tomorrow, "scheduled_end_time": later(days=1, hours=1),
+                "recurrence_rule": {"frequency": 3}}
+
+    @per("place")
+    def event(self):
+        return self.create("/guilds/{guild}/scheduled-events", self.new_event)
+
+    @per("place")
+    def exception(self):
+        path = self.fill("/guilds/{guild}/scheduled-events/{event}/exceptions")
+        return self.boss.post(path, {"original_scheduled_start_time": self.tomorrow})["event_exception_id"]
+
+    @per("member")
+    def feed(self):
+        return self.member.post("/users/@me/calendar")["url"].split("/")[-2]
+
     @per("place")
     def gif(self):
         """The name of a GIF in the place."""

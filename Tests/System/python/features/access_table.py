@@ -69,6 +69,7 @@ RULE = {"name": "{staff_secret}", "event_type": 1, "trigger_type": 1, "enabled":
         "trigger_metadata": {"keyword_filter": ["casino"]}}
 JOIN = {"guild_id": "{host}", "channel_id": "{channel}", "self_mute": False, "self_deaf": False}
 AS_DISCORD = "As on Discord, this permission covers hidden channels too."
+E = G + "/scheduled-events/{event}"
 
 # The member who keeps access makes these in order, so an entry that destroys something stands after those that use it.
 ENTRIES = [
@@ -162,6 +163,18 @@ ENTRIES = [
         entry(f"POST {M}/crosspost", STAFF | HISTORY, channel="news", message="announcement"),
         entry(f"POST {M}/crosspost", WRITE, channel="news", message="own_announcement")),
     *at(DM, entry(f"PUT {C}/recipients/{{user}}", VIEW, user="me")),
+    *at([GUILD, VOICE],
+        entry(f"GET {G}/scheduled-events", VIEW, filters=True),
+        entry("GET /calendars/{feed}/events.ics", VIEW, filters=True),
+        *(entry(f"GET {E}{path}", VIEW) for path in ("", "/users", "/users/counts", "/{exception}/users", "/calendar.ics")),
+        entry(f"POST {G}/scheduled-events", STAFF, "{new_event}"),
+        entry(f"PATCH {E}", STAFF, {"description": "{secret}"}),
+        entry(f"PUT {E}/users/@me", WRITE),
+        entry(f"DELETE {E}/users/@me", VIEW),
+        entry(f"POST {E}/exceptions", STAFF, {"original_scheduled_start_time": "{tomorrow}"}),
+        entry(f"PATCH {E}/exceptions/{{exception}}", STAFF, {"is_canceled": True}),
+        entry(f"DELETE {E}/exceptions/{{exception}}", STAFF),
+        entry(f"DELETE {E}", STAFF)),
     *at(STAGE,
         entry("GET /stage-instances/{channel}", VIEW),
         entry("PATCH /stage-instances/{channel}", STAFF, {"topic": "New"}),
@@ -190,7 +203,7 @@ ENTRIES = [
         *(entry(f"GET {G}{path}", VIEW) for path in (
             "", "/channels", "/roles", "/members/{user}", "/emojis", "/emojis/{emoji}", "/threads/active",
             "/application-command-index", "/imported-authors", "/author-claims", "/stickers", "/stickers/{sticker}",
-            "/soundboard-sounds", "/scheduled-events",
+            "/soundboard-sounds",
             "/regions", "/roles/{role}", "/roles/member-counts", "/preview")),
         *(entry(f"GET {G}{path}", STAFF) for path in (
             "/bans", "/safety", "/webhooks", "/reports", "/auto-moderation/rules", "/auto-moderation/rules/{rule}", "/templates",
@@ -281,6 +294,8 @@ EVENTS = [
         TYPING_START THREAD_CREATE THREAD_UPDATE THREAD_DELETE THREAD_LIST_SYNC THREAD_MEMBER_UPDATE THREAD_MEMBERS_UPDATE WEBHOOKS_UPDATE
         VOICE_STATE_UPDATE VOICE_SERVER_UPDATE CALL_CREATE CALL_UPDATE CALL_DELETE STAGE_INSTANCE_CREATE STAGE_INSTANCE_UPDATE
         STAGE_INSTANCE_DELETE CHANNEL_INFO WATCH_ACK CHANNEL_UNREAD MENTIONS_UPDATE MEMBER_LIST_UPDATE"""),
+    ([GUILD, VOICE], VIEW, """GUILD_SCHEDULED_EVENT_CREATE GUILD_SCHEDULED_EVENT_UPDATE GUILD_SCHEDULED_EVENT_DELETE
+        GUILD_SCHEDULED_EVENT_USER_ADD GUILD_SCHEDULED_EVENT_USER_REMOVE"""),
     ([GUILD, *CHANNELS], {"block"}, "READ_RECEIPT"),
     ([GUILD, *CHANNELS], STAFF, "INVITE_CREATE INVITE_DELETE"),
 ]
@@ -307,7 +322,7 @@ EXEMPT = {
         DELETE:/users/@me/saved-messages/{channel}/{message} RECENT_MENTION_DELETE SAVED_MESSAGE_CREATE SAVED_MESSAGE_DELETE
         GET:/users/@me/scheduled-messages /users/@me/scheduled-messages/{scheduled} /users/@me/reminders/{reminder}
         SCHEDULED_MESSAGE_UPDATE REMINDER_CREATE REMINDER_DELETE
-        /oauth2/tokens /oauth2/tokens/{application}
+        /oauth2/tokens /oauth2/tokens/{application} /users/@me/calendar
         USER_UPDATE USER_SETTINGS_UPDATE USER_GUILD_SETTINGS_UPDATE USER_NOTE_UPDATE SESSIONS_REPLACE MESSAGE_ACK RELATIONSHIP_ADD
         RELATIONSHIP_UPDATE RELATIONSHIP_REMOVE op:3""",
     "It concerns only the caller's own application.": """

@@ -30,6 +30,7 @@ def pytest_configure(config):
     config.addinivalue_line("markers", "isolated: runs only in a network namespace, which `run` makes for its file")
     # One library for each process, because their packages conflict.
     sys.path += map(str, ROOT.glob(f".build/venv-{config.getoption('library')}/lib/*/site-packages"))
+    sys.path += map(str, ROOT.glob(".build/venv-calendar/lib/*/site-packages"))
 
 
 @pytest.fixture(scope="session")

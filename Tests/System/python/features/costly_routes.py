@@ -4,6 +4,7 @@ import functools
 import re
 import secrets
 from dataclasses import dataclass, field
+from datetime import datetime, timedelta, timezone
 
 import httpx
 import pyotp
@@ -24,6 +25,11 @@ RULE = {"name": "Rule", "event_type": 1, "trigger_type": 1, "actions": [{"type":
 POLL = {"question": {"text": "Well?"}, "answers": [{"poll_media": {"text": "Yes"}}]}
 WRONG_PASSWORD = {"password": "not the password"}
 MESSAGES = "/channels/{channel}/messages"
+EVENTS = "/guilds/{guild}/scheduled-events"
+START, END = ((datetime.now(timezone.utc) + timedelta(days=days)).isoformat() for days in (1, 1.5))
+EVENT = {"name": "Picnic", "description": "Text", "entity_type": 3, "entity_metadata": {"location": "The park"},
+         "scheduled_start_time": START, "scheduled_end_time": END,
+         "recurrence_rule": {"frequency": 3, "by_weekday": [0, 1, 2, 3, 4, 5, 6], "count": 1000, "time_zone": "Europe/Berlin"}}
 
 
 def fresh():
@@ -62,6 +68,7 @@ class World:
     rule = made("/guilds/{guild}/auto-moderation/rules", RULE)
     command = made("/applications/{application}/commands", COMMAND)
     guild_command = made("/applications/{application}/guilds/{guild}/commands", COMMAND)
+    event = made(EVENTS, EVENT)
     stage = made("/guilds/{guild}/channels", {"name": "stage", "type": 13})
     follower = made("/guilds/{guild}/channels", {"name": "follower"})
     news = made("/guilds/{guild}/channels", {"name": "news", "type": 5})
@@ -95,6 +102,14 @@ class World:
     @functools.cached_property
     def sticker(self):
         return self.owner.post(f"/guilds/{self.guild}/stickers", {"name": "wave", "tags": "wave", "file": self.image})["id"]
+
+    @functools.cached_property
+    def exception(self):
+        return self.owner.post(self.fill(EVENTS + "/{event}/exceptions"), {"original_scheduled_start_time": START})["event_exception_id"]
+
+    @functools.cached_property
+    def feed(self):
+        return self.owner.post("/users/@me/calendar")["url"].split("/")[-2]
 
     @functools.cached_property
     def file(self):
@@ -186,6 +201,13 @@ def new_scheduled(w):
     return {**MESSAGE, "channel_id": w.channel, "scheduled_timestamp": later()}
 
 
+def new_event(w):
+    """A guild has room for 100."""
+    for id in {one["id"] for one in w.owner.get(w.fill(EVENTS))} - {w.event}:
+        w.owner.delete(w.fill(f"{EVENTS}/{id}"))
+    return {**EVENT, "image": w.image}
+
+
 def github(w):
     commit = {"id": "0" * 40, "message": "Fix", "url": "http://127.0.0.1/c", "author": {"name": "Ada"}}
     return Valid({"ref": "refs/heads/main", "commits": [commit], "repository": {"full_name": "a/b"}, "sender": {"login": "ada"}},
@@ -249,6 +271,10 @@ BODIES = {
     "PATCH /guilds/{guild}/emojis/{emoji}": lambda w: {"name": fresh(), "roles": [w.role]},
     "POST /applications/{application}/emojis": lambda w: {"name": fresh(), "image": w.image},
     "PATCH /applications/{application}/emojis/{emoji}": lambda w: Valid({"name": fresh()}, path={"emoji": w.application_emoji}),
+    f"POST {EVENTS}": new_event,
+    f"PATCH {EVENTS}/{{event}}": lambda w: {**EVENT, "image": w.image},
+    f"POST {EVENTS}/{{event}}/exceptions": lambda w: {"original_scheduled_start_time": START, "scheduled_end_time": END},
+    f"PATCH {EVENTS}/{{event}}/exceptions/{{exception}}": lambda w: {"scheduled_end_time": END, "is_canceled": False},
     "POST /guilds/{guild}/stickers": lambda w: {"name": fresh(), "tags": "wave", "description": "Text", "file": w.image},
     "PATCH /guilds/{guild}/stickers/{sticker}": lambda w: {"name": fresh(), "tags": "wave", "description": "Text"},
     "POST /channels/{channel}/invites": lambda w: {"max_age": 60},
@@ -338,6 +364,9 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /applications/{application}/emojis/{emoji}
         /guilds/{guild}/safety /guilds/{guild}/scheduled-events /guilds/{guild}/soundboard-sounds /guilds/{guild}/stickers
         /guilds/{guild}/stickers/{sticker} /stickers/{sticker} /guilds/{guild}/gifs /gifs/provider /gifs/search
+        /guilds/{guild}/scheduled-events/{event} /guilds/{guild}/scheduled-events/{event}/users /users/@me/calendar
+        /guilds/{guild}/scheduled-events/{event}/users/counts /guilds/{guild}/scheduled-events/{event}/{exception}/users
+        /guilds/{guild}/scheduled-events/{event}/calendar.ics /calendars/{feed}/events.ics
         /guilds/{guild}/templates /guilds/{guild}/threads/active /channels/{channel}/threads/active
         /guilds/{guild}/vanity-url /guilds/{guild}/voice-states/{user}
         /guilds/{guild}/webhooks /invites/{code} /oauth2/applications/@me /oauth2/authorize /openapi.json /soundboard-default-sounds
@@ -353,6 +382,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /auth/verify/resend /channels/{channel}/polls/{message}/expire /channels/{channel}/thread-members/{user} /channels/{channel}/typing
         /guilds/{guild}/delete /guilds/{guild}/imported-authors/{author}/claims/{user}/confirm /invites/{code} /users/@me/push/test
         /applications/{application}/secret /users/@me/scheduled-messages/{scheduled}/send /channels/{channel}/messages/{message}/crosspost
+        /users/@me/calendar
     """,
     "DELETE": """
         /admin/address-bans /admin/announcement /admin/channels/{channel}/messages/{message} /admin/files /admin/guilds/{guild}
@@ -364,6 +394,8 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /channels/{channel}/thread-members/{user} /guilds/{guild} /guilds/{guild}/auto-moderation/rules/{rule} /guilds/{guild}/bans/{user}
         /guilds/{guild}/emojis/{emoji} /guilds/{guild}/imported-authors/{author}/claims/{user} /guilds/{guild}/lockdown
         /guilds/{guild}/stickers/{sticker} /guilds/{guild}/integrations/{integration} /applications/{application}/emojis/{emoji}
+        /guilds/{guild}/scheduled-events/{event} /guilds/{guild}/scheduled-events/{event}/users/@me /users/@me/calendar
+        /guilds/{guild}/scheduled-events/{event}/exceptions/{exception}
         /guilds/{guild}/members/{user} /guilds/{guild}/members/{user}/roles/{role} /guilds/{guild}/roles/{role} /invites/{code}
         /stage-instances/{channel} /users/@me/guilds/{guild} /users/@me/notices/{notice} /users/@me/push /users/@me/relationships/{user}
         /users/@me/mentions/{message} /users/@me/saved-messages/{channel}/{message} /oauth2/tokens/{application}
@@ -372,6 +404,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
     """,
     "PUT": """
         /channels/{channel}/messages/pins/{message} /channels/{channel}/messages/{message}/reactions/{emoji}/{user}
+        /guilds/{guild}/scheduled-events/{event}/users/@me
         /channels/{channel}/pins/{message} /channels/{channel}/thread-members/{user}
         /guilds/{guild}/imported-authors/{author}/claims/{user} /guilds/{guild}/members/{user}/roles/{role}
     """,

@@ -11,6 +11,7 @@ import tempfile
 import traceback
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager, nullcontext
+from datetime import timedelta
 from pathlib import Path
 
 import discord
@@ -180,6 +181,26 @@ def test_a_sticker_is_created_listed_and_sent(world, bot, channel):
     call(sticker.delete)
     [entry] = bot.hear("audit_log_entry_create", lambda entry: entry.action is discord.AuditLogAction.sticker_delete)
     assert (entry.before.name, entry.before.emoji) == ("bye", "wave")
+
+
+def test_a_scheduled_event_is_created_attended_and_ended(world, bot, channel, member):
+    picture = httpx.get(f"{world.owner.url}/embed/avatars/0.png", trust_env=False).content
+    guild, start = channel.guild, discord.utils.utcnow().replace(microsecond=0) + timedelta(days=1)
+    event = call(guild.create_scheduled_event, name="Picnic", start_time=start, end_time=start + timedelta(hours=1), location="The park",
+                 entity_type=discord.EntityType.external, privacy_level=discord.PrivacyLevel.guild_only, image=picture)
+    bot.hear("scheduled_event_create", lambda heard: heard == event)
+    assert (event.start_time, event.location, event.creator) == (start, "The park", bot.user) and call(event.cover_image.read)
+    world.guest.put(f"/guilds/{guild.id}/scheduled-events/{event.id}/users/@me")
+    bot.hear("scheduled_event_user_add", lambda heard, user: (heard, user.id) == (event, member.id))
+    assert [one.user_count for one in call(guild.fetch_scheduled_events)] == [1]
+    assert call(anext, event.users()).id == member.id
+    room = call(guild.create_voice_channel, "room")
+    moved = call(event.edit, channel=room, entity_type=discord.EntityType.voice)
+    assert (moved.channel_id, moved.location) == (room.id, None)
+    assert call(call(moved.start).end).status is discord.EventStatus.completed
+    call(event.delete)
+    [entry] = bot.hear("audit_log_entry_create", lambda entry: entry.action is discord.AuditLogAction.scheduled_event_delete)
+    assert (entry.before.name, entry.before.entity_type) == ("Picnic", discord.EntityType.voice)
 
 
 def test_a_voice_message_is_read(world, bot, channel):

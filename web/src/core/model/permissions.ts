@@ -34,6 +34,7 @@ export const Permission = {
   manageEmoji: bit(30),
   useCommands: bit(31),
   requestToSpeak: bit(32),
+  manageEvents: bit(33),
   manageThreads: bit(34),
   createThreads: bit(35),
   createPrivateThreads: bit(36),
@@ -41,13 +42,14 @@ export const Permission = {
   sendInThreads: bit(38),
   timeOutMembers: bit(40),
   createEmoji: bit(43),
+  createEvents: bit(44),
   sendVoiceMessages: bit(46),
   sendPolls: bit(49),
   pinMessages: bit(51),
   bypassSlowMode: bit(52),
 } as const;
 
-const named = [...Array(39).keys(), 40, 43, 46, 49, 50, 51, 52];
+const named = [...Array(39).keys(), 40, 43, 44, 46, 49, 50, 51, 52];
 export const allPermissions = named.reduce((all, index) => all | bit(index), 0n);
 export const defaultPermissions = [0, 6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 35, 36, 37, 38, 46, 49].reduce(
   (a, b) => a | bit(b),

@@ -17,6 +17,7 @@ import {
   type Role,
   type Settings,
   type StageInstance,
+  scheduledFlag,
   type User,
   type VoiceState,
 } from "../model/types";

@@ -1,4 +1,4 @@
-import type { GuildSettings } from "../model/types";
+import type { GuildSettings, Id } from "../model/types";
 import { Table } from "./table";
 import type { Ready } from "./wire";
 
@@ -12,11 +12,42 @@ class LiveTable<V> extends Table<V> {
   }
 }
 
+/** What the sidebar and the quick switcher need of a scheduled event. */
+export interface EventSummary {
+  id: Id;
+  guild_id: Id;
+  name: string;
+  /** 1 is scheduled and 2 active. */
+  status: number;
+}
+
+type Events = Table<readonly EventSummary[]>;
+
+function putEvents(table: Events, d: { id: Id; guild_scheduled_events?: EventSummary[] }): void {
+  if (d.guild_scheduled_events) table.put(d.id, d.guild_scheduled_events);
+}
+
+function putEvent(table: Events, d: EventSummary, isOpen = d.status < 3): void {
+  const others = (table.peek(d.guild_id) ?? []).filter(({ id }) => id !== d.id);
+  table.put(d.guild_id, isOpen ? [...others, d] : others);
+}
+
 /**
  * The tables of the store that depend on no other table. A field here is the whole declaration: views read it as `client.store.NAME`,
  * READY and a log-out empty it, and it is saved for an offline start. Its rows must be plain data.
  */
 export class LiveTables {
+  /** The events that are not over, by guild. */
+  readonly events = new LiveTable<readonly EventSummary[]>({
+    READY(table, d: Ready) {
+      for (const guild of d.guilds) putEvents(table, guild);
+    },
+    GUILD_CREATE: putEvents,
+    GUILD_DELETE: (table, d: { id: Id }) => table.delete(d.id),
+    GUILD_SCHEDULED_EVENT_CREATE: putEvent,
+    GUILD_SCHEDULED_EVENT_UPDATE: putEvent,
+    GUILD_SCHEDULED_EVENT_DELETE: (table, d: EventSummary) => putEvent(table, d, false),
+  });
   readonly guildSettings = new LiveTable<GuildSettings>({
     READY(table, d: Ready) {
       for (const entry of d.user_guild_settings.entries) table.put(entry.guild_id ?? "", entry);

@@ -29,6 +29,7 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
   const closed = useValue(() => collapsed.get(), []);
   const canManage = useValue(() => Boolean(client.store.permissions({ guild }) & Permission.manageChannels), [guild]);
   const isHere = useValue(() => !client.store.guilds.get(guild)?.unavailable, [guild]);
+  const hasEvents = useValue(() => Boolean(client.store.events.get(guild)?.length), [guild]);
   const item = useSortable({
     move: (id, spot, other) =>
       import("./reorder").then(({ reorderChannels, movesForDrop }) =>
@@ -44,6 +45,10 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
 
   return (
     <nav className="channels" aria-label={t.channels}>
+      {/* The empty row holds the place until the features are mounted. */}
+      <Slot name="channel-list" props={{ guild }}>
+        {hasEvents && <div className="channel events-row" />}
+      </Slot>
       {groups.map(({ category, channels }) => {
         const isCollapsed = category !== undefined && closed.includes(category.id);
         return (

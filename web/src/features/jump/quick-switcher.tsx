@@ -2,7 +2,7 @@ import { type KeyboardEvent, type ReactNode, useId, useState } from "react";
 import { jumpStrings } from "strings/jump";
 import { ChannelType } from "../../core/model/types";
 import { openDirectChannel } from "../../core/relationships";
-import { channelPath, parseRoute, routePath } from "../../core/routes";
+import { channelPath, eventPath, parseRoute, routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Avatar, GuildIcon } from "../../ui/avatar";
 import { Modal } from "../../ui/dialog";
@@ -30,6 +30,7 @@ export function QuickSwitcher({ onClose }: { onClose(): void }) {
     onClose();
     if (target.kind === "channel") navigate(channelPath(target.channel));
     else if (target.kind === "guild") navigate(routePath({ at: "channel", guild: target.guild.id }));
+    else if (target.kind === "event") navigate(eventPath(target.guild.id, target.key));
     else {
       tryOrToast(t.notOpened, async () =>
         navigate(routePath({ at: "channel", guild: null, channel: await openDirectChannel(target.user.id) })),
@@ -101,6 +102,7 @@ export function QuickSwitcher({ onClose }: { onClose(): void }) {
 export function TargetIcon({ target }: { target: Target }) {
   if (target.kind === "guild") return <GuildIcon guild={target.guild} size="little" />;
   if (target.kind === "person") return <Avatar user={target.user} size="little" />;
+  if (target.kind === "event") return <Icon name="clock" />;
   const { channel } = target;
   const peer = channel.type === ChannelType.direct ? channel.recipients?.[0] : undefined;
   if (peer) return <Avatar user={peer} size="little" />;

@@ -16,6 +16,7 @@ export type Target = { key: string; name: string; near: string; match: Match } &
   | { kind: "channel"; channel: Channel }
   | { kind: "guild"; guild: Guild }
   | { kind: "person"; user: User }
+  | { kind: "event"; guild: Guild }
 );
 
 const maxResults = 12;
@@ -63,6 +64,9 @@ function rankTargets(typed: string, now: number, filter?: (target: Target) => bo
 
   for (const guild of store.guilds.values()) {
     add({ kind: "guild", key: guild.id, name: guild.name, near: "", match: none, guild }, [guild.name]);
+    for (const { id, name } of typed ? (store.events.get(guild.id) ?? []) : []) {
+      add({ kind: "event", key: id, name, near: guild.name, match: none, guild }, [name], -0.05);
+    }
     for (const channel of store.channelsOf(guild.id).flatMap((one) => [one, ...store.threadsOf(one.id)])) {
       if (channel.type === ChannelType.category) continue;
       const isMentioned = store.unread({ channel: channel.id }).mentions > 0;

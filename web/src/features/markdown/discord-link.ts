@@ -22,6 +22,7 @@ function isHere(path: string): boolean {
     return Boolean(data) || (error instanceof ApiError && error.status === 403);
   };
   if (isFilePath(path)) return answers(async (signal) => (await fetch(path, { method: "HEAD", signal })).ok);
+  if (path.startsWith("/events/")) return Boolean(store.guilds.get(path.split("/")[2] ?? ""));
   const route = parseRoute(path);
   if (route.at === "channel") {
     return Boolean(store.guilds.get(route.guild ?? "") ?? store.channels.get(route.channel ?? ""));

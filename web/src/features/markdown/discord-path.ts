@@ -9,10 +9,10 @@ export function discordPath({ host, pathname, search }: URL): string | undefined
   if (code) return `/invite/${code}`;
   if (!isApp) return undefined;
   if (/^(\/api(\/v\d+)?)?\/oauth2\/authorize\/?$/.test(pathname)) return `/oauth2/authorize${search}`;
-  return /^\/(channels|users)\//.test(pathname) ? pathname.replace(/^\/users/, "/people") : undefined;
+  return /^\/(channels|users|events)\//.test(pathname) ? pathname.replace(/^\/users/, "/people") : undefined;
 }
 
 /** Whether the server answers a path with a file, not with the client. */
 export function isFilePath(path: string): boolean {
-  return /^\/(attachments|avatars|banners|emojis|stickers|embed|guilds|(\w+-)?icons)\//.test(path);
+  return /^\/(attachments|avatars|banners|emojis|stickers|embed|guilds|guild-events|(\w+-)?icons)\//.test(path);
 }

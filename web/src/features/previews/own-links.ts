@@ -1,18 +1,16 @@
 import type { Id } from "../../core/model/types";
 import { parseRoute } from "../../core/routes";
-import { parseBlocks } from "../markdown/blocks";
-import type { Block, Inline } from "../markdown/tokens";
+import { previewedLinks } from "../markdown/links";
 
 /** A link to an invite or a message of this server. */
 export type OwnLink = { code: string } | { channel: Id; message: Id };
 
 const maxLinks = 5;
 
-/** The links of a text that get a card, each once. Like other previews, one in code, in a spoiler or in angle brackets gets none. */
+/** The links of a text that get a card, each once. */
 export function ownLinks(text: string, ownPath: (url: string) => string | undefined): OwnLink[] {
   const found = new Map<string, OwnLink>();
-  for (const url of parseBlocks(text).flatMap(linksOf)) {
-    if (text.includes(`<${url}>`)) continue;
+  for (const url of previewedLinks(text)) {
     const route = parseRoute(ownPath(url) ?? "");
     if (route.at === "invite" && /^\w{1,32}$/.test(route.code)) found.set(route.code, { code: route.code });
     if (route.at === "channel" && route.channel && route.message) {
@@ -20,10 +18,4 @@ export function ownLinks(text: string, ownPath: (url: string) => string | undefi
     }
   }
   return [...found.values()].slice(0, maxLinks);
-}
-
-function linksOf(token: Block | Inline): string[] {
-  if (token.type === "link") return [token.url];
-  if (token.type === "list") return token.items.flat().flatMap(linksOf);
-  return "inside" in token && token.type !== "spoiler" ? token.inside.flatMap(linksOf) : [];
 }

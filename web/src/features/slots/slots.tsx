@@ -30,6 +30,8 @@ export interface Slots {
   search: InChannel;
   /** Between a channel's header and its messages. */
   room: { channel: Channel };
+  /** Above a community's channels. */
+  "channel-list": { guild: Id };
   /** Below a channel's link in the list. */
   "channel-link": { channel: Channel };
   /** In the rail, below the link to direct messages. */

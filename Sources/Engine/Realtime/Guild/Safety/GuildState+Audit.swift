@@ -17,6 +17,7 @@ extension GuildState {
         let operation = request.command.operation
         switch operation {
         case .leave, .acceptInvite, .safety(.enforce, _), .thread(.archiveIdle, _, _), .thread(.reopen, _, _): return []
+        case .scheduledEvent(.advance, _, _): return []
         // A webhook's token names nobody.
         case .integration where request.command.caller == .nobody: return []
         default: break
@@ -73,6 +74,7 @@ extension GuildState {
                 options: ["channel_id": JSON(new.channelID)])
         case .stageClosed(let old):
             difference(.stageDelete, old.id, old, nil, options: ["channel_id": JSON(old.channelID)])
+        case .scheduledEvent(let change): eventDeeds(change, operation)
         case .webhookChanged(let new, let old):
             difference(old == nil ? .webhookCreate : .webhookUpdate, new.id, old, new)
         case .webhookDeleted(let old): difference(.webhookDelete, old.id, old, nil)
@@ -96,6 +98,22 @@ extension GuildState {
     ) -> [Deed] {
         let changes = AuditEntry.changes(from: old?.auditedObject, to: new?.auditedObject, keys: Value.auditedKeys)
         return changes.isEmpty ? [] : [Deed(action: action, target: target, changes: changes, options: options)]
+    }
+
+    private func eventDeeds(_ change: ScheduledEventChange, _ operation: GuildOperation) -> [Deed] {
+        if case .deleted(let id) = change { return difference(.eventDelete, id, scheduledEvents.all[id], nil) }
+        guard case .saved(let new) = change else { return [] }
+        let old = scheduledEvents.all[new.id]
+        guard case .scheduledEvent(let operation, _, _) = operation,
+            [.setException, .deleteException].contains(operation)
+        else { return difference(old == nil ? .eventCreate : .eventUpdate, new.id, old, new) }
+        let (before, after) = (old?.series?.exceptions ?? [], new.series?.exceptions ?? [])
+        return Set((operation == .setException ? after : before).map(\.id)).flatMap { id in
+            let (was, now) = (before.first { $0.id == id }, after.first { $0.id == id })
+            let action: AuditEntry.Action =
+                was == nil ? .eventExceptionCreate : now == nil ? .eventExceptionDelete : .eventExceptionUpdate
+            return difference(action, new.id, was, now, options: ["event_exception_id": JSON(id)])
+        }
     }
 
     private func move(_ id: RoleID, to position: Int) -> Deed {

@@ -18,15 +18,19 @@ extension GuildState {
         } else {
             guard let old else { throw .unknownStage }
             if operation == .stage { return GuildPlan(reply: .ok { $0.json(old.json) }) }
-            if operation == .closeStage { return GuildPlan(changes: [.stageClosed(old)], reply: .nothing) }
+            if operation == .closeStage { return GuildPlan(changes: try closing(old, request), reply: .nothing) }
         }
         var reader = request.reader
         let field = reader.name("topic", VoiceLimits.topic)
         let topic = field.value ?? old?.topic ?? reader.require("topic", field) ?? ""
+        let eventID = if let old { old.eventID } else { reader.snowflake("guild_scheduled_event_id").value }
         try reader.finish()
         let stageID = if let old { old.id } else { try request.mint() }
-        let stage = StageInstance(id: stageID, guildID: id, channelID: channelID, topic: topic)
-        return GuildPlan(changes: stage == old ? [] : [.stageChanged(stage)], reply: .ok { $0.json(stage.json) })
+        var stage = StageInstance(id: stageID, guildID: id, channelID: channelID, topic: topic)
+        stage.eventID = eventID
+        let starting = old == nil ? try startingEvent(of: stage, request) : []
+        return GuildPlan(
+            changes: stage == old ? [] : [.stageChanged(stage)] + starting, reply: .ok { $0.json(stage.json) })
     }
 
     mutating func apply(_ stage: StageInstance, isClosed: Bool) -> GuildEvent {
@@ -47,7 +51,7 @@ extension StageInstance: Audited {
         [
             "id": JSON(id), "guild_id": JSON(guildID), "channel_id": JSON(channelID), "topic": .string(topic),
             "privacy_level": 2,
-            "discoverable_disabled": true, "guild_scheduled_event_id": .null,
+            "discoverable_disabled": true, "guild_scheduled_event_id": eventID.map { JSON($0) } ?? .null,
         ]
     }
 }

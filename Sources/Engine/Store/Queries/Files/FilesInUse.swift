@@ -69,6 +69,8 @@ public struct FilesInUse: Sendable {
 
         static let hasTable = PreparedQuery("filesInUse.hasTable", "SELECT to_regclass($1) IS NOT NULL", [.text])
         static let laterTables = [
+            "guild_events":
+                "SELECT format('images/%s/%s', left(right(image, 32), 2), right(image, 32)) FROM guild_events WHERE image IS NOT NULL",
             "stickers": "SELECT format('emojis/%s', id) FROM stickers",
             "application_emojis": "SELECT format('emojis/%s', id) FROM application_emojis",
             "scheduled_uploads":

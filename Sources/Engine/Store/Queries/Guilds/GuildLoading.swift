@@ -82,6 +82,9 @@ public struct GuildLoading: Sendable {
             loaded.safety = GuildSafety(json: json)
         }
         for row in rows(.stages) { loaded.stages.append(try StageInstance(row)) }
+        loaded.scheduledEvents = try rows(.scheduledEvents).map(ScheduledEvents.read).sorted {
+            $0.event.id < $1.event.id
+        }
         loaded.voiceStates = try VoiceStates.read(rows(.voiceStates))
         for row in rows(.voids) { loaded.channelsWithVoids.append(try row.id(0)) }
         return loaded

@@ -28,6 +28,7 @@ public struct LoadedGuild: Sendable, Equatable {
     public var rules: [ModerationRule] = []
     public var safety = GuildSafety()
     public var stages: [StageInstance] = []
+    package var scheduledEvents: [ScheduledEvents.Loaded] = []
     public var voiceStates: [JSON] = []
     /// The channels and threads that have voids among their newest entries, whether answered or not.
     public var channelsWithVoids: [ChannelID] = []

@@ -15,7 +15,9 @@ extension Statement {
 
     /// Stores a live stage, new or changed.
     public static func putStage(_ stage: StageInstance) -> Statement {
-        Statement(Queries.putStage, [.id(stage.guildID), .id(stage.channelID), .id(stage.id), .text(stage.topic)])
+        Statement(
+            Queries.putStage,
+            [.id(stage.guildID), .id(stage.channelID), .id(stage.id), .text(stage.topic), .id(stage.eventID)])
     }
 
     /// Deletes a live stage.
@@ -35,9 +37,9 @@ extension Statement {
         static let putStage = PreparedQuery(
             "stages.put",
             """
-            INSERT INTO stage_instances (guild_id, channel_id, id, topic) VALUES ($1, $2, $3, $4)
-            ON CONFLICT (guild_id, channel_id) DO UPDATE SET id = $3, topic = $4
-            """, [.int8, .int8, .int8, .text])
+            INSERT INTO stage_instances (guild_id, channel_id, id, topic, event_id) VALUES ($1, $2, $3, $4, $5)
+            ON CONFLICT (guild_id, channel_id) DO UPDATE SET id = $3, topic = $4, event_id = $5
+            """, [.int8, .int8, .int8, .text, .int8])
         static let deleteStage = PreparedQuery(
             "stages.delete", "DELETE FROM stage_instances WHERE guild_id = $1 AND channel_id = $2", [.int8, .int8])
     }

@@ -60,6 +60,11 @@ struct AccountArchive {
             writer.field("issuer", identity.issuer)
             writer.field("subject", identity.subject)
         }
+        writer.objects("interested_events", try await ScheduledEvents(system.database).interests(of: userID)) {
+            ids, writer in
+            writer.field("guild_id", ids.guild)
+            writer.field("id", ids.event)
+        }
         writer.objects("authorized_apps", try await OAuthGrants(system.database).list(of: userID)) { grant, writer in
             writer.field("id", grant.application.id)
             writer.field("name", grant.application.name)

@@ -57,7 +57,8 @@ struct OwnFile {
         if let (_, id) = path.wholeMatch(of: #//(?:emojis|stickers)/(\d+)\.\w+/#)?.output {
             return Snowflake(String(id)).flatMap(ImageStore.emojiKey).map(Content.stored)
         }
-        let picture = #//(?:(?:avatars|banners|(?:\w+-)?icons)/\d+|guilds/\d+/users/\d+/avatars)/(\w+)\.\w+/#
+        let picture =
+            #//(?:(?:avatars|banners|guild-events|(?:\w+-)?icons)/\d+|guilds/\d+/users/\d+/avatars)/(\w+)\.\w+/#
         return path.wholeMatch(of: picture).flatMap { ImageHash($0.1)?.key }.map(Content.stored)
     }
 }

@@ -1,7 +1,7 @@
 import FluxCommands
 import FluxCore
 
-/// Routes for features that this server lacks but libraries request unprompted: sticker packs, scheduled events and sounds. They
+/// Routes for features that this server lacks but libraries request unprompted: sticker packs and sounds. They
 /// answer an empty list to those who may see it; a 404 makes a library give up.
 struct AbsentRoutes {
     let services: Services
@@ -19,7 +19,6 @@ struct AbsentRoutes {
             response: .emptyList
         ) { _ in .json(JSON.array([])) }
         ofGuild("soundboard-sounds", "List sounds", ["items": []], ["items": .emptyList])
-        ofGuild("scheduled-events", "List scheduled events")
         ofGuild("regions", "List a guild's voice regions")
         ofGuild("templates", "List templates", needs: .manageGuild)
         ofGuild(

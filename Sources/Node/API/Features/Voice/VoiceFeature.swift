@@ -20,7 +20,8 @@ public struct VoiceFeature: Feature {
         ) { try await perform(onState: .updateState, $0) }
         Route(
             .post, "/stage-instances", "Open a stage", access: .user, limit: .guildChange,
-            body: ["channel_id": .id, "topic": .string(1, 120)], response: .stageInstance
+            body: ["channel_id": .id, "topic": .string(1, 120), "guild_scheduled_event_id?": .nullable(.id)],
+            response: .stageInstance
         ) { request in
             let body = try await request.json()
             var reader = BodyReader(body)

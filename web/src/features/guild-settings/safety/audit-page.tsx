@@ -99,7 +99,7 @@ function Row({ guild, entry, users }: { guild: Id; entry: Entry; users: User[] }
     if (typeof value === "boolean") return value ? t.on : t.off;
     if (Array.isArray(value)) return value.map((one) => say(key, one?.name ?? one)).join(", ") || t.none;
     if (typeof value !== "string") return JSON.stringify(value);
-    if (/_(until|from)$/.test(key)) return formatDateTime(Date.parse(value));
+    if (/_(until|from|time)$/.test(key)) return formatDateTime(Date.parse(value));
     if (!["permissions", "allow", "deny"].includes(key)) return nameOf(value) ?? value;
     const held = Object.entries(names).filter(([name]) => BigInt(value) & Permission[name as keyof typeof names]);
     return held.map(([, { name }]) => name).join(", ") || t.none;

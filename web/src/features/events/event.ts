@@ -1,0 +1,86 @@
+import { Permission } from "../../core/model/permissions";
+import { ChannelType, type Id, type User } from "../../core/model/types";
+import { client } from "../../core/start";
+import { useQuery } from "../../ui/query";
+import type { Rule } from "./form-values";
+
+export const Kind = { stage: 1, voice: 2, external: 3 } as const;
+export const Status = { scheduled: 1, active: 2, completed: 3, canceled: 4 } as const;
+
+export const icons = {
+  calendar:
+    "M5 5h10a1.5 1.5 0 0 1 1.5 1.5V15a1.5 1.5 0 0 1-1.5 1.5H5A1.5 1.5 0 0 1 3.5 15V6.5A1.5 1.5 0 0 1 5 5zM3.5 9h13M7 3v3.5M13 3v3.5",
+  place: "M10 17.5c-3.3-3.3-5-6.3-5-9a5 5 0 0 1 10 0c0 2.7-1.7 5.7-5 9zM8.5 8.5a1.5 1.5 0 1 0 3 0 1.5 1.5 0 1 0-3 0z",
+} as const;
+
+/** An occurrence that was moved or canceled. */
+export interface Exception {
+  event_exception_id: Id;
+  original_scheduled_start_time: string;
+  scheduled_start_time: string | null;
+  is_canceled: boolean;
+}
+
+/** See docs/api/events.md. */
+export interface GuildEvent {
+  id: Id;
+  guild_id: Id;
+  channel_id: Id | null;
+  creator_id: Id | null;
+  creator?: User;
+  name: string;
+  description: string | null;
+  image: string | null;
+  scheduled_start_time: string;
+  scheduled_end_time: string | null;
+  original_scheduled_start_time?: string;
+  status: number;
+  entity_type: number;
+  entity_metadata: { location: string } | null;
+  recurrence_rule: Rule | null;
+  guild_scheduled_event_exceptions: Exception[];
+  user_count: number;
+  user_rsvp?: object;
+}
+
+export type EventIds = Pick<GuildEvent, "id" | "guild_id">;
+
+export const apiPath = ({ guild_id, id }: EventIds) => `/guilds/${guild_id}/scheduled-events/${id}`;
+export const coverUrl = ({ id, image }: GuildEvent) => `/guild-events/${id}/${image}.webp?size=1024`;
+
+/** Asks again for what is on screen of a guild's events, or of all guilds'. */
+export const refresh = (guild: Id | "") => client.queries.invalidate(`events/${guild}`);
+
+export function useEvents(guild: Id) {
+  return useQuery(`events/${guild}/list`, (signal) =>
+    client.api.get<GuildEvent[]>(`/guilds/${guild}/scheduled-events`, { with_user_count: true }, signal),
+  );
+}
+
+export function useEvent(ids: EventIds) {
+  return useQuery(`events/${ids.guild_id}/${ids.id}/event`, (signal) =>
+    client.api.get<GuildEvent>(apiPath(ids), { with_user_count: true }, signal),
+  );
+}
+
+/** Whether the person may create an event in a place, or change one there. Read it inside `useValue`. */
+export function mayManage(guild: Id, kind: number, channel: Id | null, isOwn = true): boolean {
+  const held = client.store.permissions(channel ? { channel } : { guild });
+  const onStage = Permission.manageChannels | Permission.muteMembers | Permission.moveMembers;
+  const needed = kind === Kind.stage ? onStage : kind === Kind.voice ? Permission.connect : 0n;
+  const rights = Permission.manageEvents | (isOwn ? Permission.createEvents : 0n);
+  return (held & needed) === needed && Boolean(held & rights);
+}
+
+/** The voice or stage channels in which the person may create an event. */
+export function channelsFor(guild: Id, kind: number) {
+  const type = kind === Kind.stage ? ChannelType.stage : ChannelType.voice;
+  return client.store.channelsOf(guild).filter((one) => one.type === type && mayManage(guild, kind, one.id));
+}
+
+/** The kinds of events that the person may create. */
+export function kindsFor(guild: Id): number[] {
+  return [Kind.voice, Kind.stage, Kind.external].filter((kind) =>
+    kind === Kind.external ? mayManage(guild, kind, null) : channelsFor(guild, kind).length > 0,
+  );
+}

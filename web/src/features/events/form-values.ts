@@ -1,0 +1,48 @@
+/** Discord's recurrence rule, as far as the client reads it. Weekday 0 is Monday. */
+export interface Rule {
+  frequency: number;
+  interval: number;
+  by_weekday?: number[] | null;
+  by_n_weekday?: { n: number; day: number }[] | null;
+  by_month?: number[] | null;
+  by_month_day?: number[] | null;
+  time_zone?: string | null;
+}
+
+export const repeats = ["never", "daily", "weekdays", "weekly", "fortnightly", "monthly", "yearly"] as const;
+/** "custom" is a rule that only the API can make. */
+export type Repeat = (typeof repeats)[number] | "custom";
+
+/** The rule that repeats `start` on the clock of this device, whose zone is `zone`. */
+export function ruleOf(repeat: Repeat, start: Date, zone: string): Rule | null {
+  const day = (start.getDay() + 6) % 7;
+  const rules: Partial<Record<Repeat, Rule>> = {
+    daily: { frequency: 3, interval: 1 },
+    weekdays: { frequency: 3, interval: 1, by_weekday: [0, 1, 2, 3, 4] },
+    weekly: { frequency: 2, interval: 1, by_weekday: [day] },
+    fortnightly: { frequency: 2, interval: 2, by_weekday: [day] },
+    monthly: { frequency: 1, interval: 1, by_n_weekday: [{ n: Math.ceil(start.getDate() / 7), day }] },
+    yearly: { frequency: 0, interval: 1, by_month: [start.getMonth() + 1], by_month_day: [start.getDate()] },
+  };
+  const rule = rules[repeat];
+  return rule ? { ...rule, time_zone: zone } : null;
+}
+
+export function repeatOf(rule: Rule | null): Repeat {
+  if (!rule) return "never";
+  const days = rule.by_weekday ?? [];
+  if (rule.frequency === 2 && days.length <= 1 && rule.interval <= 2) {
+    return rule.interval === 1 ? "weekly" : "fortnightly";
+  }
+  if (rule.interval !== 1) return "custom";
+  if (rule.frequency === 3 && days.length === 0) return "daily";
+  if (String(days) === "0,1,2,3,4") return "weekdays";
+  if (rule.by_n_weekday?.length === 1) return "monthly";
+  const dates = (rule.by_month?.length ?? 1) * (rule.by_month_day?.length ?? 1);
+  return rule.frequency === 0 && dates === 1 ? "yearly" : "custom";
+}
+
+/** Null for a `datetime-local` field that is empty or incomplete. */
+export function fromField(value: string): string | null {
+  return Number.isNaN(Date.parse(value)) ? null : new Date(value).toISOString();
+}

@@ -1,0 +1,5 @@
+export { LinkedEvents } from "./card";
+export { EventDetails } from "./details";
+export { FeedSettings } from "./feed";
+export { EventForm } from "./form";
+export { EventList } from "./list";
