@@ -1,4 +1,5 @@
-export {}; // a module, so that self can be declared anew
+import { reminderNotification } from "../core/reminders";
+
 declare const self: ServiceWorkerGlobalScope;
 /** Both are filled in by the build: every file of dist/, and a digest of them. */
 declare const FILES: readonly string[];
@@ -33,7 +34,12 @@ self.addEventListener("notificationclick", (event) => {
   event.waitUntil(open(String(event.notification.data)));
 });
 
-self.addEventListener("push", (event) => event.waitUntil(notify(event.data?.json() ?? {})));
+self.addEventListener("push", (event) => {
+  const push = event.data?.json() ?? {};
+  event.waitUntil(
+    push.reminder ? self.registration.showNotification(...reminderNotification(push.reminder)) : notify(push),
+  );
+});
 
 /** Shows a push (docs/api/push.md). Each one shows something, because browsers end the subscriptions of silent workers. */
 function notify(push: Readonly<Record<string, string | null>>): Promise<void> {

@@ -238,6 +238,8 @@ export const suppressEmbedsFlag = 4;
 /** The flag of a message that notifies nobody. */
 export const silentFlag = 4096;
 export const voiceFlag = 8192;
+/** The server sent it at a time that its author chose. */
+export const scheduledFlag = 1 << 29;
 
 export const MessageType = {
   plain: 0,

@@ -298,7 +298,7 @@ function countMessage(store: MemoryStore, message: Message): void {
   const channel = store.channels.peek(message.channel_id);
   if (!me || !channel) return;
   if (message.author.id === me.id) {
-    markRead(store, channel.id, message.id);
+    if (!(message.flags & scheduledFlag)) markRead(store, channel.id, message.id);
     return;
   }
   if (store.relationships.peek(message.author.id)?.type === RelationshipType.blocked) return;

@@ -16,21 +16,23 @@ import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { MessageCard, useChannel } from "../message-card/card";
 import { MessageList } from "./list";
+import { ReminderList } from "./reminder-list";
+import { dueCount } from "./reminders";
 import { bookmarks, type MentionFilter, mentions, type Source } from "./sources";
-import { inboxAnchor, setBookmark } from "./state";
+import { inboxAnchor, openTab, setBookmark } from "./state";
 
-// Both stay for when the inbox opens again, because Jump closes it.
-const openTab = new Cell<"mentions" | "bookmarks">("mentions");
+// It stays for when the inbox opens again, because Jump closes it.
 const mentionFilter = new Cell<MentionFilter>({ guild: "", everyone: true, roles: true });
 
 const close = () => inboxAnchor.set(undefined);
 
-/** The person's recent mentions and bookmarks. */
+/** The person's recent mentions, bookmarks and reminders. */
 export function Inbox() {
   const t = useStrings(inboxStrings);
   const { inbox, remove } = useStrings(inboxEntryStrings);
   const at = useValue(() => inboxAnchor.get(), []);
   const tab = useValue(() => openTab.get(), []);
+  const due = useValue(dueCount, []);
   if (!at) return null;
   return (
     <Popover className="inbox" label={inbox} at={at} onClose={close}>
@@ -46,12 +48,13 @@ export function Inbox() {
         tabs={[
           { value: "mentions", label: t.mentions },
           { value: "bookmarks", label: t.bookmarks },
+          { value: "reminders", label: t.reminders, count: due },
         ]}
         onChange={(value) => openTab.set(value)}
       >
-        {tab === "mentions" ? (
-          <Mentions />
-        ) : (
+        {tab === "mentions" && <Mentions />}
+        {tab === "reminders" && <ReminderList />}
+        {tab === "bookmarks" && (
           <Messages
             source={bookmarks}
             empty={t.noBookmarks}

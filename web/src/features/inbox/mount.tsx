@@ -1,44 +1,72 @@
 import { inboxEntryStrings } from "strings/inboxEntry";
 import { inboxReasonsStrings } from "strings/inboxReasons";
+import { reminderEntryStrings } from "strings/reminderEntry";
 import { subscribe } from "../../core/event-bus";
 import { addErrorMessages } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
-import { isUserMessage } from "../../core/model/types";
+import { summaryOf } from "../../core/model/summary";
+import { type Id, isUserMessage } from "../../core/model/types";
 import { client } from "../../core/start";
+import { Badge } from "../../ui/badge";
 import { lazy } from "../../ui/boundary";
 import { IconButton } from "../../ui/button";
+import { openDialog } from "../../ui/dialog-host";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
+import { excerpt } from "../markdown/excerpt";
+import { namesIn } from "../markdown/names";
 import { contribute, mount } from "../slots/slots";
-import { bookmarkIdsKey, icons, inboxAnchor, isBookmarked, setBookmark } from "./state";
+import { announce, dueCount, refreshReminders, withdraw } from "./reminders";
+import { bookmarkIdsKey, icons, inboxAnchor, isBookmarked, openTab, setBookmark } from "./state";
 
 const Inbox = lazy(async () => (await import("./inbox")).Inbox);
+const RemindDialog = lazy(async () => (await import("./remind-dialog")).RemindDialog);
 
 /** Without a button, it opens where the header's would be. */
 function toggle(button?: Element): void {
+  if (!inboxAnchor.get() && dueCount() > 0) openTab.set("reminders");
   inboxAnchor.update((now) => (now ? undefined : (button ?? { x: innerWidth, y: 48 })));
 }
 
+/** The number of due reminders, and the name of a button that shows it. */
+function useDue(): [number, string] {
+  const { inbox } = useStrings(inboxEntryStrings);
+  const t = useStrings(reminderEntryStrings);
+  const due = useValue(dueCount, []);
+  return [due, due > 0 ? `${inbox}, ${t.count(due)}` : inbox];
+}
+
 function HeaderButton() {
+  const [due, label] = useDue();
   return (
     <IconButton
       icon={icons.inbox}
       className="inbox-button"
-      label={useStrings(inboxEntryStrings).inbox}
+      label={label}
       shortcut="Ctrl+I"
       aria-expanded={useValue(() => inboxAnchor.get() !== undefined, [])}
       onClick={(event) => toggle(event.currentTarget)}
-    />
+    >
+      <Badge of={due} />
+    </IconButton>
   );
 }
 
 /** A phone's header has no room, so there it stands below the channels. */
 function SidebarButton() {
+  const [due, label] = useDue();
   return (
-    <button type="button" className="inbox-row" aria-haspopup="dialog" onClick={(event) => toggle(event.currentTarget)}>
+    <button
+      type="button"
+      className="inbox-row"
+      aria-label={label}
+      aria-haspopup="dialog"
+      onClick={(event) => toggle(event.currentTarget)}
+    >
       <Icon name={icons.inbox} />
       {useStrings(inboxEntryStrings).inbox}
+      <Badge of={due} />
     </button>
   );
 }
@@ -48,11 +76,18 @@ mount("side", SidebarButton);
 mount("over", Inbox, () => inboxAnchor.get());
 
 contribute("own-menu", () => [{ label: getStrings(inboxEntryStrings).inbox, icon: icons.inbox, run: () => toggle() }]);
-contribute("message-menu", ({ message }) => {
+contribute("message-menu", ({ message, guild }) => {
   const t = getStrings(inboxEntryStrings);
   const isOn = isBookmarked(message.id);
   const item = { label: isOn ? t.remove : t.bookmark, icon: icons.bookmark, run: () => setBookmark(message, !isOn) };
-  return [isUserMessage(message) && item];
+  const remind = () => {
+    const quote = excerpt(summaryOf(message), namesIn(guild));
+    openDialog((close) => (
+      <RemindDialog channel={message.channel_id} message={message.id} quote={quote} onClose={close} />
+    ));
+  };
+  const reminder = { label: getStrings(reminderEntryStrings).remind, icon: "clock", run: remind } as const;
+  return isUserMessage(message) ? [item, reminder] : [];
 });
 
 document.addEventListener("keydown", (event) => {
@@ -63,11 +98,16 @@ document.addEventListener("keydown", (event) => {
   toggle();
 });
 
-const forgetIds = () => client.queries.invalidate(bookmarkIdsKey);
+function refresh(): void {
+  client.queries.invalidate(bookmarkIdsKey);
+  refreshReminders();
+}
 subscribe({
-  READY: forgetIds,
-  SAVED_MESSAGE_CREATE: forgetIds,
-  SAVED_MESSAGE_DELETE: forgetIds,
+  READY: refresh,
+  SAVED_MESSAGE_CREATE: refresh,
+  SAVED_MESSAGE_DELETE: refresh,
+  REMINDER_CREATE: ({ id }: { id: Id }) => announce(id),
+  REMINDER_DELETE: ({ id }: { id: Id }) => withdraw(id),
   LOGGED_OUT: () => inboxAnchor.set(undefined),
 });
 

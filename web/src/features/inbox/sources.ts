@@ -19,7 +19,7 @@ export interface MentionFilter {
 const limit = 25;
 
 /** After these the person may be able to read other messages. Only the server knows which. */
-const accessEvents = [
+export const accessEvents = [
   "READY",
   "CHANNEL_UPDATE",
   "CHANNEL_DELETE",

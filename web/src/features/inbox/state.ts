@@ -14,6 +14,9 @@ export const icons = {
 /** Where the inbox is open. */
 export const inboxAnchor = new Cell<Anchor | undefined>(undefined);
 
+/** It stays for when the inbox opens again. */
+export const openTab = new Cell<"mentions" | "bookmarks" | "reminders">("mentions");
+
 export const bookmarkIdsKey = "bookmark-ids";
 
 /** Read it inside `useValue`. False until the ids have arrived. */

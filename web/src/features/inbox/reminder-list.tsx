@@ -1,0 +1,108 @@
+import { useEffect, useRef } from "react";
+import { inboxStrings } from "strings/inbox";
+import { reminderStrings } from "strings/reminder";
+import { reminderEntryStrings } from "strings/reminderEntry";
+import { subscribe } from "../../core/event-bus";
+import { errorMessage } from "../../core/i18n/error-messages";
+import { formatDateTime } from "../../core/i18n/times";
+import { type Reminder, reminderPath } from "../../core/reminders";
+import { client } from "../../core/start";
+import { Button, IconButton } from "../../ui/button";
+import { openDialog } from "../../ui/dialog-host";
+import { Link } from "../../ui/link";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
+import { useValue } from "../../ui/value";
+import { useChannel } from "../message-card/card";
+import { RemindDialog } from "./remind-dialog";
+import { dueReminders, refreshReminders, textOfReminder, upcomingReminders } from "./reminders";
+import { accessEvents } from "./sources";
+import { inboxAnchor } from "./state";
+
+/** The reminders that have fired, then those to come. */
+export function ReminderList() {
+  const t = useStrings(reminderStrings);
+  const { loading, retry } = useStrings(inboxStrings);
+  useEffect(() => {
+    refreshReminders();
+    return subscribe(Object.fromEntries([...accessEvents, "MESSAGE_DELETE"].map((name) => [name, refreshReminders])));
+  }, []);
+  const due = useValue(dueReminders, []);
+  const upcoming = useValue(upcomingReminders, []);
+  const element = useRef<HTMLDivElement>(null);
+  // The pressed button goes away, and the keyboard must stay in the inbox.
+  const keepFocus = () => element.current?.focus({ preventScroll: true });
+  const error = due.error ?? upcoming.error;
+  const sections = [
+    { title: t.due, isDue: true, reminders: due.data ?? [] },
+    { title: t.upcoming, isDue: false, reminders: upcoming.data ?? [] },
+  ].filter(({ reminders }) => reminders.length > 0);
+  return (
+    <div ref={element} className="inbox-list" tabIndex={-1}>
+      {sections.map(({ title, isDue, reminders }) => (
+        <section key={title} className="inbox-reminders" aria-label={title}>
+          <h3>{title}</h3>
+          <ol>
+            {reminders.map((reminder) => (
+              <Row key={reminder.id} reminder={reminder} isDue={isDue} onRemove={keepFocus} />
+            ))}
+          </ol>
+        </section>
+      ))}
+      {sections.length === 0 && !error && <output>{due.data && upcoming.data ? t.none : loading}</output>}
+      {error && (
+        <>
+          <p role="alert">{errorMessage(error)}</p>
+          <Button kind="plain" onClick={refreshReminders}>
+            {retry}
+          </Button>
+        </>
+      )}
+    </div>
+  );
+}
+
+function Row({ reminder, isDue, onRemove }: { reminder: Reminder; isDue: boolean; onRemove(): void }) {
+  const t = useStrings(reminderStrings);
+  const kinds = useStrings(reminderEntryStrings);
+  const { jump } = useStrings(inboxStrings);
+  const { id, type, channel_id, due_at } = reminder;
+  const channel = useChannel(type === "message" ? (channel_id ?? undefined) : undefined);
+  const place = useValue(
+    () => channel && (channel.guild_id ? `#${channel.name}` : client.store.titleOf(channel)),
+    [channel],
+  );
+  const text = useValue(() => textOfReminder(reminder, 300), [reminder]);
+  const time = Date.parse(due_at);
+  const remove = () => {
+    onRemove();
+    const path = type === "message" ? `saved-messages/${channel_id}/${id}` : `reminders/${id}`;
+    return tryOrToast(t.notRemoved, () => client.api.delete(`/users/@me/${path}`).then(refreshReminders));
+  };
+  const move = (channel: string) =>
+    openDialog((close) => (
+      <RemindDialog channel={channel} message={id} quote={text} initial={isDue ? undefined : time} onClose={close} />
+    ));
+  return (
+    <li>
+      <div className="inbox-place">
+        <p>
+          <b dir="auto">{place ?? kinds[type]}</b>
+          <small>
+            <time dateTime={due_at}>{formatDateTime(time)}</time>
+          </small>
+        </p>
+        <Link className="button quiet" to={reminderPath(reminder)} onClick={() => inboxAnchor.set(undefined)}>
+          {jump}
+        </Link>
+        {type === "message" && channel_id && (
+          <IconButton icon="clock" label={isDue ? t.snooze : t.move} onClick={() => move(channel_id)} />
+        )}
+        <IconButton icon={isDue ? "check" : "close"} label={isDue ? t.done : t.remove} onClick={remove} />
+      </div>
+      <p className="inbox-reminder" dir="auto">
+        {type !== "scheduled_message" && <b>{reminder.title}</b>} {text}
+      </p>
+    </li>
+  );
+}

@@ -1,0 +1,82 @@
+import { useEffect } from "react";
+import { scheduledEntryStrings } from "strings/scheduledEntry";
+import { scheduledReasonsStrings } from "strings/scheduledReasons";
+import { subscribe } from "../../core/event-bus";
+import { addErrorMessages } from "../../core/i18n/error-messages";
+import { getStrings } from "../../core/i18n/strings";
+import { formatDateTime } from "../../core/i18n/times";
+import { type Id, type Message, scheduledFlag } from "../../core/model/types";
+import { type Reminder, scheduledPath } from "../../core/reminders";
+import { client } from "../../core/start";
+import { lazy } from "../../ui/boundary";
+import { Button, IconButton } from "../../ui/button";
+import { openDialog } from "../../ui/dialog-host";
+import { Icon } from "../../ui/icon";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
+import { useValue } from "../../ui/value";
+import { contribute, mount } from "../slots/slots";
+import { refresh, scheduledIn } from "./scheduled";
+
+const ScheduleDialog = lazy(async () => (await import("./schedule-dialog")).ScheduleDialog);
+const ScheduledList = lazy(async () => (await import("./list")).ScheduledList);
+
+const showList = () => openDialog((close) => <ScheduledList onClose={close} />);
+
+/** With nothing to schedule, it shows what is scheduled. */
+function schedule(channel: Id): void {
+  const { content, files } = client.drafts.get(channel);
+  if (content.trim() || files.length > 0) openDialog((close) => <ScheduleDialog channel={channel} onClose={close} />);
+  else showList();
+}
+
+function ScheduleButton({ channel }: { channel: Id }) {
+  const t = useStrings(scheduledEntryStrings);
+  return <IconButton icon="clock" label={t.schedule} className="in-add-menu" onClick={() => schedule(channel)} />;
+}
+
+/** Above the field: what waits for this channel. */
+function ScheduledBar({ channel }: { channel: Id }) {
+  const t = useStrings(scheduledEntryStrings);
+  const all = useValue(() => scheduledIn(channel), [channel]);
+  const [next] = all;
+  if (!next) return null;
+  const failed = all.filter(({ error }) => error).length;
+  const waiting = all.length > 1 ? t.count(all.length) : t.next(formatDateTime(Date.parse(next.send_at_timestamp)));
+  return (
+    <div className={failed ? "scheduled-bar failed" : "scheduled-bar"}>
+      <Icon name={failed ? "warning" : "clock"} />
+      <span>{failed ? t.failed(failed) : waiting}</span>
+      <Button kind="quiet" onClick={showList}>
+        {t.view}
+      </Button>
+    </div>
+  );
+}
+
+/** A notification leads to an address, and the list is a dialog. */
+function OpenList({ home }: { home: string }) {
+  useEffect(() => {
+    navigate(home, true);
+    setTimeout(showList);
+  }, [home]);
+  return null;
+}
+
+mount("composer-tool", ScheduleButton);
+mount("composer", ScheduledBar, ({ channel }) => scheduledIn(channel).length > 0);
+mount("screen", OpenList, ({ address }) => address === scheduledPath);
+contribute("add-menu", ({ channel }) => [
+  { label: getStrings(scheduledEntryStrings).schedule, icon: "clock", run: () => schedule(channel) },
+]);
+contribute("own-menu", () => [{ label: getStrings(scheduledEntryStrings).list, icon: "clock", run: showList }]);
+
+subscribe({
+  READY: refresh,
+  SCHEDULED_MESSAGE_UPDATE: refresh,
+  // A node that dies may not send that event. These two are not lost.
+  MESSAGE_CREATE: ({ author, flags }: Message) =>
+    flags & scheduledFlag && author.id === client.store.me.get()?.id && refresh(),
+  REMINDER_CREATE: ({ type }: Reminder) => type === "scheduled_message" && refresh(),
+});
+addErrorMessages(scheduledReasonsStrings);

@@ -1,0 +1,26 @@
+import type { Attachment, Id } from "../../core/model/types";
+import { client } from "../../core/start";
+
+/** docs/api/scheduling.md */
+export interface Scheduled {
+  readonly scheduled_message_id: Id;
+  readonly send_at_timestamp: string;
+  /** Why it was not sent. */
+  readonly error: object | null;
+  readonly scheduled_message: {
+    readonly channel_id: Id;
+    readonly content: string;
+    readonly message_reference?: { readonly message_id: Id };
+  };
+  readonly attachments: readonly Attachment[];
+}
+
+export const path = "/users/@me/scheduled-messages";
+const key = "scheduled-messages";
+
+/** Read both inside `useValue`. */
+export const allScheduled = () => client.queries.get(key, (signal) => client.api.get<Scheduled[]>(path, {}, signal));
+export const scheduledIn = (channel: Id) =>
+  allScheduled().data?.filter(({ scheduled_message }) => scheduled_message.channel_id === channel) ?? [];
+
+export const refresh = () => client.queries.invalidate(key);
