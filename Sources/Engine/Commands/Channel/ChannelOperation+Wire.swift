@@ -145,6 +145,15 @@ extension ChannelOperation: WireCodable {
             writer.value(id)
             writer.optional(editedAt)
             writer.list(links)
+        case .createPost(let id, let attachments):
+            writer.require(.forums)
+            writer.byte(60)
+            writer.value(id)
+            writer.list(attachments)
+        case .posts(let ids):
+            writer.require(.forums)
+            writer.byte(61)
+            writer.list(ids)
         }
     }
 
@@ -184,6 +193,8 @@ extension ChannelOperation: WireCodable {
             self = .sendScheduled(try reader.value(), revision: try reader.signed(), attachments: try reader.list())
         case 40: self = .changeGroup(try reader.value())
         case 50: self = .crosspost(try reader.value())
+        case 60: self = .createPost(try reader.value(), attachments: try reader.list())
+        case 61: self = .posts(try reader.list())
         case 70: self = .setRinging(try reader.bool())
         case let other: throw .unknownCase(UInt64(other))
         }

@@ -57,6 +57,11 @@ public enum ChannelOperation: Sendable, Equatable {
 
     /// Gives a message the previews of its links, unless it has been edited since `editedAt` or has other links. Body: the embeds.
     case showPreviews(MessageID, editedAt: Timestamp?, links: [String])
+
+    /// In a forum. Body: the thread, with `message`. The edge has drawn the id and stored the files under it.
+    case createPost(ChannelID, attachments: [Attachment])
+    /// In a forum: up to 100 of its posts, as `threads`, `members` and `first_messages`.
+    case posts([ChannelID])
 }
 
 /// One request to a channel, of a guild or a direct conversation.
@@ -71,6 +76,8 @@ extension ChannelOperation: CommandOperation {
         case .setRinging, .crosspost: false
         // Its row goes with the commit of the message.
         case .sendScheduled: false
+        // A post is known by its id.
+        case .createPost, .posts: false
         case .get, .history, .message, .listReactions, .pins, .events, .voters: false
         // These set a state. The edge knows a message that is gone by its tombstone (`Realtime.perform`).
         case .edit, .addReaction, .removeReaction, .clearReactions, .unpin, .delete, .bulkDelete, .typing: false

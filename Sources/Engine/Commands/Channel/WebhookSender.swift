@@ -47,6 +47,8 @@ public enum SenderOperation: Sendable, Equatable {
     /// Body: the message edit.
     case edit(MessageID, attachments: [Attachment])
     case delete(MessageID)
+    /// As `ChannelOperation.createPost`.
+    case createPost(ChannelID, attachments: [Attachment])
 }
 
 extension WebhookSender: WireCodable {
@@ -90,6 +92,11 @@ extension SenderOperation: WireCodable {
         case .delete(let id):
             writer.byte(5)
             writer.value(id)
+        case .createPost(let id, let attachments):
+            writer.require(.forums)
+            writer.byte(6)
+            writer.value(id)
+            writer.list(attachments)
         }
     }
 
@@ -100,6 +107,7 @@ extension SenderOperation: WireCodable {
         case 3: self = .message(try reader.value())
         case 4: self = .edit(try reader.value(), attachments: try reader.list())
         case 5: self = .delete(try reader.value())
+        case 6: self = .createPost(try reader.value(), attachments: try reader.list())
         case let other: throw .unknownCase(UInt64(other))
         }
     }

@@ -5,6 +5,7 @@ import FluxCore
 public enum ChannelScope: WireCodable, Sendable, Equatable {
     case none
     case one(ChannelID)
+    /// Without most archived posts. Whoever reads a forum reads all its posts.
     case all
 
     public func encode(to writer: inout WireWriter) {

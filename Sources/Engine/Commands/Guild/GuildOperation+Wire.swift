@@ -79,6 +79,7 @@ extension GuildOperation: WireCodable {
             userID.encode(to: &writer)
             writer.unsigned(permissions.rawValue)
         case .thread(let operation, let id, let target):
+            writer.require(operation.since)
             writer.byte(operation.rawValue)
             writer.value(id)
             writer.optional(target)

@@ -143,6 +143,16 @@ extension GuildOperation: CommandOperation {
         }
     }
 
+    /// The channel that it names, where that may be a post, which has to be loaded first.
+    package var channelID: ChannelID? {
+        switch self {
+        case .channel(let id), .updateChannel(let id), .deleteChannel(let id), .access(.one(let id)),
+            .thread(_, let id, _), .publish(_, _, let id?):
+            id
+        default: nil
+        }
+    }
+
     /// Whether it never changes anything.
     package var isRead: Bool {
         switch self {

@@ -1,3 +1,4 @@
+import FluxCluster
 import FluxCore
 
 /// An operation on threads. Its subject is a thread unless the case names another. The raw value is its number between nodes.
@@ -21,13 +22,23 @@ public enum ThreadOperation: UInt8, Sendable, CaseIterable {
     case gather
     /// In the guild, from its timer.
     case archiveIdle
+    /// In a post. The target is the reply, which the edge has found there; without one the mark is removed.
+    case setAnswer
+    /// In a post: the target has been deleted, and so cannot be the answer.
+    case forgetAnswer
+
+    var since: WireVersion { self == .setAnswer || self == .forgetAnswer ? .forums : .oldest }
 
     package var isRead: Bool {
         switch self {
         case .member, .listMembers, .listActive, .listPublic, .listPrivate, .listJoined: true
-        case .start, .addMember, .removeMember, .reopen, .gather, .archiveIdle: false
+        case .start, .addMember, .removeMember, .reopen, .gather, .archiveIdle, .setAnswer, .forgetAnswer: false
         }
     }
+}
+
+extension WireVersion {
+    package static let forums = WireVersion(rawValue: 8)
 }
 
 extension APIError {

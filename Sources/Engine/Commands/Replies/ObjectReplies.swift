@@ -42,7 +42,7 @@ public struct ChannelReply: TypedReply {
         id = try json.required("id", \.snowflakeValue)
         kind = ChannelKind(rawValue: try json.required("type", \.intValue))
         guard let kind else { return }
-        if kind.holdsMessages {
+        if kind.holdsMessages || kind.isForum {
             lastMessageID = try json.nullable("last_message_id") { $0.stringValue.flatMap(Snowflake.init(cursor:)) }
         }
         if kind.isThread {

@@ -33,6 +33,8 @@ public struct Channel: Sendable, Equatable {
     /// Nil unless this is a thread.
     public var thread: ThreadDetails?
     package var threadDefaults = ThreadDefaults()
+    /// Nil unless this is a forum. A forum's `lastMessageID` is its newest post.
+    package var forum: ForumSettings?
 
     public init(
         id: ChannelID, kind: ChannelKind, guildID: GuildID? = nil, name: String = "", position: Int = 0,
@@ -60,6 +62,7 @@ public struct Channel: Sendable, Equatable {
         self.lastPinAt = lastPinAt
         self.lastSeq = lastSeq
         self.epoch = epoch
+        forum = kind.isForum ? ForumSettings() : nil
     }
 
     /// Writes the channel object.
@@ -87,7 +90,7 @@ public struct Channel: Sendable, Equatable {
             writer.field("last_seq", lastSeq)
             writer.field("epoch", epoch)
         }
-        writer.field("flags", 0)
+        writer.field("flags", forum?.flags ?? (post?.isPinned == true ? PostDetails.pinnedFlag : 0))
         writer.endObject()
     }
 
@@ -113,8 +116,12 @@ public struct Channel: Sendable, Equatable {
         writer.field("topic", topic)
         writer.field("rate_limit_per_user", slowmodeSeconds)
         writer.field("default_auto_archive_duration", threadDefaults.idleMinutes)
-        if kind == .text || kind == .news {
+        if kind == .text || kind == .news || kind.isForum {
             writer.field("default_thread_rate_limit_per_user", threadDefaults.slowmodeSeconds)
+        }
+        if let forum {
+            forum.writeFields(to: &writer)
+            writer.field("last_message_id", lastMessageID)
         }
         if kind.hasVoice {
             writer.field("bitrate", bitrate)

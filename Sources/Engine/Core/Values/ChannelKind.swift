@@ -10,6 +10,11 @@ public enum ChannelKind: Int, Sendable, CaseIterable {
     case publicThread = 11
     case privateThread = 12
     case stage = 13
+    case forum = 15
+    case media = 16
+
+    /// Whether channels of this kind hold posts in place of messages.
+    public var isForum: Bool { self == .forum || self == .media }
 
     /// Whether members can talk there.
     public var hasVoice: Bool { self == .voice || self == .stage }
@@ -20,13 +25,13 @@ public enum ChannelKind: Int, Sendable, CaseIterable {
     /// Whether channels of this kind belong to a guild.
     public var isOfGuild: Bool {
         switch self {
-        case .text, .voice, .stage, .category, .news, .newsThread, .publicThread, .privateThread: true
+        case .text, .voice, .stage, .category, .news, .newsThread, .publicThread, .privateThread, .forum, .media: true
         case .directMessage, .groupDirectMessage: false
         }
     }
 
     /// Whether messages can be sent there.
     public var holdsMessages: Bool {
-        self != .category
+        self != .category && !isForum
     }
 }

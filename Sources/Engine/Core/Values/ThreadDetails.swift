@@ -21,6 +21,7 @@ public struct ThreadDetails: Sendable, Equatable {
     public var totalSent = 0
     /// The members, each with the time of joining.
     public var members: [UserID: Timestamp] = [:]
+    package var post: PostDetails?
 
     public init(createdAt: Timestamp) {
         self.createdAt = createdAt
@@ -46,6 +47,10 @@ extension Channel {
         writer.field("message_count", thread.messageCount)
         writer.field("total_message_sent", thread.totalSent)
         writer.field("member_count", thread.members.count)
+        if let post = thread.post {
+            writer.field("applied_tags", post.tags)
+            writer.field("answer_id", post.answerID)
+        }
         writer.key("thread_metadata")
         writer.beginObject()
         writer.field("archived", thread.isArchived)

@@ -4,6 +4,19 @@ public struct WebhookMessage: Sendable, Equatable {
     public let avatarURL: String?
     public let body: JSON
 
+    /// The request for a post that begins with this message.
+    package func post() throws(APIError) -> JSON {
+        var reader = BodyReader(body)
+        let name = reader.name("thread_name", 1...100).value
+        try reader.finish()
+        guard let name else {
+            throw APIError(
+                status: 400, code: 220001,
+                message: "Webhooks posted to forum channels must have a thread_name or thread_id")
+        }
+        return ["name": .string(name), "applied_tags": body["applied_tags"] ?? .null, "message": body]
+    }
+
     /// - Parameters:
     ///   - hasApplication: whether a bot would hear of a click on its components.
     ///   - withComponents: whether a webhook without an application asked for its components to count.

@@ -37,6 +37,7 @@ extension ChannelActor {
         var state = try await state(from: stored, noncesSince: oldestNonce, epoch: epoch, services: services)
         state.enqueueInherited(try await inheritedCorrections(of: stored.channel, services))
         let slowmode = try await restoredSlowmode(of: stored.channel, services)
+        try await (conversation as? GuildHome)?.retain(id)
         let channel = ChannelActor(
             channelID: id, slot: address.slot, conversation: conversation, state: state, slowmode: slowmode, loop: loop,
             system: services.system)
@@ -59,8 +60,11 @@ extension ChannelActor {
         guard seconds > 0, let last = channel.lastMessageID, last >= first else { return clock }
         let newest: [(authorID: UserID, id: MessageID)]
         do {
-            newest = try await services.channelReads.newestMessages(
-                in: channel.id, from: first, limit: SlowmodeClock.capacity)
+            newest =
+                channel.kind.isForum
+                ? try await Posts(services.database).newest(in: channel.id, from: first, limit: SlowmodeClock.capacity)
+                : try await services.channelReads.newestMessages(
+                    in: channel.id, from: first, limit: SlowmodeClock.capacity)
         } catch { throw .notCommitted }
         let (now, wall) = (services.clock.milliseconds, services.clock.wallMilliseconds)
         for (authorID, id) in newest {

@@ -8,7 +8,7 @@ extension ChannelActor {
     func get(_ command: ChannelCommand) throws -> CommandReply {
         _ = try permissions(of: command.caller)
         guard var channel = conversation.channel(channelID) else { throw APIError.unknownChannel }
-        channel.lastMessageID = state.lastMessageID
+        if channel.kind.holdsMessages { channel.lastMessageID = state.lastMessageID }
         channel.lastSeq = state.lastSequence
         channel.epoch = state.epoch
         channel.lastPinAt = state.lastPinAt

@@ -26,6 +26,8 @@ struct PendingSend: Sendable {
     var deniedEmoji: Set<EmojiID>?
     /// The scheduled message that it is.
     var scheduled: ScheduledMessage.Attempt?
+    /// In a forum: the post that it begins, which is its channel.
+    var postID: ChannelID?
     /// Gets the message when it is durable; or an `APIError`, or `SlotLoss` where the new owner has to be asked.
     let answer: @Sendable (Result<Message, any Error>) -> Void
 
@@ -162,7 +164,7 @@ extension ChannelActor {
         let emoji = ScannedEmoji(scanning: draft.content)
         guard let denied = send.deniedEmoji ?? deniedEmojiAtHand(in: emoji, of: send.emojiUserID) else { return nil }
         var message = Message(
-            id: Snowflake(0), channelID: channelID, guildID: state.guildID, authorID: send.caller.userID,
+            id: Snowflake(0), channelID: send.postID ?? channelID, guildID: state.guildID, authorID: send.caller.userID,
             content: emoji.text(without: denied), tts: draft.tts, attachments: send.attachments,
             stickerIDs: draft.stickerIDs,
             flags: draft.flags, nonce: draft.nonce, seq: 0, epoch: state.epoch)
@@ -172,7 +174,7 @@ extension ChannelActor {
         try show(draft.components, in: &message, among: send.attachments)
         // Text goes through without its embeds; where nothing is left, the sender is told why.
         let losesEmbeds = draft.embeds != .array([]) && !permissions.contains(.embedLinks)
-        if !losesEmbeds { message.embeds = stored(draft.embeds, among: send.attachments) }
+        if !losesEmbeds { message.embeds = stored(draft.embeds, among: send.attachments, in: send.postID) }
         var composed = Composed(message: message)
         var repliedTo: User?
         if let wanted = draft.reference {
@@ -214,8 +216,8 @@ extension ChannelActor {
     }
 
     /// Embeds or components as they are stored, with the addresses of the files that they show.
-    func stored(_ json: JSON, among files: [Attachment]) -> JSON {
-        FileAddress.resolve(json, among: files, of: channelID, mediaBase: services.settings.mediaBase.origin)
+    func stored(_ json: JSON, among files: [Attachment], in postID: ChannelID? = nil) -> JSON {
+        FileAddress.resolve(json, among: files, of: postID ?? channelID, mediaBase: services.settings.mediaBase.origin)
     }
 
     /// Gives a message components. One that shows a file which is not there could not be read by anybody.
@@ -225,7 +227,7 @@ extension ChannelActor {
                 ["components"], code: "UNFURLED_MEDIA_ITEM_REFERENCED_ATTACHMENT_NOT_FOUND",
                 message: "The referenced attachment \"\(name)\" was not found.")
         }
-        message.components = stored(components, among: files)
+        message.components = stored(components, among: files, in: message.channelID)
     }
 
     /// Commits a new message and shows it to everyone.
@@ -259,7 +261,7 @@ extension ChannelActor {
         throw .rateLimited(retryAfter: Double(decision.resetAfterMilliseconds) / 1000)
     }
 
-    private var slowmodeSeconds: Int { conversation.channel(channelID)?.slowmodeSeconds ?? 0 }
+    var slowmodeSeconds: Int { conversation.channel(channelID)?.slowmodeSeconds ?? 0 }
 
     // MARK: References
 
@@ -285,13 +287,8 @@ extension ChannelActor {
     /// Looks up all that a send refers to, so that it waits only once.
     private func resolve(_ draft: MessageDraft, for send: PendingSend) async {
         do {
-            var (send, reference) = (send, ResolvedReference?.none)
-            send.stickers = stickersAtHand(draft.stickerIDs)
-            if send.stickers == nil {
-                send.stickers = try await lookUpStickers(draft.stickerIDs, of: send.caller.userID)
-            }
-            send.deniedEmoji = await lookUpDeniedEmoji(
-                in: ScannedEmoji(scanning: draft.content), of: send.emojiUserID)
+            let send = try await lookingUp(draft, for: send)
+            var reference: ResolvedReference?
             if let wanted = draft.reference {
                 reference =
                     wanted.kind == .forward
@@ -303,6 +300,15 @@ extension ChannelActor {
         }
         let followers = waitingSends.removeValue(forKey: send.caller.userID) ?? []
         for follower in followers { accept(follower) }
+    }
+
+    /// The send with its stickers and its denied emoji.
+    func lookingUp(_ draft: MessageDraft, for send: PendingSend) async throws -> PendingSend {
+        var send = send
+        send.stickers = stickersAtHand(draft.stickerIDs)
+        if send.stickers == nil { send.stickers = try await lookUpStickers(draft.stickerIDs, of: send.caller.userID) }
+        send.deniedEmoji = await lookUpDeniedEmoji(in: ScannedEmoji(scanning: draft.content), of: send.emojiUserID)
+        return send
     }
 
     func answered(_ id: MessageID) async throws -> ResolvedReference {

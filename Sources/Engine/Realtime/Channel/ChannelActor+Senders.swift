@@ -20,10 +20,19 @@ extension ChannelActor {
     func act(as sender: WebhookSender, _ operation: SenderOperation, _ command: ChannelCommand) async throws
         -> CommandReply
     {
-        try requireMessages()
         let authorID = command.caller.userID
-        let command = command.notifyingUsersByDefault
+        var command = command
+        if case .createPost = operation {
+            command.body = command.body.overlaid(with: [
+                "message": command.body["message"]?.notifyingUsersByDefault ?? .null
+            ])
+        } else {
+            try requireMessages()
+            command.body = command.body.notifyingUsersByDefault
+        }
         switch operation {
+        case .createPost(let id, let attachments):
+            return try await createPost(id, command, attachments: attachments, as: admit(sender, authorID))
         case .send(let attachments):
             return try await send(command, attachments: attachments, as: admit(sender, authorID))
         case .ephemeral(let id, let attachments):
@@ -96,16 +105,14 @@ extension ChannelActor {
     }
 }
 
-extension ChannelCommand {
+extension JSON {
     /// Webhooks and interactions pass on strangers' words, so roles and everyone are notified only on request.
-    fileprivate var notifyingUsersByDefault: ChannelCommand {
-        guard var object = body.objectValue, object["allowed_mentions"]?.isNull ?? true,
+    fileprivate var notifyingUsersByDefault: JSON {
+        guard var object = objectValue, object["allowed_mentions"]?.isNull ?? true,
             object["content"] != nil || object["components"] != nil
         else { return self }
         object["allowed_mentions"] = ["parse": ["users"]]
-        var command = self
-        command.body = .object(object)
-        return command
+        return .object(object)
     }
 }
 

@@ -27,6 +27,8 @@ distributed actor ChannelActor: KeyedActor {
     let pollTurns = AsyncLock()
     let scheduleTurns = AsyncLock()
     let crosspostTurns = AsyncLock()
+    /// A forum makes one post at a time, so that repeats and slow mode see the one before.
+    let postTurns = AsyncLock()
     var limits: ChannelRateLimits
     var slowmode: SlowmodeClock
     /// How many times a DM began to read whether its people block one another.
@@ -68,6 +70,8 @@ distributed actor ChannelActor: KeyedActor {
 
     func deactivated(_ reason: DeactivationReason) {
         if let guildID = state.guildID { loop.channelDeactivated(in: guildID) }
+        // For any other reason the guild goes too.
+        if reason == .idle { home?.release(channelID) }
         if let direct = loop.directs[channelID], direct === conversation { loop.directs[channelID] = nil }
         if let direct = conversation as? DirectConversation { loop.voice.closeCoordinator(of: direct) }
         writer.deactivate()
@@ -118,6 +122,8 @@ distributed actor ChannelActor: KeyedActor {
         case .expungeMany(let ids): try await expunge(ids)
         case .showPreviews(let id, let editedAt, let links):
             try await showPreviews(command.body, of: links, in: id, editedAt: editedAt)
+        case .createPost(let id, let attachments): try await createPost(id, command, attachments: attachments)
+        case .posts(let ids): try await posts(ids, command)
         }
     }
 
@@ -193,6 +199,7 @@ distributed actor ChannelActor: KeyedActor {
             try check(right)
             try checkThread(allows: kind, by: right.caller)
         }
+        home?.willLog(in: channelID)
         let fate = LoopConfined<CheckedContinuation<LaneOutcome.Result, Never>?>(nil)
         let early = LoopConfined<LaneOutcome.Result?>(nil)
         do throws(CommitRefusal) {

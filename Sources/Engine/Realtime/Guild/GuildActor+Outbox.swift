@@ -53,9 +53,15 @@ extension GuildActor: OutboxReader {
                 home.state?.threads.all.values.filter { $0.lastMessageID.map { $0.timestamp >= purge.since } ?? false }
                 ?? []
             let channels = home.state?.isDeleted == false ? (home.state?.orderedChannels ?? []) + threads : []
-            for channel in channels where channel.kind.holdsMessages {
+            var ids = channels.filter(\.kind.holdsMessages).map(\.id)
+            if case let forums = channels.filter(\.kind.isForum).map(\.id), !forums.isEmpty {
+                let posts = try await Posts(services.database).ids(
+                    in: forums, writtenInBy: purge.authorIDs, from: .lowest(atMilliseconds: purge.since.milliseconds))
+                ids += Set(posts).subtracting(ids)
+            }
+            for id in ids {
                 do {
-                    try await services.channel(channel.id)
+                    try await services.channel(id)
                         .purgeAuthors(purge.authorIDs, since: purge.since, until: purge.until)
                 } catch let error as APIError where error.code == APIError.unknownChannel.code {
                     // Deleted meanwhile, with its messages.

@@ -42,6 +42,7 @@ extension GuildActor {
 
     /// Returns the corrections that bring a relay from `view` to the state committed when this owner began; nil if they are unavailable.
     private func corrections(for view: RelayView) async -> [ChannelCorrection]? {
+        let view = await home.withoutUnloadedPosts(view)
         guard let channels = home.succession.channelsToCorrect(in: view) else { return nil }
         var corrections: [ChannelCorrection] = []
         for channelID in channels {
@@ -53,11 +54,15 @@ extension GuildActor {
 
     private func correction(of channelID: ChannelID, shown: ChannelHead?) async -> ChannelCorrection? {
         let guildID = home.guildID
+        // A relay that has shown nothing of an old post would repeat all its messages.
+        if shown == nil, home.state?.threads[channelID]?.post != nil { return nil }
         do {
             let page = try await services.channelEvents.after(
                 shown?.sequence ?? 0, epoch: shown?.epoch, in: channelID, guildID: guildID,
                 limit: ChannelEvents.pageLimit)
             let bodies = try await LoadedLog(page, of: channelID, guildID: guildID, services.renderer).events(in: home)
+            // The readers of a post that has been unloaded meanwhile are unknown.
+            if home.succession.inherited.heads[channelID] != nil, home.channel(channelID) == nil { return nil }
             var correction = home.succession.correction(of: channelID, shown: shown, page: page, bodies: bodies)
             // No session has a thread among its visible channels.
             if let missed = correction?.missed, let audience = home.state?.audience(of: channelID) {

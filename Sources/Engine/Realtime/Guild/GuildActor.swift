@@ -27,6 +27,7 @@ distributed actor GuildActor: KeyedActor {
         slot = address.slot
         performed = PerformedKeys(at: loop.services.clock.milliseconds)
         loop.guilds[home.guildID] = home
+        home.actor = self
         home.watchIdleThreads()
     }
 
@@ -103,6 +104,9 @@ distributed actor GuildActor: KeyedActor {
     /// Carries out a command of a person or bot. Changes are durable, and in force at every session, when it returns.
     /// - Throws: `APIError` in the contract's words; `SlotLoss`.
     distributed func perform(_ command: GuildCommand) async throws -> CommandReply {
+        let channelID = command.operation.channelID
+        if let channelID { try await home.retain(channelID) }
+        defer { if let channelID { home.release(channelID) } }
         let reply = try await performInTurn(command)
         // Outside the turn, so that the raised hands of a whole stage share their commits.
         switch command.operation {

@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 import FluxStore
 
@@ -42,6 +43,8 @@ package enum GuildChange: Sendable, Equatable {
     case inviteDeleted(code: String)
 
     case threadCreated(Channel)
+    /// With its first message.
+    case postCreated(Channel, Message)
     case threadUpdated(Channel)
     case threadDeleted(ChannelID)
     case threadJoined(ChannelID, [UserID], at: Timestamp)
@@ -72,6 +75,7 @@ extension GuildChange {
         switch self {
         case .emojiChanged(let emoji) where !emoji.roles.isEmpty: WireVersion(rawValue: 7)
         case .ruleChanged(let rule) where rule.trigger == .spam || rule.trigger == .preset: WireVersion(rawValue: 7)
+        case .channelCreated(let channel) where channel.kind.isForum: .forums
         default: nil
         }
     }

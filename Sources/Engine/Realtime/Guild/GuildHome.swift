@@ -21,6 +21,9 @@ final class GuildHome: Conversation, @unchecked Sendable {
     /// Where the stream stood after the last of them, or when this owner began.
     private(set) var changedAt: StreamPosition
     private(set) var watchers: GuildWatchers
+    var posts = PostUses()
+    /// For the actors of its forums.
+    weak var actor: GuildActor?
     /// Whether a look for idle threads is scheduled.
     var isWatchingThreads = false
     /// Whether the member list was asked for since the last look at its expiry.
@@ -95,7 +98,13 @@ final class GuildHome: Conversation, @unchecked Sendable {
             if case .memberRemoved(let userID) = change { watchers.forget(userID) }
         }
         reviewVoice(after: plan.changes)
+        unloadPosts(among: state?.threads.posts ?? [])
         watchIdleThreads()
+    }
+
+    /// Hands a statement to the lane, unless that is full. Nobody waits for it.
+    func commitInBackground(_ statement: Statement) {
+        try? loop.commit(.statements([statement]), slot: Slot(of: guildID), epoch: epoch) { _ in }
     }
 
     /// Queues a command to the guild itself.
@@ -148,7 +157,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
                 ChannelHead(channelID: channelID, sequence: entry.sequence, epoch: epoch), kind,
                 messageID: entry.messageID)
         }
-        if state?.threads[channelID] != nil { count(kind, body: body, inThread: channelID) }
+        if state?.threads[channelID] != nil { count(kind, body: body, about: entry?.messageID, inThread: channelID) }
         let audience = state?.audience(of: channelID) ?? .nobody
         var mentioned = entry?.mentioned
         if kind == .messageCreate {

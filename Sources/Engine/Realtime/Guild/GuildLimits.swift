@@ -13,6 +13,10 @@ enum GuildLimits {
     /// Archived ones too, since all are held in memory.
     static let threads = 50_000
     static let activeThreads = 1_000
+    /// Of all forums together, beside the pinned ones. Posts count against neither limit of threads.
+    static let activePosts = 250
+    /// In one forum.
+    static let pinnedPosts = 5
     /// Members of one thread.
     static let threadMembers = 1_000
     /// Members of all threads together.

@@ -83,6 +83,7 @@ extension GuildState {
             return []
         case .inviteDeleted(let code): return delete(invites: [code], at: now)
         case .threadCreated(let thread): return create(thread: thread)
+        case .postCreated(let post, _): return create(post: post)
         case .threadUpdated(let thread): return update(thread: thread)
         case .threadDeleted(let id): return delete(thread: id)
         case .threadJoined(let id, let users, let moment): return join(thread: id, users, at: moment)

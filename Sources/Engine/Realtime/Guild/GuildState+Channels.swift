@@ -31,6 +31,7 @@ extension GuildState {
         var channel = Channel(
             id: ChannelID(0), kind: kind, guildID: guild.id, name: name ?? "", position: nextPosition)
         Self.readFields(of: &channel, &reader)
+        try readForum(of: &channel, &reader, request)
         channel.parentID = readParent(of: channel, &reader).value
         let overwrites = readOverwrites(&reader) ?? []
         try reader.finish()
@@ -60,6 +61,7 @@ extension GuildState {
             }
         }
         Self.readFields(of: &channel, &reader)
+        try readForum(of: &channel, &reader, request)
         switch readParent(of: channel, &reader) {
         case .absent: break
         case .null: channel.parentID = nil
@@ -156,7 +158,8 @@ extension GuildState {
     /// Fields that a new and a changed channel share.
     static func readFields(of channel: inout Channel, _ reader: inout BodyReader) {
         reader.integer("position", in: 0...GuildLimits.channels * 2).apply(to: &channel.position, default: 0)
-        reader.string("topic", length: GuildLimits.topic).apply(to: &channel.topic)
+        reader.string("topic", length: channel.kind.isForum ? ForumSettings.guidelinesLength : GuildLimits.topic)
+            .apply(to: &channel.topic)
         if channel.topic?.isEmpty == true { channel.topic = nil }
         reader.bool("nsfw").apply(to: &channel.nsfw, default: false)
         reader.integer("rate_limit_per_user", in: GuildLimits.slowmode).apply(to: &channel.slowmodeSeconds, default: 0)

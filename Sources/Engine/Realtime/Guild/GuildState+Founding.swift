@@ -63,11 +63,12 @@ private struct FoundingForm {
         var wanted = reader.list("channels", count: 0...GuildLimits.channels).value ?? []
         if wanted.isEmpty { wanted = [["name": "general"]] }
         var room = GuildLimits.overwritesPerRequest
+        let kinds = ChannelKind.ofGuild.filter { ChannelKind(rawValue: $0)?.isForum == false }
         var childCounts: [ChannelID: Int] = [:]
         for (index, element) in wanted.enumerated() {
             var inner = BodyReader(element, path: ["channels", String(index)])
             let name = inner.require("name", inner.name("name", GuildLimits.channelName))
-            let kind = inner.choice("type", of: ChannelKind.ofGuild).value.flatMap(ChannelKind.init(rawValue:)) ?? .text
+            let kind = inner.choice("type", of: kinds).value.flatMap(ChannelKind.init(rawValue:)) ?? .text
             var new = Channel(
                 id: try request.mint(), kind: kind, guildID: founding.guild.id, name: name ?? "", position: index)
             GuildState.readFields(of: &new, &inner)

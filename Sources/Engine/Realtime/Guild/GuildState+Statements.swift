@@ -16,6 +16,7 @@ extension GuildState {
 
         case .channelCreated(let channel): Self.insertion(of: channel, guild.id)
         case .channelUpdated(let channel): [.updateChannel(channel)] + overwriteStatements(for: channel)
+        case .threadDeleted(let id) where threads[id]?.post != nil: [.deletePost(id)]
         case .channelDeleted(let id), .threadDeleted(let id): [.deleteChannel(id, guildID: guild.id)]
 
         case .roleCreated(let role): [.insertRole(role)]
@@ -30,6 +31,8 @@ extension GuildState {
 
         case .memberAdded(let member, _): [.insertMember(member)]
         case .memberUpdated(let member): [.updateMember(member)]
+        case .memberRemoved(let userID) where !forumIDs.isEmpty:
+            [.deleteMember(userID, guildID: guild.id), .deleteThreadMember(userID, inGuild: guild.id)]
         case .memberRemoved(let userID):
             [.deleteMember(userID, guildID: guild.id)]
                 + (threads.joined[userID].map { [Statement.deleteThreadMember(userID, of: $0.sorted())] } ?? [])
@@ -47,7 +50,13 @@ extension GuildState {
                 + (thread.thread?.members ?? [:]).map {
                     Statement.insertThreadMember($0.key, of: thread.id, at: $0.value)
                 }
-        case .threadUpdated(let thread): [.updateChannel(thread), .putThread(thread)]
+        case .postCreated(let post, let message):
+            statements(for: .threadCreated(post)) + [
+                .putPost(post), LaneStatements.insertMessages([MessageRow(message)]),
+                .setNewestPost(post.id, in: post.parentID ?? post.id),
+            ]
+        case .threadUpdated(let thread):
+            [.updateChannel(thread), .putThread(thread)] + (thread.post == nil ? [] : [Statement.putPost(thread)])
         case .threadJoined(let id, let users, let moment): users.map { .insertThreadMember($0, of: id, at: moment) }
         case .threadLeft(let id, let userID): [.deleteThreadMember(userID, of: [id])]
         case .ruleChanged(let rule): [.putRule(rule)]

@@ -88,7 +88,7 @@ package struct GuildState {
         for ban in bans { self.bans[ban.userID] = ban }
         absentTimeOuts = loaded.absentTimeOuts
         absentMutes = loaded.absentMutes
-        for thread in loaded.threads { threads.insert(thread) }
+        for thread in loaded.threads { threads.insert(forum(of: thread).map(thread.keepingTags) ?? thread) }
         filters = loaded.rules.map(RuleFilter.init)
         safety = loaded.safety
         for stage in loaded.stages { stages[stage.channelID] = stage }
@@ -191,6 +191,7 @@ extension GuildState {
             countOverwrites(of: old, by: -1)
             countOverwrites(of: new, by: 1)
         }
+        if old.forum?.tags != new.forum?.tags { threads.keepTags(of: new) }
         countChild(old, by: -1)
         countChild(new, by: 1)
         bodies.forgetChannel(channel.id)

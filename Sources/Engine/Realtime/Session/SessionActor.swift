@@ -93,7 +93,8 @@ distributed actor SessionActor: KeyedActor {
             guard session.phase == .opening else { return loop.users.sessionEnded(session, watching: []) }
             let guildIDs = opening.guildIDs.filter(session.serves)
             for id in guildIDs { session.subscribe(to: .guild(id)) }
-            let guilds = await openGuilds(guildIDs, readStates: opening.readStates)
+            var guilds = await openGuilds(guildIDs, readStates: opening.readStates)
+            guilds = await withUnloadedPosts(guilds, among: opening.readStates)
             let countedUpTo = await completeReadStates(of: &opening, guilds)
             guard session.phase == .opening else {
                 for guild in guilds where guild.answer.opening != nil {
@@ -224,6 +225,26 @@ distributed actor SessionActor: KeyedActor {
         do { return .opened(try await loop.services.guild(id).open(request)) } catch let error as APIError
             where error.code == APIError.unknownGuild.code
         { return .refused } catch { return .notNow }
+    }
+
+    /// A guild does not know its unloaded posts. Their read states are shown to whoever may view their forum.
+    private func withUnloadedPosts(_ guilds: [(id: GuildID, answer: Answer)], among readStates: [ReadStateSpan]) async
+        -> [(id: GuildID, answer: Answer)]
+    {
+        let openings = guilds.reduce(into: [GuildID: GuildOpening]()) { $0[$1.id] = $1.answer.opening }
+        let hidden = readStates.filter {
+            $0.guildID.flatMap { openings[$0] }?.showsReadState(of: $0.channelID) == false
+        }
+        guard !hidden.isEmpty, let posts = try? await Posts(loop.services.database).forums(of: hidden.map(\.channelID))
+        else { return guilds }
+        let byForum = Dictionary(grouping: posts, by: \.forum)
+        return guilds.map { id, answer in
+            guard var opening = answer.opening else { return (id, answer) }
+            for (forum, posts) in byForum where opening.visibility.contains(forum) {
+                opening.readThreads.formUnion(posts.map(\.post))
+            }
+            return (id, .opened(opening))
+        }
     }
 
     /// Leaves out the channels and threads that the user may not view, where no badge could be cleared, and adds those that they have never opened

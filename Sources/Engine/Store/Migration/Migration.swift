@@ -61,5 +61,6 @@ public struct Migration: Sendable {
         Migration(37, "later", PackageResources._037_later_sql, oldestReader: 11),
         Migration(38, "announcements", PackageResources._038_announcements_sql, oldestReader: 11),
         Migration(39, "scheduled_events", PackageResources._039_scheduled_events_sql, oldestReader: 11),
+        Migration(40, "forums", PackageResources._040_forums_sql, oldestReader: 11),
     ]
 }

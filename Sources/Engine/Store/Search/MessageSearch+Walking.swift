@@ -4,6 +4,8 @@ import FluxCore
 struct SearchWalk {
     /// Entries of all rounds. Words that are too rare to fill a page within them are cheap to find by the index.
     static let budget = 62_000
+    /// The first round reads from every channel. With more of them the index is cheaper.
+    static let channelLimit = 2_000
 
     private let needed: Int
     /// How far each channel that has more entries was read.
@@ -44,7 +46,9 @@ struct SearchWalk {
 extension MessageSearch {
     /// Finds a page of common words without counting all their hits. Nil where the index is the better way.
     func walk(_ query: SearchQuery, _ match: Match, in channels: [ChannelID]) async throws(StoreError) -> Hits? {
-        guard query.order != .relevance, query.isPinned == nil else { return nil }
+        guard query.order != .relevance, query.isPinned == nil, channels.count <= SearchWalk.channelLimit else {
+            return nil
+        }
         let isAscending = query.order == .oldest
         func position(_ id: MessageID) -> Int64 { Int64(clamping: id.rawValue) * (isAscending ? 1 : -1) }
         let (start, end) = isAscending ? (query.after, query.before) : (query.before, query.after)

@@ -91,7 +91,8 @@ public struct MessageSearch: Sendable {
         """
         WITH threads AS MATERIALIZED (
             SELECT channel_id AS id, title_terms, (SELECT parent_id FROM channels WHERE id = s.channel_id) AS parent_id
-            FROM search_cursors s WHERE channel_id = ANY ($1) AND title_terms @@ (SELECT $3::tsquery))
+            FROM search_cursors s WHERE channel_id = ANY ($1) AND title_terms @@ (SELECT $3::tsquery)
+            ORDER BY channel_id + 0 DESC LIMIT 5 * $4)
         SELECT e.channel_id, e.message_id FROM threads t CROSS JOIN LATERAL (
             SELECT * FROM search_entries WHERE channel_id = t.parent_id AND message_id = t.id AND t.parent_id = ANY ($1)
             UNION ALL (SELECT * FROM search_entries WHERE channel_id = t.id ORDER BY message_id LIMIT 1)

@@ -53,6 +53,13 @@ public struct SearchIndex: Sendable {
         return cursors
     }
 
+    /// Indexes a few pieces, so that a search finds what was written just before. Returns the cursors that are still behind.
+    package func catchUp(_ channels: [ChannelID]) async throws(StoreError) -> [Cursor] {
+        var waiting = try await behind(among: channels)
+        for _ in 0..<3 { waiting = try await step(waiting) }
+        return waiting
+    }
+
     /// Indexes one bounded piece and returns the cursors that are still behind.
     public func step(_ waiting: [Cursor]) async throws(StoreError) -> [Cursor] {
         let taken = Array(waiting.prefix(Self.stepChannels))
@@ -85,7 +92,7 @@ public struct SearchIndex: Sendable {
         var lost = Set(channels)
         let written = try await database.transaction(
             [
-                Statement(MessageSearch.settings), Self.write(moved, piece.entries, stems),
+                Statement(MessageSearch.settings), Self.write(moved, piece.entries, stems), PostSearch.index(channels),
             ], timeout: .seconds(120))
         for row in written[1] { lost.remove(try row.id(0)) }
         var rest = Array(waiting.dropFirst(taken.count))

@@ -79,10 +79,7 @@ struct SearchStems {
     /// They are those of English, which turns up everywhere, and of the language with the most stop words in the text. The likely
     /// languages add their long stems, which seldom collide, and shorter ones if the stop words say little.
     func terms(ofText words: [SearchWords.Word]) -> [[String]] {
-        var votes: [Language: Int] = [:]
-        for word in words {
-            for (language, stem) in self[word] where stem.isEmpty { votes[language, default: 0] += 1 }
-        }
+        let votes = stopWordCounts(words)
         let most = votes.values.max() ?? 0
         return words.map { word in
             terms(of: word) { language, stem in
@@ -91,6 +88,23 @@ struct SearchStems {
                     || Self.likely.contains(language) && stem.utf8.count >= (most < 2 ? 4 : 8)
             }
         }
+    }
+
+    /// Leaves out the stop words of English, and those of the text's language if it has two of them.
+    func withoutStopWords(_ words: [SearchWords.Word]) -> [SearchWords.Word] {
+        let votes = stopWordCounts(words)
+        let most = max(2, votes.values.max() ?? 0)
+        return words.filter { word in
+            !self[word].contains { $0.stem.isEmpty && ($0.language == .english || votes[$0.language] == most) }
+        }
+    }
+
+    private func stopWordCounts(_ words: [SearchWords.Word]) -> [Language: Int] {
+        var counts: [Language: Int] = [:]
+        for word in words {
+            for (language, stem) in self[word] where stem.isEmpty { counts[language, default: 0] += 1 }
+        }
+        return counts
     }
 
     private subscript(word: SearchWords.Word) -> [(language: Language, stem: String)] {

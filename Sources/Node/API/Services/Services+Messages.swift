@@ -15,6 +15,23 @@ extension Services {
         try await withMessageBody(of: request, channel: { _ in channel }, author: author, message: message, write)
     }
 
+    /// The same for a channel that the request makes. Its id is drawn when the body has arrived, which may take minutes.
+    func withMessageBody<Value>(
+        of request: APIRequest, in draw: () throws -> ChannelID, author: UserID? = nil,
+        message: (JSON) -> JSON? = { $0 }, _ write: (JSON, [Attachment], ChannelID) async throws -> Value
+    ) async throws -> Value {
+        var drawn: ChannelID?
+        func channel() throws -> ChannelID {
+            let id = try drawn ?? draw()
+            drawn = id
+            return id
+        }
+        return try await withMessageBody(of: request, channel: { _ in try channel() }, author: author, message: message)
+        { body, files in
+            try await write(body, files, channel())
+        }
+    }
+
     /// The same for a body that names its channel. - Parameter channel: finds it in a form's body, before the files are kept.
     func withMessageBody<Value>(
         of request: APIRequest, channel: (JSON) async throws -> ChannelID, author: UserID? = nil,

@@ -149,6 +149,7 @@ package enum DemoCommunity {
             Channel(
                 name: "notice-board", kind: .news, topic: "Dates and things that everyone should know",
                 talk: noticeBoard),
+            Channel(name: "help", kind: .forum, topic: forumGuidelines, talk: ""),
             Channel(
                 name: "saturday-tour", topic: "Who, where, when", category: "Trips", unread: 3, talk: saturdayTour),
             Channel(

@@ -11,10 +11,10 @@ struct DemoWriter {
     let passwordHash: String
 
     /// The statements still to run, in one transaction.
-    private(set) var statements: [Statement] = []
+    var statements: [Statement] = []
 
-    private let now = Timestamp.now()
-    private var identifiers = ImportedIdentifiers()
+    let now = Timestamp.now()
+    var identifiers = ImportedIdentifiers()
     private var people: [String: UserID] = [:]
     private var announcements = DemoAnnouncements()
 
@@ -124,7 +124,7 @@ struct DemoWriter {
             statements.append(.putEmoji(emoji))
             scribe.emojis[emoji.name] = emoji.id
         }
-        writeChannels(of: guild, scribe, founded: founded)
+        try await writeChannels(of: guild, scribe, founded: founded)
         for event in DemoEvent.all where event.guild == guild.name {
             statements += try await event.statements(id: identifiers.next(at: now), scribe, images: images, at: now)
         }
@@ -147,6 +147,7 @@ struct DemoWriter {
     }
 
     private mutating func writeChannels(of guild: DemoCommunity.Guild, _ scribe: DemoHistoryWriter, founded: Timestamp)
+        async throws
     {
         guard let guildID = scribe.guildID else { return }
         var categories: [String: ChannelID] = [:]
@@ -160,12 +161,12 @@ struct DemoWriter {
                         Channel(
                             id: category, kind: .category, guildID: guildID, name: name, position: categories.count)))
             }
-            statements.append(
-                .insertChannel(
-                    Channel(
-                        id: id, kind: channel.kind, guildID: guildID, name: channel.name.replacing("-", with: " "),
-                        position: position, topic: channel.topic,
-                        parentID: channel.category.flatMap { categories[$0] })))
+            var row = Channel(
+                id: id, kind: channel.kind, guildID: guildID, name: channel.name.replacing("-", with: " "),
+                position: position, topic: channel.topic, parentID: channel.category.flatMap { categories[$0] })
+            if row.kind.isForum { row.forum = forumSettings(founded: founded) }
+            statements.append(.insertChannel(row))
+            if row.kind.isForum { try await writePosts(in: row, scribe) }
             guard let role = channel.role.flatMap({ scribe.roles[$0] }) else { continue }
             for overwrite in [
                 Overwrite(id: guildID, kind: .role, allow: [], deny: .viewChannel),
@@ -205,8 +206,9 @@ struct DemoWriter {
     // MARK: Messages
 
     @discardableResult
-    private mutating func write(
-        _ talk: Talk, _ scribe: DemoHistoryWriter, in channelID: ChannelID, readers: [String], unread: Int
+    mutating func write(
+        _ talk: Talk, _ scribe: DemoHistoryWriter, in channelID: ChannelID, isPost: Bool = false, readers: [String],
+        unread: Int
     ) async throws -> [Message] {
         var files: [Int: [Attachment]] = [:]
         for (index, line) in talk.lines.enumerated() {
@@ -217,7 +219,8 @@ struct DemoWriter {
                         description: file.description.isEmpty ? nil : file.description, in: channelID))
             }
         }
-        let messages = try scribe.messages(of: talk, in: channelID, files: files, &identifiers)
+        var messages = try scribe.messages(of: talk, in: channelID, files: files, &identifiers)
+        if isPost, !messages.isEmpty { messages[0].message.id = channelID }
         var past = HistoryWriter(of: channelID)
         statements += try past.write(messages)
         if scribe.guildID == nil, readers == DemoSchedules.people, let last = messages.last?.message {

@@ -12,17 +12,19 @@ final class GuildExport {
     private(set) var emojiPictures: [EmojiID: String] = [:]
     private(set) var stickerPictures: [Snowflake: String] = [:]
     private var count = 0
+    /// With threads, and once `run` has begun with all posts.
+    private var channels: [Channel]
 
     init(_ loaded: LoadedGuild, database: Database, media: ExportedMedia) {
         self.loaded = loaded
         self.database = database
         self.media = media
+        channels = loaded.channels + loaded.threads.filter { $0.post == nil }
     }
-
-    private var channels: [Channel] { loaded.channels + loaded.threads }
 
     /// Returns the number of messages.
     func run() async throws -> Int {
+        try await readPosts()
         for emoji in loaded.emojis { emojiPictures[emoji.id] = try await media.emoji(emoji) }
         for sticker in loaded.stickers { stickerPictures[sticker.id] = try await media.sticker(sticker) }
         var listed = loaded.members.map(\.user.id)
@@ -42,6 +44,20 @@ final class GuildExport {
             try await write(channel, parent: channel.parentID.flatMap { names[$0] })
         }
         return count
+    }
+
+    /// A guild is loaded without most of its posts.
+    private func readPosts() async throws {
+        let posts = Posts(database)
+        for forum in loaded.channels {
+            guard let settings = forum.forum else { continue }
+            let ids = try await posts.ids(in: [forum.id]).sorted()
+            for start in stride(from: 0, to: ids.count, by: Channels.batchLimit) {
+                channels += try await posts.batch(Array(ids[start...].prefix(Channels.batchLimit))).map {
+                    $0.keepingTags(of: settings)
+                }
+            }
+        }
     }
 
     func person(_ user: User, name: String? = nil, roles ids: [RoleID] = []) async throws -> JSON {

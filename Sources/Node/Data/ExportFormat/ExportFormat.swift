@@ -17,6 +17,7 @@ enum ExportFormat {
     static let channelKinds = [
         "GuildTextChat": 0, "DirectTextChat": 1, "GuildVoiceChat": 2, "DirectGroupTextChat": 3, "GuildCategory": 4,
         "GuildNews": 5, "GuildNewsThread": 10, "GuildPublicThread": 11, "GuildPrivateThread": 12, "GuildStageVoice": 13,
+        "GuildForum": 15,
     ]
 
     static let stickerFormats = ["Png": 1, "Apng": 2, "Gif": 4]

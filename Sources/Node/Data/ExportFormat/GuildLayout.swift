@@ -3,13 +3,20 @@ import FluxCore
 /// A guild without its messages and people. Pictures are still addresses in the export.
 struct GuildLayout {
     /// The bounds that a guild's actor keeps.
-    static let limits = (channels: 500, threads: 50_000, activeThreads: 1_000, roles: 250, emojis: 500)
+    static let limits = (
+        channels: 500, threads: 50_000, activeThreads: 1_000, posts: 500_000, activePosts: 2_750, roles: 250,
+        emojis: 500
+    )
 
     var guild: Guild
     var roles: [RoleID: Role]
     var channels: [ChannelID: Channel] = [:]
     /// The channels that are private because no layout file has told their permissions.
     private(set) var unknownPermissions: Set<ChannelID> = []
+    /// The parents of threads of which the export tells only the name.
+    private var guessed: Set<ChannelID> = []
+    /// The threads that hold a message with their own id, as only posts do.
+    private var posts: Set<ChannelID> = []
 
     init(id: GuildID, name: String) {
         guild = Guild(id: id, name: name, ownerID: id)
@@ -21,7 +28,7 @@ struct GuildLayout {
     mutating func add(_ head: JSON, id: ChannelID) {
         let kind = ExportFormat.number(of: head["type"], in: ExportFormat.channelKinds).flatMap(ChannelKind.init)
         var channel = Channel(
-            id: id, kind: kind.flatMap { $0.isOfGuild && $0.holdsMessages ? $0 : nil } ?? .text, guildID: guild.id,
+            id: id, kind: kind.flatMap { $0.isOfGuild && $0 != .category ? $0 : nil } ?? .text, guildID: guild.id,
             name: head.label("name") ?? "\(id)", topic: head.label("topic", limit: 1_024),
             parentID: head["categoryId"]?.snowflakeValue)
         if channel.kind.isThread {
@@ -29,11 +36,32 @@ struct GuildLayout {
             channel.thread?.isArchived = true
         }
         addPrivate(channel)
+        guessed.remove(id)
         guard let parent = channel.parentID, channels[parent] == nil else { return }
+        if channel.kind.isThread { guessed.insert(parent) }
         addPrivate(
             Channel(
                 id: parent, kind: channel.kind.isThread ? .text : .category, guildID: guild.id,
                 name: head.label("category") ?? "\(parent)"))
+    }
+
+    mutating func note(message id: MessageID, in channel: ChannelID) {
+        if id == channel { posts.insert(id) }
+        // Nobody could read it in a forum.
+        if channels[channel]?.kind.isForum == true { setKind(.text, of: channel) }
+    }
+
+    private mutating func setKind(_ kind: ChannelKind, of id: ChannelID) {
+        channels[id]?.kind = kind
+        channels[id]?.forum = kind.isForum ? ForumSettings() : nil
+    }
+
+    /// The exporter writes no file for a forum, so it is known by its posts.
+    private mutating func findForums() {
+        let notForums = Set(channels.values.filter { $0.kind != .publicThread }.compactMap(\.parentID))
+        for id in guessed.intersection(posts.compactMap { channels[$0]?.parentID }).subtracting(notForums) {
+            setKind(.forum, of: id)
+        }
     }
 
     private mutating func addPrivate(_ channel: Channel) {
@@ -57,20 +85,29 @@ struct GuildLayout {
 
     /// Makes the parts fit together, as a guild's actor expects. Returns the reason if they cannot.
     mutating func settle() -> String? {
+        findForums()
         for channel in channels.values {
             let parent = channel.parentID.flatMap { channels[$0] }?.kind
-            if channel.kind.isThread {
+            if channel.kind == .publicThread, parent?.isForum == true {
+                var post = channel.post ?? PostDetails()
+                if channel.thread?.isArchived == true { post.isPinned = false }
+                channels[channel.id]?.post = post
+            } else if channel.kind.isThread {
+                channels[channel.id]?.post = nil
                 guard parent == .text || parent == .news else { return "thread \(channel.id) is in no text channel" }
             } else if parent != .category || channel.kind == .category {
                 channels[channel.id]?.parentID = nil
             }
         }
-        let threads = channels.values.compactMap(\.thread)
+        let all = channels.values.compactMap(\.thread)
+        let threads = all.filter { $0.post == nil }
         let counts = [
-            ("channels", channels.count - threads.count, Self.limits.channels),
+            ("channels", channels.count - all.count, Self.limits.channels),
             ("roles", roles.count, Self.limits.roles),
             ("threads", threads.count, Self.limits.threads),
             ("active threads", threads.count { !$0.isArchived }, Self.limits.activeThreads),
+            ("posts", all.count - threads.count, Self.limits.posts),
+            ("active posts", all.count { $0.post != nil && !$0.isArchived }, Self.limits.activePosts),
         ]
         return counts.first { $1 > $2 }.map { "it has \($1) \($0), and a guild may have \($2); leave some files out" }
     }
@@ -89,10 +126,12 @@ extension GuildLayout {
         let listed = reader.parts("roles", count: 0...Self.limits.roles, role).value ?? []
         for case let role? in listed { roles[role.id] = role }
         let places =
-            reader.parts("channels", count: 0...Self.limits.channels + Self.limits.threads, channel).value ?? []
+            reader.parts("channels", count: 0...Self.limits.channels + Self.limits.threads + Self.limits.posts, channel)
+            .value ?? []
         for case let channel? in places {
             channels[channel.id] = channel
             unknownPermissions.remove(channel.id)
+            guessed.remove(channel.id)
         }
         let special: KeyValuePairs<String, WritableKeyPath<Guild, ChannelID?>> = [
             "afk_channel_id": \.afkChannelID, "system_channel_id": \.systemChannelID,
@@ -144,7 +183,8 @@ extension GuildLayout {
         else { return nil }
         var channel = Channel(id: id, kind: kind, guildID: guild.id, name: name)
         channel.position = reader.integer("position", in: Self.number).value ?? 0
-        channel.topic = reader.string("topic", length: 0...1_024).value
+        channel.topic = reader.string("topic", length: kind.isForum ? ForumSettings.guidelinesLength : 0...1_024).value
+        channel.forum?.read(&reader)
         channel.parentID = reader.snowflake("parent_id").value
         channel.nsfw = reader.bool("nsfw").value ?? false
         channel.slowmodeSeconds = reader.integer("rate_limit_per_user", in: 0...21_600).value ?? 0
@@ -167,6 +207,8 @@ extension GuildLayout {
         thread.isLocked = details.bool("locked").value ?? false
         thread.isInvitable = details.bool("invitable").value ?? true
         reader.merge(details)
+        thread.post = PostDetails(answerID: reader.snowflake("answer_id").value)
+        thread.post?.read(&reader)
         channel.thread = thread
         return channel
     }

@@ -60,6 +60,7 @@ final class ExportedGuild {
         stretches[channel, default: []].append(stretch)
         messageCount += 1
         count(message.id, in: channel)
+        layout.note(message: message.id, in: channel)
 
         if message.isOfWebhook, let picture = Picture(message.author["avatarUrl"]?.stringValue, in: message.file) {
             webhookPictures[channel, default: []].insert(picture)

@@ -25,7 +25,7 @@ final class GuildImport {
         self.media = media
         self.now = now
         writer = ImportRun(of: survey.layout.guild.id, in: database)
-        for channel in survey.layout.channels.values where channel.kind.holdsMessages {
+        for channel in survey.layout.channels.values where channel.kind != .category && channel.post == nil {
             channelNames.add("#\(channel.name)", as: "<#\(channel.id)>")
         }
     }
@@ -58,7 +58,7 @@ final class GuildImport {
             guildRows() + channelRows(channels) + emojiRows() + stickerRows() + eventRows(), authors: authors)
         report.say(
             """
-            \(title): imported \(channels.reduce(0) { $0 + $1.lastSeq }) messages, \(channels.count { $0.kind.holdsMessages }) \
+            \(title): imported \(channels.reduce(0) { $0 + $1.lastSeq }) messages, \(channels.count { $0.kind != .category }) \
             channels and \(authors.count) authors for \(owner.username)
             """)
         let closed = survey.layout.unknownPermissions.count
@@ -95,11 +95,11 @@ final class GuildImport {
         let count = Int(newest?.seq ?? 0)
         (channel.lastMessageID, channel.lastSeq) = (newest?.id, SequenceNumber(count))
         guard var thread = channel.thread else { return }
-        (thread.messageCount, thread.totalSent) = (count, count)
+        let first = try await message(.after(MessageID(0)), in: channel.id)
+        let replies = thread.post != nil && first?.id == channel.id ? count - 1 : count
+        (thread.messageCount, thread.totalSent) = (replies, replies)
         channel.thread = thread
-        if channel.ownerID == nil {
-            channel.ownerID = try await message(.after(MessageID(0)), in: channel.id)?.authorID
-        }
+        channel.ownerID = channel.ownerID ?? first?.authorID
     }
 
     private func writeBatch(
@@ -174,7 +174,7 @@ final class GuildImport {
                 }
             }
         }
-        return rows
+        return rows + Statement.importPosts(channels.filter { $0.post != nil })
     }
 
     private func stickerRows() async throws -> [Statement] {

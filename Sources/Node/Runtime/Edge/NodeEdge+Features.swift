@@ -33,7 +33,8 @@ extension NodeEdge {
                 try await realtime.users(connectedTo: Int(node), before: before, limit: limit)
             },
             ChannelFeature(services: services),
-            ThreadFeature(services: services),
+            ThreadFeature(
+                services: services, forums: ForumRoutes(services: services, database: database, search: store.search)),
             VoiceFeature(services: services),
             events,
             MessageFeature(services: services),

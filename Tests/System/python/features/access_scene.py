@@ -10,7 +10,7 @@ import time
 from collections import defaultdict
 from datetime import datetime, timedelta, timezone
 
-from access_table import DM, GROUP, GUILD, HISTORY, LOSSES, PRIVATE_THREAD, STAFF, STAGE, TEXT, THREAD, VIEW, VOICE
+from access_table import DM, FORUM, GROUP, GUILD, HISTORY, LOSSES, POST, PRIVATE_THREAD, STAFF, STAGE, TEXT, THREAD, VIEW, VOICE
 from client import TIMEOUT, Client, Gateway, until
 from dashboard import Dashboard
 from klipy import gif
@@ -325,9 +325,12 @@ class Scene:
     def make_channels(self):
         private = [{"id": self.guild, "type": 0, "deny": str(VIEW_CHANNEL)}, {"id": self.insider, "type": 0, "allow": str(VIEW_CHANNEL)}]
         made = {}
-        for place, kind in (TEXT, 0), (VOICE, 2), (STAGE, 13), (THREAD, 11), (PRIVATE_THREAD, 12):
+        for place, kind in (TEXT, 0), (VOICE, 2), (STAGE, 13), (FORUM, 15), (THREAD, 11), (PRIVATE_THREAD, 12):
             path = f"/channels/{made[TEXT]}/threads" if kind in (11, 12) else f"{self.path}/channels"
             made[place] = self.owner.post(path, {"name": self.secret(place, VIEW), "type": kind, "permission_overwrites": private})["id"]
+        made[POST] = self.owner.post(f"/channels/{made[FORUM]}/threads", {
+            "name": f"old {self.secret(POST, VIEW)}", "message": {"content": f"old {self.secret(POST, HISTORY)}"}})["id"]
+        self.owner.patch(f"/channels/{made[POST]}", {"archived": True})
         self.owner.post("/stage-instances", {"channel_id": made[STAGE], "topic": self.secret(STAGE, VIEW)})
         return made
 
@@ -386,7 +389,7 @@ class Scene:
             for one in both(loss):
                 owner.call(method, f"{self.path}/{path}/{one}", body)
         for loss, denied in ("hidden channel", VIEW_CHANNEL), ("no history", READ_HISTORY):
-            for one, place in itertools.product(both(loss), (TEXT, VOICE, STAGE)):
+            for one, place in itertools.product(both(loss), (TEXT, VOICE, STAGE, FORUM)):
                 owner.put(f"/channels/{self.channels[place]}/permissions/{one}", {"type": 1, "deny": str(denied)})
             for one in both(loss):
                 owner.put(f"/channels/{Names(self, TEXT, members[loss]).news}/permissions/{one}", {"type": 1, "deny": str(denied)})

@@ -22,8 +22,8 @@ class Place:
 
 ANYWHERE = Place("anywhere", {"deleted account"}, LOSSES)
 GUILD = Place("guild", {"deleted account", "kick", "ban"}, LOSSES - {"block"})
-TEXT, THREAD, VOICE, STAGE = (Place(name, GUILD.closed_by | {"lost role", "hidden channel"}, GUILD.limited_by)
-                              for name in ("text", "thread", "voice", "stage"))
+TEXT, THREAD, VOICE, STAGE, FORUM, POST = (Place(name, GUILD.closed_by | {"lost role", "hidden channel"}, GUILD.limited_by)
+                                           for name in ("text", "thread", "voice", "stage", "forum", "post"))
 # Nobody is a member of it: they see it by MANAGE_THREADS, also during a time-out.
 PRIVATE_THREAD = Place("private thread", TEXT.closed_by | {"demoted"}, GUILD.limited_by)
 DM = Place("DM", {"deleted account"}, {"block"})
@@ -129,6 +129,17 @@ ENTRIES = [
         entry(f"DELETE {M}/reactions", STAFF),
         entry(f"DELETE {M}", STAFF, message="spare_message"),
         entry(f"POST {C}/messages/bulk-delete", STAFF, {"messages": ["{poll}", "1999999999999999999"]})),
+    *at(POST,
+        entry(f"GET {C}", VIEW),
+        entry(f"GET {M}", HISTORY),
+        entry(f"PUT {C}/answer", STAFF | HISTORY, {"message_id": "{message}"}),
+        entry(f"DELETE {C}/answer", STAFF),
+        entry(f"PATCH {C}", STAFF, {"flags": 2})),
+    *at(FORUM,
+        entry(f"GET {C}/threads/search", HISTORY),
+        entry(f"GET {C}/threads/similar", HISTORY, query="name=old"),
+        entry(f"GET {C}/threads/archived/public", HISTORY),
+        entry(f"POST {C}/threads", WRITE, {"name": "{secret}", "message": SAY})),
     *at(THREADS,
         entry(f"GET {C}/thread-members", VIEW),
         entry(f"GET {C}/thread-members/{{user}}", VIEW, user="owner"),

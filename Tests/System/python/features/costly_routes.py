@@ -73,6 +73,8 @@ class World:
     follower = made("/guilds/{guild}/channels", {"name": "follower"})
     news = made("/guilds/{guild}/channels", {"name": "news", "type": 5})
     room = made("/guilds/{guild}/channels", {"name": "room", "type": 2})
+    forum = made("/guilds/{guild}/channels", {"name": "help", "type": 15})
+    post = made("/channels/{forum}/threads", {"name": "Post", "message": {"content": "Hello"}})
     bot = functools.cached_property(lambda self: self.owner.make_bot(self.guild))
     hook = functools.cached_property(lambda self: self.owner.post(f"/channels/{self.channel}/webhooks", {"name": "Hook"}))
     dashboard = functools.cached_property(lambda self: Dashboard(self.owner, self.application))
@@ -308,7 +310,8 @@ BODIES = {
     "POST /channels/{channel}/messages/{message}/reports": lambda w: Valid({"category": "spam"}, path={"message": w.spam}),
     "POST /users/{user}/reports": lambda w: {"category": "spam"},
     "PATCH /guilds/{guild}/reports/{report}": lambda w: {"note": "Seen"},
-    "POST /channels/{channel}/threads": lambda w: {"name": "Thread", "type": 11},
+    "POST /channels/{channel}/threads": lambda w: Valid({"name": "Post", "applied_tags": [], "message": MESSAGE}, path={"channel": w.forum}),
+    "PUT /channels/{channel}/answer": lambda w: Valid({"message_id": w.owner.send(w.post, "Hello")["id"]}, path={"channel": w.post}),
     "POST /channels/{channel}/messages/{message}/threads":
         lambda w: Valid({"name": "Thread"}, path={"message": w.owner.send(w.channel, "Hello")["id"]}),
     "PATCH /users/@me": lambda w: {"bio": "Hello"},
@@ -368,6 +371,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /guilds/{guild}/scheduled-events/{event}/users/counts /guilds/{guild}/scheduled-events/{event}/{exception}/users
         /guilds/{guild}/scheduled-events/{event}/calendar.ics /calendars/{feed}/events.ics
         /guilds/{guild}/templates /guilds/{guild}/threads/active /channels/{channel}/threads/active
+        /channels/{channel}/threads/search /channels/{channel}/threads/similar
         /guilds/{guild}/vanity-url /guilds/{guild}/voice-states/{user}
         /guilds/{guild}/webhooks /invites/{code} /oauth2/applications/@me /oauth2/authorize /openapi.json /soundboard-default-sounds
         /oauth2/@me /oauth2/tokens
@@ -390,6 +394,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /applications/{application}/commands/{command} /applications/{application}/guilds/{guild}/commands/{command} /channels/{channel}
         /channels/{channel}/messages/pins/{message} /channels/{channel}/messages/{message} /channels/{channel}/messages/{message}/reactions
         /channels/{channel}/messages/{message}/reactions/{emoji} /channels/{channel}/messages/{message}/reactions/{emoji}/{user}
+        /channels/{channel}/answer
         /channels/{channel}/permissions/{overwrite} /channels/{channel}/pins/{message} /channels/{channel}/recipients/{user}
         /channels/{channel}/thread-members/{user} /guilds/{guild} /guilds/{guild}/auto-moderation/rules/{rule} /guilds/{guild}/bans/{user}
         /guilds/{guild}/emojis/{emoji} /guilds/{guild}/imported-authors/{author}/claims/{user} /guilds/{guild}/lockdown

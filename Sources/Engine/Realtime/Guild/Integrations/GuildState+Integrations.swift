@@ -83,7 +83,7 @@ extension GuildState {
     /// Refuses a channel into which the caller cannot put a webhook. A thread uses those of its channel.
     private mutating func requireWebhookHome(_ channelID: ChannelID, _ request: GuildRequest) throws(APIError) {
         try requireWebhookManager(of: channelID, request)
-        guard channels[channelID]?.kind.holdsMessages == true else { throw .wrongChannelKind }
+        guard let kind = channels[channelID]?.kind, kind.holdsMessages || kind.isForum else { throw .wrongChannelKind }
     }
 
     private func put(_ webhook: Webhook, over old: Webhook?, origin: String, _ request: GuildRequest) throws(APIError)

@@ -23,14 +23,16 @@ extension Channel: Audited {
         "name", "type", "topic", "nsfw", "parent_id", "rate_limit_per_user", "bitrate", "user_limit", "archived",
         "locked",
         "auto_archive_duration", "invitable", "default_auto_archive_duration", "default_thread_rate_limit_per_user",
+        "available_tags", "default_reaction_emoji", "applied_tags", "flags",
     ]
     var auditedObject: JSON {
         // Overwrites have entries of their own.
         var bare = self
         bare.overwrites = []
         let object = JSON.written { bare.write(to: &$0) }
+        let hasFlags = forum != nil || post != nil
         let parts = [object.objectValue, object["thread_metadata"]?.objectValue]
-        return .object(JSONObject(parts.flatMap { $0?.members ?? [] }))
+        return .object(JSONObject(parts.flatMap { $0?.members ?? [] }.filter { hasFlags || $0.key != "flags" }))
     }
 }
 

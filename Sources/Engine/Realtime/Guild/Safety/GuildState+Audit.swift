@@ -43,6 +43,8 @@ extension GuildState {
                 ? [] : difference(.channelUpdate, new.id, channels[new.id], new) + overwriteDeeds(new)
         case .channelDeleted(let id): difference(.channelDelete, id, channels[id], nil)
         case .threadCreated(let new): difference(.threadCreate, new.id, nil, new)
+        // It is archived to make room for another.
+        case .threadUpdated(let new) where new.post != nil && operation.channelID != new.id: []
         case .threadUpdated(let new): difference(.threadUpdate, new.id, threads[new.id], new)
         case .threadDeleted(let id): difference(.threadDelete, id, threads[id], nil)
         case .roleCreated(let new): difference(.roleCreate, new.id, nil, new)
@@ -86,7 +88,8 @@ extension GuildState {
             ]
         case .integrationCreated(let new): difference(.integrationCreate, new.bot.id, nil, new)
         case .integrationDeleted(let old): difference(.integrationDelete, old.bot.id, old, nil)
-        case .guildCreated, .guildDeleted, .userChanged, .inviteUsed, .threadJoined, .threadLeft, .audited,
+        case .guildCreated, .guildDeleted, .userChanged, .inviteUsed, .threadJoined, .threadLeft, .postCreated,
+            .audited,
             .absentMuteSet:
             []
         }

@@ -35,9 +35,10 @@ extension ChannelActor {
         for follower in followers { accept(follower) }
     }
 
-    /// Refuses a member's change that the thread's state forbids. An archived thread allows only deletions.
+    /// Refuses a member's change that the thread's state forbids. An archived thread allows only deletions, unless it is a post.
     func checkThread(allows kind: EventKind, by caller: Caller) throws(APIError) {
-        if isArchived, kind != .messageDelete, kind != .messageDeleteBulk { throw .threadArchived }
+        let isFrozen = isArchived && home?.state?.threads[channelID]?.post == nil
+        if isFrozen, kind != .messageDelete, kind != .messageDeleteBulk { throw .threadArchived }
         if isArchived || kind == .messageUpdate { try home?.state?.checkLock(of: channelID, for: caller.userID) }
     }
 }

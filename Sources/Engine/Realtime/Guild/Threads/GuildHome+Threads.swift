@@ -1,4 +1,3 @@
-import FluxCluster
 import FluxCommands
 import FluxCore
 import FluxStore
@@ -19,14 +18,15 @@ extension GuildHome {
     }
 
     /// Keeps a thread's counts. Loading the guild counts new messages again, so only a deletion is stored.
-    func count(_ kind: EventKind, body: [UInt8], inThread id: ChannelID) {
-        let step =
+    func count(_ kind: EventKind, body: [UInt8], about messageID: MessageID?, inThread id: ChannelID) {
+        let deleted: [MessageID?] =
             switch kind {
-            case .messageCreate: 1
-            case .messageDelete: -1
-            case .messageDeleteBulk: -((try? JSON.parse(body))?["ids"]?.arrayValue?.count ?? 0)
-            default: 0
+            case .messageDelete: [messageID]
+            case .messageDeleteBulk: (try? JSON.parse(body))?.elements("ids").map(\.snowflakeValue) ?? []
+            default: []
             }
+        // A post's first message is not counted.
+        let step = kind == .messageCreate && messageID != id ? 1 : -deleted.count { $0 != id }
         state?.threads.modify(id) { channel in
             let count = channel.thread?.messageCount ?? 0
             channel.thread?.messageCount = max(0, count + step)
@@ -34,7 +34,10 @@ extension GuildHome {
         }
         guard step < 0, let thread = state?.threads[id] else { return }
         // If the lane is full, the thread's next change stores the counts.
-        try? loop.commit(.statements([.setThreadCounts(thread)]), slot: Slot(of: guildID), epoch: epoch) { _ in }
+        commitInBackground(.setThreadCounts(thread))
+        if let answerID = thread.post?.answerID, deleted.contains(answerID) {
+            followUp(.thread(.forgetAnswer, id, target: answerID), by: .nobody)
+        }
     }
 
     /// A message was shown. Its author's pause begins, and in a thread the author and those mentioned join.

@@ -43,7 +43,8 @@ extension GuildState {
     mutating func join(thread id: ChannelID, _ users: [UserID], at moment: Timestamp) -> [GuildEvent] {
         for userID in users { threads.join(id, userID, at: moment) }
         guard let thread = threads[id] else { return [] }
-        let welcomes = users.map { userID in
+        // Clients hold active threads only.
+        let welcomes = (threads.active.contains(id) ? users : []).map { userID in
             GuildEvent(.threadCreate, audience: .users([userID])) { thread.write(to: &$0, reader: userID) }
         }
         return welcomes + [membersEvent(of: thread, added: users)]
@@ -51,7 +52,7 @@ extension GuildState {
 
     mutating func leave(thread id: ChannelID, _ userID: UserID) -> [GuildEvent] {
         threads.leave(id, userID)
-        guard let thread = threads[id], threads.active.contains(id) else { return [] }
+        guard let thread = threads[id], threads.active.contains(id) || thread.post != nil else { return [] }
         let left = membersEvent(of: thread, removed: [userID])
         // A bot's library would report that the thread was deleted.
         guard !botIDs.contains(userID), sight(of: userID, under: thread.parentID) != .nothing, !sees(userID, thread)

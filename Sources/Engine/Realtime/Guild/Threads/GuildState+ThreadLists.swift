@@ -47,10 +47,13 @@ extension GuildState {
     }
 
     /// Writes the fields `threads` and `members`, which holds the reader's memberships.
-    static func writeList(_ threads: [Channel], for reader: UserID, to writer: inout JSONWriter) {
+    /// - Parameter withOwnMembers: whether each thread has that membership too.
+    static func writeList(
+        _ threads: [Channel], for reader: UserID, withOwnMembers: Bool = false, to writer: inout JSONWriter
+    ) {
         writer.key("threads")
         writer.beginArray()
-        for thread in threads { thread.write(to: &writer) }
+        for thread in threads { thread.write(to: &writer, reader: withOwnMembers ? reader : nil) }
         writer.endArray()
         writer.key("members")
         writer.beginArray()

@@ -18,19 +18,24 @@ extension GuildState {
         case .reopen: return try reopen(id, request)
         case .gather: return try gather(in: viewed(id, request), request)
         case .archiveIdle:
-            // Distinct times, because lists of archived threads are paged by them.
-            let changes = threads.idle(at: request.now).enumerated().map { index, idle in
-                var channel = idle
-                channel.thread?.isArchived = true
-                channel.thread?.changedAt = Timestamp(microseconds: request.now.microseconds - Int64(index) * 1_000)
-                return GuildChange.threadUpdated(channel)
-            }
-            return GuildPlan(changes: changes, reply: .nothing)
+            return GuildPlan(changes: Self.archive(threads.idle(at: request.now), at: request.now), reply: .nothing)
+        case .setAnswer: return try setAnswer(target, of: id, request)
+        case .forgetAnswer: return forgetAnswer(target, of: id)
+        }
+    }
+
+    /// Each gets a time of its own, because lists of archived threads are paged by them.
+    static func archive(_ threads: [Channel], at now: Timestamp) -> [GuildChange] {
+        threads.enumerated().map { index, thread in
+            var channel = thread
+            channel.thread?.isArchived = true
+            channel.thread?.changedAt = Timestamp(microseconds: now.microseconds - Int64(index) * 1_000)
+            return .threadUpdated(channel)
         }
     }
 
     /// A thread with the caller's standing in it.
-    private struct Viewed {
+    struct Viewed {
         let channel: Channel
         let details: ThreadDetails
         let isModerator: Bool
@@ -38,9 +43,11 @@ extension GuildState {
         let mayWrite: Bool
 
         var mayInvite: Bool { isModerator || mayWrite && (details.isInvitable || isStarter) }
+        /// Most posts are archived only because they are old, so that forbids nothing in them.
+        var isFrozen: Bool { details.isArchived && details.post == nil }
     }
 
-    private mutating func viewed(_ id: ChannelID, _ request: GuildRequest) throws(APIError) -> Viewed {
+    mutating func viewed(_ id: ChannelID, _ request: GuildRequest) throws(APIError) -> Viewed {
         let held = try checkedPermissions(of: request.callerID, in: id, at: request.now)
         guard let channel = threads[id], let details = channel.thread else { throw .wrongChannelKind }
         let mayWrite =
@@ -83,7 +90,7 @@ extension GuildState {
         try screen(title: channel.name, by: userID, in: parentID, at: now)
         if let messageID, self.channel(messageID) != nil { throw .threadExists }
         try Quota.threads.requireRoom(
-            used: threads.all.count, own: threads.started[userID]?.count ?? 0,
+            used: threads.all.count - threads.posts.count, own: threads.started[userID]?.count ?? 0,
             isModerator: held.contains(.manageThreads))
         try requireRoomForActiveThread(of: userID, under: parentID)
         if !request.command.caller.isBot, !held.contains(.bypassSlowmode) {
@@ -99,7 +106,7 @@ extension GuildState {
         return plan
     }
 
-    private static func readFields(
+    static func readFields(
         of channel: inout Channel, _ details: inout ThreadDetails, _ reader: inout BodyReader,
         defaults: ThreadDefaults = ThreadDefaults()
     ) {
@@ -113,7 +120,8 @@ extension GuildState {
     private mutating func requireRoomForActiveThread(of userID: UserID, under parentID: ChannelID?) throws(APIError) {
         let isModerator = sight(of: userID, under: parentID) == .all
         try Quota.activeThreads.requireRoom(
-            used: threads.active.count, own: threads.activeCount(of: userID), isModerator: isModerator)
+            used: threads.active.subtracting(threads.posts).count, own: threads.activeCount(of: userID),
+            isModerator: isModerator)
     }
 
     /// Slow mode allows one new thread in each interval, beside the one message that the channel counts.
@@ -131,32 +139,39 @@ extension GuildState {
         details.isArchived = reader.bool("archived").value ?? details.isArchived
         details.isLocked = reader.bool("locked").value ?? details.isLocked
         Self.readFields(of: &channel, &details, &reader)
+        details.post?.read(&reader)
         try reader.finish()
+        if details.post?.isPinned == true, old.details.post?.isPinned == false { details.isArchived = false }
+        if details.isArchived { details.post?.isPinned = false }
 
         let isRenamed = channel.name != old.channel.name
         let isRetimed = details.idleMinutes != old.details.idleMinutes
         let needsModerator =
             details.isLocked != old.details.isLocked || channel.slowmodeSeconds != old.channel.slowmodeSeconds
-        let isEdited = isRenamed || isRetimed || details.isInvitable != old.details.isInvitable
+        let isEdited =
+            isRenamed || isRetimed || details.isInvitable != old.details.isInvitable || details.post != old.details.post
         if !old.isModerator {
             guard !needsModerator, old.isStarter || !(isEdited || details.isArchived) else { throw .missingPermissions }
         }
+        var others: [GuildChange] = []
         if old.details.isArchived, !details.isArchived {
-            try requireRoomForActiveThread(of: request.callerID, under: channel.parentID)
+            others = try makeRoom(toReopen: channel, request)
             details.unarchivedBy = request.callerID
         }
-        if old.details.isArchived, details.isArchived, isEdited { throw .threadArchived }
+        if old.isFrozen, details.isArchived, isEdited { throw .threadArchived }
         if isRenamed { try screen(title: channel.name, by: request.callerID, in: id, at: request.now) }
         if isRetimed || details.isArchived != old.details.isArchived { details.changedAt = request.now }
         channel.thread = details
+        try check(post: channel, was: old.channel, isModerator: old.isModerator)
         return GuildPlan(
-            changes: channel == old.channel ? [] : [.threadUpdated(channel)],
+            changes: channel == old.channel ? [] : others + [.threadUpdated(channel)],
             reply: .ok { channel.write(to: &$0, reader: request.callerID) })
     }
 
     mutating func deleteThread(_ id: ChannelID, _ request: GuildRequest) throws(APIError) -> GuildPlan {
         let thread = try viewed(id, request)
-        guard thread.isModerator else { throw .missingPermissions }
+        let isOwnPostWithoutReplies = thread.isStarter && thread.details.post != nil && thread.details.messageCount == 0
+        guard thread.isModerator || isOwnPostWithoutReplies else { throw .missingPermissions }
         return GuildPlan(changes: [.threadDeleted(id)], reply: .ok { thread.channel.write(to: &$0) })
     }
 
@@ -164,11 +179,19 @@ extension GuildState {
         guard var channel = threads[id] else { throw .unknownChannel }
         guard channel.thread?.isArchived == true else { return GuildPlan(reply: .nothing) }
         try checkLock(of: id, for: request.callerID)
-        try requireRoomForActiveThread(of: request.callerID, under: channel.parentID)
+        let others = try makeRoom(toReopen: channel, request)
         channel.thread?.unarchivedBy = request.callerID
         channel.thread?.isArchived = false
         channel.thread?.changedAt = request.now
-        return GuildPlan(changes: [.threadUpdated(channel)], reply: .nothing)
+        return GuildPlan(changes: others + [.threadUpdated(channel)], reply: .nothing)
+    }
+
+    /// A post gets its room from others. A thread is refused if there is none.
+    private mutating func makeRoom(toReopen thread: Channel, _ request: GuildRequest) throws(APIError) -> [GuildChange]
+    {
+        if thread.post != nil { return roomForActivePost(at: request.now) }
+        try requireRoomForActiveThread(of: request.callerID, under: thread.parentID)
+        return []
     }
 
     /// Refuses all but moderators in a locked thread.
@@ -197,7 +220,7 @@ extension GuildState {
             throw .missingPermissions
         }
         guard sight != .nothing else { throw .missingAccess }
-        guard !thread.details.isArchived else { throw .threadArchived }
+        guard !thread.isFrozen else { throw .threadArchived }
         guard thread.details.members[userID] == nil else { return GuildPlan(reply: .nothing) }
         guard room(in: thread.details) > 0 else { throw .threadFull }
         return GuildPlan(changes: [.threadJoined(thread.channel.id, [userID], at: request.now)], reply: .nothing)
@@ -208,7 +231,7 @@ extension GuildState {
             userID == request.callerID || thread.isModerator
                 || thread.isStarter && thread.channel.kind == .privateThread
         else { throw .missingPermissions }
-        guard !thread.details.isArchived else { throw .threadArchived }
+        guard !thread.isFrozen else { throw .threadArchived }
         return GuildPlan(
             changes: thread.details.members[userID] == nil ? [] : [.threadLeft(thread.channel.id, userID)],
             reply: .nothing)

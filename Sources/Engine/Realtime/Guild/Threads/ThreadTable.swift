@@ -1,12 +1,14 @@
 import FluxCore
 
-/// A guild's threads, archived ones too, with their indexes.
+/// A guild's threads, archived ones too, with their indexes. Of the archived posts it has only those in use (`PostUses`).
 struct ThreadTable {
     private(set) var all: [ChannelID: Channel] = [:]
     private(set) var active: Set<ChannelID> = []
+    /// Those of `all` that are posts.
+    private(set) var posts: Set<ChannelID> = []
     /// The threads of each member.
     private(set) var joined: [UserID: Set<ChannelID>] = [:]
-    /// The threads that each person has started.
+    /// The threads that each person has started, without posts.
     private(set) var started: [UserID: Set<ChannelID>] = [:]
     private(set) var membershipCount = 0
     /// The viewers of private threads, computed when first needed and dropped at each change of the guild.
@@ -19,11 +21,17 @@ struct ThreadTable {
     /// The active threads, newest first.
     var orderedActive: [Channel] { active.sorted(by: >).compactMap { all[$0] } }
 
+    var activePosts: [Channel] { posts.intersection(active).compactMap { all[$0] } }
+
     mutating func insert(_ channel: Channel) {
         guard let details = channel.thread else { return }
         all[channel.id] = channel
         if !details.isArchived { active.insert(channel.id) }
-        if let starter = channel.ownerID { started[starter, default: []].insert(channel.id) }
+        if details.post != nil {
+            posts.insert(channel.id)
+        } else if let starter = channel.ownerID {
+            started[starter, default: []].insert(channel.id)
+        }
         for userID in details.members.keys { joined[userID, default: []].insert(channel.id) }
         membershipCount += details.members.count
     }
@@ -45,6 +53,13 @@ struct ThreadTable {
             if started[starter]?.isEmpty == true { started[starter] = nil }
         }
         active.remove(id)
+        posts.remove(id)
+    }
+
+    /// Takes the tags that a forum has removed from its posts.
+    mutating func keepTags(of channel: Channel) {
+        guard let forum = channel.forum else { return }
+        for id in posts where all[id]?.parentID == channel.id { modify(id) { $0 = $0.keepingTags(of: forum) } }
     }
 
     mutating func join(_ id: ChannelID, _ userID: UserID, at moment: Timestamp) {
@@ -69,7 +84,7 @@ struct ThreadTable {
 
     /// How many of the active threads a person has started or unarchived.
     func activeCount(of userID: UserID) -> Int {
-        active.count { (all[$0]?.thread?.unarchivedBy ?? all[$0]?.ownerID) == userID }
+        active.count { !posts.contains($0) && (all[$0]?.thread?.unarchivedBy ?? all[$0]?.ownerID) == userID }
     }
 
     /// When a person last started a thread in a channel.
@@ -80,9 +95,16 @@ struct ThreadTable {
     /// The active threads whose time without a message is up.
     func idle(at now: Timestamp) -> [Channel] {
         orderedActive.filter { channel in
-            guard let details = channel.thread else { return false }
-            let last = max(details.changedAt, channel.lastMessageID?.timestamp ?? details.changedAt)
-            return last.adding(seconds: Int64(details.idleMinutes) * 60) <= now
+            guard let details = channel.thread, details.post?.isPinned != true else { return false }
+            return channel.lastActivity.adding(seconds: Int64(details.idleMinutes) * 60) <= now
         }
+    }
+}
+
+extension Channel {
+    /// When a thread had its last message, or was unarchived.
+    var lastActivity: Timestamp {
+        let changedAt = thread?.changedAt ?? id.timestamp
+        return max(changedAt, lastMessageID?.timestamp ?? changedAt)
     }
 }

@@ -192,6 +192,7 @@ public struct Maintenance: Sendable {
                 "deletedReactions", table: "reactions", key: "channel_id, message_id, emoji, user_id",
                 where: "x.channel_id = ANY ($1)"),
             purge("deletedLog", table: "channel_log", key: "channel_id, seq", where: "x.channel_id = ANY ($1)"),
+            purge("deletedFloors", table: "channel_floors", key: "channel_id", where: "x.channel_id = ANY ($1)"),
             purge(
                 "deletedChannels", table: "channels", key: "id",
                 where: """

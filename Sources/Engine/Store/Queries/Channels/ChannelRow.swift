@@ -6,9 +6,9 @@ enum ChannelRow {
     static let columns = """
         c.id, c.kind, c.guild_id, c.name, c.position, c.topic, c.parent_id, c.nsfw, c.slowmode_seconds, c.bitrate,
         c.user_limit, c.recipients, c.owner_id, c.icon, c.last_pin_at, newest.id, newest.seq, newest.epoch, logged.seq,
-        logged.epoch, f.last_message_id, f.seq, f.epoch, c.thread_idle_minutes, c.thread_slowmode_seconds
+        logged.epoch, f.last_message_id, f.seq, f.epoch, c.thread_idle_minutes, c.thread_slowmode_seconds, c.forum
         """
-    static let count = 25
+    static let count = 26
 
     /// The joins that the columns need besides `channels c`: the newest message, whose id and seq are the greatest (I2), the newest entry
     /// of the log, and the floor that the purge left. One probe of an index each.
@@ -34,6 +34,11 @@ enum ChannelRow {
             lastSeq: head.seq, epoch: head.epoch)
         channel.threadDefaults.idleMinutes = try row.integer(23)
         channel.threadDefaults.slowmodeSeconds = try row.integer(24)
+        if let stored = try row.optionalJSON(25) {
+            guard let json = try? JSON.parse(stored) else { throw .corrupt("forum settings") }
+            var reader = BodyReader(json)
+            channel.forum?.read(&reader)
+        }
         return channel
     }
 }

@@ -51,21 +51,22 @@ extension Statement {
             .int(channel.kind.rawValue), .bool(channel.nsfw), .text(channel.name), .text(channel.topic),
             .text(channel.icon), .ids(channel.recipients), .timestamp(channel.lastPinAt),
             .int(channel.threadDefaults.idleMinutes), .int(channel.threadDefaults.slowmodeSeconds),
+            .json(channel.forum?.encoded),
         ]
     }
 
     private enum Queries {
         static let types: [SQLType] = [
             .int8, .int8, .int8, .int8, .int4, .int4, .int4, .int4, .int2, .bool, .text, .text, .text, .int8Array,
-            .timestamptz, .int4, .int4,
+            .timestamptz, .int4, .int4, .json,
         ]
 
         static let insert = PreparedQuery(
             "channels.insert",
             """
             INSERT INTO channels (id, guild_id, parent_id, owner_id, position, slowmode_seconds, bitrate, user_limit,
-                kind, nsfw, name, topic, icon, recipients, last_pin_at, thread_idle_minutes, thread_slowmode_seconds)
-            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17)
+                kind, nsfw, name, topic, icon, recipients, last_pin_at, thread_idle_minutes, thread_slowmode_seconds, forum)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18)
             """, types)
 
         // The guild of a channel never changes, it is named to make that sure.
@@ -74,7 +75,7 @@ extension Statement {
             """
             UPDATE channels SET parent_id = $3, owner_id = $4, position = $5, slowmode_seconds = $6, bitrate = $7,
                 user_limit = $8, kind = $9, nsfw = $10, name = $11, topic = $12, icon = $13, recipients = $14,
-                last_pin_at = $15, thread_idle_minutes = $16, thread_slowmode_seconds = $17
+                last_pin_at = $15, thread_idle_minutes = $16, thread_slowmode_seconds = $17, forum = $18
             WHERE id = $1 AND guild_id IS NOT DISTINCT FROM $2
             """, types)
 

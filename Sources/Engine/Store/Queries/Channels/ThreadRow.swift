@@ -3,19 +3,22 @@ import FluxCore
 /// The threads of a guild in rows.
 enum ThreadRow {
     /// The guild is `wanted.id`, as in every `GuildPart`.
-    static let ofGuild = """
+    static let ofGuild = "\(all) AND c.guild_id = wanted.id AND NOT c.is_unloaded ORDER BY c.id"
+
+    /// Every thread that is not deleted. More conditions may follow.
+    static let all = """
         SELECT \(ChannelRow.columns), t.created_at, t.changed_at, t.idle_minutes, t.archived, t.locked, t.invitable,
-            t.message_count + later.standing, t.total_sent + later.sent, t.unarchived_by
-        FROM channels c JOIN threads t ON t.id = c.id \(ChannelRow.heads)
+            t.message_count + later.standing, t.total_sent + later.sent, t.unarchived_by, p.tags, p.is_pinned, p.answer_id
+        FROM channels c JOIN threads t ON t.id = c.id LEFT JOIN posts p ON p.id = c.id \(ChannelRow.heads)
         CROSS JOIN LATERAL (
             SELECT count(*) AS sent, count(*) - count(deleted_seq) AS standing FROM messages
             WHERE newest.id > t.counted_up_to AND channel_id = c.id AND id > t.counted_up_to) later
-        WHERE c.guild_id = wanted.id AND c.deleted_at IS NULL ORDER BY c.id
+        WHERE c.deleted_at IS NULL
         """
 
     static let members = """
         SELECT m.thread_id, m.user_id, m.joined_at FROM channels c JOIN thread_members m ON m.thread_id = c.id
-        WHERE c.guild_id = wanted.id AND c.deleted_at IS NULL
+        WHERE c.guild_id = wanted.id AND NOT c.is_unloaded AND c.deleted_at IS NULL
         """
 
     static func read(_ rows: [Row], members memberRows: [Row]) throws(StoreError) -> [Channel] {
@@ -34,6 +37,10 @@ enum ThreadRow {
             details.messageCount = try row.integer(at(6))
             details.totalSent = try row.integer(at(7))
             details.unarchivedBy = try row.optionalID(at(8))
+            if try !row.isNull(at(9)) {
+                details.post = PostDetails(
+                    tags: try row.ids(at(9)), isPinned: try row.bool(at(10)), answerID: try row.optionalID(at(11)))
+            }
             details.members = members[channel.id] ?? [:]
             channel.thread = details
             threads.append(channel)

@@ -30,6 +30,8 @@ enum GuildPart: String, CaseIterable {
         }
     }
 
+    private static let isLoaded = "c.guild_id = wanted.id AND NOT c.is_unloaded AND c.deleted_at IS NULL"
+
     private var selection: String {
         switch self {
         case .guild:
@@ -42,7 +44,7 @@ enum GuildPart: String, CaseIterable {
         case .channels:
             """
             SELECT \(ChannelRow.columns) FROM channels c \(ChannelRow.heads)
-            WHERE c.guild_id = wanted.id AND c.deleted_at IS NULL AND c.kind NOT IN (10, 11, 12) ORDER BY c.id
+            WHERE \(Self.isLoaded) AND c.kind NOT IN (10, 11, 12) ORDER BY c.id
             """
         case .overwrites:
             """
@@ -66,7 +68,7 @@ enum GuildPart: String, CaseIterable {
             SELECT c.id, newest.id FROM channels c CROSS JOIN LATERAL (
                 SELECT m.id FROM messages m WHERE m.channel_id = c.id AND (\(ReadStates.Queries.mentionsAnybody))
                 ORDER BY m.id DESC LIMIT 1) newest
-            WHERE c.guild_id = wanted.id AND c.deleted_at IS NULL
+            WHERE \(Self.isLoaded)
             """
         case .threads: ThreadRow.ofGuild
         case .threadMembers: ThreadRow.members
@@ -82,7 +84,7 @@ enum GuildPart: String, CaseIterable {
             CROSS JOIN LATERAL (
                 SELECT seq FROM channel_log WHERE channel_id = c.id AND kind = \(LoggedEntry.voidKind)
                 ORDER BY seq DESC LIMIT 1) void
-            WHERE c.guild_id = wanted.id AND c.deleted_at IS NULL AND void.seq > newest.seq - \(Channels.voidHorizon)
+            WHERE \(Self.isLoaded) AND void.seq > newest.seq - \(Channels.voidHorizon)
             """
         }
     }

@@ -59,7 +59,12 @@ public struct Mentions: Sendable {
             "mentions.list",
             """
             SELECT found.channel_id, found.id
-            FROM members member JOIN channels c ON c.guild_id = member.guild_id AND c.deleted_at IS NULL
+            FROM members member CROSS JOIN LATERAL (
+                WITH loaded AS (
+                    SELECT id, kind FROM channels WHERE guild_id = member.guild_id AND NOT is_unloaded AND deleted_at IS NULL)
+                SELECT id FROM loaded UNION SELECT p.id FROM loaded f CROSS JOIN LATERAL (
+                    SELECT id FROM posts WHERE forum_id = f.id AND last_message_id >= $3 OFFSET 0) p
+                WHERE f.kind IN (15, 16)) c
             CROSS JOIN LATERAL (
                 SELECT recent.channel_id, recent.id FROM (
                     SELECT * FROM messages m

@@ -32,6 +32,17 @@ public struct MessageReactions: Sendable {
         let rows = try await database.run(
             Statement(
                 Queries.counts, [.id(channelID), .ids(messageIDs.prefix(Self.pageLimit)), .id(viewer)]))
+        return try counts(rows)
+    }
+
+    /// The same for the first messages of posts.
+    package func counts(ofPosts ids: [ChannelID], viewer: UserID) async throws(StoreError) -> [MessageID:
+        [ReactionCount]]
+    {
+        try counts(await database.run(Statement(Queries.countsOfPosts, [.ids(ids), .id(viewer)])))
+    }
+
+    private func counts(_ rows: Rows) throws(StoreError) -> [MessageID: [ReactionCount]] {
         var counts: [MessageID: [ReactionCount]] = [:]
         for row in rows {
             counts[try row.id(0), default: []].append(
@@ -110,6 +121,13 @@ public struct MessageReactions: Sendable {
             WHERE channel_id = $1 AND message_id = ANY (\(PreparedQuery.unsized("$2")))
             GROUP BY message_id, emoji ORDER BY message_id, min(seq) LIMIT 10000
             """, [.int8, .int8Array, .int8])
+
+        static let countsOfPosts = PreparedQuery.forEach(
+            "reactions.countsOfPosts", order: 6, [.int8],
+            """
+            SELECT message_id, emoji, bool_or(emoji_animated), count(*), bool_or(user_id = $2), min(seq) FROM reactions
+            WHERE channel_id = wanted.id AND message_id = wanted.id GROUP BY message_id, emoji
+            """)
 
         static let users = PreparedQuery(
             "reactions.users",

@@ -36,6 +36,7 @@ public struct ChannelFeature: Feature {
                 [
                     "name?": .nullable(.string(1, 100)), "type?": .choice(0, 5), "archived?": .bool, "locked?": .bool,
                     "invitable?": .bool, "auto_archive_duration?": .archiveMinutes, "icon?": .imageData, "owner?": .id,
+                    "applied_tags?": .appliedTags,
                 ]), response: .channel
         ) { request in
             let channel = try request.id("channel")

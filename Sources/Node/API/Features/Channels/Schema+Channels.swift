@@ -4,14 +4,16 @@ extension Schema {
     static let channelOptions = named(
         "ChannelOptions",
         [
-            "position?": .integer, "parent_id?": .nullable(.id), "topic?": .nullable(.string(0, 1024)), "nsfw?": .bool,
+            "position?": .integer, "parent_id?": .nullable(.id), "topic?": .nullable(.string(0, 4096)), "nsfw?": .bool,
             "rate_limit_per_user?": .range(0, 21600), "bitrate?": .range(8000, 384_000),
             "user_limit?": .range(0, 10_000), "default_auto_archive_duration?": .archiveMinutes,
             "default_thread_rate_limit_per_user?": .range(0, 21600),
-            "permission_overwrites?": .list(.overwrite, 0, 400),
+            "permission_overwrites?": .list(.overwrite, 0, 400), "available_tags?": .list(.forumTag, 0, 20),
+            "default_reaction_emoji?": .nullable(.forumEmoji), "default_sort_order?": .nullable(.choice(0, 1)),
+            "default_forum_layout?": .choice(0, 1, 2), "default_tag_setting?": .tagSetting, "flags?": .integer,
         ])
     static let newChannel = named(
-        "NewChannel", .all(.channelOptions, ["name": .string(1, 100), "type?": .choice(0, 2, 4, 5, 13)]))
+        "NewChannel", .all(.channelOptions, ["name": .string(1, 100), "type?": .choice(0, 2, 4, 5, 13, 15, 16)]))
     static let channel = named(
         "Channel",
         .all(
@@ -21,7 +23,8 @@ extension Schema {
                 "last_message_id?": .nullable(.id), "last_pin_timestamp?": .nullable(.time), "last_seq?": .integer,
                 "epoch?": .integer, "recipients?": .list(.user), "owner_id?": .nullable(.id), "icon?": .imageHash,
                 "thread_metadata?": .threadMetadata, "message_count?": .integer, "member_count?": .integer,
-                "total_message_sent?": .integer, "member?": .threadMember,
+                "total_message_sent?": .integer, "member?": .threadMember, "applied_tags?": .appliedTags,
+                "answer_id?": .nullable(.id),
                 "is_message_request?": .bool, "is_message_request_timestamp?": .nullable(.time),
             ]))
     static let eventPage = named(

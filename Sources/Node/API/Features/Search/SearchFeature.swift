@@ -4,19 +4,18 @@ import FluxStore
 
 /// Search in a guild or in one channel (protocol 5.11).
 public struct SearchFeature: Feature {
-    /// Steps of indexing that a search does itself, so that it finds a message that was sent just before.
-    private static let stepLimit = 3
-
     public let tag = "Search"
     private let services: Services
     private let index: SearchIndex
     private let search: MessageSearch
+    private let posts: Posts
     private let sweep: SearchSweep
 
     public init(services: Services, database: Database, node: UInt16) {
         self.services = services
         index = SearchIndex(database)
         search = MessageSearch(database)
+        posts = Posts(database)
         sweep = SearchSweep(index: index, node: node)
     }
 
@@ -54,15 +53,16 @@ public struct SearchFeature: Feature {
         async throws
         -> APIResponse
     {
-        var behind = try await index.behind(among: channels)
-        for _ in 0..<Self.stepLimit { behind = try await index.step(behind) }
+        let behind = try await index.catchUp(channels)
         guard behind.allSatisfy(\.isBuilt) else {
             let notYet: JSON = [
                 "message": "Index not yet available. Try again later", "code": 110_000, "retry_after": 2,
             ]
             return .json(notYet, status: 202)
         }
-        let hits = try await search.find(query, in: channels, of: guild)
+        // A forum stands for its posts. Those that the guild has not named are unloaded, and left to the sweep.
+        let all = Set(channels).union(guild == nil ? [] : try await posts.ids(in: channels))
+        let hits = try await search.find(query, in: Array(all), of: guild)
         let messages = try await boundedMap(hits.page, concurrency: 16) { try await hit(at: $0, request) }.compactMap(
             \.self)
         let places = guild == nil ? [] : Set(messages.compactMap { $0["channel_id"]?.snowflakeValue }).sorted()

@@ -80,7 +80,7 @@ extension QueryParameters {
         )
     }
 
-    fileprivate func filterChoices(_ name: String, _ choices: [String]) throws(APIError) -> [String] {
+    func filterChoices(_ name: String, _ choices: [String]) throws(APIError) -> [String] {
         let values = try filterValues(name)
         guard values.allSatisfy(choices.contains) else {
             throw .form(
@@ -89,7 +89,7 @@ extension QueryParameters {
         return values
     }
 
-    fileprivate func filterTexts(_ name: String, length: Int) throws(APIError) -> [String] {
+    func filterTexts(_ name: String, length: Int) throws(APIError) -> [String] {
         let values = try filterValues(name)
         guard values.allSatisfy({ $0.unicodeScalars.count <= length }) else { throw .tooLong(name, length) }
         return values
@@ -103,7 +103,7 @@ extension QueryParameters {
 }
 
 extension APIError {
-    fileprivate static func tooLong(_ name: String, _ limit: Int) -> APIError {
+    static func tooLong(_ name: String, _ limit: Int) -> APIError {
         .form([name], code: "BASE_TYPE_MAX_LENGTH", message: "Must be \(limit) or fewer in length.")
     }
 }

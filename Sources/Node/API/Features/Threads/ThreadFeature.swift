@@ -5,16 +5,23 @@ import FluxCore
 public struct ThreadFeature: Feature {
     public let tag = "Threads"
     let services: Services
+    private let forums: ForumRoutes?
 
-    public init(services: Services) { self.services = services }
+    public init(services: Services, forums: ForumRoutes? = nil) {
+        self.services = services
+        self.forums = forums
+    }
 
     public var routes: [Route] {
         Route(
             .post, "/channels/{channel}/threads", "Start a thread", access: .user, limit: .guildChange,
-            body: .newThread, responses: [201: .channel]
+            body: .all(.newThread, ["applied_tags?": .appliedTags, "message?": .newMessage]), takesFiles: true,
+            responses: [201: .all(.channel, ["message?": .message])]
         ) { request in
-            try await perform(.start, request, body: request.json())
+            if let forums, try await forums.isForum(request) { return try await forums.createPost(request) }
+            return try await perform(.start, request, body: request.json())
         }
+        forums?.routes ?? []
         Route(
             .post, "/channels/{channel}/messages/{message}/threads", "Start a thread from a message", access: .user,
             limit: .guildChange, body: .newThread, responses: [201: .channel]
@@ -36,7 +43,12 @@ public struct ThreadFeature: Feature {
         Route(
             .get, "/channels/{channel}/threads/archived/public", "List archived public threads", access: .user,
             query: ["before?": .time, "limit?": .range(1, 100)], response: .threadList
-        ) { try await perform(.listPublic, $0, body: options($0)) }
+        ) { request in
+            if let forums, try await forums.isForum(request) {
+                return try await forums.listArchived(request, options: options(request))
+            }
+            return try await perform(.listPublic, request, body: options(request))
+        }
         Route(
             .get, "/channels/{channel}/threads/archived/private", "List archived private threads", access: .user,
             query: ["before?": .time, "limit?": .range(1, 100)], response: .threadList

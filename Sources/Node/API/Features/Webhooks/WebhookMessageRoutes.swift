@@ -14,6 +14,7 @@ enum WebhookMessageAction: Sendable {
 struct WebhookMessageRoutes: Sendable {
     private let services: Services
     private let webhooks: Webhooks
+    private let channels: Channels
     private let avatars: WebhookAvatars
     /// Interactions share these paths. The segment `webhook` is then an application's id.
     private let followUps: InteractionResponses
@@ -27,6 +28,7 @@ struct WebhookMessageRoutes: Sendable {
         self.services = services
         followUps = InteractionResponses(database: database, services: services)
         webhooks = Webhooks(database)
+        channels = Channels(database)
         avatars = WebhookAvatars(outgoing: outgoing, services: services, webhooks: webhooks)
     }
 
@@ -34,7 +36,12 @@ struct WebhookMessageRoutes: Sendable {
         Route(
             .post, "/webhooks/{webhook}/{token}", "Send a webhook's message or a follow-up", access: .anyone,
             limit: .messageCreate, query: ["wait?": .bool, "thread_id?": .id, "with_components?": .bool],
-            body: .all(.newMessage, ["username?": .string(1, 80), "avatar_url?": .link]), takesFiles: true,
+            body: .all(
+                .newMessage,
+                [
+                    "username?": .string(1, 80), "avatar_url?": .link, "thread_name?": .string(1, 100),
+                    "applied_tags?": .appliedTags,
+                ]), takesFiles: true,
             responses: [200: .message, 204: nil]
         ) { try await respond(.send, $0) }
         Route(
@@ -72,6 +79,7 @@ struct WebhookMessageRoutes: Sendable {
         let channel: ChannelID
         let withComponents: Bool
         let hasBot: Bool
+        let isForum: Bool
 
         func read(_ body: JSON) throws(APIError) -> WebhookMessage {
             try WebhookMessage(json: body, hasApplication: hasBot, withComponents: withComponents)
@@ -85,7 +93,8 @@ struct WebhookMessageRoutes: Sendable {
         return Target(
             webhook: webhook, channel: thread ?? webhook.channelID,
             withComponents: try request.query.flag("with_components") == true || webhook.applicationID != nil,
-            hasBot: try await hasBot(webhook))
+            hasBot: try await hasBot(webhook),
+            isForum: thread == nil ? try await channels.place(of: webhook.channelID)?.kind.isForum == true : false)
     }
 
     /// Whether a bot would hear of a click. An application may have been given a webhook alone.
@@ -103,9 +112,11 @@ struct WebhookMessageRoutes: Sendable {
         switch action {
         case .send:
             let waits = try request.query.flag("wait") ?? false
-            let sent = try await services.withMessageBody(of: request, in: target.channel, author: target.webhook.id) {
-                body, files in
-                try await send(body, files: files, to: target)
+            let sent = try await services.withMessageBody(
+                of: request, in: { try place(ofMessageTo: target) }, author: target.webhook.id
+            ) {
+                body, files, id in
+                try await send(body, files: files, in: id, to: target)
             }
             return waits ? sent : .noContent
         case .get: return try await perform(.message(request.id("message")), target)
@@ -154,14 +165,25 @@ struct WebhookMessageRoutes: Sendable {
         return try JSON.parse(input: text.utf8, limits: limits)
     }
 
-    private func send(_ body: JSON, files: [Attachment] = [], to target: Target) async throws -> APIResponse {
+    /// The channel of a new message. In a forum that is a new post.
+    private func place(ofMessageTo target: Target) throws -> ChannelID {
+        target.isForum ? try services.owners.mintID() : target.channel
+    }
+
+    private func send(_ body: JSON, files: [Attachment] = [], in id: ChannelID? = nil, to target: Target) async throws
+        -> APIResponse
+    {
         let message = try target.read(body)
+        let post: JSON? = target.isForum ? try message.post() : .none
         return try await avatars.withCopy(of: message.avatarURL, in: target.webhook.channelID) { avatar in
             var target = target
             if let name = message.username { target.webhook.face.name = name }
             if let avatar { target.webhook.face.avatar = avatar }
             try await confirm(target)
-            return try await perform(.send(attachments: files), target, body: message.body)
+            guard let post else { return try await perform(.send(attachments: files), target, body: message.body) }
+            let created = try await reply(
+                to: .createPost(id ?? place(ofMessageTo: target), attachments: files), target, body: post)
+            return .json(try JSON.parse(created.body)["message"] ?? .null)
         }
     }
 
@@ -173,9 +195,12 @@ struct WebhookMessageRoutes: Sendable {
 
     private func perform(_ operation: SenderOperation, _ target: Target, body: JSON = .null) async throws -> APIResponse
     {
+        APIResponse(try await reply(to: operation, target, body: body))
+    }
+
+    private func reply(to operation: SenderOperation, _ target: Target, body: JSON) async throws -> CommandReply {
         let sender = WebhookSender(face: target.webhook.face, applicationID: target.webhook.applicationID)
-        return APIResponse(
-            try await services.reply(
-                to: operation, as: sender, author: target.webhook.id, in: target.channel, body: body))
+        return try await services.reply(
+            to: operation, as: sender, author: target.webhook.id, in: target.channel, body: body)
     }
 }

@@ -1,0 +1,30 @@
+import Distributed
+import FluxCore
+import FluxStore
+
+extension GuildActor {
+    /// Commits a post and its first message in one transaction (I11), and then announces both.
+    func create(_ new: NewPost) async throws -> Channel {
+        guard await turns.enter() else { throw APIError.notCommitted }
+        defer { turns.leave() }
+        guard let (post, changes) = try home.state?.plan(new, at: .now()) else { throw APIError.unknownChannel }
+        // The rules know only the forum so far.
+        var screened = new.message
+        screened.channelID = new.forumID
+        try home.screen(screened, isNew: true)
+        let plan = GuildPlan(changes: changes, reply: .nothing)
+        try await commit(home.statements(for: plan))
+        services.channels.learn(post.id, ChannelLocation(guildID: home.guildID))
+        home.apply(plan)
+        var body = JSONWriter()
+        new.message.write(
+            to: &body, author: new.author.user, mentions: new.mentions,
+            guildEvent: Message.GuildContext(guildID: home.guildID, member: new.author.member),
+            mediaBase: services.settings.mediaBase)
+        home.publish(
+            .messageCreate, body: body.bytes, in: post.id,
+            LogMark(sequence: new.message.seq, messageID: post.id, mentioned: Mentioned(new.message)))
+        home.accepted(new.message, from: new.command.caller)
+        return post
+    }
+}

@@ -1,0 +1,116 @@
+import FluxCommands
+import FluxCore
+
+/// A post whose first message its forum has composed.
+struct NewPost: Sendable {
+    let forumID: ChannelID
+    let command: ChannelCommand
+    /// Has the post's id, as its own and as its channel's.
+    let message: Message
+    let author: ChatPerson
+    let mentions: [User]
+    /// What the message was composed with. Nil for a webhook, which is no member.
+    let permissions: Permissions?
+}
+
+/// Making and changing posts, beyond what holds for all threads.
+extension GuildState {
+    mutating func plan(_ new: NewPost, at now: Timestamp) throws(APIError) -> (post: Channel, changes: [GuildChange]) {
+        guard !isDeleted, let parent = channels[new.forumID], let forum = parent.forum else { throw .unknownChannel }
+        let authorID = new.message.authorID
+        if let used = new.permissions {
+            // It has waited for its turn (I7).
+            guard try checkedPermissions(of: authorID, in: parent.id, at: now).isSuperset(of: used) else {
+                throw .missingPermissions
+            }
+            if let refusal = silence(of: authorID, at: now) { throw refusal }
+        }
+        var post = Channel(
+            id: new.message.id, kind: .publicThread, guildID: guild.id, parentID: parent.id,
+            slowmodeSeconds: parent.threadDefaults.slowmodeSeconds, ownerID: authorID, lastMessageID: new.message.id,
+            lastSeq: new.message.seq, epoch: new.message.epoch)
+        var (details, reader) = (ThreadDetails(createdAt: now), BodyReader(new.command.body))
+        details.idleMinutes = parent.threadDefaults.idleMinutes
+        post.name = reader.require("name", reader.name("name", GuildLimits.channelName)) ?? ""
+        Self.readFields(of: &post, &details, &reader, defaults: parent.threadDefaults)
+        let tags = reader.snowflakes("applied_tags", count: 0...PostDetails.tagLimit).value ?? []
+        try reader.finish()
+        try Self.check(tags: tags, was: [], in: forum, isModerator: new.permissions?.contains(.manageThreads) == true)
+        try screen(title: post.name, by: authorID, in: parent.id, at: now)
+        details.post = PostDetails(tags: tags)
+        if new.permissions != nil { details.members[authorID] = now }
+        post.thread = details
+        return (post, roomForActivePost(at: now) + [.postCreated(post, new.message)])
+    }
+
+    /// Refuses a change of a post's tags or pin that its forum does not allow.
+    func check(post: Channel, was old: Channel, isModerator: Bool) throws(APIError) {
+        guard let new = post.post, let old = old.post, let forum = forum(of: post) else { return }
+        if new.tags != old.tags { try Self.check(tags: new.tags, was: old.tags, in: forum, isModerator: isModerator) }
+        guard new.isPinned != old.isPinned else { return }
+        guard isModerator else { throw .missingPermissions }
+        let pinned = threads.activePosts.count { $0.parentID == post.parentID && $0.post?.isPinned == true }
+        if new.isPinned, pinned >= GuildLimits.pinnedPosts {
+            throw .tooMany("pinned threads in a forum channel", GuildLimits.pinnedPosts, code: 30047)
+        }
+    }
+
+    private static func check(tags: [Snowflake], was old: [Snowflake], in forum: ForumSettings, isModerator: Bool)
+        throws(APIError)
+    {
+        if let index = tags.firstIndex(where: { forum.tag($0) == nil }) {
+            throw .form(["applied_tags", String(index)], code: "TAG_INVALID", message: "Not a tag of this forum.")
+        }
+        guard isModerator || !Set(tags).symmetricDifference(old).contains(where: { forum.tag($0)?.isModerated == true })
+        else { throw .missingPermissions }
+        if tags.isEmpty, forum.requiresTag {
+            throw APIError(
+                status: 400, code: 40067, message: "A tag is required to create a forum post in this channel")
+        }
+    }
+
+    /// Archives the posts that have been quiet for longest, so that one more may be active. A full forum thus refuses nobody.
+    func roomForActivePost(at now: Timestamp) -> [GuildChange] {
+        let unpinned = threads.activePosts.filter { $0.post?.isPinned == false }
+        guard unpinned.count >= GuildLimits.activePosts else { return [] }
+        let quietest = unpinned.map { ($0.lastActivity, $0.id) }.sorted { $0 < $1 }.dropLast(
+            GuildLimits.activePosts - 1)
+        return Self.archive(quietest.compactMap { threads[$0.1] }, at: now)
+    }
+
+    mutating func setAnswer(_ messageID: MessageID?, of id: ChannelID, _ request: GuildRequest) throws(APIError)
+        -> GuildPlan
+    {
+        let old = try viewed(id, request)
+        guard old.details.post != nil else { throw .wrongChannelKind }
+        guard old.isModerator || old.isStarter else { throw old.details.isLocked ? .threadLocked : .missingPermissions }
+        var post = old.channel
+        post.post?.answerID = messageID
+        return GuildPlan(
+            changes: post == old.channel ? [] : [.threadUpdated(post)],
+            reply: .ok { post.write(to: &$0, reader: request.callerID) })
+    }
+
+    func forgetAnswer(_ messageID: MessageID?, of id: ChannelID) -> GuildPlan {
+        guard var post = threads[id], let answerID = post.post?.answerID, answerID == messageID else {
+            return GuildPlan(reply: .nothing)
+        }
+        post.post?.answerID = nil
+        return GuildPlan(changes: [.threadUpdated(post)], reply: .nothing)
+    }
+
+    mutating func create(post: Channel) -> [GuildEvent] {
+        if let forumID = post.parentID {
+            withChannel(forumID) { $0.lastMessageID = max($0.lastMessageID ?? post.id, post.id) }
+        }
+        return create(thread: post)
+    }
+
+    /// Takes in an archived post from Postgres, without what has left the guild while it was read.
+    mutating func load(post stored: Channel) {
+        guard let forum = forum(of: stored) else { return }
+        var post = stored.keepingTags(of: forum)
+        post.thread?.members = stored.thread?.members.filter { isMember($0.key) } ?? [:]
+        threads.insert(post)
+    }
+}

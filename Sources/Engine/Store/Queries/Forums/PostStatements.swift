@@ -1,0 +1,86 @@
+import FluxCore
+
+/// The writes of posts beyond those of threads, through the lane of the guild's slot.
+extension Statement {
+    /// Stores a post's details, after `putThread`. An answer that has been deleted is not stored.
+    package static func putPost(_ post: Channel) -> Statement {
+        let archivedAt = post.thread.flatMap { $0.isArchived ? $0.changedAt : nil }
+        return Statement(
+            Queries.put,
+            [
+                .id(post.id), .id(post.parentID), .id(post.lastMessageID ?? post.id), .id(post.post?.answerID),
+                .timestamp(archivedAt), .bool(post.post?.isPinned ?? false), .ids(post.post?.tags ?? []),
+            ])
+    }
+
+    /// Stores the details of posts that pass no guild's actor, after their threads and messages.
+    package static func importPosts(_ posts: [Channel]) -> [Statement] {
+        let archived = posts.filter { $0.thread?.isArchived == true }
+        let newest = Dictionary(posts.map { ($0.parentID ?? $0.id, $0.id) }, uniquingKeysWith: max)
+        return posts.map(putPost) + newest.map { setNewestPost($0.value, in: $0.key) }
+            + stride(from: 0, to: archived.count, by: 500).map { unloadPosts(Array(archived[$0...].prefix(500))) }
+    }
+
+    /// Its messages are removed little by little, as those of any channel.
+    package static func deletePost(_ id: ChannelID) -> Statement { Statement(Queries.delete, [.id(id)]) }
+
+    /// Raises a forum's `last_message_id`.
+    package static func setNewestPost(_ id: ChannelID, in forumID: ChannelID) -> Statement {
+        Statement(Queries.setNewest, [.id(forumID), .id(id)])
+    }
+
+    /// These archived posts are no longer loaded with their guild.
+    package static func unloadPosts(_ posts: [Channel]) -> Statement {
+        Statement(Queries.unload, [.ids(posts.map(\.id)), .ids(posts.map { $0.lastMessageID ?? $0.id })])
+    }
+
+    /// An archived post is loaded with its guild again.
+    package static func loadPost(_ id: ChannelID) -> Statement { Statement(Queries.load, [.id(id)]) }
+
+    /// Removes a member from all threads of a guild, also from the posts that are not in memory.
+    package static func deleteThreadMember(_ userID: UserID, inGuild guildID: GuildID) -> Statement {
+        Statement(Queries.deleteMember, [.id(guildID), .id(userID)])
+    }
+
+    private enum Queries {
+        static let put = PreparedQuery(
+            "posts.put",
+            """
+            WITH reopened AS (UPDATE channels SET is_unloaded = false WHERE id = $1 AND is_unloaded AND $5 IS NULL)
+            INSERT INTO posts (id, forum_id, last_message_id, answer_id, archived_at, is_pinned, tags)
+            VALUES ($1, $2, $3, (SELECT id FROM messages WHERE channel_id = $1 AND id = $4 AND deleted_seq IS NULL), $5, $6, $7)
+            ON CONFLICT (id) DO UPDATE SET last_message_id = $3, answer_id = excluded.answer_id, archived_at = $5,
+                is_pinned = $6, tags = $7
+            """, [.int8, .int8, .int8, .int8, .timestamptz, .bool, .int8Array])
+
+        static let delete = PreparedQuery(
+            "posts.delete",
+            "WITH listed AS (DELETE FROM posts WHERE id = $1) UPDATE channels SET deleted_at = now() WHERE id = $1",
+            [.int8])
+
+        // A forum has no messages, so every reader of a channel's head finds the id in its floor.
+        static let setNewest = PreparedQuery(
+            "posts.setNewest",
+            """
+            INSERT INTO channel_floors AS f (channel_id, seq, epoch, last_message_id) VALUES ($1, 0, 0, $2)
+            ON CONFLICT (channel_id) DO UPDATE SET last_message_id = greatest(f.last_message_id, $2)
+            """, [.int8, .int8])
+
+        static let unload = PreparedQuery(
+            "posts.unload",
+            """
+            WITH unloaded AS (UPDATE channels SET is_unloaded = true WHERE id = ANY ($1))
+            UPDATE posts p SET last_message_id = ($2)[array_position($1, p.id)]
+            WHERE p.id = ANY ($1) AND p.last_message_id <> ($2)[array_position($1, p.id)]
+            """, [.int8Array, .int8Array])
+
+        static let load = PreparedQuery("posts.load", "UPDATE channels SET is_unloaded = false WHERE id = $1", [.int8])
+
+        static let deleteMember = PreparedQuery(
+            "posts.deleteMember",
+            """
+            DELETE FROM thread_members m
+            WHERE user_id = $2 AND (SELECT guild_id FROM channels WHERE id = m.thread_id) = $1
+            """, [.int8, .int8])
+    }
+}

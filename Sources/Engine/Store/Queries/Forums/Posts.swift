@@ -1,0 +1,112 @@
+import FluxCore
+
+/// Reads of posts, whether or not their guild holds them in memory. `PostSearch` makes the lists.
+package struct Posts: Sendable {
+    private let database: Database
+
+    package init(_ database: Database) { self.database = database }
+
+    /// The posts among these channels, in the same order, each with its members and the head of its log.
+    package func batch(_ ids: [ChannelID]) async throws(StoreError) -> [Channel] {
+        guard !ids.isEmpty else { return [] }
+        let answers = try await database.transaction([
+            Statement(Queries.batch, [.ids(ids)]), Statement(Queries.members, [.ids(ids)]),
+        ])
+        let found = try ThreadRow.read(Array(answers[0]), members: Array(answers[1]))
+        let byID = Dictionary(found.map { ($0.id, $0) }) { first, _ in first }
+        return ids.compactMap { byID[$0] }
+    }
+
+    /// The first messages of posts, without those that are deleted.
+    package func firstMessages(of ids: [ChannelID], guildID: GuildID?) async throws(StoreError) -> [Message] {
+        let rows = try await database.run(Statement(Queries.firstMessages, [.ids(ids)]))
+        return try await MessageColumns.decodeAll(rows, guildID: guildID).map(\.message)
+    }
+
+    /// All posts of those of the channels that are forums.
+    package func ids(in channels: [ChannelID]) async throws(StoreError) -> [ChannelID] {
+        try await database.run(Statement(Queries.ids, [.ids(channels)])).first?.ids(0) ?? []
+    }
+
+    /// The forum of each of the channels that is a post.
+    package func forums(of channels: [ChannelID]) async throws(StoreError) -> [(post: ChannelID, forum: ChannelID)] {
+        try await database.run(Statement(Queries.forums, [.ids(channels)]))
+            .map { row throws(StoreError) in (try row.id(0), try row.id(1)) }
+    }
+
+    /// The posts in which one of the authors has written from `first` on. Posts that are in memory may be missing.
+    package func ids(in forums: [ChannelID], writtenInBy authors: [UserID], from first: MessageID)
+        async throws(StoreError) -> [ChannelID]
+    {
+        try await database.run(Statement(Queries.writtenIn, [.ids(forums), .ids(authors), .id(first)])).first?.ids(0)
+            ?? []
+    }
+
+    /// The post that an earlier try made: under this id, or else from `first` on with this nonce (I4).
+    package func earlierTry(
+        _ id: ChannelID, nonce: JSON?, by author: UserID, in forum: ChannelID, from first: ChannelID
+    ) async throws(StoreError) -> ChannelID? {
+        let text = nonce.map { String(decoding: $0.encoded(), as: UTF8.self) }
+        let statement = Statement(Queries.earlierTry, [.id(id), .text(text), .id(author), .id(forum), .id(first)])
+        return try await database.run(statement).first?.id(0)
+    }
+
+    /// The newest post of each member who has posted from `first` on. For slow mode.
+    /// - Parameter limit: how many of the newest posts are read.
+    package func newest(in forum: ChannelID, from first: ChannelID, limit: Int) async throws(StoreError)
+        -> [(authorID: UserID, id: MessageID)]
+    {
+        try await database.run(Statement(Queries.newest, [.id(forum), .id(first), .int(limit)]))
+            .map { row throws(StoreError) in (try row.id(0), try row.id(1)) }
+    }
+
+    private enum Queries {
+        static let batch = PreparedQuery.forEach(
+            "posts.batch", order: nil, [], "\(ThreadRow.all) AND c.id = wanted.id AND p.id IS NOT NULL LIMIT 1")
+
+        static let members = PreparedQuery.forEach(
+            "posts.members", order: nil, [],
+            "SELECT thread_id, user_id, joined_at FROM thread_members WHERE thread_id = wanted.id OFFSET 0")
+
+        static let firstMessages = PreparedQuery.forEach(
+            "posts.firstMessages", order: nil, [],
+            """
+            SELECT \(MessageColumns.columns) FROM messages m
+            WHERE m.channel_id = wanted.id AND m.id = wanted.id AND m.deleted_seq IS NULL LIMIT 1
+            """)
+
+        static let ids = PreparedQuery(
+            "posts.ids", "SELECT ARRAY(SELECT id FROM posts WHERE forum_id = ANY ($1))", [.int8Array])
+
+        static let forums = PreparedQuery(
+            "posts.forums", "SELECT id, forum_id FROM posts WHERE id = ANY ($1)", [.int8Array])
+
+        static let writtenIn = PreparedQuery(
+            "posts.writtenIn",
+            """
+            SELECT ARRAY(SELECT p.id FROM posts p CROSS JOIN LATERAL (
+                SELECT FROM messages WHERE channel_id = p.id AND id >= $3 AND author_id = ANY ($2) LIMIT 1) m
+                WHERE p.forum_id = ANY ($1) AND p.last_message_id >= $3)
+            """, [.int8Array, .int8Array, .int8])
+
+        static let earlierTry = PreparedQuery(
+            "posts.earlierTry",
+            """
+            SELECT id FROM channels WHERE id = $1 AND parent_id = $4 AND owner_id = $3
+            UNION ALL
+            SELECT p.id FROM posts p CROSS JOIN LATERAL (
+                SELECT FROM messages WHERE channel_id = p.id AND id = p.id AND author_id = $3 AND nonce = $2 LIMIT 1) m
+            WHERE $2 IS NOT NULL AND p.forum_id = $4 AND p.id >= $5
+            LIMIT 1
+            """, [.int8, .text, .int8, .int8, .int8])
+
+        static let newest = PreparedQuery(
+            "posts.newest",
+            """
+            SELECT owner_id, max(id) FROM (
+                SELECT id, (SELECT owner_id FROM channels WHERE id = p.id) FROM posts p
+                WHERE forum_id = $1 AND id >= $2 ORDER BY id DESC LIMIT $3) recent
+            GROUP BY owner_id
+            """, [.int8, .int8, .int4])
+    }
+}

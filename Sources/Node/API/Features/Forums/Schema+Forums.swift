@@ -1,0 +1,16 @@
+extension Schema {
+    static let forumEmoji = named("ForumEmoji", ["emoji_id?": .nullable(.id), "emoji_name?": .nullable(.text)])
+    static let forumTag = named(
+        "ForumTag", .all(.forumEmoji, ["id?": .id, "name": .string(1, 50), "moderated?": .bool]))
+    static let tagSetting: Schema = .choice("match_some", "match_all")
+    static let appliedTags: Schema = .list(.id, 0, 5)
+    static let postList = named(
+        "PostList", .all(.threadList, ["first_messages": .list(.message), "total_results": .integer]))
+    static let postQuery: Schema = [
+        "name?": .string(0, 100), "tag?": .list(.id, 0, 20), "tag_setting?": .tagSetting, "archived?": .bool,
+        "answered?": .bool, "following?": .bool,
+        "sort_by?": .choice("last_message_time", "creation_time", "archive_time", "relevance"),
+        "sort_order?": .choice("desc", "asc"), "min_id?": .id, "max_id?": .id, "before?": .id, "limit?": .range(1, 25),
+        "offset?": .range(0, 9975),
+    ]
+}
