@@ -256,7 +256,7 @@ def test_unread_conversations_and_categories(scene):
     expect(link(page, "peaks")).not_to_contain_text("unread")
     expect(link(page, "huts")).to_contain_text("unread")
 
-    direct = ben.call("POST", "/users/@me/channels", {"recipient_id": ada.call("GET", "/users/@me")["id"]})["id"]
+    direct = ben.direct(ada)
     say(ben, {"channel": direct}, "one", "two")
     face = rail(page).get_by_role("link", name=ben.name)
     expect(face).to_have_accessible_name(f"{ben.name}, 2 unread messages")

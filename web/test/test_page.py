@@ -75,8 +75,7 @@ def test_one_tab_speaks_for_all(server, people):
     other = lin.tab("/channels/@me")
     expect(other.get_by_role("link", name="Friends").first).to_be_visible()
     ada.page.wait_for_function("client.phase.get() === 'in'")
-    peer = lin.call("GET", "/users/@me")["id"]
-    channel = ada.call("POST", "/users/@me/channels", {"recipient_id": peer})["id"]
+    channel = ada.direct(lin)
     # The three arrive together, however long the server takes for each.
     lin.line.stall()
     for index in range(3):
@@ -101,7 +100,7 @@ def test_tabs_without_locks_make_one_sound(server, people):
     tabs = [lin.page, lin.tab(), lin.tab()]
     for tab in tabs:
         tab.wait_for_function("client.isSynced.get()")
-    channel = ada.call("POST", "/users/@me/channels", {"recipient_id": lin.call("GET", "/users/@me")["id"]})["id"]
+    channel = ada.direct(lin)
     ada.call("POST", f"/channels/{channel}/messages", {"content": "Hello"})
     lin.until(lambda: any(tab.evaluate("tones") for tab in tabs), True)
     lin.page.wait_for_timeout(500)

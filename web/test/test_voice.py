@@ -213,7 +213,7 @@ def test_moderators_and_limits(two):
 def test_a_call_rings_is_declined_and_is_answered(two, server, people):
     ada, ben = two
     gather(ada, ben)
-    direct = ada.call("POST", "/users/@me/channels", {"recipient_id": ben.call("GET", "/users/@me")["id"]})["id"]
+    direct = ada.direct(ben)
     keys.press(ada.go(f"/channels/@me/{direct}").get_by_role("button", name="Start a call"))
     ringing = ben.page.get_by_role("dialog", name=f"Call from {ada.name}")
     expect(room(ada)).to_contain_text(f"Calling {ben.name}")

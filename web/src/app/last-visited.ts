@@ -45,7 +45,7 @@ export function homePath(): string | undefined {
   if (conversation) return routePath({ at: "channel", guild: null, channel: conversation });
   const first = guild && store.guilds.peek(guild) ? guild : store.guildOrder.get()[0];
   if (!first)
-    return store.directChannels().length + store.relationships.size > 0
+    return store.directChannels().length + store.messageRequests().length + store.relationships.size > 0
       ? routePath({ at: "channel", guild: null })
       : undefined;
   const channel = defaultChannel(first);

@@ -26,6 +26,7 @@ import { defaultChannel, rememberRoute } from "./last-visited";
 const DirectList = lazy(() => import("./lazy").then((module) => module.DirectList));
 const Welcome = lazy(() => import("./lazy").then((module) => module.Welcome));
 const Friends = lazy(() => import("./lazy").then((module) => module.Friends));
+const MessageRequests = lazy(() => import("./lazy").then((module) => module.MessageRequests));
 const UserPage = lazy(() => import("./lazy").then((module) => module.UserPage));
 const ThreadPanel = lazy(() => import("./lazy").then((module) => module.ThreadPanel));
 const Swipes = lazy(() => firstPaint.then(() => import("./swipes")).then((module) => module.Swipes));
@@ -59,7 +60,7 @@ export function Layout({ route }: { route: Route }) {
   const isEmpty = useValue(
     () =>
       client.store.guilds.size === 0 &&
-      client.store.directChannels().length === 0 &&
+      client.store.directChannels().length + client.store.messageRequests().length === 0 &&
       client.store.relationships.size === 0,
     [],
   );
@@ -106,7 +107,7 @@ export function Layout({ route }: { route: Route }) {
         {t.skip}
       </a>
       <GuildRail open={guild} />
-      <Sidebar guild={guild} channel={channel} isFriends={route.at === "friends"} isPage={showsList && !isWide} />
+      <Sidebar guild={guild} channel={channel} at={route.at} isPage={showsList && !isWide} />
       <main className="page" id="page" tabIndex={-1}>
         <Boundary of={`${guild} ${channel} ${route.at}`} fallback={<div className="page-waits" aria-busy="true" />}>
           {/* In a channel they stand below its name. */}
@@ -120,6 +121,8 @@ export function Layout({ route }: { route: Route }) {
             />
           ) : route.at === "friends" || (guild === null && route.at === "channel" && !isEmpty) ? (
             <Friends back={direct} />
+          ) : route.at === "message-requests" ? (
+            <MessageRequests back={direct} />
           ) : route.at === "person" ? (
             <UserPage user={route.user} back={direct} />
           ) : isEmpty && guild === null ? (
@@ -152,12 +155,12 @@ export function Layout({ route }: { route: Route }) {
 interface SidebarProps {
   guild: Id | null | undefined;
   channel: Id | undefined;
-  isFriends: boolean;
+  at: Route["at"];
   /** On a phone the list is the page. */
   isPage: boolean;
 }
 
-function Sidebar({ guild, channel, isFriends, isPage }: SidebarProps) {
+function Sidebar({ guild, channel, at, isPage }: SidebarProps) {
   const t = useStrings(appStrings);
   const name = useValue(() => (guild ? client.store.guilds.get(guild)?.name : undefined), [guild]);
   return (
@@ -169,7 +172,7 @@ function Sidebar({ guild, channel, isFriends, isPage }: SidebarProps) {
             <ChannelList guild={guild} open={channel} isPage={isPage} />
           </>
         ) : (
-          <DirectList open={isFriends ? "friends" : channel} isPage={isPage} />
+          <DirectList open={channel ?? at} isPage={isPage} />
         )}
       </Boundary>
       <Slot name="side" props={{}} />

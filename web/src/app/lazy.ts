@@ -8,6 +8,7 @@ export { PostBar } from "../features/forums/post-bar";
 export { Friends } from "../features/friends/friends";
 export { Invitation } from "../features/invites/invitation";
 export { InviteLink } from "../features/invites/invite-link";
+export { MessageRequests } from "../features/message-requests/page";
 export { UserPage } from "../features/profile/page";
 export { GettingStarted } from "../features/start/getting-started";
 export { Welcome } from "../features/start/welcome";

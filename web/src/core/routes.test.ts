@@ -8,6 +8,7 @@ test("each place has an address that leads back to it", () => {
     { at: "login" },
     { at: "register" },
     { at: "friends" },
+    { at: "message-requests" },
     { at: "invite", code: "garden q7/x?" },
     { at: "channel", guild: null },
     { at: "channel", guild: null, channel: "12" },

@@ -2,7 +2,7 @@ import type { Id } from "./model/types";
 
 /** A parsed URL of the client. */
 export type Route =
-  | { at: "home" | "login" | "register" | "friends" | "nowhere" }
+  | { at: "home" | "login" | "register" | "friends" | "message-requests" | "nowhere" }
   | { at: "invite"; code: string }
   /** `guild: null`: direct messages. Without a channel: the list of them. `thread` is open beside the channel. */
   | { at: "channel"; guild: Id | null; channel?: Id; message?: Id; thread?: Id }
@@ -19,7 +19,7 @@ export function parseRoute(url: string): Route {
   const [first, second, third, fourth, fifth] = parts;
   const length = parts.length;
   if (length === 0) return { at: "home" };
-  if ((first === "login" || first === "register") && length === 1) return { at: first };
+  if ((first === "login" || first === "register" || first === "message-requests") && length === 1) return { at: first };
   if (first === "invite" && second && length === 2) return { at: "invite", code: second };
   if (first === "channels" && second === "@me" && third === "friends" && length === 3) return { at: "friends" };
   if (first === "channels" && isId(second) && third === "settings" && length <= 5) {
@@ -52,6 +52,7 @@ export function routePath(route: Route): string {
       return "/";
     case "login":
     case "register":
+    case "message-requests":
       return `/${route.at}`;
     case "friends":
       return "/channels/@me/friends";

@@ -134,6 +134,12 @@ class Person:
         other.call("PUT", f"/users/@me/relationships/{self.call('GET', '/users/@me')['id']}", {})
         return other.call("GET", "/users/@me")["id"]
 
+    def direct(self, other: "Person") -> str:
+        """Returns the DM with somebody, who has accepted it."""
+        channel = self.call("POST", "/users/@me/channels", {"recipient_id": other.call("GET", "/users/@me")["id"]})["id"]
+        other.call("PUT", f"/channels/{channel}/recipients/@me")
+        return channel
+
     def set_offline(self, offline: bool) -> None:
         """Takes the network away, and the browser knows it."""
         if offline:

@@ -93,6 +93,8 @@ export interface Channel {
   last_message_id?: Id | null;
   last_pin_timestamp?: string | null;
   recipients?: User[];
+  /** A stranger's DM that the person has not accepted. */
+  is_message_request?: boolean;
   owner_id?: Id;
   icon?: string | null;
   last_seq?: number;
@@ -233,6 +235,9 @@ export interface Embed {
 /** Whether the server made an embed of a link. */
 export const isPreview = ({ type = "" }: Embed): boolean => /^(link|article|image|video|gifv)$/.test(type);
 
+/** The flags of a message that was published to following channels, and of its copy there. */
+export const publishedFlag = 1;
+export const copyFlag = 2;
 export const suppressEmbedsFlag = 4;
 
 /** The flag of a message that notifies nobody. */
@@ -421,6 +426,8 @@ export interface Settings {
   status?: "online" | "idle" | "dnd" | "invisible";
   custom_status?: { text: string | null; emoji_name?: string | null; expires_at?: string | null } | null;
   read_receipts?: boolean;
+  /** Whether a stranger's first DM arrives as a request; on unless false. */
+  message_requests?: boolean;
   /** The order of the guild rail; guilds that are not named come first. */
   guild_folders?: readonly GuildFolder[];
   [key: string]: unknown;

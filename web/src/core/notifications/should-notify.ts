@@ -14,7 +14,7 @@ export function shouldNotify(store: MemoryStore, message: Message): boolean {
   if (!me || !channel || message.author.id === me.id || message.flags & silentFlag) return false;
   if (store.settings.get().status === "dnd") return false;
   if (store.relationships.peek(message.author.id)?.type === RelationshipType.blocked) return false;
-  if (store.isMuted(channel)) return false;
+  if (channel.is_message_request || store.isMuted(channel)) return false;
   const guild = channel.guild_id;
   if (!guild) return true;
   const settings = store.guildSettings.peek(guild);

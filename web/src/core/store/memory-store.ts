@@ -146,7 +146,11 @@ export class MemoryStore extends LiveTables implements Store {
   }
 
   directChannels(): readonly Channel[] {
-    return this.#direct.get();
+    return this.#direct.get().filter((one) => !one.is_message_request);
+  }
+
+  messageRequests(): readonly Channel[] {
+    return this.#direct.get().filter((one) => one.is_message_request);
   }
 
   permissions(place: { channel: Id } | { guild: Id }): bigint {
@@ -246,7 +250,8 @@ export class MemoryStore extends LiveTables implements Store {
 
   #unreadInChannel(id: Id): UnreadState {
     const channel = this.channels.get(id);
-    if (!channel || !(this.permissions({ channel: id }) & Permission.viewChannel)) return unreadState(false, 0);
+    if (!channel || channel.is_message_request || !(this.permissions({ channel: id }) & Permission.viewChannel))
+      return unreadState(false, 0);
     const state = this.readStates.get(id);
     const mentions = state?.mention_count ?? 0;
     return unreadState(mentions > 0 || isAfter(this.heads.get(id)?.last, this.readUpTo(id)), mentions);

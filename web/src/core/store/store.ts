@@ -72,6 +72,8 @@ export interface Store extends LiveTables {
   notificationSettings(channel: Channel): readonly (NotificationSettings | undefined)[];
   /** Direct messages, the last one written in first. */
   directChannels(): readonly Channel[];
+  /** The DMs of strangers that wait to be accepted, the latest first. They are never unread, and not among `directChannels`. */
+  messageRequests(): readonly Channel[];
   /** Returns the person's permissions in a channel, or in a guild outside of its channels. */
   permissions(place: { channel: Id } | { guild: Id }): bigint;
   /** The name and colour that a person has in a guild, or everywhere. */

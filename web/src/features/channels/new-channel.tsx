@@ -11,7 +11,7 @@ import { Field, RadioGroup, Switch } from "../../ui/field";
 import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 
-type Kind = "text" | "voice" | "forum" | "stage";
+type Kind = "text" | "voice" | "forum" | "news" | "stage";
 
 interface NewChannelProps {
   guild: Id;
@@ -77,6 +77,7 @@ export function NewChannel({ guild, parent, kind, onClose }: NewChannelProps) {
             { value: "text", label: t.text, hint: t.textHint },
             { value: "voice", label: t.voiceKind, hint: t.voiceHint },
             { value: "forum", label: t.forum, hint: t.forumHint },
+            { value: "news", label: t.news, hint: t.newsHint },
             { value: "stage", label: t.stage, hint: t.stageHint },
           ]}
         />

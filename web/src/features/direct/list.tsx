@@ -20,12 +20,14 @@ import { GroupAvatar } from "./group-avatar";
 
 const friendsAddress = routePath({ at: "friends" });
 
-/** Friends, and conversations outside of communities: the last one written in first. */
-export function DirectList({ open, isPage }: { open: Id | "friends" | undefined; isPage: boolean }) {
+/** Friends, and conversations outside of communities: the last one written in first. `open`: a channel's id, or a route's name. */
+export function DirectList({ open, isPage }: { open: string; isPage: boolean }) {
   const t = useStrings(directStrings);
   const { make } = useStrings(groupStrings);
   const channels = useValue(() => client.store.directChannels(), []);
   const asked = useValue(() => [...client.store.relationships.values()].filter(({ type }) => type === 3).length, []);
+  const requests = useValue(() => client.store.messageRequests(), []);
+  const showsRequest = open === "message-requests" || requests.some(({ id }) => id === open);
   const menuOf = (id: Id) => contextMenu((at) => showOverlay({ type: "conversation-menu", id, at }));
   return (
     <>
@@ -46,6 +48,13 @@ export function DirectList({ open, isPage }: { open: Id | "friends" | undefined;
           {asked > 0 && <span className="hidden">, {t.asked(asked)}</span>}
           <Badge of={asked} />
         </Link>
+        {(requests.length > 0 || showsRequest) && (
+          <Link to={routePath({ at: "message-requests" })} className="channel" aria-current={showsRequest ? "page" : undefined}>
+            <Icon name="direct" />
+            <span className="name">{t.requests}</span>
+            {requests.length > 0 && <small>{requests.length}</small>}
+          </Link>
+        )}
         {channels.length > 0 ? (
           <ul className="conversations">
             {channels.map((channel) => (

@@ -40,6 +40,7 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
     bitrate: channel.bitrate ?? 64_000,
     user_limit: channel.user_limit ?? 0,
     nsfw: channel.nsfw ?? false,
+    type: channel.type,
     permission_overwrites: channel.permission_overwrites ?? [],
     ...forumValues(channel),
   });
@@ -145,6 +146,14 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
       <div className="options">
         {!isCategory && (
           <Switch label={t.adult} hint={t.adultHint} checked={value.nsfw} onChange={(nsfw) => edit.change({ nsfw })} />
+        )}
+        {isText && (
+          <Switch
+            label={t.announcement}
+            hint={t.announcementHint}
+            checked={value.type === ChannelType.news}
+            onChange={(isOn) => edit.change({ type: isOn ? ChannelType.news : ChannelType.text })}
+          />
         )}
         <Switch
           label={t.private}

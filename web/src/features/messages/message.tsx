@@ -4,6 +4,7 @@ import { isEphemeral } from "../../core/history/ephemeral";
 import { getStrings } from "../../core/i18n/strings";
 import { formatFullDate, formatTime } from "../../core/i18n/times";
 import {
+  copyFlag,
   type Id,
   isByWebhook,
   isUserMessage,
@@ -135,7 +136,7 @@ function UserMessage({ message, id, isContinued, isEdited, editText }: MessageVi
           <div className="who">
             <Author message={message} id={id} />
             {(message.author.bot || isByWebhook(message)) && (
-              <span className="tag">{isByWebhook(message) ? t.webhook : t.bot}</span>
+              <span className="tag">{message.flags & copyFlag ? t.community : isByWebhook(message) ? t.webhook : t.bot}</span>
             )}
             <Time id={id} time={time} />
           </div>

@@ -155,6 +155,12 @@ export function PrivacyPage() {
         />
         <Switch label={t.dms} hint={t.dmsHint} checked={takesMessages} onChange={closeGuilds} />
         <Switch
+          label={t.messageRequests}
+          hint={t.messageRequestsHint}
+          checked={settings.message_requests !== false}
+          onChange={(message_requests) => save({ message_requests })}
+        />
+        <Switch
           label={t.requests}
           hint={t.requestsHint}
           checked={settings.friend_source_flags?.all ?? true}

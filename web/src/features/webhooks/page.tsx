@@ -12,14 +12,16 @@ import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { WebhookForm } from "./form";
-import { type Webhook, webhookAuthor } from "./webhook";
+import { type Follower, type Webhook, webhookAuthor } from "./webhook";
 
 /** A community's webhooks. The list follows WEBHOOKS_UPDATE. */
 export function WebhooksPage({ guild }: { guild: Id }) {
   const t = useStrings(webhookStrings);
   const { data, error } = useQuery(`webhooks/${guild}`, (signal) =>
-    client.api.get<Webhook[]>(`/guilds/${guild}/webhooks`, {}, signal),
+    client.api.get<(Webhook | Follower)[]>(`/guilds/${guild}/webhooks`, {}, signal),
   );
+  const incoming = data?.filter((one): one is Webhook => "token" in one);
+  const followers = data?.filter((one): one is Follower => !("token" in one)) ?? [];
   const edit = (webhook?: Webhook) =>
     openDialog((close) => <WebhookForm guild={guild} webhook={webhook} onClose={close} />);
   return (
@@ -31,15 +33,57 @@ export function WebhooksPage({ guild }: { guild: Id }) {
         </Button>
       </div>
       {error && !data && <p role="alert">{`${t.notLoaded}: ${errorMessage(error)}`}</p>}
-      {data?.length === 0 && <p>{t.none}</p>}
-      {data && data.length > 0 && (
+      {incoming?.length === 0 && <p>{t.none}</p>}
+      {incoming && incoming.length > 0 && (
         <ul className="options">
-          {data.map((webhook) => (
+          {incoming.map((webhook) => (
             <Entry key={webhook.id} webhook={webhook} onEdit={() => edit(webhook)} />
           ))}
         </ul>
       )}
+      {followers.length > 0 && (
+        <section>
+          <h2>{t.followed}</h2>
+          <ul className="options">
+            {followers.map((follower) => (
+              <Followed key={follower.id} follower={follower} />
+            ))}
+          </ul>
+        </section>
+      )}
     </div>
+  );
+}
+
+function Followed({ follower }: { follower: Follower }) {
+  const t = useStrings(webhookStrings);
+  const { id, user, source_guild: guild, source_channel: source } = follower;
+  const name = guild && source ? `${guild.name} #${source.name}` : follower.name;
+  const channel = useValue(() => client.store.channels.get(follower.channel_id)?.name, [follower.channel_id]);
+  const creator = user.global_name || user.username;
+  const unfollow = () =>
+    openDialog((close) => (
+      <ConfirmDialog
+        title={t.unfollowOne(name)}
+        confirmLabel={t.unfollow}
+        danger
+        onClose={close}
+        onConfirm={() => tryOrToast(t.notRemoved, () => client.api.delete(`/webhooks/${id}`))}
+      >
+        <p>{t.unfollowText}</p>
+      </ConfirmDialog>
+    ));
+  return (
+    <li className="option">
+      <Avatar user={webhookAuthor(follower)} />
+      <span dir="auto">
+        <b>{name}</b>
+        <small>
+          #{channel} · {source ? t.madeBy(creator) : t.paused(creator)}
+        </small>
+      </span>
+      <IconButton icon="delete" label={t.unfollowOne(name)} onClick={unfollow} />
+    </li>
   );
 }
 

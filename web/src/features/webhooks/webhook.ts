@@ -10,8 +10,14 @@ export interface Webhook {
   user: User;
 }
 
+/** The webhook by which a channel follows an announcement channel. It has no source while its creator cannot read that. */
+export interface Follower extends Omit<Webhook, "token" | "url"> {
+  source_guild?: { name: string };
+  source_channel?: { name: string };
+}
+
 /** The webhook as the author of its messages. */
-export function webhookAuthor({ id, name, avatar, user }: Webhook): User {
+export function webhookAuthor({ id, name, avatar, user }: Follower): User {
   return { ...user, id, username: name, global_name: null, avatar };
 }
 

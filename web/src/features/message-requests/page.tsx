@@ -1,0 +1,90 @@
+import { useState } from "react";
+import { directStrings } from "strings/direct";
+import { messageRequestStrings } from "strings/messageRequest";
+import { summaryOf } from "../../core/model/summary";
+import type { Channel, Message } from "../../core/model/types";
+import { channelPath } from "../../core/routes";
+import { client } from "../../core/start";
+import { Avatar } from "../../ui/avatar";
+import { Button } from "../../ui/button";
+import { Icon } from "../../ui/icon";
+import { Link } from "../../ui/link";
+import { useQuery } from "../../ui/query";
+import { useStrings } from "../../ui/strings";
+import { useTitle } from "../../ui/title";
+import { tooltip } from "../../ui/tooltip";
+import { useValue } from "../../ui/value";
+import { excerpt } from "../markdown/excerpt";
+import { namesIn } from "../markdown/names";
+import { Answers } from "./answers";
+
+/** Each preview is a request to the server. */
+const pageSize = 20;
+
+/** The DMs of strangers. */
+export function MessageRequests({ back }: { back: string }) {
+  const t = useStrings(messageRequestStrings);
+  const { requests: title, messages } = useStrings(directStrings);
+  const requests = useValue(() => client.store.messageRequests(), []);
+  const [count, setCount] = useState(pageSize);
+  useTitle(title);
+  return (
+    <>
+      <header>
+        <Link className="tool only-phone" to={back} {...tooltip(messages)}>
+          <Icon name="back" />
+        </Link>
+        <Icon name="direct" />
+        <h1>{title}</h1>
+      </header>
+      <div className="requests">
+        {requests.length === 0 ? (
+          <div className="nothing">
+            <b>{t.none}</b>
+            <p>{t.about}</p>
+          </div>
+        ) : (
+          <>
+            <p>{t.about}</p>
+            <ul>
+              {requests.slice(0, count).map((channel) => (
+                <Request key={channel.id} channel={channel} />
+              ))}
+            </ul>
+          </>
+        )}
+        {requests.length > count && (
+          <Button kind="plain" onClick={() => setCount(count + pageSize)}>
+            {t.more}
+          </Button>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** The preview is plain text, so that no picture or link of a stranger shows unasked. */
+function Request({ channel }: { channel: Channel }) {
+  const t = useStrings(messageRequestStrings);
+  const sender = channel.recipients?.[0];
+  const name = useValue(() => client.store.titleOf(channel), [channel]);
+  const seq = useValue(() => client.store.lastSeq(channel.id), [channel.id]);
+  const { data } = useQuery(`request/${channel.id}/${seq}`, (signal) =>
+    client.api.get<Message[]>(`/channels/${channel.id}/messages`, { limit: 1 }, signal),
+  );
+  const last = data?.[0];
+  return (
+    <li>
+      <Link className="person" to={channelPath(channel)}>
+        {sender && <Avatar user={sender} />}
+        <span className="who-name">
+          <b dir="auto">
+            {name} <small>@{sender?.username}</small>
+          </b>
+          <span dir="auto">{last && (excerpt(summaryOf(last), namesIn(undefined)) || t.file)}</span>
+        </span>
+      </Link>
+      <Answers channel={channel} isOpen={false} />
+    </li>
+  );
+}
