@@ -3,7 +3,7 @@ import { announcementReasonsStrings } from "strings/announcementReasons";
 import { addErrorMessages } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
-import { ChannelType, type Id, isUserMessage, type Message, publishedFlag, copyFlag } from "../../core/model/types";
+import { ChannelType, copyFlag, type Id, isUserMessage, type Message, publishedFlag } from "../../core/model/types";
 import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
 import { Button } from "../../ui/button";
@@ -57,7 +57,7 @@ function Published() {
 
 function FollowNotice({ message, guild }: { message: Message; guild: Id | undefined }) {
   const name = useValue(() => client.store.nameOf(message.author.id, guild), [message, guild]);
-  return useStrings(announcementStrings).followed({ name, source: message.content });
+  return <span>{useStrings(announcementStrings).followed({ name, source: message.content })}</span>;
 }
 
 addErrorMessages(announcementReasonsStrings);

@@ -49,7 +49,11 @@ export function DirectList({ open, isPage }: { open: string; isPage: boolean }) 
           <Badge of={asked} />
         </Link>
         {(requests.length > 0 || showsRequest) && (
-          <Link to={routePath({ at: "message-requests" })} className="channel" aria-current={showsRequest ? "page" : undefined}>
+          <Link
+            to={routePath({ at: "message-requests" })}
+            className="channel"
+            aria-current={showsRequest ? "page" : undefined}
+          >
             <Icon name="direct" />
             <span className="name">{t.requests}</span>
             {requests.length > 0 && <small>{requests.length}</small>}

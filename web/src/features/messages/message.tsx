@@ -136,7 +136,9 @@ function UserMessage({ message, id, isContinued, isEdited, editText }: MessageVi
           <div className="who">
             <Author message={message} id={id} />
             {(message.author.bot || isByWebhook(message)) && (
-              <span className="tag">{message.flags & copyFlag ? t.community : isByWebhook(message) ? t.webhook : t.bot}</span>
+              <span className="tag">
+                {message.flags & copyFlag ? t.community : isByWebhook(message) ? t.webhook : t.bot}
+              </span>
             )}
             <Time id={id} time={time} />
           </div>

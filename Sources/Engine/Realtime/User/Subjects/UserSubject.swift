@@ -5,7 +5,9 @@ import FluxStore
 ///
 /// A subject says how it is shown. `UserState` stores, applies and digests all subjects alike.
 package struct UserSubject: Sendable, Equatable {
-    static let all: [UserSubject] = [.guildSettings, .notes, .savedMessages, .dismissedMentions, .reminders, .messageRequests]
+    static let all: [UserSubject] = [
+        .guildSettings, .notes, .savedMessages, .dismissedMentions, .reminders, .messageRequests,
+    ]
 
     let table: PersonalTable
     let part: StableHash.Part
