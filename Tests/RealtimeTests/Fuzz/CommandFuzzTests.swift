@@ -71,6 +71,30 @@ import Testing
                 "recurrence_rule": ["frequency": 1, "by_n_weekday": [["n": 2, "day": 5]]],
             ]
         ),
+        (
+            .newMembers(.updateScreening),
+            [
+                "enabled": true, "description": "d",
+                "form_fields": [
+                    ["field_type": "TERMS", "values": ["r"]],
+                    ["field_type": "MULTIPLE_CHOICE", "label": "l", "choices": ["a"], "required": false],
+                ],
+            ]
+        ),
+        (
+            .newMembers(.updateOnboarding),
+            [
+                "enabled": true, "mode": 1, "default_channel_ids": ["2000"],
+                "prompts": [
+                    ["id": 0, "title": "t", "options": [["title": "o", "role_ids": ["3001"], "emoji_name": "👍"]]]
+                ],
+            ]
+        ),
+        (.newMembers(.answerOnboarding), ["onboarding_responses": []]),
+        (
+            .newMembers(.updateWelcomeScreen),
+            ["enabled": true, "welcome_channels": [["channel_id": "2000", "description": "d", "emoji_id": nil]]]
+        ),
         (.reorderRoles, [["id": "3001", "position": 2], ["id": "3002", "position": 1]]),
         (
             .createInvite(GuildWorld.general, code: "abc"),

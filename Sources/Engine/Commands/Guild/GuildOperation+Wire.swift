@@ -28,6 +28,7 @@ extension GuildOperation: WireCodable {
         case listIntegrations, deleteIntegration
         // Since version 8.
         case scheduledEvent
+        case newMembers
     }
 
     public func encode(to writer: inout WireWriter) {
@@ -99,6 +100,10 @@ extension GuildOperation: WireCodable {
             writer.value(operation)
         case .sticker(let operation):
             writer.value(operation)
+        case .newMembers(let operation, let id):
+            writer.require(NewMemberOperation.since)
+            writer.byte(operation.rawValue)
+            writer.optional(id)
         case .addMember(let id):
             writer.require(WireVersion(rawValue: 7))
             writer.value(id)
@@ -168,6 +173,7 @@ extension GuildOperation: WireCodable {
             self = .scheduledEvent(try Self.numbered(&reader), try reader.optional(), exception: try reader.optional())
         case .integration: self = .integration(try reader.value())
         case .sticker: self = .sticker(try reader.value())
+        case .newMembers: self = .newMembers(try Self.numbered(&reader), request: try reader.optional())
         case .addMember: self = .addMember(try reader.value())
         case .role: self = .role(try reader.value())
         case .roleMemberCounts: self = .roleMemberCounts
@@ -244,6 +250,7 @@ extension GuildOperation: WireCodable {
         case .scheduledEvent: .scheduledEvent
         case .integration: .integration
         case .sticker: .sticker
+        case .newMembers: .newMembers
         case .role: .role
         case .roleMemberCounts: .roleMemberCounts
         case .bulkBan: .bulkBan

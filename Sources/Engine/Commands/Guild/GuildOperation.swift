@@ -106,6 +106,7 @@ public enum GuildOperation: Sendable, Equatable {
     case scheduledEvent(ScheduledEventOperation, Snowflake? = nil, exception: Snowflake? = nil)
     case integration(IntegrationOperation)
     case sticker(StickerOperation)
+    case newMembers(NewMemberOperation, request: Snowflake? = nil)
 }
 
 /// One request to a guild.
@@ -161,6 +162,7 @@ extension GuildOperation: CommandOperation {
         case .scheduledEvent(let operation, _, _): operation.isRead
         case .voice(let operation, _): operation.isRead
         case .sticker(let operation): operation.isRead
+        case .newMembers(let operation, _): operation.isRead
         case .get, .summary, .listChannels, .channel, .member, .listMembers, .searchMembers, .listBans, .getBan,
             .listRoles, .listEmojis, .emoji, .invite, .listInvites, .access, .publish, .preview, .countPrune, .role,
             .roleMemberCounts, .listIntegrations:

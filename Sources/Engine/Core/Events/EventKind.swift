@@ -96,6 +96,9 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case guildScheduledEventDelete = 93
     case guildScheduledEventUserAdd = 94
     case guildScheduledEventUserRemove = 95
+    case guildJoinRequestCreate = 96
+    case guildJoinRequestUpdate = 97
+    case guildJoinRequestDelete = 98
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
     public var name: String {
@@ -208,6 +211,9 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
         case .reminderCreate: "REMINDER_CREATE"
         case .reminderDelete: "REMINDER_DELETE"
         case .scheduledMessageUpdate: "SCHEDULED_MESSAGE_UPDATE"
+        case .guildJoinRequestCreate: "GUILD_JOIN_REQUEST_CREATE"
+        case .guildJoinRequestUpdate: "GUILD_JOIN_REQUEST_UPDATE"
+        case .guildJoinRequestDelete: "GUILD_JOIN_REQUEST_DELETE"
         }
     }
 }

@@ -108,6 +108,21 @@ public struct BodyReader: Sendable {
         isBlank(key) ? .null : name(key, length)
     }
 
+    /// A list of texts, each as `name` reads it.
+    mutating func names(_ key: String, count: ClosedRange<Int>, length: ClosedRange<Int>) -> BodyField<[String]> {
+        let field = list(key, count: count)
+        return field.map { elements in
+            elements.enumerated().map { index, element in
+                let place = String(index)
+                return read(.object(JSONObject([.init(key: place, value: element)])), at: [key]) {
+                    $0.require(place, $0.name(place, length)) ?? ""
+                }
+            }
+        }
+    }
+
+    var hasErrors: Bool { !errors.entries.isEmpty }
+
     /// A text that is shown: white space around it is cut off before it is counted. A whole number is taken as its digits: bots
     /// send counts that way.
     mutating func text(_ key: String, length: ClosedRange<Int>) -> BodyField<String> {

@@ -35,6 +35,9 @@ public struct AuditEntry: Sendable, Equatable {
         case commandPermissionUpdate = 121
         case ruleCreate = 140
         case ruleUpdate, ruleDelete, ruleBlocked, ruleAlerted, ruleTimedOut
+        case promptCreate = 163
+        case promptUpdate, promptDelete
+        case onboardingUpdate = 167
     }
 
     public var id: Snowflake

@@ -4,16 +4,16 @@ import FluxCore
 struct ActingMember {
     let member: Member
     let place: HierarchyPlace
-    /// Never true of an administrator.
-    let isTimedOut: Bool
+    /// Timed out or pending. Never true of an administrator.
+    let isReadOnly: Bool
     /// In the guild as a whole.
     private let base: Permissions
 
-    init(member: Member, place: HierarchyPlace, base: Permissions, isTimedOut: Bool) {
+    init(member: Member, place: HierarchyPlace, base: Permissions, isReadOnly: Bool) {
         self.member = member
         self.place = place
-        self.isTimedOut = isTimedOut && !base.contains(.administrator)
-        self.base = self.isTimedOut ? base.intersection(.whileTimedOut) : base
+        self.isReadOnly = isReadOnly && !base.contains(.administrator)
+        self.base = self.isReadOnly ? base.intersection(.whileTimedOut) : base
     }
 
     var userID: UserID { member.userID }

@@ -10,6 +10,8 @@ enum ChannelTask: WireCodable, Equatable {
     case alert(about: UserID, in: ChannelID?, JSON)
     /// Posts the notice that the channel follows another one.
     case followed(FollowedChannel, by: UserID)
+    /// Posts the message that somebody has joined.
+    case announceJoin(UserID)
 
     func encode(to writer: inout WireWriter) {
         switch self {
@@ -26,6 +28,10 @@ enum ChannelTask: WireCodable, Equatable {
             writer.byte(10)
             writer.value(source)
             writer.value(userID)
+        case .announceJoin(let userID):
+            writer.require(WireVersion(rawValue: 8))
+            writer.byte(3)
+            writer.value(userID)
         }
     }
 
@@ -34,6 +40,7 @@ enum ChannelTask: WireCodable, Equatable {
         case 1: self = .markStarter(try reader.value())
         case 2: self = .alert(about: try reader.value(), in: try reader.optional(), try reader.value())
         case 10: self = .followed(try reader.value(), by: try reader.value())
+        case 3: self = .announceJoin(try reader.value())
         case let number: throw .unknownCase(UInt64(number))
         }
     }
@@ -55,6 +62,9 @@ extension ChannelActor {
                 message.content = source.map { "<#\($0)>" } ?? ""
                 message.embeds = [embed]
             }
+        case .announceJoin(let userID):
+            guard let author = conversation.participant(userID) else { return }
+            try await postNotice(.joined, by: author, idempotencyKey: 0)
         }
     }
 }

@@ -85,6 +85,10 @@ extension GuildPlan {
         for userID in usersConcerned(among: members) {
             entries.append(UserNotice.membership(guildID).entry(id: try mint(), to: userID, at: now))
         }
+        for case .newMembers(let change) in changes {
+            guard let (request, kind, body) = change.event(forModerators: false) else { continue }
+            entries.append(UserNotice.joinRequest(kind, body).entry(id: try mint(), to: request.userID, at: now))
+        }
         if let purge { entries.append(GuildNotice.purge(purge).entry(id: try mint(), to: guildID, at: now)) }
         return entries
     }

@@ -124,7 +124,8 @@ distributed actor GuildActor: KeyedActor {
         defer { turns.leave() }
         if let reply = try await replyToEarlierTry(of: command) { return reply }
         let stored = try await integrations(for: command)
-        let plan = try plan(command, people, stored, await timeZones(in: command))
+        let newMembers = try await storedNewMembers(for: command)
+        let plan = try plan(command, people, stored, newMembers, await timeZones(in: command))
         if plan.changes.contains(where: \.createsStage), services.system.hasOwner(olderThan: .voice) {
             throw APIError.voiceNeedsUpgrade
         }
@@ -193,7 +194,8 @@ distributed actor GuildActor: KeyedActor {
     }
 
     private func plan(
-        _ command: GuildCommand, _ people: [UserID: User], _ stored: StoredIntegrations, _ zones: TimeZones
+        _ command: GuildCommand, _ people: [UserID: User], _ stored: StoredIntegrations, _ newMembers: StoredNewMembers,
+        _ zones: TimeZones
     )
         throws(APIError) -> GuildPlan
     {
@@ -201,12 +203,14 @@ distributed actor GuildActor: KeyedActor {
         var planning = GuildPlanning(now: .now(), users: people) { () throws(APIError) in try identifiers.next() }
         planning.integrations = stored
         planning.zones = zones
+        planning.newMembers = newMembers
         planning.isConnected = home.watchers.isListening
         if case .create = command.operation {
             guard home.state == nil else { throw .missingAccess }
             return try GuildState.found(home.guildID, command, planning)
         }
         guard var plan = try home.state?.plan(command, planning) else { throw .unknownGuild }
+        home.state?.addConsequences(to: &plan, GuildRequest(command, planning))
         let versions = [command.operation.versionOfCluster] + plan.changes.map(\.versionOfCluster)
         if let version = versions.compactMap(\.self).max(), services.system.hasOwner(olderThan: version) {
             throw APIError(status: 503, code: 0, message: "This needs an upgrade of every node of the cluster.")

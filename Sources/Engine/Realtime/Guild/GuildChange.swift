@@ -54,6 +54,7 @@ package enum GuildChange: Sendable, Equatable {
     case ruleChanged(ModerationRule)
     case ruleDeleted(ModerationRule)
     case safetyChanged(GuildSafety)
+    case newMembers(NewMemberChange)
     /// Opened, or changed.
     case stageChanged(StageInstance)
     case stageClosed(StageInstance)
@@ -76,6 +77,7 @@ extension GuildChange {
         case .emojiChanged(let emoji) where !emoji.roles.isEmpty: WireVersion(rawValue: 7)
         case .ruleChanged(let rule) where rule.trigger == .spam || rule.trigger == .preset: WireVersion(rawValue: 7)
         case .channelCreated(let channel) where channel.kind.isForum: .forums
+        case .newMembers: NewMemberOperation.since
         default: nil
         }
     }

@@ -30,6 +30,8 @@ enum GuildLimits {
     /// Spent invites that one new invite clears away.
     static let invitesCleared = 3
     static let bans = 100_000
+    /// Join requests that wait for a review.
+    static let joinRequests = 1_000
     /// Mutes of people who have left.
     static let absentMutes = 10_000
 

@@ -7,6 +7,7 @@ package struct GuildPlanning {
     var users: [UserID: User]
     /// Read only for the operations that need them.
     var integrations = StoredIntegrations()
+    var newMembers = StoredNewMembers()
     /// Those that `GuildState.timeZones(in:)` named, if they exist.
     var zones: TimeZones = [:]
     /// Whether a member has a session, also an invisible one.

@@ -16,7 +16,7 @@ extension GuildState {
         guard let place = members.index(forKey: userID) else { return [] }
         let access = accessClass(members.values[place].access)
         let permissions = access.permissions[index]
-        guard members.values[place].member.isTimedOut(at: now), !access.base.contains(.administrator) else {
+        guard members.values[place].member.isReadOnly(at: now), !access.base.contains(.administrator) else {
             return permissions
         }
         return permissions.intersection(.whileTimedOut)
@@ -32,16 +32,18 @@ extension GuildState {
         return permissions
     }
 
-    /// Whether a time-out is in force for a member. None is for an administrator.
-    mutating func isTimedOut(_ userID: UserID, at now: Timestamp) -> Bool {
-        guard let entry = members[userID], entry.member.isTimedOut(at: now) else { return false }
+    /// Whether a member is timed out or pending. Neither holds for an administrator.
+    mutating func isReadOnly(_ userID: UserID, at now: Timestamp) -> Bool {
+        guard let entry = members[userID], entry.member.isReadOnly(at: now) else { return false }
         return !accessClass(entry.access).base.contains(.administrator)
     }
 
     /// Whether the guild's verification level keeps a member from writing yet: from 2 on an account has to be five minutes old, from
-    /// 3 on a membership ten. Who has a role is trusted, and so are bots. Level 1 asks for an account, which everybody has.
+    /// 3 on a membership ten. Bots are trusted, and so is whoever has a role that they could not choose themselves. Level 1 asks for an
+    /// account, which everybody has.
     func isNewcomer(_ userID: UserID, at now: Timestamp) -> Bool {
-        guard guild.verificationLevel >= 2, let entry = members[userID], !entry.user.isBot, entry.member.roles.isEmpty,
+        guard guild.verificationLevel >= 2, let entry = members[userID], !entry.user.isBot,
+            entry.member.roles.allSatisfy(selfAssignedRoles.contains),
             entry.member.flags & Member.bypassesVerification == 0, userID != guild.ownerID
         else { return false }
         return entry.user.createdAt.adding(seconds: 300) > now

@@ -94,6 +94,7 @@ extension GuildState {
             // Its audit entry is its event.
             safety = changed
             return []
+        case .newMembers(let change): return apply(change, at: now, listens)
         case .stageChanged(let stage): return [apply(stage, isClosed: false)]
         case .stageClosed(let stage): return [apply(stage, isClosed: true)]
         case .scheduledEvent(let change): return apply(change)
@@ -273,7 +274,7 @@ extension GuildState {
         return events
     }
 
-    private func memberEvent(_ kind: EventKind, of userID: UserID) -> GuildEvent {
+    func memberEvent(_ kind: EventKind, of userID: UserID) -> GuildEvent {
         GuildEvent(kind, subject: kind == .guildMemberUpdate ? userID : nil) { writer in
             if let entry = members[userID] { entry.member.write(to: &writer, user: entry.user, withGuildID: true) }
         }

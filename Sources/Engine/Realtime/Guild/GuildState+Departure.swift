@@ -29,19 +29,22 @@ extension GuildState {
 
     /// Returns the changes that admit somebody, with the mute and the running time-out that they left with.
     func arrival(of user: User, roles: [RoleID] = [], at now: Timestamp) -> [GuildChange] {
-        arrival(of: user, as: newMember(user.id, roles: roles, at: now))
+        arrival(of: user, as: newMember(user, roles: roles, at: now))
     }
 
     func arrival(of user: User, as member: Member) -> [GuildChange] {
         [.memberAdded(member, user)] + forgottenMute(of: user.id)
     }
 
-    /// A member with the restrictions that they had when they left.
-    func newMember(_ userID: UserID, roles: [RoleID], at now: Timestamp) -> Member {
-        let kept = absentMutes[userID]
+    /// A member with the restrictions that they had when they left. A person has the guild's onboarding and rules before them.
+    func newMember(_ user: User, roles: [RoleID], at now: Timestamp) -> Member {
+        let (userID, kept) = (user.id, absentMutes[user.id])
         return Member(
-            userID: userID, guildID: guild.id, roles: roles, joinedAt: now, deaf: kept?.deaf ?? false,
-            mute: kept?.mute ?? false, timedOutUntil: absentTimeOuts[userID].flatMap { $0 > now ? $0 : nil })
+            userID: userID, guildID: guild.id, roles: roles, joinedAt: now,
+            flags: newMembers.onboarding.isEnabled && !user.isBot ? Member.startedOnboarding : 0,
+            deaf: kept?.deaf ?? false,
+            mute: kept?.mute ?? false, pending: newMembers.screening.hasRules && !user.isBot,
+            timedOutUntil: absentTimeOuts[userID].flatMap { $0 > now ? $0 : nil })
     }
 
     private func reducedOverwrites(of userIDs: Set<UserID>, keepingDenialsOf kept: Set<UserID>) -> [GuildChange] {

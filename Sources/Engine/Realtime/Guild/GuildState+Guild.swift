@@ -68,8 +68,8 @@ extension GuildState {
         channelID("afk_channel_id", of: [.voice], &reader).apply(to: &changed.afkChannelID)
         channelID("rules_channel_id", of: [.text, .news], &reader).apply(to: &changed.rulesChannelID)
         channelID("public_updates_channel_id", of: [.text, .news], &reader).apply(to: &changed.publicUpdatesChannelID)
-        Self.readFields(of: &changed, &reader)
         if let features = readFeatures(&reader) { changed.features = features }
+        Self.readFields(of: &changed, &reader)
         if let ownerID = reader.snowflake("owner_id").value {
             if let heir = members[ownerID], !heir.user.isBot {
                 changed.ownerID = ownerID
@@ -87,7 +87,8 @@ extension GuildState {
         reader.string("description", length: GuildLimits.description).apply(to: &guild.description)
         reader.imageHash("icon").apply(to: &guild.icon)
         reader.choice("afk_timeout", of: [60, 300, 900, 1800, 3600]).apply(to: &guild.afkTimeout, default: 300)
-        reader.integer("system_channel_flags", in: 0...0xFFFF).apply(to: &guild.systemChannelFlags, default: 0)
+        let flags = reader.integer("system_channel_flags", in: 0...0xFFFF)
+        if flags.isPresent { guild.chooseSystemChannelFlags(flags.value ?? 0) }
         reader.choice("verification_level", of: [0, 1, 2, 3, 4]).apply(to: &guild.verificationLevel, default: 0)
         reader.choice("default_message_notifications", of: [0, 1])
             .apply(to: &guild.defaultMessageNotifications, default: 0)
@@ -128,8 +129,10 @@ extension GuildState {
 
     private func readFeatures(_ reader: inout BodyReader) -> [String]? {
         guard let wanted = reader.list("features", count: 0...64).value else { return nil }
-        var features: [String] = []
-        for (index, value) in wanted.enumerated() {
+        // These follow from other settings, so a list neither sets nor drops them.
+        let derived = NewMemberSettings.featureNames.union([Guild.joinMessagesFeature])
+        var features = guild.features.filter(derived.contains)
+        for (index, value) in wanted.enumerated() where !derived.contains(value.stringValue ?? "") {
             guard let name = value.stringValue, Self.switchableFeatures.contains(name) || guild.features.contains(name)
             else {
                 reader.errors.add(

@@ -51,9 +51,17 @@ extension GuildState {
         }
         try requireOpenToNewcomers(request)
         guard let user = request.planning.users[request.callerID] else { throw .unauthorized }
-        var changes = arrival(of: user, at: request.now) + [.inviteUsed(code: code)]
-        if invite.maxUses > 0, invite.uses + 1 >= invite.maxUses { changes.append(.inviteDeleted(code: code)) }
-        return GuildPlan(changes: changes, reply: .ok { write(invite, to: &$0, request, counts: false) })
+        var use = [GuildChange.inviteUsed(code: code)]
+        if invite.maxUses > 0, invite.uses + 1 >= invite.maxUses { use.append(.inviteDeleted(code: code)) }
+        guard newMembers.screening.needsApproval else {
+            return GuildPlan(
+                changes: arrival(of: user, at: request.now) + use,
+                reply: .ok { write(invite, to: &$0, request, counts: false) })
+        }
+        let shown = JSON.written { write(invite, to: &$0, request, counts: false) }
+        return GuildPlan(
+            changes: try startApplication(request).map { [$0] + use } ?? [],
+            reply: .ok { $0.json(shown.overlaid(with: ["new_member": false, "show_verification_form": true])) })
     }
 
     /// Refuses while invites are paused or the guild is full.
@@ -61,6 +69,10 @@ extension GuildState {
         guard !guild.features.contains("INVITES_DISABLED"), safety.lockdownFrom == nil,
             !guild.incidents.pausesInvites(at: request.now)
         else { throw .invitesPaused }
+        try requireRoomForMember()
+    }
+
+    func requireRoomForMember() throws(APIError) {
         guard members.count < Guild.maximumMembers else {
             throw APIError(status: 400, code: 30031, message: "Maximum number of members reached")
         }

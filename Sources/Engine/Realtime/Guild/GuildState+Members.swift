@@ -27,18 +27,20 @@ extension GuildState {
         return GuildPlan(reply: CommandReply(status: 200, body: writer.bytes))
     }
 
-    /// A bot adds a person. What keeps them from taking an invite holds here too.
+    /// A bot adds a person. What keeps them from taking an invite holds here too, and only a bot that may approve applications skips them.
     func addMember(_ userID: UserID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         guard request.command.caller.isBot else { throw .onlyBots }
         try actor.require(.createInstantInvite)
         if isMember(userID) { return GuildPlan(reply: .nothing) }
+        if newMembers.screening.needsApproval { try actor.require(.kickMembers) }
         guard bans[userID] == nil else { throw .bannedFromGuild }
         try requireOpenToNewcomers(request)
         guard let user = request.planning.users[userID], !user.isBot, !user.isDeleted else { throw .unknownUser }
         var reader = request.reader
-        var member = newMember(userID, roles: readRoles(&reader).value ?? [], at: request.now)
+        var member = newMember(user, roles: readRoles(&reader).value ?? [], at: request.now)
         member.nick = reader.optionalName("nick", GuildLimits.nick).value
-        member.flags = (reader.integer("flags", in: 0...Int(Int32.max)).value ?? 0) & Member.bypassesVerification
+        let bypass = (reader.integer("flags", in: 0...Int(Int32.max)).value ?? 0) & Member.bypassesVerification
+        if bypass != 0 { (member.flags, member.pending) = (member.flags | bypass, false) }
         // Libraries send false for what their caller left out. That needs no permission, and lifts no earlier mute.
         let (mute, deaf) = (reader.bool("mute").value == true, reader.bool("deaf").value == true)
         (member.mute, member.deaf) = (member.mute || mute, member.deaf || deaf)
@@ -48,7 +50,7 @@ extension GuildState {
         for id in member.roles { try checkMayHandOut(id, actor) }
         if mute { try actor.require(.muteMembers) }
         if deaf { try actor.require(.deafenMembers) }
-        if member.flags != 0 { try checkMaySetFlags(actor) }
+        if bypass != 0 { try checkMaySetFlags(actor) }
         return GuildPlan(changes: arrival(of: user, as: member), reply: .created { member.write(to: &$0, user: user) })
     }
 
@@ -77,6 +79,7 @@ extension GuildState {
         reader.bool("deaf").apply(to: &member.deaf, default: false)
         if let flags = reader.integer("flags", in: 0...Int(Int32.max)).value {
             member.flags = member.flags & ~Member.bypassesVerification | flags & Member.bypassesVerification
+            if flags & Member.bypassesVerification != 0 { member.pending = false }
         }
         readRoles(&reader).apply(to: &member.roles, default: [])
         switch reader.timestamp("communication_disabled_until") {
@@ -141,7 +144,7 @@ extension GuildState {
     func updateOwnMember(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         guard let target = members[actor.userID] else { throw .missingAccess }
         // A profile reaches the other members as a message would.
-        if actor.isTimedOut, ["avatar", "banner", "bio"].contains(where: { request.reader.has($0) }) {
+        if actor.isReadOnly, ["avatar", "banner", "bio"].contains(where: { request.reader.has($0) }) {
             throw .missingPermissions
         }
         if request.reader.has("nick") {

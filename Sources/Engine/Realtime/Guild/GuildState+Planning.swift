@@ -38,6 +38,7 @@ extension GuildState {
         case .scheduledEvent(let operation, let id, let exception):
             return try plan(operation, id, exception: exception, request)
         case .integration(let operation): return try plan(operation, request)
+        case .newMembers(let operation, let id): return try plan(operation, id: id, request)
         case .record:
             guard let entry = AuditEntry(json: command.body) else { throw .internalFailure }
             return GuildPlan(changes: [.audited(entry)], reply: .nothing)
@@ -51,7 +52,7 @@ extension GuildState {
         let actor = try actor(of: request)
         switch command.operation {
         case .create, .invite, .preview, .acceptInvite, .record, .publish, .thread, .integration: throw .missingAccess
-        case .scheduledEvent: throw .missingAccess
+        case .scheduledEvent, .newMembers: throw .missingAccess
         case .safety(let operation, let rule): return try plan(operation, rule: rule, request, actor)
         case .voice(let operation, let id): return try plan(operation, id, request)
         case .access(let scope): return try showAccess(scope, request, actor)
@@ -125,6 +126,6 @@ extension GuildState {
         guard let entry = members[request.callerID] else { throw .missingAccess }
         return ActingMember(
             member: entry.member, place: place(of: entry.member), base: permissions(of: request.callerID),
-            isTimedOut: entry.member.isTimedOut(at: request.now))
+            isReadOnly: entry.member.isReadOnly(at: request.now))
     }
 }

@@ -49,7 +49,7 @@ extension GuildState {
     /// Whether a member may use guild-wide permissions now. A time-out takes their events, as it takes their routes.
     private mutating func holds(_ needed: Permissions, _ userID: UserID, at now: Timestamp) -> Bool {
         guard permissions(of: userID).isSuperset(of: needed) else { return false }
-        return !isTimedOut(userID, at: now) || Permissions.whileTimedOut.isSuperset(of: needed)
+        return !isReadOnly(userID, at: now) || Permissions.whileTimedOut.isSuperset(of: needed)
     }
 
     mutating func auditEvent(_ entry: AuditEntry, at now: Timestamp) -> GuildEvent {

@@ -62,6 +62,7 @@ extension GuildState {
         case .ruleChanged(let rule): [.putRule(rule)]
         case .ruleDeleted(let rule): [.deleteRule(rule)]
         case .safetyChanged(let safety): [.putSafety(safety, of: guild.id)]
+        case .newMembers(let change): [change.statement(in: guild.id)]
         case .stageChanged(let stage): [.putStage(stage)]
         case .stageClosed(let stage): [.deleteStage(stage)]
         case .scheduledEvent(let change): [change.statement(in: guild.id)]

@@ -35,6 +35,9 @@ package struct GuildState {
     /// The moderation rules, oldest first.
     var filters: [RuleFilter] = []
     var safety = GuildSafety()
+    private(set) var newMembers = NewMemberSettings()
+    /// The roles that answers to onboarding give.
+    private(set) var selfAssignedRoles: Set<RoleID> = []
     var stages: [ChannelID: StageInstance] = [:]
     var scheduledEvents = ScheduledEventTable()
     /// The voice states that were announced. The guild's `VoiceCoordinator` decides them.
@@ -91,6 +94,7 @@ package struct GuildState {
         for thread in loaded.threads { threads.insert(forum(of: thread).map(thread.keepingTags) ?? thread) }
         filters = loaded.rules.map(RuleFilter.init)
         safety = loaded.safety
+        setNewMembers(loaded.newMembers)
         for stage in loaded.stages { stages[stage.channelID] = stage }
         for event in loaded.scheduledEvents { scheduledEvents.insert(event) }
         for state in loaded.voiceStates.compactMap(VoiceState.init(stored:))
@@ -147,6 +151,11 @@ extension GuildState {
         self.guild = guild
         bodies.forgetGuild()
         memberOrder?.haveRolesChanged = true
+    }
+
+    mutating func setNewMembers(_ settings: NewMemberSettings) {
+        newMembers = settings
+        selfAssignedRoles = settings.onboarding.isEnabled ? settings.onboarding.roleIDs : []
     }
 
     mutating func markDeleted() { isDeleted = true }

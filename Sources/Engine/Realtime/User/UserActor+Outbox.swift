@@ -22,6 +22,9 @@ extension UserActor: OutboxReader {
             switch UserNotice(entry) {
             case .membership(let guildID)?: memberships.append((entry.id, guildID))
             case .conversation(let channelID)?: try await take(entry.id, group: channelID)
+            case .joinRequest(let kind, let body)?:
+                try await commit([.takeFromOutbox(entry.id)])
+                emit(kind, body: body.encoded())
             case .peer?, nil: try await take(entry)
             }
         }

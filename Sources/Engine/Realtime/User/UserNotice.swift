@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 import FluxStore
 
@@ -11,6 +12,8 @@ enum UserNotice: WireCodable, Equatable {
     case membership(GuildID)
     /// A group DM that the user is or was in has begun or changed. Its own row says how it stands.
     case conversation(ChannelID)
+    /// An event about the user's application to a guild, whose stream they do not get.
+    case joinRequest(EventKind, JSON)
 
     /// Reads the payload of an outbox entry; nil for one that is none of ours.
     init?(_ entry: OutboxEntry) {
@@ -35,6 +38,10 @@ enum UserNotice: WireCodable, Equatable {
         case .conversation(let channelID):
             writer.byte(3)
             writer.value(channelID)
+        case .joinRequest(let kind, let body):
+            writer.byte(4)
+            writer.byte(kind.rawValue)
+            writer.value(body)
         }
     }
 
@@ -44,6 +51,7 @@ enum UserNotice: WireCodable, Equatable {
         case 1: self = .peer(try reader.value())
         case 2: self = .membership(try reader.value())
         case 3: self = .conversation(try reader.value())
+        case 4: self = .joinRequest(try reader.eventKind(), try reader.value())
         default: throw .unknownCase(UInt64(number))
         }
     }

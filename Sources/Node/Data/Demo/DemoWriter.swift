@@ -128,6 +128,8 @@ struct DemoWriter {
         for event in DemoEvent.all where event.guild == guild.name {
             statements += try await event.statements(id: identifiers.next(at: now), scribe, images: images, at: now)
         }
+        statements += try DemoNewMembers(channels: scribe.channels, people: people, now: now)
+            .statements(for: row, invite: guild.invite, &identifiers)
         if let door = row.systemChannelID {
             statements.append(
                 .insertInvite(

@@ -101,6 +101,7 @@ final class GuildExport {
             events.append(event.stored.overlaid(with: ["image": try await media.image(event.image)]))
         }
         layout["guild_scheduled_events"] = .array(events)
+        layout = layout.merging(loaded.newMembers.json.objectValue ?? JSONObject())
         layout["people"] = .array(people)
         let file = try media.create(ExportFormat.layoutFile)
         try file.write(contentsOf: JSON.object(layout).encoded())

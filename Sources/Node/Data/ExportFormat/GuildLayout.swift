@@ -11,6 +11,7 @@ struct GuildLayout {
     var guild: Guild
     var roles: [RoleID: Role]
     var channels: [ChannelID: Channel] = [:]
+    private(set) var newMembers = NewMemberSettings()
     /// The channels that are private because no layout file has told their permissions.
     private(set) var unknownPermissions: Set<ChannelID> = []
     /// The parents of threads of which the export tells only the name.
@@ -123,6 +124,12 @@ extension GuildLayout {
         var reader = BodyReader(file)
         _ = reader.require("version", reader.choice("version", of: [ExportFormat.layoutVersion]))
         readSettings(&reader)
+        newMembers = NewMemberSettings(&reader)
+        if !newMembers.screening.fields.isEmpty, newMembers.screening.version == nil {
+            newMembers.screening.version = guild.id.timestamp
+        }
+        let announcesJoins = file.elements("features").contains(.string(Guild.joinMessagesFeature))
+        guild.features = newMembers.features(replacing: announcesJoins ? [Guild.joinMessagesFeature] : [])
         let listed = reader.parts("roles", count: 0...Self.limits.roles, role).value ?? []
         for case let role? in listed { roles[role.id] = role }
         let places =

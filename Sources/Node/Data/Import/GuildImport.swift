@@ -154,6 +154,9 @@ final class GuildImport {
             .insertGuild(bare), .updateGuild(guild),
             .insertMember(Member(userID: owner.id, guildID: guildID, roles: [], joinedAt: .now())),
         ]
+        if survey.layout.newMembers != NewMemberSettings() {
+            rows.append(.putNewMemberSettings(survey.layout.newMembers, of: guildID))
+        }
         for var role in survey.layout.roles.values {
             role.icon = try await media.image(.init(role.icon, in: survey.layoutFile), of: role.name)
             rows.append(.insertRole(role))

@@ -231,6 +231,17 @@ class Names:
             "trigger_metadata": {"keyword_filter": ["lottery"]}})
 
     @per()
+    def request(self):
+        return self.scene.apply(self.scene.person())
+
+    @per()
+    def option(self):
+        """Of onboarding. The welcome screen is turned on with it."""
+        self.boss.patch(f"{self.scene.path}/welcome-screen", {"enabled": True, "description": self.scene.secret(GUILD, VIEW)})
+        asked = {"title": self.scene.secret(GUILD, VIEW), "options": [{"title": "Yes"}]}
+        return self.boss.put(f"{self.scene.path}/onboarding", {"enabled": True, "prompts": [asked]})["prompts"][0]["options"][0]["id"]
+
+    @per()
     def banned(self):
         stranger = self.scene.person()
         self.boss.put(f"/guilds/{self.guild}/bans/{stranger.id}", {}, headers={"X-Audit-Log-Reason": self.staff_secret})
@@ -337,6 +348,14 @@ class Scene:
     def person(self):
         return Client(next(self.nodes).url).register()
 
+    def apply(self, stranger):
+        """Leaves a join request in the queue. The form is turned off again, so that others can still join."""
+        self.owner.patch(f"{self.path}/member-verification", {"enabled": True, "form_fields": [{"field_type": "PARAGRAPH", "label": "Why?"}]})
+        self.owner.invite(stranger, self.channels[TEXT])
+        made = stranger.put(f"{self.path}/requests/@me", {"form_fields": [{"response": self.secret(GUILD, STAFF)}]})
+        self.owner.patch(f"{self.path}/member-verification", {"enabled": False})
+        return made["id"]
+
     def secret(self, place, need):
         """A word that nobody may see who has lost this in this place."""
         return self.secrets[place, frozenset(need)]
@@ -402,6 +421,8 @@ class Scene:
         """Those that no entry causes, or not where a member has lost access."""
         self.user.session.send(3, {"status": "idle", "activities": [], "since": None, "afk": False})
         self.user.refusal("POST", f"/channels/{self.channels[TEXT]}/messages", {"content": "lottery"})
+        self.apply(applicant := self.person())
+        applicant.delete(f"{self.path}/requests/@me")
         for permissions in STAFF_PERMISSIONS - MANAGE_THREADS, STAFF_PERMISSIONS:
             self.owner.patch(f"{self.path}/roles/{self.staff}", {"permissions": str(permissions)})
         for member in self.members_of(DM):

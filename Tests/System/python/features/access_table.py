@@ -254,6 +254,13 @@ ENTRIES = [
         entry(f"POST {G}/auto-moderation/rules", STAFF, RULE),
         entry(f"PATCH {G}/auto-moderation/rules/{{rule}}", STAFF, {"enabled": False}),
         entry(f"DELETE {G}/auto-moderation/rules/{{rule}}", STAFF),
+        *(entry(f"GET {G}/{path}", VIEW) for path in ("member-verification", "onboarding", "welcome-screen", "new-member-welcome")),
+        entry(f"PATCH {G}/member-verification", STAFF, {"description": "{secret}"}),
+        entry(f"PUT {G}/onboarding", STAFF, {"mode": 1}),
+        entry(f"PUT {G}/onboarding-responses", WRITE, {"onboarding_responses": ["{option}"]}),
+        entry(f"PATCH {G}/welcome-screen", STAFF, {"description": "New"}),
+        entry(f"GET {G}/requests", STAFF),
+        entry(f"PATCH {G}/requests/{{request}}", STAFF, {"action": "REJECTED"}),
         entry(f"PATCH {G}/safety", STAFF, {"new_member_mentions": 5}),
         entry(f"PUT {G}/lockdown", STAFF, {"joined_within_minutes": 0}),
         entry(f"DELETE {G}/lockdown", STAFF),
@@ -307,6 +314,7 @@ EVENTS = [
         STAGE_INSTANCE_DELETE CHANNEL_INFO WATCH_ACK CHANNEL_UNREAD MENTIONS_UPDATE MEMBER_LIST_UPDATE"""),
     ([GUILD, VOICE], VIEW, """GUILD_SCHEDULED_EVENT_CREATE GUILD_SCHEDULED_EVENT_UPDATE GUILD_SCHEDULED_EVENT_DELETE
         GUILD_SCHEDULED_EVENT_USER_ADD GUILD_SCHEDULED_EVENT_USER_REMOVE"""),
+    ([GUILD], STAFF, "GUILD_JOIN_REQUEST_CREATE GUILD_JOIN_REQUEST_UPDATE GUILD_JOIN_REQUEST_DELETE"),
     ([GUILD, *CHANNELS], {"block"}, "READ_RECEIPT"),
     ([GUILD, *CHANNELS], STAFF, "INVITE_CREATE INVITE_DELETE"),
 ]
@@ -341,6 +349,8 @@ EXEMPT = {
         /applications/{application}/commands /applications/{application}/commands/{command} /oauth2/applications/@me
         /applications/{application}/emojis /applications/{application}/emojis/{emoji}
         /applications/{application}/secret /oauth2/@me /oauth2/token /oauth2/token/revoke APPLICATION_COMMAND_PERMISSIONS_UPDATE""",
+    "It is for those who are not full members yet; test_new_members.py tries it as a stranger, and after a kick and a ban.":
+        "/guilds/{guild}/requests/@me /users/@me/join-request-guilds",
     "It is the same for everybody.": "/gateway /gateway/bot /gifs/provider /gifs/search /openapi.json /users/{user} ANNOUNCEMENT_UPDATE",
     "Its token or code is the permission, and no member owns that.": """
         GET:/invites/{code} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/github /webhooks/{webhook}/{token}/slack

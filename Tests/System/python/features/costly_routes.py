@@ -23,6 +23,9 @@ COMMAND = {"name": "ping", "description": "Ping", "name_localizations": {"de": "
            "options": [{"type": 3, "name": "text", "description": "Text", "choices": [{"name": "One", "value": "1"}]}]}
 RULE = {"name": "Rule", "event_type": 1, "trigger_type": 1, "actions": [{"type": 1}], "trigger_metadata": {"keyword_filter": ["word"]}}
 POLL = {"question": {"text": "Well?"}, "answers": [{"poll_media": {"text": "Yes"}}]}
+SCREENING = {"enabled": True, "form_fields": [{"field_type": "TERMS", "values": ["Be kind."]}, {"field_type": "PARAGRAPH", "label": "Why?"},
+                                              {"field_type": "MULTIPLE_CHOICE", "label": "Which?", "choices": ["One"]}]}
+APPLICATION = {"form_fields": [{"field_type": "TERMS", "response": True}, {"response": "Because"}, {"response": 0}]}
 WRONG_PASSWORD = {"password": "not the password"}
 MESSAGES = "/channels/{channel}/messages"
 EVENTS = "/guilds/{guild}/scheduled-events"
@@ -131,6 +134,25 @@ class World:
     def direct(self):
         return self.owner.post("/users/@me/channels", {"recipient_id": self.friend})["id"]
 
+    applicant = functools.cached_property(person)
+
+    @functools.cached_property
+    def screened(self):
+        """Another guild, which takes applications."""
+        guild = self.owner.post("/guilds", {"name": "Screened"})
+        self.owner.patch(f"/guilds/{guild['id']}/member-verification", SCREENING)
+        return guild
+
+    def invited(self):
+        """The id of that guild, to which `applicant` has yet to send the form."""
+        self.applicant.request("DELETE", f"/guilds/{self.screened['id']}/requests/@me")
+        self.owner.invite(self.applicant, self.screened["system_channel_id"])
+        return self.screened["id"]
+
+    @property
+    def request(self):
+        return self.applicant.put(f"/guilds/{self.invited()}/requests/@me", APPLICATION)["id"]
+
     def call(self):
         """A DM in whose call the owner is."""
         if self.caller not in Gateway.opened:
@@ -208,6 +230,16 @@ def new_event(w):
     for id in {one["id"] for one in w.owner.get(w.fill(EVENTS))} - {w.event}:
         w.owner.delete(w.fill(f"{EVENTS}/{id}"))
     return {**EVENT, "image": w.image}
+
+
+def onboarding(w):
+    option = {"title": "One", "emoji_name": "👍", "role_ids": [w.role], "channel_ids": [w.channel]}
+    return {"enabled": True, "default_channel_ids": [w.channel], "prompts": [{"title": "Which?", "options": [option]}]}
+
+
+def onboarding_responses(w):
+    asked = w.owner.put(f"/guilds/{w.guild}/onboarding", onboarding(w))
+    return {"onboarding_responses": [asked["prompts"][0]["options"][0]["id"]]}
 
 
 def github(w):
@@ -308,6 +340,14 @@ BODIES = {
     "PATCH /guilds/{guild}/safety": lambda w: {"new_member_minutes": 0},
     "PUT /guilds/{guild}/lockdown": lambda w: {"joined_within_minutes": 0},
     "POST /channels/{channel}/messages/{message}/reports": lambda w: Valid({"category": "spam"}, path={"message": w.spam}),
+    "PATCH /guilds/{guild}/member-verification": lambda w: {**SCREENING, "enabled": False},
+    "PUT /guilds/{guild}/requests/@me": lambda w: Valid(APPLICATION, by="applicant", path={"guild": w.invited()}),
+    "PATCH /guilds/{guild}/requests/{request}":
+        lambda w: Valid({"action": "REJECTED", "rejection_reason": "No"}, path={"guild": w.screened["id"], "request": w.request}),
+    "PUT /guilds/{guild}/onboarding": onboarding,
+    "PUT /guilds/{guild}/onboarding-responses": onboarding_responses,
+    "PATCH /guilds/{guild}/welcome-screen":
+        lambda w: {"description": "Hello", "welcome_channels": [{"channel_id": w.channel, "description": "Begin", "emoji_name": "👍"}]},
     "POST /users/{user}/reports": lambda w: {"category": "spam"},
     "PATCH /guilds/{guild}/reports/{report}": lambda w: {"note": "Seen"},
     "POST /channels/{channel}/threads": lambda w: Valid({"name": "Post", "applied_tags": [], "message": MESSAGE}, path={"channel": w.forum}),
@@ -372,6 +412,8 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /guilds/{guild}/scheduled-events/{event}/calendar.ics /calendars/{feed}/events.ics
         /guilds/{guild}/templates /guilds/{guild}/threads/active /channels/{channel}/threads/active
         /channels/{channel}/threads/search /channels/{channel}/threads/similar
+        /guilds/{guild}/member-verification /guilds/{guild}/requests /users/@me/join-request-guilds /guilds/{guild}/onboarding
+        /guilds/{guild}/welcome-screen /guilds/{guild}/new-member-welcome
         /guilds/{guild}/vanity-url /guilds/{guild}/voice-states/{user}
         /guilds/{guild}/webhooks /invites/{code} /oauth2/applications/@me /oauth2/authorize /openapi.json /soundboard-default-sounds
         /oauth2/@me /oauth2/tokens
@@ -398,6 +440,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /channels/{channel}/permissions/{overwrite} /channels/{channel}/pins/{message} /channels/{channel}/recipients/{user}
         /channels/{channel}/thread-members/{user} /guilds/{guild} /guilds/{guild}/auto-moderation/rules/{rule} /guilds/{guild}/bans/{user}
         /guilds/{guild}/emojis/{emoji} /guilds/{guild}/imported-authors/{author}/claims/{user} /guilds/{guild}/lockdown
+        /guilds/{guild}/requests/@me
         /guilds/{guild}/stickers/{sticker} /guilds/{guild}/integrations/{integration} /applications/{application}/emojis/{emoji}
         /guilds/{guild}/scheduled-events/{event} /guilds/{guild}/scheduled-events/{event}/users/@me /users/@me/calendar
         /guilds/{guild}/scheduled-events/{event}/exceptions/{exception}

@@ -271,6 +271,28 @@ def test_a_file_with_an_odd_name_and_an_embed_come_back_as_sent(channel):
     assert call(read.attachments[0].read) == blob
 
 
+def test_onboarding_and_the_welcome_screen(bot, channel):
+    guild = channel.guild
+    role = call(guild.create_role, name="Tea")
+    option = discord.OnboardingPromptOption(title="Tea", emoji="🍵", roles=[role], channels=[channel])
+    prompts = [discord.OnboardingPrompt(type=discord.OnboardingPromptType.multiple_choice, title=title, options=[option, discord.OnboardingPromptOption(title="No")])
+               for title in ("Drink?", "More?")]
+    call(guild.edit_onboarding, prompts=prompts, default_channels=[channel], enabled=True, mode=discord.OnboardingMode.advanced)
+    read = call(guild.onboarding)
+    first = read.prompts[0].options[0]
+    assert (read.enabled, read.default_channels, str(first.emoji), first.role_ids) == (True, [channel], "🍵", {role.id})
+    assert call(guild.edit_onboarding, prompts=read.prompts[::-1], enabled=False).prompts[1].options[0].id == first.id
+
+    async def logged():
+        return [entry.after.title async for entry in guild.audit_logs(action=discord.AuditLogAction.onboarding_prompt_create)]
+
+    assert call(logged) == ["More?", "Drink?"]
+    call(guild.edit_welcome_screen, description="Hello", enabled=True,
+         welcome_channels=[discord.WelcomeChannel(channel=channel, description="Begin", emoji="👋")])
+    screen = call(guild.welcome_screen)
+    assert (screen.description, screen.welcome_channels[0].channel, str(screen.welcome_channels[0].emoji)) == ("Hello", channel, "👋")
+
+
 def test_a_wrong_token_is_a_login_failure(world):
     stranger = discord.Client(intents=discord.Intents.none())
     with pytest.raises(discord.LoginFailure):

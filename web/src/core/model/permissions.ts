@@ -67,19 +67,20 @@ const needSending = Permission.sendSpoken | Permission.attachFiles | Permission.
 /** Returns a member's guild-wide permissions. `roleOf` finds the guild's roles; `@everyone` has the guild's id. */
 export function guildPermissions(
   guild: Pick<Guild, "id" | "owner_id">,
-  member: Pick<Member, "roles"> & { user: { id: Id } },
+  member: Pick<Member, "roles" | "pending"> & { user: { id: Id } },
   roleOf: (id: Id) => Pick<Role, "permissions"> | undefined,
 ): bigint {
   if (guild.owner_id === member.user.id) return allPermissions;
   const base = [guild.id, ...member.roles].reduce((all, id) => all | BigInt(roleOf(id)?.permissions ?? "0"), 0n);
-  return base & Permission.administrator ? allPermissions : base;
+  if (base & Permission.administrator) return allPermissions;
+  return member.pending ? base & whileTimedOut : base;
 }
 
 /** Returns the permissions that remain in a channel with these overwrites, or in a thread of that channel. */
 export function channelPermissions(
   base: bigint,
   guild: Id,
-  member: Pick<Member, "roles" | "communication_disabled_until"> & { user: { id: Id } },
+  member: Pick<Member, "roles" | "pending" | "communication_disabled_until"> & { user: { id: Id } },
   overwrites: readonly Overwrite[],
   now: number,
   thread?: { locked: boolean },
@@ -101,7 +102,7 @@ export function channelPermissions(
     left = maySend ? left | Permission.sendMessages : left & ~Permission.sendMessages;
   }
   if (!(left & Permission.sendMessages)) left &= ~needSending;
-  return isTimedOut(member, now) ? left & whileTimedOut : left;
+  return member.pending || isTimedOut(member, now) ? left & whileTimedOut : left;
 }
 
 export function isTimedOut(member: Pick<Member, "communication_disabled_until">, now: number): boolean {

@@ -29,6 +29,9 @@ export interface Member {
   avatar?: string | null;
   joined_at: string;
   communication_disabled_until?: string | null;
+  /** Has yet to accept the rules. */
+  pending?: boolean;
+  flags?: number;
 }
 
 export interface Role {
@@ -175,6 +178,7 @@ export interface Guild {
   description: string | null;
   owner_id: Id;
   system_channel_id: Id | null;
+  system_channel_flags?: number;
   features: string[];
   emojis: GuildEmoji[];
   /** When the pauses of invites and direct messages end. */
@@ -372,7 +376,7 @@ export interface Receipt {
 
 export interface Invite {
   code: string;
-  guild: { id: Id; name: string; icon: string | null; description: string | null };
+  guild: { id: Id; name: string; icon: string | null; description: string | null; features?: string[] };
   channel: { id: Id; name: string };
   inviter?: User;
   expires_at: string | null;
@@ -398,6 +402,10 @@ export interface GuildSettings extends NotificationSettings {
   guild_id: Id | null;
   suppress_everyone?: boolean;
   suppress_roles?: boolean;
+  /** Left out of the sidebar while the guild has onboarding. */
+  hidden_channel_ids?: Id[];
+  /** The `joined_at` of the membership whose welcome screen the person has seen. */
+  welcomed_for?: string;
   channel_overrides?: (NotificationSettings & { channel_id: Id })[];
 }
 

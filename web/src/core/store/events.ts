@@ -418,10 +418,12 @@ function putRole(store: MemoryStore, d: { guild_id: Id; role: Role }): void {
 
 function putMember(store: MemoryStore, guild: Id, member: Member): void {
   putUser(store, member.user);
-  const { user, roles, nick, avatar, joined_at, communication_disabled_until } = member;
+  const { user, roles, nick, avatar, joined_at, communication_disabled_until, pending, flags } = member;
   const known = store.members(guild).peek(user.id);
   const next: Member = { user, roles, nick, joined_at };
   if (avatar) next.avatar = avatar;
+  if (pending) next.pending = pending;
+  if (flags) next.flags = flags;
   if (communication_disabled_until) next.communication_disabled_until = communication_disabled_until;
   if (known && JSON.stringify(known) === JSON.stringify(next)) return;
   store.members(guild).put(user.id, next);

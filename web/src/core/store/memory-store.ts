@@ -212,6 +212,11 @@ export class MemoryStore extends LiveTables implements Store {
     return [...this.notificationSettings(channel), this.guildSettings.get(channel.guild_id ?? "")].some(isMuteActive);
   }
 
+  isHidden({ id, guild_id: guild = "" }: Channel): boolean {
+    const isListed = this.guildSettings.get(guild)?.hidden_channel_ids?.includes(id);
+    return Boolean(isListed && this.guilds.get(guild)?.features.includes("GUILD_ONBOARDING"));
+  }
+
   /** Recomputes permissions in case a timeout has ended. */
   expireTimeouts(now: number): void {
     const ends = [...this.guilds.entries()].map(([id]) =>
@@ -242,7 +247,7 @@ export class MemoryStore extends LiveTables implements Store {
     const channels = guild ? this.channelsOf(guild) : this.directChannels();
     for (const channel of channels.flatMap((one) => [one, ...this.followedThreads(one.id)])) {
       const state = this.#unreadInChannel(channel.id);
-      unread ||= state.unread && !this.isMuted(channel);
+      unread ||= state.unread && !this.isMuted(channel) && !this.isHidden(channel);
       mentions += state.mentions;
     }
     return unreadState(unread, mentions);

@@ -70,6 +70,8 @@ export interface Store extends LiveTables {
   followedThreads(channel: Id): readonly Channel[];
   /** The settings of a channel, its parent and its parent's category, in that order. */
   notificationSettings(channel: Channel): readonly (NotificationSettings | undefined)[];
+  /** Whether the person has left a channel out of their sidebar. */
+  isHidden(channel: Channel): boolean;
   /** Direct messages, the last one written in first. */
   directChannels(): readonly Channel[];
   /** The DMs of strangers that wait to be accepted, the latest first. They are never unread, and not among `directChannels`. */

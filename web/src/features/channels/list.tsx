@@ -41,7 +41,8 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
         reorderChannels(guild, movesForStep(list, id, by)),
       ),
   });
-  const groups = groupByCategory(list);
+  const hidden = useValue(() => list.filter((channel) => isLeftOut(channel, open)), [list, open]);
+  const groups = groupByCategory(list, hidden);
 
   return (
     <nav className="channels" aria-label={t.channels}>
@@ -172,13 +173,24 @@ interface Group {
   channels: Channel[];
 }
 
-function groupByCategory(list: readonly Channel[]): Group[] {
+/** A hidden channel still shows while it or one of its threads is open or has a mention. */
+function isLeftOut(channel: Channel, open: Id | undefined): boolean {
+  const { store } = client;
+  const calls = ({ id }: Channel) => id === open || store.unread({ channel: id }).mentions > 0;
+  return store.isHidden(channel) && ![channel, ...store.threadsOf(channel.id)].some(calls);
+}
+
+/** A category goes with the last of its channels that is hidden. */
+function groupByCategory(list: readonly Channel[], hidden: readonly Channel[]): Group[] {
   const groups: Group[] = [{ category: undefined, channels: [] }];
   for (const channel of list) {
     if (channel.type === ChannelType.category) groups.push({ category: channel, channels: [] });
-    else groups.at(-1)?.channels.push(channel);
+    else if (!hidden.includes(channel)) groups.at(-1)?.channels.push(channel);
   }
-  return groups.filter(({ category, channels }) => category || channels.length > 0);
+  return groups.filter(
+    ({ category, channels }) =>
+      channels.length > 0 || (category && !hidden.some((one) => one.parent_id === category.id)),
+  );
 }
 
 function isCategory(list: readonly Channel[], id: Id): boolean {

@@ -53,7 +53,11 @@ export const Composer = memo(function Composer(props: ComposerProps) {
 
 function ReadOnlyNotice({ channel, why }: { channel: Id; why: string }) {
   useGlobalInput(channel, { onFiles: () => toast(why) });
-  return <p className="barred">{why}</p>;
+  return (
+    <Slot name="read-only" props={{ channel, guild: client.store.channels.peek(channel)?.guild_id }}>
+      <p className="barred">{why}</p>
+    </Slot>
+  );
 }
 
 function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps) {

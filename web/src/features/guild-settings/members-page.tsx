@@ -106,6 +106,7 @@ function Row({ guild, member, tools }: { guild: Id; member: Member; tools: React
   const notes = [
     `@${user.username}`,
     isTimedOut(member, serverNow()) && t.timedOut,
+    member.pending && t.pending,
     roles,
     t.joined(formatLongDate(Date.parse(member.joined_at))),
   ];

@@ -3,7 +3,7 @@ import { guildSettingsStrings } from "strings/guildSettings";
 import { ChannelType, type Guild } from "../../core/model/types";
 import { client } from "../../core/start";
 import { GuildIcon } from "../../ui/avatar";
-import { Field, Select, TextField } from "../../ui/field";
+import { Field, Select, Switch, TextField } from "../../ui/field";
 import { UnsavedBar, useFormEdits } from "../../ui/form-edits";
 import { PictureField } from "../../ui/picture-field";
 import { useStrings } from "../../ui/strings";
@@ -24,6 +24,7 @@ export function OverviewPage({ guild }: { guild: Guild }) {
     icon: guild.icon,
     banner: guild.banner,
     system_channel_id: guild.system_channel_id ?? "",
+    announcesJoins: guild.features.includes("JOIN_NOTIFICATIONS_ENABLED"),
   });
   const { value } = edit;
   const submit = async () => {
@@ -32,9 +33,12 @@ export function OverviewPage({ guild }: { guild: Guild }) {
       return false;
     }
     setError(undefined);
-    const { changes } = edit;
+    const { announcesJoins, ...changes } = edit.changes;
+    // The lowest bit suppresses the messages.
+    const system_channel_flags = ((guild.system_channel_flags ?? 0) & ~1) | (announcesJoins ? 0 : 1);
     const body = {
       ...changes,
+      ...(announcesJoins !== undefined && { system_channel_flags }),
       ...("description" in changes && { description: changes.description?.trim() || null }),
       ...("system_channel_id" in changes && { system_channel_id: changes.system_channel_id || null }),
     };
@@ -100,6 +104,14 @@ export function OverviewPage({ guild }: { guild: Guild }) {
           ...channels.map(({ id, name }) => ({ value: id, label: `#${name}` })),
         ]}
       />
+      <div className="options">
+        <Switch
+          label={t.announceJoins}
+          checked={value.announcesJoins}
+          disabled={!value.system_channel_id}
+          onChange={(announcesJoins) => edit.change({ announcesJoins })}
+        />
+      </div>
       <UnsavedBar edit={edit} onSave={submit} />
     </div>
   );

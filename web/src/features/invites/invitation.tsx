@@ -2,6 +2,7 @@ import { useEffect, useRef } from "react";
 import { inviteStrings } from "strings/invite";
 import { ApiError } from "../../core/api/api";
 import { errorMessage } from "../../core/i18n/error-messages";
+import { acceptInvite } from "../../core/invites";
 import type { Invite } from "../../core/model/types";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
@@ -30,8 +31,7 @@ export function Invitation({ code, joins }: { code: string; joins?: boolean }) {
   const place = invite && routePath({ at: "channel", guild: invite.guild.id, channel: invite.channel.id });
   const join = () =>
     tryOrToast(t.notJoined, async () => {
-      if (!isMember) await client.api.post(path, {});
-      if (place) navigate(place, true);
+      if (invite) navigate(await acceptInvite(invite), true);
     });
 
   // A user who has just logged in through this invite need not confirm it again.
@@ -74,6 +74,7 @@ export function Invitation({ code, joins }: { code: string; joins?: boolean }) {
         {guild.description && <span dir="auto">{guild.description} </span>}
         {all !== undefined && t.people({ count: all, online: here ?? 0 })}
       </p>
+      {!isMember && guild.features?.includes("MEMBER_VERIFICATION_MANUAL_APPROVAL") && <p>{t.byApplication}</p>}
       {!me && <p>{t.first}</p>}
       {me && isMember && (
         <>

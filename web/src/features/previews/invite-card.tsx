@@ -1,8 +1,8 @@
 import { inviteStrings } from "strings/invite";
 import { previewStrings } from "strings/preview";
 import { ApiError } from "../../core/api/api";
+import { acceptInvite } from "../../core/invites";
 import type { Invite } from "../../core/model/types";
-import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { GuildIcon } from "../../ui/avatar";
 import { Button } from "../../ui/button";
@@ -31,12 +31,8 @@ export function InviteCard({ code }: { code: string }) {
     );
   }
   if (!invite) return error ? null : <div className="preview-card" aria-busy="true" />;
-  const { guild, channel, approximate_member_count: count = 0, approximate_presence_count: online = 0 } = invite;
-  const join = () =>
-    tryOrToast(t.notJoined, async () => {
-      if (!isMember) await client.api.post(path, {});
-      navigate(routePath({ at: "channel", guild: guild.id, channel: channel.id }));
-    });
+  const { guild, approximate_member_count: count = 0, approximate_presence_count: online = 0 } = invite;
+  const join = () => tryOrToast(t.notJoined, async () => navigate(await acceptInvite(invite)));
   return (
     <div className="preview-card">
       <GuildIcon guild={guild} />

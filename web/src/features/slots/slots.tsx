@@ -20,6 +20,8 @@ export interface Slots {
   notice: Slots["message"];
   /** Above the field. A `keydown` listener on `field`, or a `submit` listener on its form, takes the event with `preventDefault`. */
   composer: InChannel & { text: string; setText(text: string): void; field: HTMLTextAreaElement; onSent(): void };
+  /** In the place of the sentence that says why the person cannot write. */
+  "read-only": InChannel;
   /** Beside the emoji button. A tool that sends a message calls `onSent`. */
   "composer-tool": InChannel & { onSent(): void };
   /** Above the title in the form for a new post. `channel` is the forum. */

@@ -5,7 +5,7 @@ import FluxStore
 /// Derives audit entries from a plan's changes, so that no operation can forget its entry.
 extension GuildState {
     /// An entry without its id, user and reason.
-    private struct Deed {
+    struct Deed {
         var action: AuditEntry.Action
         var target: Snowflake?
         var changes: [JSON] = []
@@ -18,6 +18,7 @@ extension GuildState {
         switch operation {
         case .leave, .acceptInvite, .safety(.enforce, _), .thread(.archiveIdle, _, _), .thread(.reopen, _, _): return []
         case .scheduledEvent(.advance, _, _): return []
+        case .newMembers(.answerOnboarding, _): return []
         // A webhook's token names nobody.
         case .integration where request.command.caller == .nobody: return []
         default: break
@@ -37,6 +38,7 @@ extension GuildState {
         switch change {
         case .guildUpdated(let new): difference(.guildUpdate, id, guild, new)
         case .safetyChanged(let new): difference(.guildUpdate, id, safety, new)
+        case .newMembers(let change): deeds(of: change)
         case .channelCreated(let new): difference(.channelCreate, new.id, nil, new) + overwriteDeeds(new)
         case .channelUpdated(let new):
             operation.removesMember
@@ -96,7 +98,7 @@ extension GuildState {
     }
 
     /// No deed if no audited field differs.
-    private func difference<Value: Audited>(
+    func difference<Value: Audited>(
         _ action: AuditEntry.Action, _ target: Snowflake?, _ old: Value?, _ new: Value?, options: JSON = .null
     ) -> [Deed] {
         let changes = AuditEntry.changes(from: old?.auditedObject, to: new?.auditedObject, keys: Value.auditedKeys)

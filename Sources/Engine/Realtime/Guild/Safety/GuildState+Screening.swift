@@ -10,7 +10,7 @@ extension GuildState {
 
     /// The reason why a member may write nowhere in the guild now, if there is one.
     mutating func silence(of userID: UserID, at now: Timestamp) -> APIError? {
-        if isTimedOut(userID, at: now) { return .missingPermissions }
+        if isReadOnly(userID, at: now) { return .missingPermissions }
         if isNewcomer(userID, at: now) { return .verificationTooHigh }
         guard let from = safety.lockdownFrom, let joinedAt = arrival(ofUntrusted: userID), joinedAt >= from else {
             return nil

@@ -32,7 +32,7 @@ extension GuildState {
         else { return [] }
         return PermissionComputation.inChannel(
             base: permissions(of: userID), guildID: guild.id, memberID: userID, hasRole: member.roles.contains,
-            overwrites: overwrites, isTimedOut: member.isTimedOut(at: now), inThread: true)
+            overwrites: overwrites, isTimedOut: member.isReadOnly(at: now), inThread: true)
     }
 
     /// The readers of the events of a channel or a thread.

@@ -81,6 +81,11 @@ public struct GuildLoading: Sendable {
             guard let json = try? JSON.parse(row.json(0)) else { throw .corrupt("safety settings") }
             loaded.safety = GuildSafety(json: json)
         }
+        if let row = rows(.newMembers).first {
+            guard let json = try? JSON.parse(row.json(0)) else { throw .corrupt("settings for new members") }
+            var reader = BodyReader(json)
+            loaded.newMembers = NewMemberSettings(&reader)
+        }
         for row in rows(.stages) { loaded.stages.append(try StageInstance(row)) }
         loaded.scheduledEvents = try rows(.scheduledEvents).map(ScheduledEvents.read).sorted {
             $0.event.id < $1.event.id

@@ -5,6 +5,7 @@ enum GuildPart: String, CaseIterable {
     case guild, roles, channels, overwrites, members, emojis, timeOuts, mentions, threads, threadMembers
     case rules, safety, stages, voiceStates, voids, absentMutes, stickers
     case scheduledEvents
+    case newMembers
 
     /// Returns a statement for each of `allCases`, with at most `limit` rows for each guild.
     static func statements(of ids: [GuildID], limit: Int) -> [Statement] {
@@ -22,6 +23,7 @@ enum GuildPart: String, CaseIterable {
         case .roles, .emojis, .stickers: 1_000
         case .channels: 2_000
         case .scheduledEvents: 1_000
+        case .newMembers: 1
         case .threads, .timeOuts, .absentMutes: 100_000
         case .overwrites: 200_000
         case .members: Guild.maximumMembers
@@ -74,6 +76,7 @@ enum GuildPart: String, CaseIterable {
         case .threadMembers: ThreadRow.members
         case .rules: "SELECT body FROM moderation_rules WHERE guild_id = wanted.id"
         case .safety: "SELECT body FROM guild_safety WHERE guild_id = wanted.id"
+        case .newMembers: "SELECT body FROM new_member_settings WHERE guild_id = wanted.id"
         case .stages: "SELECT \(StageInstance.columns) FROM stage_instances WHERE guild_id = wanted.id"
         case .scheduledEvents: ScheduledEvents.ofGuild
         case .voiceStates: "SELECT body FROM voice_states WHERE host_id = wanted.id"

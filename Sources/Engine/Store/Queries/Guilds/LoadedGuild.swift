@@ -27,6 +27,7 @@ public struct LoadedGuild: Sendable, Equatable {
     /// By id.
     public var rules: [ModerationRule] = []
     public var safety = GuildSafety()
+    package var newMembers = NewMemberSettings()
     public var stages: [StageInstance] = []
     package var scheduledEvents: [ScheduledEvents.Loaded] = []
     public var voiceStates: [JSON] = []

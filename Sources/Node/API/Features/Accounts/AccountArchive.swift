@@ -115,11 +115,15 @@ struct AccountArchive {
         }
         writer.endArray()
         let guilds = try await Memberships(database).allGuilds(of: userID)
+        let answers = try await OnboardingResponses(database).all(of: userID)
         writer.objects("guilds", guilds) { guild, writer in
             writer.field("id", guild.id)
             writer.field("name", guild.name)
             writer.field("owner", guild.ownerID == userID)
+            if let ids = answers[guild.id] { writer.field("onboarding_responses", ids) }
         }
+        let requests = try await JoinRequests(database).list(of: userID, withApproved: true, limit: 10_000)
+        writer.field("join_requests", JSON.array(requests.map(\.request.json)))
     }
 
     /// A failure breaks the connection, so a partial archive never looks whole.

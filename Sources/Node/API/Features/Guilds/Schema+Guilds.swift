@@ -50,5 +50,6 @@ extension Schema {
             "channel": ["id": .id, "name": .text, "type": .integer], "inviter?": .user, "expires_at": .nullable(.time),
             "approximate_member_count?": .integer, "approximate_presence_count?": .integer, "uses?": .integer,
             "max_uses?": .integer, "max_age?": .integer, "temporary?": .bool, "created_at?": .time,
+            "new_member?": .bool, "show_verification_form?": .bool,
         ])
 }

@@ -19,6 +19,10 @@ struct AbsentRoutes {
             response: .emptyList
         ) { _ in .json(JSON.array([])) }
         ofGuild("soundboard-sounds", "List sounds", ["items": []], ["items": .emptyList])
+        Route(.get, "/guilds/{guild}/new-member-welcome", "Get the server guide", access: .user) { request in
+            try await require([], in: request.id("guild"), request)
+            return .noContent
+        }
         ofGuild("regions", "List a guild's voice regions")
         ofGuild("templates", "List templates", needs: .manageGuild)
         ofGuild(

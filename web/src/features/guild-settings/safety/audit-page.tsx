@@ -97,7 +97,12 @@ function Row({ guild, entry, users }: { guild: Id; entry: Entry; users: User[] }
   const say = (key: string, value: unknown): string => {
     if (value === undefined) return t.none;
     if (typeof value === "boolean") return value ? t.on : t.off;
-    if (Array.isArray(value)) return value.map((one) => say(key, one?.name ?? one)).join(", ") || t.none;
+    if (Array.isArray(value))
+      return (
+        value
+          .map((one) => say(key, one?.name ?? one?.title ?? one?.values ?? one?.label ?? one?.description ?? one))
+          .join(", ") || t.none
+      );
     if (typeof value !== "string") return JSON.stringify(value);
     if (/_(until|from|time)$/.test(key)) return formatDateTime(Date.parse(value));
     if (!["permissions", "allow", "deny"].includes(key)) return nameOf(value) ?? value;
@@ -105,7 +110,7 @@ function Row({ guild, entry, users }: { guild: Id; entry: Entry; users: User[] }
     return held.map(([, { name }]) => name).join(", ") || t.none;
   };
   const { changes = [], options = {} } = entry;
-  const named = changes.find(({ key }) => key === "name" || key === "code");
+  const named = changes.find(({ key }) => key === "name" || key === "code" || key === "title");
   const target =
     options.auto_moderation_rule_name ??
     named?.new_value ??

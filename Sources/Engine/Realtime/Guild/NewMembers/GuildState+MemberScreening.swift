@@ -1,0 +1,127 @@
+import FluxCommands
+import FluxCore
+
+/// The rules that members accept, and the applications that moderators review.
+extension GuildState {
+    /// For members, applicants and those who have an invite.
+    func showScreening(_ request: GuildRequest) throws(APIError) -> GuildPlan {
+        let callerID = request.callerID
+        if !isMember(callerID) {
+            let invite = request.body["invite_code"]?.stringValue.flatMap { invites[$0] }
+            guard newMembers.screening.isEnabled, bans[callerID] == nil,
+                invite?.isSpent(at: request.now) == false || openApplication(request) != nil
+            else { throw .missingAccess }
+        }
+        return GuildPlan(reply: .ok { $0.json(newMembers.screening.json) })
+    }
+
+    func updateScreening(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
+        try actor.require(.manageGuild)
+        var (settings, reader) = (newMembers, request.reader)
+        settings.screening.update(&reader)
+        try reader.finish()
+        if settings.screening.fields != newMembers.screening.fields { settings.screening.version = request.now }
+        return GuildPlan(changes: changes(to: settings), reply: .ok { $0.json(settings.screening.json) })
+    }
+
+    /// The reply is an approved request, as at Discord, but none is stored.
+    func acceptRules(_ request: GuildRequest) throws(APIError) -> GuildPlan {
+        guard var member = members[request.callerID]?.member, member.pending else {
+            throw APIError(status: 410, code: 150_009, message: "This user is already a member.")
+        }
+        var reader = request.reader
+        let responses = newMembers.screening.readAcceptance(&reader)
+        try reader.finish()
+        member.pending = false
+        let accepted = GuildJoinRequest(
+            id: try request.mint(), guildID: guild.id, userID: member.userID, status: .approved, responses: responses)
+        return GuildPlan(changes: [.memberUpdated(member)], reply: .ok { $0.json(accepted.json) })
+    }
+
+    /// The change by which an invite lets somebody apply; nil if they may already, which costs the invite no use.
+    func startApplication(_ request: GuildRequest) throws(APIError) -> GuildChange? {
+        guard openApplication(request) == nil else { return nil }
+        let started = GuildJoinRequest(
+            id: try request.mint(), guildID: guild.id, userID: request.callerID, status: .started)
+        return .newMembers(.requestChanged(started, people: [:]))
+    }
+
+    /// Each submission has a new id, so that a moderator cannot approve answers that they have not read.
+    func submitApplication(_ request: GuildRequest) throws(APIError) -> GuildPlan {
+        guard bans[request.callerID] == nil else { throw .bannedFromGuild }
+        guard let former = openApplication(request) else { throw .missingAccess }
+        guard newMembers.screening.needsApproval else {
+            throw APIError(status: 403, code: 0, message: "This guild takes no applications. Join it by an invite.")
+        }
+        guard former.status != .submitted else {
+            throw APIError(status: 400, code: 0, message: "The join request has been submitted already.")
+        }
+        try requireOpenToNewcomers(request)
+        let stored = request.planning.newMembers
+        guard stored.queueLength < GuildLimits.joinRequests else {
+            throw .tooMany("pending join requests", GuildLimits.joinRequests, code: 0)
+        }
+        var reader = request.reader
+        let responses = newMembers.screening.readApplication(&reader)
+        try reader.finish()
+        let submitted = GuildJoinRequest(
+            id: try request.mint(), guildID: guild.id, userID: request.callerID, status: .submitted,
+            responses: responses)
+        let replaced: [GuildChange] = former.status == .rejected ? [.newMembers(.requestDeleted(former))] : []
+        return GuildPlan(
+            changes: replaced + [.newMembers(.requestChanged(submitted, people: stored.applicants))],
+            reply: .ok { $0.json(submitted.json) })
+    }
+
+    func withdrawApplication(_ request: GuildRequest) throws(APIError) -> GuildPlan {
+        guard let open = openApplication(request) else { throw .unknownJoinRequest }
+        return GuildPlan(changes: [.newMembers(.requestDeleted(open))], reply: .nothing)
+    }
+
+    /// A pause of invites does not stop it: that is for people whom no moderator has looked at.
+    func reviewApplication(_ id: Snowflake?, _ request: GuildRequest, _ actor: ActingMember) throws(APIError)
+        -> GuildPlan
+    {
+        try actor.require(.kickMembers)
+        var people = request.planning.newMembers.applicants
+        guard var reviewed = request.planning.newMembers.requests.first(where: { $0.id == id }),
+            reviewed.status != .started, let applicant = people[reviewed.userID], !applicant.isDeleted
+        else { throw .unknownJoinRequest }
+        var reader = request.reader
+        let action = reader.require("action", reader.string("action", length: 1...32))
+        if let action, action != "APPROVED", action != "REJECTED" {
+            reader.refuse("action", code: "BASE_TYPE_CHOICES", message: "Value must be one of {APPROVED, REJECTED}.")
+        }
+        let reason = reader.optionalName("rejection_reason", 0...160).value
+        try reader.finish()
+        guard reviewed.status == .submitted else {
+            throw APIError(status: 400, code: 0, message: "The join request has been reviewed already.")
+        }
+        (reviewed.reviewerID, reviewed.reviewedAt) = (actor.userID, request.now)
+        people[actor.userID] = members[actor.userID]?.user
+        var joining: [GuildChange] = []
+        if action == "REJECTED" {
+            (reviewed.status, reviewed.rejectionReason) = (.rejected, reason)
+        } else {
+            reviewed.status = .approved
+            if !isMember(applicant.id) { joining = try admission(of: applicant, at: request.now) }
+        }
+        return GuildPlan(
+            changes: joining + [.newMembers(.requestChanged(reviewed, people: people))],
+            reply: .ok { $0.json(reviewed.json(people: people)) })
+    }
+
+    private func admission(of applicant: User, at now: Timestamp) throws(APIError) -> [GuildChange] {
+        guard bans[applicant.id] == nil else { throw .bannedFromGuild }
+        try requireRoomForMember()
+        var member = newMember(applicant, roles: [], at: now)
+        // The application has accepted the rules.
+        member.pending = false
+        return arrival(of: applicant, as: member)
+    }
+
+    /// The caller's request, unless it was approved: whoever has left since needs a new invite.
+    private func openApplication(_ request: GuildRequest) -> GuildJoinRequest? {
+        request.planning.newMembers.request(of: request.callerID).flatMap { $0.status == .approved ? nil : $0 }
+    }
+}

@@ -1,0 +1,121 @@
+import FluxCore
+
+/// Reads and purges applications to guilds.
+package struct JoinRequests: Sendable {
+    /// How long a request is kept: 180 days, in seconds.
+    package static let seconds: Int64 = 180 * 86_400
+
+    private let database: Database
+
+    package init(_ database: Database) { self.database = database }
+
+    package func find(_ id: Snowflake, in guildID: GuildID) async throws(StoreError) -> GuildJoinRequest? {
+        try await read(Statement(Queries.find, [.id(guildID), .id(id)])).first
+    }
+
+    package func list(of userIDs: [UserID], in guildID: GuildID) async throws(StoreError) -> [GuildJoinRequest] {
+        try await read(Statement(Queries.ofUsers, [.id(guildID), .ids(userIDs)]))
+    }
+
+    /// A person's newest requests with their guilds.
+    package func list(of userID: UserID, withApproved: Bool, limit: Int) async throws(StoreError)
+        -> [(request: GuildJoinRequest, guild: Guild)]
+    {
+        var found: [(request: GuildJoinRequest, guild: Guild)] = []
+        for row in try await database.run(Statement(Queries.ofUser, [.id(userID), .bool(withApproved), .int(limit)])) {
+            found.append((try Self.read(row), try GuildRow.read(row, from: 8)))
+        }
+        return found
+    }
+
+    /// The oldest first if only `after` is given, otherwise the newest first.
+    package func page(
+        of guildID: GuildID, statuses: [GuildJoinRequest.Status], before: Snowflake?, after: Snowflake?, limit: Int
+    ) async throws(StoreError) -> [GuildJoinRequest] {
+        let range: [SQLValue] = [.id(after ?? Snowflake(0)), .id(before ?? .maximum), .int(limit)]
+        return try await read(
+            Statement(
+                after != nil && before == nil ? Queries.forward : Queries.backward,
+                [.id(guildID), .textArray(statuses.map(\.rawValue))] + range))
+    }
+
+    package func count(of guildID: GuildID, statuses: [GuildJoinRequest.Status]) async throws(StoreError) -> Int {
+        try await database.run(Statement(Queries.count, [.id(guildID), .textArray(statuses.map(\.rawValue))]))
+            .first?.integer(0) ?? 0
+    }
+
+    /// Removes the requests that are too old, a piece at a time.
+    package func purge(at now: Timestamp) async throws(StoreError) {
+        let oldest = Snowflake.lowest(atMilliseconds: now.adding(seconds: -Self.seconds).milliseconds)
+        let piece = Statement(Queries.purge, [.id(oldest), .int(Maintenance.pieceSize)])
+        while try await database.run(piece).count == Maintenance.pieceSize, !Task.isCancelled {}
+    }
+
+    private func read(_ statement: Statement) async throws(StoreError) -> [GuildJoinRequest] {
+        var requests: [GuildJoinRequest] = []
+        for row in try await database.run(statement) { requests.append(try Self.read(row)) }
+        return requests
+    }
+
+    private static func read(_ row: Row) throws(StoreError) -> GuildJoinRequest {
+        guard let status = GuildJoinRequest.Status(rawValue: try row.text(3)),
+            let responses = (try? JSON.parse(row.json(4)))?.arrayValue
+        else { throw .corrupt("join request") }
+        var request = GuildJoinRequest(
+            id: try row.id(0), guildID: try row.id(1), userID: try row.id(2), status: status, responses: responses)
+        request.reviewerID = try row.optionalID(5)
+        request.reviewedAt = try row.optionalTimestamp(6)
+        request.rejectionReason = try row.optionalText(7)
+        return request
+    }
+
+    enum Queries {
+        private static let columns =
+            "r.id, r.guild_id, r.user_id, r.status, r.responses, r.reviewer_id, r.reviewed_at, r.rejection_reason"
+
+        static let find = PreparedQuery(
+            "joinRequests.find", "SELECT \(columns) FROM join_requests r WHERE guild_id = $1 AND id = $2",
+            [.int8, .int8])
+
+        static let ofUsers = PreparedQuery(
+            "joinRequests.ofUsers",
+            """
+            SELECT \(columns) FROM unnest($2) AS wanted (id)
+            CROSS JOIN LATERAL (SELECT * FROM join_requests WHERE user_id = wanted.id AND guild_id = $1 OFFSET 0) r
+            """, [.int8, .int8Array])
+
+        static let ofUser = PreparedQuery(
+            "joinRequests.ofUser",
+            """
+            SELECT \(columns), \(GuildRow.columns)
+            FROM join_requests r JOIN guilds g ON g.id = r.guild_id AND g.deleted_at IS NULL
+            WHERE r.user_id = $1 AND ($2 OR r.status <> 'APPROVED') ORDER BY r.id DESC LIMIT $3
+            """, [.int8, .bool, .int4])
+
+        static let forward = page("ASC")
+        static let backward = page("DESC")
+
+        private static func page(_ order: String) -> PreparedQuery {
+            PreparedQuery(
+                "joinRequests.page\(order)",
+                """
+                SELECT \(columns) FROM unnest($2) AS wanted (status) CROSS JOIN LATERAL (
+                    SELECT * FROM join_requests WHERE guild_id = $1 AND status = wanted.status AND id > $3 AND id < $4
+                    ORDER BY id \(order) LIMIT $5) r
+                ORDER BY r.id \(order) LIMIT $5
+                """, [.int8, .textArray, .int8, .int8, .int4])
+        }
+
+        static let count = PreparedQuery(
+            "joinRequests.count", "SELECT count(*) FROM join_requests WHERE guild_id = $1 AND status = ANY ($2)",
+            [.int8, .textArray])
+
+        static let purge = PreparedQuery(
+            "joinRequests.purge",
+            """
+            DELETE FROM join_requests WHERE id IN (
+                SELECT id FROM join_requests WHERE id < $1 ORDER BY id LIMIT $2 FOR UPDATE SKIP LOCKED)
+            RETURNING id
+            """, [.int8, .int4])
+    }
+}

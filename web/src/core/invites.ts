@@ -1,0 +1,26 @@
+import type { Id, Invite } from "./model/types";
+import { routePath } from "./routes";
+import { client } from "./start";
+
+/** Where the person's application to a guild is shown. */
+export const applicationPath = (guild: Id) => `/member-verification/${guild}`;
+
+async function hasApplied(guild: Id): Promise<boolean> {
+  return (await client.api.get<{ id: Id }[]>("/users/@me/join-request-guilds")).some(({ id }) => id === guild);
+}
+
+/** Uses an invite, unless the person is a member. Returns the path to open: its channel, or the guild's application form. */
+export async function acceptInvite({ code, guild, channel }: Invite): Promise<string> {
+  if (!client.store.guilds.peek(guild.id)) {
+    // A registration through the invite has started the application, and may have taken the invite's last use.
+    if (guild.features?.includes("MEMBER_VERIFICATION_MANUAL_APPROVAL") && (await hasApplied(guild.id))) {
+      return applicationPath(guild.id);
+    }
+    const used = await client.api.post<{ show_verification_form?: boolean }>(`/invites/${code}`, {});
+    if (used.show_verification_form) {
+      client.queries.invalidate("join-requests/@me");
+      return applicationPath(guild.id);
+    }
+  }
+  return routePath({ at: "channel", guild: guild.id, channel: channel.id });
+}

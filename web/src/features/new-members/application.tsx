@@ -1,0 +1,101 @@
+import { useEffect, useState } from "react";
+import { newMemberStrings } from "strings/newMember";
+import { applicationPath } from "../../core/invites";
+import { routePath } from "../../core/routes";
+import { client } from "../../core/start";
+import { GuildIcon } from "../../ui/avatar";
+import { Button } from "../../ui/button";
+import { ConfirmButton } from "../../ui/confirm-button";
+import { Link } from "../../ui/link";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
+import { useTitle } from "../../ui/title";
+import { tryOrToast } from "../../ui/toast";
+import { tooltip } from "../../ui/tooltip";
+import { useValue } from "../../ui/value";
+import { Loaded } from "./parts";
+import { appliedGuilds, useScreening } from "./queries";
+import { ScreeningForm } from "./screening-form";
+import type { AppliedGuild } from "./types";
+
+const refresh = () => client.queries.invalidate("join-requests/@me");
+
+/** The guilds that the person has applied to, in the rail. */
+export function AppliedGuilds() {
+  const t = useStrings(newMemberStrings);
+  const guilds = useValue(() => appliedGuilds().data, []);
+  const links = guilds?.map((guild) => (
+    <Link
+      key={guild.id}
+      to={applicationPath(guild.id)}
+      className="guild applied"
+      {...tooltip(`${guild.name}, ${t.status[guild.join_request.application_status]}`)}
+    >
+      <GuildIcon guild={guild} />
+    </Link>
+  ));
+  return <>{links}</>;
+}
+
+/** The person's application to a guild: its form, and then how it stands. An approval opens the guild. */
+export function Application({ address, home }: { address: string; home: string }) {
+  const t = useStrings(newMemberStrings);
+  const id = address.split("/")[2] ?? "";
+  const { data, loading, error } = useValue(appliedGuilds, []);
+  const isMember = useValue(() => Boolean(client.store.guilds.get(id)), [id]);
+  const guild = data?.find((one) => one.id === id);
+  useTitle(guild?.name);
+  useEffect(() => {
+    if (isMember) navigate(routePath({ at: "channel", guild: id }), true);
+  }, [isMember, id]);
+  return (
+    <main className="door">
+      <div className="card">
+        {guild && <Request key={guild.join_request.id} guild={guild} home={home} />}
+        {!guild && (loading ? <div aria-busy="true" /> : <h1>{error ? t.notLoaded : t.noApplication}</h1>)}
+        <Link className="button quiet" to={home}>
+          {t.close}
+        </Link>
+      </div>
+    </main>
+  );
+}
+
+function Request({ guild, home }: { guild: AppliedGuild; home: string }) {
+  const t = useStrings(newMemberStrings);
+  const { application_status: status, rejection_reason: reason } = guild.join_request;
+  const [isReapplying, setReapplying] = useState(false);
+  const showsForm = status === "STARTED" || isReapplying;
+  const withdraw = () =>
+    tryOrToast(t.notWithdrawn, async () => {
+      await client.api.delete(`/guilds/${guild.id}/requests/@me`);
+      refresh();
+      navigate(home, true);
+    });
+  return (
+    <>
+      <div className="invitation">
+        <GuildIcon guild={guild} size="big" />
+        <div>
+          <p>{t.status[showsForm ? "STARTED" : status]}</p>
+          <h1 dir="auto">{guild.name}</h1>
+        </div>
+      </div>
+      {showsForm && <Form guild={guild} />}
+      {!showsForm && <p aria-live="polite">{status === "REJECTED" ? t.rejected : t.submitted}</p>}
+      {!showsForm && reason && <p dir="auto">{t.reason(reason)}</p>}
+      {!showsForm && status === "REJECTED" && <Button onClick={() => setReapplying(true)}>{t.reapply}</Button>}
+      <ConfirmButton icon="leave" label={t.withdraw} title={t.withdraw} danger onConfirm={withdraw}>
+        <p>{t.withdrawText}</p>
+      </ConfirmButton>
+    </>
+  );
+}
+
+function Form({ guild: { id, join_request } }: { guild: AppliedGuild }) {
+  return (
+    <Loaded query={useScreening(id)}>
+      {(form) => <ScreeningForm guild={id} form={form} former={join_request.form_responses} onSent={refresh} />}
+    </Loaded>
+  );
+}

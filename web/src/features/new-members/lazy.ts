@@ -1,0 +1,5 @@
+export { Application, AppliedGuilds } from "./application";
+export { Arrival } from "./arrival";
+export { RulesBar } from "./rules";
+export { SidebarLinks } from "./sidebar";
+export { WelcomeDialog } from "./welcome";

@@ -1,0 +1,90 @@
+import { newMemberMenuStrings } from "strings/newMemberMenu";
+import { subscribe } from "../../core/event-bus";
+import { getStrings } from "../../core/i18n/strings";
+import { Permission } from "../../core/model/permissions";
+import type { Id } from "../../core/model/types";
+import { client } from "../../core/start";
+import { lazy } from "../../ui/boundary";
+import { openDialog } from "../../ui/dialog-host";
+import { contribute, mount } from "../slots/slots";
+import { appliedGuilds, isOn, settingsKey } from "./queries";
+import { nextStep, openGuild, ownMember } from "./steps";
+import type { JoinRequest } from "./types";
+
+const Arrival = lazy(async () => (await import("./lazy")).Arrival);
+const RulesBar = lazy(async () => (await import("./lazy")).RulesBar);
+const SidebarLinks = lazy(async () => (await import("./lazy")).SidebarLinks);
+const AppliedGuilds = lazy(async () => (await import("./lazy")).AppliedGuilds);
+const Application = lazy(async () => (await import("./lazy")).Application);
+const WelcomeDialog = lazy(async () => (await import("./lazy")).WelcomeDialog);
+const AccessPage = lazy(async () => (await import("./settings/lazy")).AccessPage);
+const OnboardingPage = lazy(async () => (await import("./settings/lazy")).OnboardingPage);
+const WelcomePage = lazy(async () => (await import("./settings/lazy")).WelcomePage);
+const ApplicationsPage = lazy(async () => (await import("./settings/lazy")).ApplicationsPage);
+
+const { queries, store } = client;
+const may = (guild: Id, all: bigint) => (store.permissions({ guild }) & all) === all;
+
+function refreshRequests(d: { guild_id: Id; user_id?: Id; request?: JoinRequest }): void {
+  const isOwn = (d.request ?? d).user_id === store.me.get()?.id;
+  queries.invalidate(`join-requests/${isOwn ? "@me" : d.guild_id}`);
+}
+
+subscribe({
+  GUILD_JOIN_REQUEST_CREATE: refreshRequests,
+  GUILD_JOIN_REQUEST_UPDATE: refreshRequests,
+  GUILD_JOIN_REQUEST_DELETE: refreshRequests,
+  GUILD_UPDATE: ({ id }: { id: Id }) => queries.invalidate(settingsKey(id)),
+  GUILD_DELETE: ({ id }: { id: Id }) => queries.invalidate(settingsKey(id)),
+  GUILD_ROLE_DELETE: ({ guild_id }: { guild_id: Id }) => queries.invalidate(settingsKey(guild_id)),
+  CHANNEL_DELETE: ({ guild_id = "" }: { guild_id?: Id }) => queries.invalidate(settingsKey(guild_id)),
+  READY() {
+    queries.invalidate("new-members/");
+    queries.invalidate("join-requests/");
+  },
+});
+
+mount("over", Arrival, () => nextStep(openGuild()));
+mount("read-only", RulesBar, ({ guild }) => ownMember(guild)?.pending);
+mount("channel-list", SidebarLinks, ({ guild }) => isOn(guild, "onboarding") || isOn(guild, "screening"));
+mount("rail", AppliedGuilds, () => appliedGuilds().data?.length);
+mount("screen", Application, ({ address }) => /^\/member-verification\/\d+$/.test(address));
+
+contribute("guild-menu", ({ guild }) => [
+  isOn(guild, "welcome") && {
+    label: getStrings(newMemberMenuStrings).welcome,
+    icon: "star",
+    run: () => openDialog((close) => <WelcomeDialog guild={guild} onClose={close} />),
+  },
+]);
+
+contribute("guild-settings", ({ guild }) => {
+  const t = getStrings(newMemberMenuStrings);
+  const { manageGuild, manageRoles, kickMembers } = Permission;
+  return [
+    may(guild, manageGuild) && {
+      id: "access",
+      label: t.access,
+      icon: "lock",
+      view: () => <AccessPage guild={guild} />,
+    },
+    may(guild, kickMembers) && {
+      id: "applications",
+      label: t.applications,
+      icon: "personAdd",
+      view: () => <ApplicationsPage guild={guild} />,
+    },
+    may(guild, manageGuild | manageRoles) && {
+      id: "onboarding",
+      label: t.onboarding,
+      icon: "flag",
+      view: () => <OnboardingPage guild={guild} />,
+    },
+    may(guild, manageGuild) && {
+      id: "welcome",
+      label: t.welcome,
+      icon: "star",
+      view: () => <WelcomePage guild={guild} />,
+    },
+  ];
+});

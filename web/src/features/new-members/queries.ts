@@ -1,0 +1,42 @@
+import type { Id } from "../../core/model/types";
+import { client } from "../../core/start";
+import { useQuery } from "../../ui/query";
+import type { AppliedGuild, JoinRequest, Onboarding, Screening, WelcomeScreen } from "./types";
+
+const features = {
+  screening: "MEMBER_VERIFICATION_GATE_ENABLED",
+  approval: "MEMBER_VERIFICATION_MANUAL_APPROVAL",
+  onboarding: "GUILD_ONBOARDING",
+  welcome: "WELCOME_SCREEN_ENABLED",
+} as const;
+
+/** Whether a guild has turned a part on. Read it inside `useValue`. */
+export function isOn(guild: Id, part: keyof typeof features): boolean {
+  return client.store.guilds.get(guild)?.features.includes(features[part]) ?? false;
+}
+
+/** The prefix of the queries for a guild's settings. */
+export const settingsKey = (guild: Id) => `new-members/${guild}/`;
+
+function useSettings<T>(guild: Id, path: string) {
+  return useQuery(settingsKey(guild) + path, (signal) => client.api.get<T>(`/guilds/${guild}/${path}`, {}, signal));
+}
+
+export const useScreening = (guild: Id) => useSettings<Screening>(guild, "member-verification");
+export const useOnboarding = (guild: Id) => useSettings<Onboarding>(guild, "onboarding");
+export const useWelcomeScreen = (guild: Id) => useSettings<WelcomeScreen>(guild, "welcome-screen");
+
+/** Events keep it fresh, so it is not asked for again by time. */
+export function appliedGuilds() {
+  return client.queries.get(
+    "join-requests/@me",
+    (signal) => client.api.get<AppliedGuild[]>("/users/@me/join-request-guilds", {}, signal),
+    Number.POSITIVE_INFINITY,
+  );
+}
+
+export function useJoinRequests(guild: Id, query: { status: string; limit: number; before?: Id; after?: Id }) {
+  return useQuery(`join-requests/${guild}/${Object.values(query)}`, (signal) =>
+    client.api.get<{ total: number; guild_join_requests: JoinRequest[] }>(`/guilds/${guild}/requests`, query, signal),
+  );
+}

@@ -1,0 +1,78 @@
+import { newMemberSettingsStrings } from "strings/newMemberSettings";
+import type { Id } from "../../../core/model/types";
+import { Field, Select, Switch, TextField } from "../../../ui/field";
+import { UnsavedBar, useFormEdits } from "../../../ui/form-edits";
+import { useStrings } from "../../../ui/strings";
+import { useValue } from "../../../ui/value";
+import { Loaded } from "../parts";
+import { isOn, useWelcomeScreen } from "../queries";
+import type { WelcomeScreen } from "../types";
+import { EmojiField, ListEditor, useChannelChoices } from "./editors";
+import { save } from "./saving";
+
+export function WelcomePage({ guild }: { guild: Id }) {
+  return <Loaded query={useWelcomeScreen(guild)}>{(screen) => <Form guild={guild} saved={screen} />}</Loaded>;
+}
+
+function Form({ guild, saved }: { guild: Id; saved: WelcomeScreen }) {
+  const t = useStrings(newMemberSettingsStrings);
+  const channels = useChannelChoices(guild, false);
+  const edit = useFormEdits(`welcome ${guild}`, {
+    enabled: useValue(() => isOn(guild, "welcome"), [guild]),
+    description: saved.description ?? "",
+    welcome_channels: saved.welcome_channels,
+  });
+  const { value } = edit;
+  const texts = value.welcome_channels.map(({ description }) => description);
+  return (
+    <div className="sheet">
+      <div className="options">
+        <Switch
+          label={t.enableWelcome}
+          hint={t.welcomeHint}
+          checked={value.enabled}
+          onChange={(enabled) => edit.change({ enabled })}
+        />
+      </div>
+      <TextField
+        label={t.greeting}
+        value={value.description}
+        maxLength={140}
+        dir="auto"
+        onChange={(description) => edit.change({ description })}
+      />
+      <ListEditor
+        items={value.welcome_channels}
+        limit={5}
+        nameOf={t.recommended}
+        addLabel={t.addChannel}
+        create={() => ({ channel_id: channels[0]?.value ?? "", description: "", emoji_id: null, emoji_name: null })}
+        onChange={(welcome_channels) => edit.change({ welcome_channels })}
+      >
+        {(entry, change) => (
+          <>
+            <Select
+              label={t.channel}
+              value={entry.channel_id}
+              options={channels}
+              onChange={(channel_id) => change({ ...entry, channel_id })}
+            />
+            <Field
+              label={t.description}
+              value={entry.description}
+              maxLength={50}
+              dir="auto"
+              onChange={(description) => change({ ...entry, description })}
+            />
+            <EmojiField
+              guild={guild}
+              emoji={{ id: entry.emoji_id, name: entry.emoji_name }}
+              onChange={({ id, name }) => change({ ...entry, emoji_id: id, emoji_name: name })}
+            />
+          </>
+        )}
+      </ListEditor>
+      <UnsavedBar edit={edit} onSave={() => save(guild, "patch", "welcome-screen", edit.changes, texts)} />
+    </div>
+  );
+}

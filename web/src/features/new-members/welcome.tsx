@@ -1,0 +1,56 @@
+import { newMemberStrings } from "strings/newMember";
+import type { Id } from "../../core/model/types";
+import { channelPath } from "../../core/routes";
+import { client } from "../../core/start";
+import { Button } from "../../ui/button";
+import { Dialog } from "../../ui/dialog";
+import { Icon } from "../../ui/icon";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
+import { useValue } from "../../ui/value";
+import { Decoration, Loaded } from "./parts";
+import { useWelcomeScreen } from "./queries";
+import type { WelcomeChannel } from "./types";
+
+export function WelcomeDialog({ guild, onClose }: { guild: Id; onClose(): void }) {
+  const t = useStrings(newMemberStrings);
+  const name = useValue(() => client.store.guilds.get(guild)?.name ?? "", [guild]);
+  return (
+    <Dialog title={t.welcomeTo(name)} onClose={onClose}>
+      <Loaded query={useWelcomeScreen(guild)}>
+        {({ description, welcome_channels: entries }) => (
+          <>
+            {description && <p dir="auto">{description}</p>}
+            <div className="ways">
+              {entries.map((entry) => (
+                <Entry key={entry.channel_id + entry.description} entry={entry} onOpen={onClose} />
+              ))}
+            </div>
+          </>
+        )}
+      </Loaded>
+      <Button kind="quiet" onClick={onClose}>
+        {t.lookAround}
+      </Button>
+    </Dialog>
+  );
+}
+
+function Entry({ entry, onOpen }: { entry: WelcomeChannel; onOpen(): void }) {
+  const channel = useValue(() => client.store.channels.get(entry.channel_id), [entry.channel_id]);
+  if (!channel) return null;
+  const open = () => {
+    onOpen();
+    navigate(channelPath(channel));
+  };
+  return (
+    <button type="button" className="way" onClick={open}>
+      <Decoration emoji={{ id: entry.emoji_id, name: entry.emoji_name }} />
+      <span dir="auto">
+        <b>{entry.description}</b>
+        <small>#{channel.name}</small>
+      </span>
+      <Icon name="forward" />
+    </button>
+  );
+}
