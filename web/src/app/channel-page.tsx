@@ -8,6 +8,8 @@ import { markFirstPaint } from "../core/page/first-paint";
 import { routePath } from "../core/routes";
 import { client } from "../core/start";
 import { iconOf } from "../features/channels/kind";
+import { excerpt } from "../features/markdown/excerpt";
+import { namesIn } from "../features/markdown/names";
 import { ChannelView } from "../features/messages/channel-view";
 import { PinsButton } from "../features/pins/pins-button";
 import { Slot } from "../features/slots/slots";
@@ -122,6 +124,8 @@ function BackLink({ to, channel }: { to: string; channel: Id }) {
 }
 
 function GuildTitle({ channel }: { channel: Channel }) {
+  // A forum's guidelines are a long text with formatting.
+  const topic = isForum(channel) ? excerpt(channel.topic ?? "", namesIn(channel.guild_id)) : channel.topic;
   return (
     <>
       <Icon name={iconOf(channel)} />
@@ -138,13 +142,13 @@ function GuildTitle({ channel }: { channel: Channel }) {
           channel.name
         )}
       </h1>
-      <p dir="auto" title={channel.topic || undefined}>
+      <p dir="auto" title={topic || undefined}>
         {channel.thread_metadata ? (
           <Boundary>
             <ThreadNote thread={channel} />
           </Boundary>
         ) : (
-          channel.topic
+          topic
         )}
       </p>
     </>

@@ -17,7 +17,7 @@ import { isGallery, type Visit } from "./visit";
 
 /** The heights leave room for what forums.css puts into a card: a narrow one has two lines for its title. */
 const listLayout = (width: number) => ({ columns: 1, height: width < 520 ? 148 : 124 });
-const galleryLayout = (width: number) => ({ columns: Math.max(1, Math.floor(width / 260)), height: 304 });
+const galleryLayout = (width: number) => ({ columns: Math.max(1, Math.floor(width / 240)), height: 304 });
 
 interface PostsProps {
   forum: Channel;

@@ -97,7 +97,10 @@ function TagDialog({ guild, tag: saved, tags, onSave, onClose }: TagDialogProps)
         label={t.tagName}
         error={error}
         value={tag.name}
-        onChange={(name) => setTag({ ...tag, name })}
+        onChange={(name) => {
+          setTag({ ...tag, name });
+          setError(undefined);
+        }}
         maxLength={forumLimits.tagName}
         autoComplete="off"
         dir="auto"
