@@ -260,21 +260,27 @@ def test_a_race_with_sending_has_one_winner(cluster, club):
 
 
 def count_firings(cluster):
-    """Makes Postgres note each firing of a reminder. Both kinds of commit are slowed, so that a kill meets some in flight."""
+    """Makes Postgres note each firing of a reminder. Both kinds of commit can be held, so that a kill meets them in flight."""
     sql(cluster.database, """
         CREATE TABLE firings (user_id bigint, subject_id bigint);
         CREATE FUNCTION note_firing() RETURNS trigger LANGUAGE plpgsql AS $$
         BEGIN INSERT INTO firings VALUES (NEW.user_id, NEW.subject_id); RETURN NULL; END $$;
         CREATE TRIGGER noted AFTER INSERT OR UPDATE ON reminders FOR EACH ROW EXECUTE FUNCTION note_firing();
-        CREATE TABLE delay AS SELECT 0.02 AS seconds;
-        CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM pg_sleep(seconds) FROM delay; RETURN NULL; END $$;
+        CREATE TABLE holds ();
+        CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS $$
+        BEGIN WHILE EXISTS (SELECT FROM holds) LOOP PERFORM pg_sleep(0.05); END LOOP; RETURN NULL; END $$;
         CREATE TRIGGER slow AFTER INSERT ON reminders FOR EACH ROW EXECUTE FUNCTION slow();
         CREATE TRIGGER slow AFTER DELETE ON scheduled_messages FOR EACH ROW EXECUTE FUNCTION slow()""")
     return lambda: sorted(sql(cluster.database, "SELECT user_id || ' ' || subject_id FROM firings").splitlines())
 
 
-def wait_for_commit_in_flight(cluster):
+def kill_during_commit(cluster, people, nodes):
+    sql(cluster.database, "INSERT INTO holds DEFAULT VALUES")
+    let_time_come(cluster, *people)
     until(lambda: sql(cluster.database, "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'") != "0")
+    for node in nodes:
+        node.end(signal.SIGKILL)
+    sql(cluster.database, "DELETE FROM holds")
 
 
 @pytest.mark.long
@@ -283,29 +289,23 @@ def test_each_fires_once_while_nodes_are_killed(own_cluster):
     firings = count_firings(cluster)
     people = [Client(cluster.nodes[number % 3].url).register() for number in range(9)]
     channels = [one.post(f"/guilds/{one.post('/guilds', {'name': 'Own'})['id']}/channels", {"name": "talk"})["id"] for one in people]
-    reminded, interrupted = [], 0
+    reminded = []
     for turn, victims in enumerate([[0], [1], [2], [0, 1, 2]]):
         for one, channel in zip(people, channels):
             for number in range(8):
                 schedule(one, channel, f"{turn} {number}")
                 remind(one, note := one.send(channel, "note"))
                 reminded.append(f"{one.id} {note['id']}")
-        let_time_come(cluster, *people)
-        wait_for_commit_in_flight(cluster)
-        for victim in victims:
-            cluster.nodes[victim].process.kill()
-        interrupted += int(sql(cluster.database, "SELECT count(*) FROM scheduled_messages WHERE is_sending"))
+        kill_during_commit(cluster, people, [cluster.nodes[victim] for victim in victims])
         # The next node takes rows that others still work on, as if their 30 seconds were over.
         sql(cluster.database, "UPDATE scheduled_messages SET due = now(); UPDATE pending_reminders SET due = now()")
         for victim in victims:
-            cluster.nodes[victim].end(signal.SIGKILL)
             cluster.nodes[victim].launch()
         for victim in victims:
             cluster.nodes[victim].wait_until_ready()
         cluster.wait_until_whole()
         sql(cluster.database, "UPDATE scheduled_messages SET due = now(); UPDATE pending_reminders SET due = now()")
         settled(cluster, *people)
-    assert interrupted > 0
     assert firings() == sorted(reminded)
     for one, channel in zip(people, channels):
         assert sorted(text for text in texts(one, channel) if text != "note") == [f"{turn} {number}" for turn in range(4) for number in range(8)]
@@ -323,12 +323,9 @@ def test_a_node_that_dies_during_the_commit_needs_no_key_or_nonce(own_cluster):
     for word, note in zip(("in flight", "taken"), notes):
         schedule(ada, channel, word)
         remind(ada, note)
-    sql(cluster.database, "UPDATE delay SET seconds = 2")
-    let_time_come(cluster, ada)
-    wait_for_commit_in_flight(cluster)
-    node.end(signal.SIGKILL)
+    kill_during_commit(cluster, [ada], [node])
     # As after an outage that has outlasted them.
-    sql(cluster.database, "UPDATE delay SET seconds = 0; DELETE FROM performed_commands; UPDATE messages SET nonce = NULL, idempotency_key = NULL")
+    sql(cluster.database, "DELETE FROM performed_commands; UPDATE messages SET nonce = NULL, idempotency_key = NULL")
     node.start()
     time.sleep(25)
     settled(cluster, ada)
