@@ -6,8 +6,9 @@ import { Permission } from "../../core/model/permissions";
 import { ChannelType, copyFlag, type Id, isUserMessage, type Message, publishedFlag } from "../../core/model/types";
 import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
-import { Button } from "../../ui/button";
+import { Button, IconButton } from "../../ui/button";
 import { openDialog } from "../../ui/dialog-host";
+import { useMediaQuery, wideScreen } from "../../ui/media";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { contribute, mount } from "../slots/slots";
@@ -30,9 +31,12 @@ function canPublish(message: Message): boolean {
 }
 
 function FollowButton({ channel }: { channel: Id }) {
+  const t = useStrings(announcementStrings);
+  // On a phone the channel's name needs the room.
+  if (!useMediaQuery(wideScreen)) return <IconButton icon="news" label={t.follow} onClick={() => follow(channel)} />;
   return (
     <Button kind="plain" onClick={() => follow(channel)}>
-      {useStrings(announcementStrings).follow}
+      {t.follow}
     </Button>
   );
 }
