@@ -68,7 +68,9 @@ extension GuildActor: OutboxReader {
                     continue
                 }
             }
-            try await commit([.takeFromOutbox(entry.id)])
+            let plan = GuildPlan(changes: home.state?.deletions(after: purge) ?? [], reply: .nothing)
+            try await commit([.takeFromOutbox(entry.id)] + (plan.changes.isEmpty ? [] : home.statements(for: plan)))
+            if !plan.changes.isEmpty { home.apply(plan) }
         } catch {
             services.logger.warning("messages of a banned user stay for now in guild \(home.guildID): \(error)")
         }

@@ -43,6 +43,16 @@ $$;
 CREATE TRIGGER answer_of_deleted AFTER UPDATE OF deleted_seq ON messages FOR EACH ROW
     WHEN (NEW.deleted_seq IS NOT NULL) EXECUTE FUNCTION forget_answer();
 
+-- A report stays with the forum's moderators, also when the author deletes the post.
+ALTER TABLE reports ADD COLUMN forum_id bigint;
+CREATE FUNCTION note_forum() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    NEW.forum_id := coalesce(NEW.forum_id, (SELECT forum_id FROM posts WHERE id = NEW.channel_id));
+    RETURN NEW;
+END
+$$;
+CREATE TRIGGER forum BEFORE INSERT ON reports FOR EACH ROW EXECUTE FUNCTION note_forum();
+
 -- For the posts that somebody follows.
 CREATE INDEX thread_members_user ON thread_members (user_id);
 

@@ -12,7 +12,7 @@ from client import Client, until
 from discord_export import author, channel, message, snowflake, write
 from machine import sql
 from test_moving import PNG, bring, flux
-from test_threads import ids, listen
+from test_threads import SEND_IN_THREADS, ids, listen
 
 REQUIRE_TAG, PINNED = 1 << 4, 1 << 1
 TAGS = [{"name": "Bug", "emoji_name": "🐛"}, {"name": "Idea"}, {"name": "Confirmed", "moderated": True}]
@@ -200,10 +200,11 @@ def test_an_archived_post_is_loaded_for_its_use(help_, cluster):
         return set(sql(cluster.database, f"SELECT id FROM channels WHERE parent_id = {help_.forum} AND is_unloaded").split())
 
     until(lambda: unloaded() == {read, reopened, left})
-    sql(cluster.database, f"INSERT INTO read_states (user_id, channel_id, last_message_id) VALUES ({owner.id}, {left}, {left})")
+    owner.post(f"/channels/{left}/messages/{left}/ack", {})
     gateway, active = listen(owner, help_.guild)
     assert active == [] and left in str(gateway.ready["read_state"])
     until(lambda: owner.get(f"/guilds/{help_.guild}/messages/search?content=walrus")["total_results"] == 3)
+    assert owner.get(f"/guilds/{help_.guild}/messages/search?content=walrus&channel_id={left}")["total_results"] == 1
     owner.put(f"/channels/{read}/thread-members/@me")
     owner.put(f"/channels/{read}/messages/{read}/reactions/👍/@me")
     gateway.expect("MESSAGE_REACTION_ADD", channel_id=read)
@@ -213,9 +214,18 @@ def test_an_archived_post_is_loaded_for_its_use(help_, cluster):
 
     owner.put(f"/guilds/{help_.guild}/bans/{member.id}", {"delete_message_seconds": 3600})
     page = owner.get(f"{help_.threads}/search?sort_by=creation_time")
-    assert (page["first_messages"], page["threads"][0]["member_count"]) == ([], 0)
+    assert (ids(page), page["first_messages"]) == ([reopened], [])
     owner.delete(f"/channels/{help_.forum}")
-    assert owner.refusal("GET", f"/channels/{left}") == (404, 10003)
+    assert owner.refusal("GET", f"/channels/{reopened}") == (404, 10003)
+
+
+def test_authors_manage_their_posts_where_nobody_may_reply(help_):
+    owner, member = help_.owner, help_.member
+    owner.put(f"/channels/{help_.forum}/permissions/{help_.guild}", {"type": 0, "deny": str(SEND_IN_THREADS)})
+    path = f"/channels/{post(member, help_.forum)}"
+    assert member.refusal("POST", f"{path}/messages", {"content": "More"}) == (403, 50013)
+    assert member.patch(path, {"applied_tags": [help_.idea]})["applied_tags"] == [help_.idea]
+    member.delete(path)
 
 
 def test_webhooks(help_):

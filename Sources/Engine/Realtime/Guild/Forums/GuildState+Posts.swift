@@ -99,6 +99,16 @@ extension GuildState {
         return GuildPlan(changes: [.threadUpdated(post)], reply: .nothing)
     }
 
+    /// Deletes the authors' posts that a purge has emptied, since their titles would stay. It has loaded them.
+    func deletions(after purge: MessagePurge) -> [GuildChange] {
+        threads.posts.sorted().filter { id in
+            guard let post = threads[id], post.thread?.messageCount == 0, let authorID = post.ownerID else {
+                return false
+            }
+            return id.timestamp >= purge.since && id.timestamp <= purge.until && purge.authorIDs.contains(authorID)
+        }.map(GuildChange.threadDeleted)
+    }
+
     mutating func create(post: Channel) -> [GuildEvent] {
         if let forumID = post.parentID {
             withChannel(forumID) { $0.lastMessageID = max($0.lastMessageID ?? post.id, post.id) }

@@ -50,11 +50,17 @@ extension GuildState {
     mutating func viewed(_ id: ChannelID, _ request: GuildRequest) throws(APIError) -> Viewed {
         let held = try checkedPermissions(of: request.callerID, in: id, at: request.now)
         guard let channel = threads[id], let details = channel.thread else { throw .wrongChannelKind }
-        let mayWrite =
-            held.contains(.sendMessages) && !details.isLocked && silence(of: request.callerID, at: request.now) == nil
+        let mayAct = !details.isLocked && silence(of: request.callerID, at: request.now) == nil
+        let mayWrite = mayAct && held.contains(.sendMessages)
+        var mayStart = mayWrite
+        // A forum may allow posts and no replies.
+        if mayAct, details.post != nil, let forumID = channel.parentID {
+            mayStart =
+                mayWrite || permissions(of: request.callerID, in: forumID, at: request.now).contains(.sendMessages)
+        }
         return Viewed(
             channel: channel, details: details, isModerator: held.contains(.manageThreads),
-            isStarter: mayWrite && channel.ownerID == request.callerID, mayWrite: mayWrite)
+            isStarter: mayStart && channel.ownerID == request.callerID, mayWrite: mayWrite)
     }
 
     private mutating func startThread(
@@ -133,7 +139,9 @@ extension GuildState {
 
     mutating func updateThread(_ id: ChannelID, _ request: GuildRequest) throws(APIError) -> GuildPlan {
         let old = try viewed(id, request)
-        guard old.isModerator || old.mayWrite else { throw old.details.isLocked ? .threadLocked : .missingPermissions }
+        guard old.isModerator || old.mayWrite || old.isStarter else {
+            throw old.details.isLocked ? .threadLocked : .missingPermissions
+        }
         var (channel, details, reader) = (old.channel, old.details, request.reader)
         channel.name = reader.name("name", GuildLimits.channelName).value ?? channel.name
         details.isArchived = reader.bool("archived").value ?? details.isArchived

@@ -89,7 +89,7 @@ public struct Reports: Sendable {
         private static let inScope = """
             ($1 IS NULL OR r.queue = $1) AND ($2 IS NULL OR r.guild_id = $2)
             AND ($3 IS NULL OR r.channel_id IS NULL OR r.channel_id = ANY ($3)
-                OR (SELECT forum_id FROM posts WHERE id = r.channel_id) = ANY ($3)) AND r.user_id IS DISTINCT FROM $4
+                OR r.forum_id = ANY ($3)) AND r.user_id IS DISTINCT FROM $4
             """
         private static let scope: [SQLType] = [.text, .int8, .int8Array, .int8]
 

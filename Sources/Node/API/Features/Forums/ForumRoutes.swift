@@ -56,7 +56,8 @@ public struct ForumRoutes: Sendable {
         if request.contentType == "multipart/form-data" {
             _ = try await services.channelReply(.get, on: forum, request)
         }
-        return try await services.withMessageBody(of: request, in: services.owners.mintID, message: { $0["message"] }) {
+        func message(in body: JSON) -> JSON? { body["message"] }
+        return try await services.withMessageBody(of: request, in: services.owners.mintID, message: message) {
             body, files, id in
             try await services.perform(.createPost(id, attachments: files), on: forum, request, body: body)
         }

@@ -31,10 +31,15 @@ public struct SearchFeature: Feature {
             let (guild, parameters) = (try request.id("guild"), try QueryParameters(ofSearch: request))
             let (query, asked) = (try SearchQuery(parameters), Set(try parameters.filterIDs("channel_id", limit: 500)))
             let readable = try await services.access(of: request.caller.userID, in: guild, channels: .all).channels
-                .filter { $0.value.contains(.readMessageHistory) && (asked.isEmpty || asked.contains($0.key)) }
+                .filter { $0.value.contains(.readMessageHistory) }
             var channels = Set(readable.keys)
             if try !(parameters.flag("include_nsfw") ?? !request.caller.isBot) {
                 channels.subtract(try await search.ageRestricted(among: Array(channels)))
+            }
+            if !asked.isEmpty {
+                // The guild has not named its unloaded posts.
+                let inForums = try await posts.forums(of: Array(asked)).filter { channels.contains($0.forum) }
+                channels = channels.intersection(asked).union(inForums.map(\.post))
             }
             return try await respond(query, in: Array(channels), of: guild, request)
         }
