@@ -11,12 +11,16 @@ from test_search import look
 PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
 
 
+def sql(server, command):
+    database = f"host={server.nodes[0].data}/postgres/run user=flux dbname=flux" if server.standalone else server.database
+    subprocess.run(["psql", "-Xqc", command, database], check=True)
+
+
 def let_time_come(server, person):
     user = person.call("GET", "/users/@me")["id"]
     command = f"""UPDATE scheduled_messages SET send_at = now(), due = now() WHERE user_id = {user} AND due IS NOT NULL;
                   UPDATE pending_reminders SET due_at = now(), due = now() WHERE user_id = {user}"""
-    database = f"host={server.nodes[0].data}/postgres/run user=flux dbname=flux" if server.standalone else server.database
-    subprocess.run(["psql", "-Xqc", command, database], check=True)
+    sql(server, command)
 
 
 def test_scheduling_and_reminding(server, people):
@@ -47,6 +51,23 @@ def test_scheduling_and_reminding(server, people):
     page.get_by_role("button", name="Inbox, 1 reminder").click()
     page.get_by_role("region", name="Due").get_by_role("button", name="Mark as done").click()
     expect(page.get_by_role("dialog", name="Inbox")).to_contain_text("No reminders")
+
+
+def test_a_message_that_was_sent_unseen_leaves_the_bar(server, people):
+    ada, bob, guild, channel, _, _ = club(server, people)
+    other = ada.call("POST", f"/guilds/{guild}/channels", {"name": "elsewhere"})["id"]
+    tomorrow = (datetime.now(timezone.utc) + timedelta(days=1)).isoformat()
+    _, sent, _ = (bob.call("POST", "/users/@me/scheduled-messages", {"channel_id": id, "content": "Hi", "scheduled_timestamp": tomorrow})
+                  for id in (channel, other, other))
+    row = f"id = {sent['scheduled_message_id']}"
+    sql(server, f"UPDATE scheduled_messages SET send_at = now() - interval '1 minute' WHERE {row}")
+    page = bob.go(f"/channels/{guild}/{channel}")
+    expect(page.get_by_text("Your message will be sent on")).to_be_visible()
+    # As a send whose node dies before it has told the author.
+    sql(server, f"DELETE FROM scheduled_messages WHERE {row}")
+    page.get_by_role("link", name="elsewhere").click()
+    expect(page.get_by_role("textbox", name="Message #elsewhere")).to_be_visible()
+    expect(page.get_by_text("Your message will be sent on")).to_be_visible()
 
 
 @pytest.mark.parametrize("size", ["desktop", "phone"])

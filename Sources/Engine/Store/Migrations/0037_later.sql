@@ -74,6 +74,8 @@ CREATE TABLE scheduled_messages (
     due        timestamptz,
     -- A node is trying to send it, and its author cannot change it.
     is_sending boolean     NOT NULL DEFAULT false,
+    -- Since its author last changed it.
+    retries    integer     NOT NULL DEFAULT 0,
     nonce      text,
     -- UTF-8 JSON: the body of the message create, its files as in messages.extras, and the error that refused it.
     body       bytea       NOT NULL,
@@ -84,19 +86,28 @@ CREATE TABLE scheduled_messages (
 CREATE INDEX scheduled_messages_due ON scheduled_messages (due, channel_id, id) WHERE due IS NOT NULL;
 
 CREATE VIEW scheduled_uploads AS
-    SELECT s.user_id, file.id, file.bytes FROM scheduled_messages s, uploads_of_message(s.channel_id, s.id, s.user_id, s.files) AS file;
+    SELECT s.channel_id, s.id AS message_id, file.id, s.user_id, file.bytes, file.filename
+    FROM scheduled_messages s, uploads_of_message(s.channel_id, s.id, s.user_id, s.files) AS file WHERE s.files IS NOT NULL;
+
+-- What quotas count and administrators see.
+CREATE VIEW all_uploads AS
+    SELECT channel_id, message_id, id, user_id, bytes, filename, false AS is_scheduled FROM uploads
+    UNION ALL SELECT *, true FROM scheduled_uploads;
 
 -- Its files stay uploads that nothing has taken up, without an end. The message that is sent takes them up, which removes their rows.
 CREATE FUNCTION follow_scheduled_files() RETURNS trigger
 LANGUAGE plpgsql AS $$
 BEGIN
-    UPDATE files SET due = CASE TG_OP WHEN 'DELETE' THEN now() END
-    WHERE name = ANY (ARRAY(SELECT name FROM files_of_message(coalesce(NEW.files, OLD.files)))) AND key IS NOT NULL AND NOT is_left
-        AND removal = 0;
+    UPDATE files SET due = CASE WHEN TG_OP <> 'INSERT' THEN now() END
+    WHERE key IS NOT NULL AND NOT is_left AND removal = 0 AND name = ANY (ARRAY(
+        SELECT name FROM files_of_message(coalesce(OLD.files, NEW.files))
+        EXCEPT SELECT name FROM files_of_message(CASE TG_OP WHEN 'UPDATE' THEN NEW.files END)));
     RETURN NULL;
 END $$;
 CREATE TRIGGER files_of_new AFTER INSERT ON scheduled_messages FOR EACH ROW
     WHEN (NEW.files IS NOT NULL) EXECUTE FUNCTION follow_scheduled_files();
+CREATE TRIGGER files_of_changed AFTER UPDATE OF files ON scheduled_messages FOR EACH ROW
+    WHEN (OLD.files IS NOT NULL) EXECUTE FUNCTION follow_scheduled_files();
 CREATE TRIGGER files_of_removed AFTER DELETE ON scheduled_messages FOR EACH ROW
     WHEN (OLD.files IS NOT NULL) EXECUTE FUNCTION follow_scheduled_files();
 

@@ -2,15 +2,17 @@
 import json
 import random
 import signal
+import socket
 import time
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta, timezone
 
 import httpx
 import pytest
-from client import Client, until
-from machine import run, sql
+from client import TIMEOUT, Client, until
+from machine import log_in, run, sql
 from operating import admin
+from test_message_requests import requests, write
 from test_push import device  # noqa: F401
 
 SCHEDULED, SAVED, REMINDERS = "/users/@me/scheduled-messages", "/users/@me/saved-messages", "/users/@me/reminders"
@@ -189,11 +191,94 @@ def test_a_push_that_fails_is_sent_again(cluster, club, device):  # noqa: F811
     device.statuses.append(503)
     remind(member, member.send(club.channel, "note"), later(seconds=2))
     first = device.receive()
+    until(lambda: sql(cluster.database, f"SELECT 1 FROM reminder_pushes WHERE user_id = {member.id} AND due >= created_at + '1 minute'") == "1")
     sql(cluster.database, f"UPDATE reminder_pushes SET due = now() WHERE user_id = {member.id}")
     assert device.receive() == first
     until(lambda: sql(cluster.database, f"SELECT count(*) FROM reminder_pushes WHERE user_id = {member.id}") == "0")
     member.delete(f"{REMINDERS}/{first['reminder']['id']}")
     assert member.get(REMINDERS) == []
+
+
+@pytest.mark.long
+def test_a_push_service_that_hangs_holds_up_nobody_else(own_cluster, device):  # noqa: F811
+    cluster = own_cluster(1)
+    ada, ben = (Client(cluster.nodes[0].url).register() for _ in range(2))
+    channel = ada.post(f"/guilds/{ada.post('/guilds', {'name': 'Own'})['id']}/channels", {"name": "talk"})["id"]
+    ada.invite(ben, channel)
+    note = ada.send(channel, "note")
+    for one in ada, ben:
+        remind(one, note)
+    ben.put("/users/@me/push", device.subscription)
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        silent.settimeout(TIMEOUT)
+        ada.put("/users/@me/push", {**device.subscription, "endpoint": f"http://127.0.0.1:{silent.getsockname()[1]}/topic"})
+        let_time_come(cluster, ada)
+        with silent.accept()[0]:
+            let_time_come(cluster, ben)
+            assert device.receive()["reminder"]["id"] == note["id"]
+            # Her first try has not timed out yet.
+            assert sql(cluster.database, f"SELECT count(*) FROM reminder_pushes WHERE user_id = {ada.id} AND due < created_at + '1 minute'") == "1"
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("command", ["password", "logout"])
+def test_recovering_an_account_stops_its_messages(cluster, club, command):
+    member = club.member
+    scheduled = schedule(member, club.channel, "not my words")
+    schedule(club.owner, club.channel, "my words")
+    password = admin(cluster.nodes[0], "user", command, member.name, "--yes").get("password") or member.password
+    again = log_in(member.url, member.name, password)
+    let_time_come(cluster, member, club.owner)
+    settled(cluster, member, club.owner)
+    assert texts(club.owner, club.channel) == ["my words"]
+    assert [one["error"]["code"] for one in again.get(SCHEDULED)] == [640102]
+    assert [one["id"] for one in again.get(REMINDERS)] == [scheduled["scheduled_message_id"]]
+
+
+@pytest.mark.long
+def test_retries_have_a_limit(own_cluster):
+    cluster = own_cluster(1)
+    ada = Client(cluster.nodes[0].url).register()
+    channel = ada.post(f"/guilds/{ada.post('/guilds', {'name': 'Own'})['id']}/channels", {"name": "talk"})["id"]
+    scheduled = schedule(ada, channel, "late")
+    # Each try reads this table.
+    sql(cluster.database, "ALTER TABLE account_locks RENAME TO missing; UPDATE scheduled_messages SET retries = 719")
+    let_time_come(cluster, ada)
+    until(lambda: sql(cluster.database, "SELECT retries FROM scheduled_messages") == "720")
+    let_time_come(cluster, ada)
+    until(lambda: sql(cluster.database, "SELECT count(failure) FROM scheduled_messages") == "1")
+    sql(cluster.database, "ALTER TABLE missing RENAME TO account_locks")
+    settled(cluster, ada)
+    assert [one["error"]["code"] for one in ada.get(SCHEDULED)] == [130000] and len(ada.get(REMINDERS)) == 1
+    ada.patch(path(scheduled), {"scheduled_timestamp": later()})
+    assert sql(cluster.database, "SELECT retries FROM scheduled_messages") == "0"
+
+
+@pytest.mark.long
+def test_a_scheduled_reply_accepts_a_request(person):
+    ada, stranger = person(), person()
+    events, channel = ada.connect(), write(stranger, ada)["id"]
+    events.expect("CHANNEL_CREATE", id=channel)
+    reply = schedule(ada, channel, "Well?")
+    assert requests(ada) == [channel]
+    ada.post(path(reply) + "/send")
+    events.expect("CHANNEL_UPDATE", id=channel, is_message_request=False)
+
+
+@pytest.mark.long
+def test_administrators_find_and_remove_files(cluster, club):
+    member, node = club.member, cluster.nodes[0]
+    body = {"channel_id": club.channel, "content": "maps", "scheduled_timestamp": later()}
+    files = {"files[0]": ("large.txt", b"a" * 400), "files[1]": ("small.txt", b"b" * 100)}
+    scheduled = member.request("POST", SCHEDULED, data={"payload_json": json.dumps(body)}, files=files).json()
+    large, small = scheduled["attachments"]
+    assert [one["id"] for one in admin(node, "file", "find", "--user", member.name)["files"]] == [large["id"], small["id"]]
+    assert admin(node, "user", "show", member.name)["file_bytes"] == 500
+    assert admin(node, "file", "clean", "--id", large["id"], "--yes") == {"removed": 1}
+    until(lambda: httpx.get(large["url"], trust_env=False).status_code == 404)
+    member.post(path(scheduled) + "/send")
+    assert [(one["content"], one["attachments"]) for one in history(member, club.channel)] == [("maps", [small])]
+    assert httpx.get(small["url"], trust_env=False).content == b"b" * 100
 
 
 @pytest.mark.long

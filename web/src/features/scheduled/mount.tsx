@@ -74,7 +74,9 @@ contribute("own-menu", () => [{ label: getStrings(scheduledEntryStrings).list, i
 subscribe({
   READY: refresh,
   SCHEDULED_MESSAGE_UPDATE: refresh,
-  // A node that dies may not send that event. These two are not lost.
+  // A node that dies may not send that event. These make up for it; MESSAGE_CREATE comes only for watched channels.
+  CHANNEL_WATCHED: (channel: Id) =>
+    scheduledIn(channel).some((one) => !one.error && Date.parse(one.send_at_timestamp) <= Date.now()) && refresh(),
   MESSAGE_CREATE: ({ author, flags }: Message) =>
     flags & scheduledFlag && author.id === client.store.me.get()?.id && refresh(),
   REMINDER_CREATE: ({ type }: Reminder) => type === "scheduled_message" && refresh(),

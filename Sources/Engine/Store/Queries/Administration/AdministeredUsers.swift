@@ -117,7 +117,7 @@ public struct AdministeredUsers: Sendable {
             "administered.user",
             """
             SELECT \(columns), u.bio, u.pronouns, u.banner, (SELECT owner_id FROM applications WHERE id = $1),
-                (SELECT coalesce(sum(bytes), 0)::bigint FROM uploads WHERE user_id = $1) AS file_bytes,
+                (SELECT coalesce(sum(bytes), 0)::bigint FROM all_uploads WHERE user_id = $1) AS file_bytes,
                 (SELECT bytes FROM file_quotas WHERE user_id = $1) AS quota_bytes
             \(source) AND u.id = $1
             """, [.int8])

@@ -72,7 +72,7 @@ public struct ServerOverview: Sendable {
                 (SELECT count(*) FROM reports WHERE queue = 'server' AND state = 'open') AS open_reports,
                 (SELECT count(*) FROM push_subscriptions) AS push_subscriptions,
                 (SELECT count(*) FROM nodes WHERE state = 'active' AND heartbeat_at > now() - interval '10 seconds') AS nodes
-            FROM (SELECT count(*) AS files, coalesce(sum(bytes), 0)::bigint AS file_bytes FROM uploads) stored,
+            FROM (SELECT count(*) AS files, coalesce(sum(bytes), 0)::bigint AS file_bytes FROM all_uploads) stored,
                 (SELECT sum(reltuples::bigint)::bigint AS estimate FROM pg_partition_tree('messages')
                     JOIN pg_class ON oid = relid WHERE isleaf) partitions
             """)

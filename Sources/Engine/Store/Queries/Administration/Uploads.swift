@@ -1,6 +1,6 @@
 import FluxCore
 
-/// The attachments of all messages by their authors, and the quotas on them. Triggers keep the list.
+/// The attachments of all messages, sent or scheduled, by their authors, and the quotas on them. Triggers keep the list.
 public struct Uploads: Sendable {
     /// A choice of files. Each condition that is set must hold.
     public struct Filter: Sendable, Equatable {
@@ -59,8 +59,7 @@ public struct Uploads: Sendable {
         static let room = PreparedQuery(
             "uploads.room",
             """
-            SELECT q.bytes - (SELECT coalesce(sum(bytes), 0)::bigint FROM uploads WHERE user_id = $1)
-                - (SELECT coalesce(sum(bytes), 0)::bigint FROM scheduled_uploads WHERE user_id = $1)
+            SELECT q.bytes - (SELECT coalesce(sum(bytes), 0)::bigint FROM all_uploads WHERE user_id = $1)
             FROM file_quotas q WHERE q.user_id IN (0, $1) ORDER BY q.user_id DESC LIMIT 1
             """, [.int8])
         static let setQuota = PreparedQuery(
@@ -74,15 +73,16 @@ public struct Uploads: Sendable {
             "uploads.usage",
             """
             SELECT f.user_id, u.username, f.count, f.bytes, q.bytes AS quota_bytes
-            FROM (SELECT user_id, count(*), sum(bytes)::bigint AS bytes FROM uploads GROUP BY 1 ORDER BY 3 DESC LIMIT $1) f
+            FROM (SELECT user_id, count(*), sum(bytes)::bigint AS bytes FROM all_uploads GROUP BY 1 ORDER BY 3 DESC LIMIT $1) f
             LEFT JOIN users u ON u.id = f.user_id LEFT JOIN file_quotas q USING (user_id) ORDER BY f.bytes DESC
             """, [.int4])
 
-        // Files of deleted channels and guilds are left out: they are being removed already.
+        // Files of deleted channels and guilds are left out: they are being removed already. A scheduled message outlives both.
         private static let chosen = """
-            FROM uploads f JOIN channels c ON c.id = f.channel_id AND c.deleted_at IS NULL
+            FROM all_uploads f LEFT JOIN channels c ON c.id = f.channel_id
             LEFT JOIN guilds g ON g.id = c.guild_id LEFT JOIN users u ON u.id = f.user_id
-            WHERE g.deleted_at IS NULL AND ($1 IS NULL OR f.id = $1) AND ($2 IS NULL OR f.user_id = $2)
+            WHERE (f.is_scheduled OR c.id IS NOT NULL AND c.deleted_at IS NULL AND g.deleted_at IS NULL)
+                AND ($1 IS NULL OR f.id = $1) AND ($2 IS NULL OR f.user_id = $2)
                 AND ($3 IS NULL OR c.guild_id = $3) AND ($4 IS NULL OR f.message_id < $4) AND ($5 IS NULL OR f.bytes > $5)
             """
         private static let filter = [SQLType](repeating: .int8, count: 5)

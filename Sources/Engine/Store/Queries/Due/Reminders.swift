@@ -32,6 +32,11 @@ public struct Reminders: Sendable {
         return (reminder, try row.timestamp(1))
     }
 
+    /// The push has failed, and is tried again after so many seconds.
+    public func postponePush(_ item: DueTable.Item, bySeconds seconds: Int64) async throws(StoreError) {
+        try await database.run(Statement(Queries.postponePush, item.keys.map { SQLValue.id($0) } + [.int(seconds)]))
+    }
+
     /// The push was sent, or given up.
     public func finishPush(_ item: DueTable.Item) async throws(StoreError) {
         try await database.run(Statement(Queries.finishPush, item.keys.map { .id($0) }))
@@ -51,6 +56,12 @@ public struct Reminders: Sendable {
             SELECT reminder, created_at FROM reminder_pushes JOIN reminders USING (user_id, subject_id)
             WHERE user_id = $1 AND subject_id = $2 AND login_id = $3
             """, [.int8, .int8, .int8])
+        static let postponePush = PreparedQuery(
+            "reminders.postponePush",
+            """
+            UPDATE reminder_pushes SET due = now() + $4 * interval '1 second'
+            WHERE user_id = $1 AND subject_id = $2 AND login_id = $3
+            """, [.int8, .int8, .int8, .int8], repeatable: true)
         static let finishPush = PreparedQuery(
             "reminders.finishPush",
             "DELETE FROM reminder_pushes WHERE user_id = $1 AND subject_id = $2 AND login_id = $3",

@@ -22,6 +22,8 @@ public struct ScheduledMessage: Sendable {
     public let attachments: [Attachment]
     /// The error that refused it. It is not tried again until it gets a new time.
     public var failure: JSON?
+    /// How often it was tried again since its author last changed it.
+    public internal(set) var retries: Int64 = 0
     var revision: Int64 = 0
 
     public init(

@@ -15,6 +15,9 @@ public struct ScheduledMessages: Sendable {
         case fail(APIError)
     }
 
+    private static let stopped = APIError(
+        status: 403, code: 640_102, message: "The account was logged out everywhere after this was scheduled.")
+
     private let database: Database
 
     public init(_ database: Database) { self.database = database }
@@ -50,6 +53,19 @@ public struct ScheduledMessages: Sendable {
         try await first(Statement(Queries.remove, [.id(id), .id(user)]))
     }
 
+    /// Takes a file off one. False if it has no such file, has changed since it was read, or is being sent.
+    public func remove(file: AttachmentID, from message: ScheduledMessage) async throws(StoreError) -> Bool {
+        let kept = message.attachments.filter { $0.id != file }
+        guard kept.count < message.attachments.count else { return false }
+        let statement = Statement(Queries.setFiles, message.attempt.values + [Self.stored(kept)])
+        return try await database.run(statement).affectedCount > 0
+    }
+
+    /// Fails a person's waiting ones, because somebody else may have written them.
+    public func stopAll(of user: UserID) async throws(StoreError) {
+        try await database.run(Statement(Queries.failOfAuthor, [.id(user), .bytes(Self.stopped.encoded())]))
+    }
+
     // MARK: Sending
 
     /// Begins a try, or joins the one that runs. Nil if the message is gone, or is not due.
@@ -83,6 +99,12 @@ public struct ScheduledMessages: Sendable {
         try await database.run(statement).first.map(Self.read)
     }
 
+    /// The value of the column `files`.
+    fileprivate static func stored(_ attachments: [Attachment]) -> SQLValue {
+        let files: JSON = ["attachments": .array(attachments.map { MessageExtras.encode($0) })]
+        return attachments.isEmpty ? .null : .bytes(files.encoded())
+    }
+
     private static func read(_ row: Row) throws(StoreError) -> ScheduledMessage {
         let id = try row.id(0)
         func json(_ column: Column) throws(StoreError) -> JSON? {
@@ -94,12 +116,12 @@ public struct ScheduledMessages: Sendable {
             id: id, authorID: try row.id(1), channelID: try row.id(2), sendAt: try row.timestamp(3),
             body: try json(4) ?? [:],
             attachments: try json(5)?.elements("attachments").compactMap(MessageExtras.attachment) ?? [])
-        (message.failure, message.revision) = (try json(6), try row.int(7))
+        (message.failure, message.revision, message.retries) = (try json(6), try row.int(7), try row.int(8))
         return message
     }
 
     enum Queries {
-        private static let columns = "id, user_id, channel_id, send_at, body, files, failure, revision"
+        private static let columns = "id, user_id, channel_id, send_at, body, files, failure, revision, retries"
 
         private static func query(_ name: String, _ sql: String, _ types: [SQLType]) -> PreparedQuery {
             PreparedQuery("scheduledMessages.\(name)", sql, types)
@@ -108,6 +130,18 @@ public struct ScheduledMessages: Sendable {
         /// Changes a row that is still at the revision $2.
         private static func revising(_ changes: String) -> String {
             "UPDATE scheduled_messages SET revision = revision + 1, is_sending = false, \(changes) WHERE id = $1 AND revision = $2"
+        }
+
+        /// Fails the rows of a condition with an error, and reminds their authors.
+        private static func failing(_ condition: String, with error: String) -> String {
+            """
+            WITH failed AS (
+                UPDATE scheduled_messages SET revision = revision + 1, is_sending = false, failure = \(error), due = NULL
+                WHERE \(condition) RETURNING id, user_id, channel_id)
+            INSERT INTO pending_reminders
+            SELECT user_id, id, \(Reminder.Kind.scheduledMessage.rawValue), channel_id, now(), now() FROM failed
+            ON CONFLICT DO NOTHING
+            """
         }
 
         static let list = query(
@@ -130,8 +164,11 @@ public struct ScheduledMessages: Sendable {
         static let update = query(
             "update",
             revising(
-                "send_at = $3, body = $4, failure = CASE WHEN $5 THEN failure END, due = CASE WHEN NOT $5 THEN $3 END")
+                """
+                send_at = $3, body = $4, retries = 0, failure = CASE WHEN $5 THEN failure END, due = CASE WHEN NOT $5 THEN $3 END
+                """)
                 + " AND NOT is_sending", [.int8, .int8, .timestamptz, .bytea, .bool])
+        static let setFiles = query("setFiles", revising("files = $3") + " AND NOT is_sending", [.int8, .int8, .bytea])
         static let remove = query(
             "remove",
             "DELETE FROM scheduled_messages WHERE id = $1 AND user_id = $2 AND NOT is_sending RETURNING \(columns)",
@@ -151,19 +188,15 @@ public struct ScheduledMessages: Sendable {
             "retry",
             revising(
                 """
-                failure = NULL, send_at = least(send_at, now()), due = greatest(now() + $3 * interval '1 second', (
+                failure = NULL, retries = retries + 1, send_at = least(send_at, now()),
+                due = greatest(now() + $3 * interval '1 second', (
                     SELECT max(e.due) FROM scheduled_messages e
                     WHERE (e.user_id, e.channel_id) = (scheduled_messages.user_id, scheduled_messages.channel_id)
                         AND e.id < $1 AND e.send_at <= now() AND NOT e.is_sending))
                 """), [.int8, .int8, .int4])
-        static let fail = query(
-            "fail",
-            """
-            WITH failed AS (\(revising("failure = $3, due = NULL")) RETURNING user_id, channel_id)
-            INSERT INTO pending_reminders
-            SELECT user_id, $1, \(Reminder.Kind.scheduledMessage.rawValue), channel_id, now(), now() FROM failed
-            ON CONFLICT DO NOTHING
-            """, [.int8, .int8, .bytea])
+        static let fail = query("fail", failing("id = $1 AND revision = $2", with: "$3"), [.int8, .int8, .bytea])
+        static let failOfAuthor = query(
+            "failOfAuthor", failing("user_id = $1 AND failure IS NULL", with: "$2"), [.int8, .bytea])
         static let finish = query("finish", "SELECT finish_scheduled_message($1, $2)", [.int8, .int8])
         static let locked = query("locked", "SELECT FROM account_locks WHERE user_id = $1", [.int8])
     }
@@ -176,13 +209,11 @@ extension ScheduledMessage.Attempt {
 extension Statement {
     /// Stores a scheduled message, unless its author has reached the limit or has one with this nonce.
     public static func insertScheduledMessage(_ message: ScheduledMessage, nonce: String? = nil) -> Statement {
-        let files: JSON = ["attachments": .array(message.attachments.map { MessageExtras.encode($0) })]
-        return Statement(
+        Statement(
             ScheduledMessages.Queries.insert,
             [
                 .id(message.id), .id(message.authorID), .id(message.channelID), .timestamp(message.sendAt),
-                .bytes(message.body.encoded()), message.attachments.isEmpty ? .null : .bytes(files.encoded()),
-                .text(nonce),
+                .bytes(message.body.encoded()), ScheduledMessages.stored(message.attachments), .text(nonce),
             ])
     }
 

@@ -13,6 +13,7 @@ public struct AccountService: Sendable {
     private let tickets: AccountTickets
     private let users: Users
     private let accounts: Accounts
+    private let scheduled: ScheduledMessages
     private let hasher: PasswordHasher
     private let logins: LoginService
     private let mintID: @Sendable () throws -> Snowflake
@@ -27,6 +28,7 @@ public struct AccountService: Sendable {
         tickets = AccountTickets(database)
         users = Users(database)
         accounts = Accounts(database)
+        scheduled = ScheduledMessages(database)
         self.hasher = hasher
         self.logins = logins
         self.mintID = mintID
@@ -76,14 +78,16 @@ public struct AccountService: Sendable {
     }
 
     /// Gives a person another password and ends their logins but for `loginID`: whoever knew the old one is out.
+    /// A reset, which keeps no login, also stops their scheduled messages.
     func changePassword(to password: String, of userID: UserID, keeping loginID: LoginID?) async throws {
         try await accounts.setPassword(hash: hash(password), of: userID, at: now())
         try await tickets.revoke(of: userID)
         while true {
             let others = try await logins.current(of: userID).map(\.id).filter { $0 != loginID }
-            if others.isEmpty { return }
+            if others.isEmpty { break }
             try await logins.end(others, of: userID)
         }
+        if loginID == nil { try await scheduled.stopAll(of: userID) }
     }
 
     private func requireFreshLogin(of caller: Credential) async throws {

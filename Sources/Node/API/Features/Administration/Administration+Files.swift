@@ -119,13 +119,18 @@ extension Administration {
     /// Takes files off their messages and returns how many. The files of one message go one after the other.
     private func remove(_ files: [JSON]) async throws -> Int {
         let byMessage = Dictionary(grouping: files) { $0["message_id"]?.snowflakeValue }
+        let schedule = ScheduledMessages(system.database)
         return try await boundedMap(Array(byMessage.values), concurrency: 8) { files in
             var removed = 0
             for file in files {
                 guard let id = file["id"]?.snowflakeValue, let message = file["message_id"]?.snowflakeValue,
-                    let channel = file["channel_id"]?.snowflakeValue
+                    let channel = file["channel_id"]?.snowflakeValue, let author = file["user_id"]?.snowflakeValue
                 else { continue }
-                if try await expunge(message, file: id, in: channel) { removed += 1 }
+                if let scheduled = try await schedule.find(message, of: author) {
+                    if try await schedule.remove(file: id, from: scheduled) { removed += 1 }
+                } else if try await expunge(message, file: id, in: channel) {
+                    removed += 1
+                }
             }
             return removed
         }.reduce(0, +)

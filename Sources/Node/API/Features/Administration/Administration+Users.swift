@@ -53,6 +53,7 @@ extension Administration {
         ) { request in
             let user = try await account(request.text("user"))
             try await logOut(user)
+            try await ScheduledMessages(system.database).stopAll(of: user.id)
             return try await details(user.id)
         }
         admin(

@@ -6,6 +6,8 @@ import FluxStore
 public struct ReminderFeature: Feature {
     /// How long a push service that fails is tried again.
     private static let pushSeconds: Int64 = 3_600
+    /// The wait before the first retry. Each later one is as long as all before it.
+    private static let firstRetrySeconds: Int64 = 60
     /// Subjects that a list reads at a time.
     private static let concurrency = 16
 
@@ -93,7 +95,10 @@ public struct ReminderFeature: Feature {
             let outcome = try await client.send(
                 ["type": "reminder", "reminder": .object(shown)], topic: "reminder \(reminder.id)", to: device,
                 of: login)
-            if case .failed = outcome, item.now < firedAt.adding(seconds: Self.pushSeconds) { return }
+            let age = (item.now.milliseconds - firedAt.milliseconds) / 1_000
+            if case .failed(_, let backoff) = outcome, age < Self.pushSeconds {
+                return try await reminders.postponePush(item, bySeconds: max(Self.firstRetrySeconds, age, backoff))
+            }
         }
         try await reminders.finishPush(item)
     }

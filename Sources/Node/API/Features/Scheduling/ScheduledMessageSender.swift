@@ -6,17 +6,22 @@ import FluxStore
 struct ScheduledMessageSender {
     /// Slow mode or a rate limit that ends within this many seconds is waited for.
     private static let longestWait = 60.0
+    /// Six hours of them. Tries are counted, not time, so that an outage uses up none.
+    private static let maxRetries: Int64 = 720
 
     let services: Services
     let messages: ScheduledMessages
 
-    /// Sends a message if it is due. A refusal is kept for its author; any other error leaves it to be tried again.
+    /// Sends a message if it is due. A refusal is kept for its author; any other error is retried, up to a limit.
     func sendDue(_ id: Snowflake) async throws {
         guard let message = try await messages.begin(id) else { return }
         do {
             try await send(message)
         } catch let error as APIError where error.status < 500 {
             try await messages.end(message.attempt, Self.next(after: error))
+        } catch let error where message.retries >= Self.maxRetries {
+            try await messages.end(message.attempt, .fail(.notCommitted))
+            throw error
         } catch {
             try await messages.end(message.attempt, .retry(afterSeconds: DueTable.retrySeconds))
             throw error
@@ -55,11 +60,19 @@ struct ScheduledMessageSender {
     private func send(_ message: ScheduledMessage) async throws {
         // A lock ends the account's logins, which stops every other send.
         if try await messages.isLocked(message.authorID) { throw APIError.accountLocked }
+        let author = Caller(userID: message.authorID, isBot: false)
         let command = ChannelCommand(
-            caller: Caller(userID: message.authorID, isBot: false),
+            caller: author,
             operation: .sendScheduled(message.id, revision: message.attempt.revision, attachments: message.attachments),
             body: message.body)
         _ = try await services.owners.perform(command, on: message.channelID)
+        try? await acceptRequest(message.channelID, as: author)
+    }
+
+    /// A reply accepts a message request. Other sends do that as they mark the channel read, which a scheduled one does not.
+    private func acceptRequest(_ channelID: ChannelID, as author: Caller) async throws {
+        guard try await services.owners.guild(of: channelID) == nil else { return }
+        _ = try await services.owners.perform(UserCommand(caller: author, operation: .acceptMessageRequest(channelID)))
     }
 
     private static func next(after refusal: APIError) -> ScheduledMessages.Next {
