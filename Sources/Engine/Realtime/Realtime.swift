@@ -103,6 +103,12 @@ public final class Realtime: SessionService, Sendable {
                 if command.operation == .listIntegrations {
                     return try await self.services.listIntegrationsBesideOlderOwner(for: command.caller, in: guild)
                 }
+                if command.operation == .scheduledEvent(.list) {
+                    // An older owner has no events, and libraries ask unprompted. It still refuses strangers.
+                    _ = try await self.services.guild(guild).perform(
+                        GuildCommand(caller: command.caller, operation: .access(.none)))
+                    return .ok { $0.json([]) }
+                }
                 guard case .integration(let operation) = command.operation, command.operation.versionOfCluster == nil
                 else { throw CallError.unknownTarget }
                 return try await self.services.performBesideOlderOwner(operation, command, on: guild)

@@ -110,7 +110,7 @@ def test_an_event_from_creation_to_deletion(club):
 
     assert wrong_fields(owner.request("PATCH", path, {"status": COMPLETED})) == ["status"]
     owner.patch(path, {"name": "Feast", "status": CANCELED})
-    session.expect(EVENT + "UPDATE", name="Feast", status=CANCELED, description="Bring a rug")
+    assert session.expect(EVENT + "UPDATE", status=CANCELED, description="Bring a rug")["name"] == "Feast"
     assert member.get(events_of(club)) == [] and owner.refusal("PATCH", path, {"name": "Again"}) == (400, 180000)
     owner.delete(path)
     session.expect(EVENT + "DELETE", id=event["id"])
@@ -282,13 +282,16 @@ def test_the_feed_keeps_text_as_text_and_can_be_revoked(cluster, club):
     assert not [node.name for node in cluster.nodes if secret in node.log.read_text() + node.get("/metrics")]
     member.delete("/users/@me/calendar")
     assert [httpx.get(one, trust_env=False).status_code for one in (old, url)] == [404, 404]
+    url = member.post("/users/@me/calendar")["url"]
+    member.patch("/users/@me", {"password": member.password, "new_password": "another long password"})
+    assert httpx.get(url, trust_env=False).status_code == 404
 
 
 def test_an_early_start_reminds_those_who_still_see_the_event(club, person, device):  # noqa: F811
     owner, member, bored, hidden = club.owner, club.member, person(), room(club)
     owner.invite(bored, club.channel)
     member.put("/users/@me/push", device.subscription)
-    (lost, lost_path), (event, path) = create(club, name="Lost", **hidden), create(club)
+    (lost, lost_path), (event, path) = create(club, name="Lost", **hidden), create(club, recurrence_rule={"frequency": 3})
     for who, one in itertools.product((member, owner), (lost_path, path)):
         who.put(f"{one}/users/@me")
     hide(club, hidden)
@@ -296,21 +299,23 @@ def test_an_early_start_reminds_those_who_still_see_the_event(club, person, devi
     for one, id in (lost_path, lost["id"]), (path, event["id"]):
         owner.patch(one, {"status": ACTIVE})
         session.expect("REMINDER_CREATE", id=id)
-    assert "Picnic" in device.receive().values()
+    assert device.receive()["reminder"]["title"] == "Picnic"
     assert [(one["id"], one["title"]) for one in member.get("/users/@me/reminders")] == [(event["id"], "Picnic")]
     assert bored.get("/users/@me/reminders") == []
 
 
 @pytest.mark.long
 def test_an_external_event_begins_and_ends_by_itself(club):
-    session, start = club.member.connect(), now() + timedelta(seconds=5)
-    once, _ = create(club, start, timedelta(seconds=4))
-    daily, path = create(club, start, timedelta(seconds=4), recurrence_rule={"frequency": 3})
-    club.member.put(f"{path}/users/@me")
-    session.expect("REMINDER_CREATE", id=daily["id"])
-    for status in ACTIVE, COMPLETED:
-        session.expect(EVENT + "UPDATE", id=once["id"], status=status)
-    assert start_of(session.expect(EVENT + "UPDATE", id=daily["id"], status=SCHEDULED)) == start + DAY
+    session = club.member.connect()
+    for rule, status, later in (None, COMPLETED, 0 * DAY), ({"frequency": 3}, SCHEDULED, DAY):
+        event, path = create(club, recurrence_rule=rule)
+        club.member.put(f"{path}/users/@me")
+        start = start_of(club.owner.patch(path, picnic(now() + timedelta(seconds=5))))
+        session.expect(EVENT + "UPDATE", id=event["id"], status=SCHEDULED)
+        session.expect(EVENT + "UPDATE", id=event["id"], status=ACTIVE)
+        session.expect("REMINDER_CREATE", id=event["id"])
+        club.owner.patch(path, {"scheduled_end_time": (now() + timedelta(seconds=5)).isoformat()})
+        assert start_of(session.expect(EVENT + "UPDATE", id=event["id"], status=status)) == start + later
 
 
 @pytest.mark.long

@@ -70,7 +70,7 @@ function Exceptions({ event }: { event: GuildEvent }) {
   return event.guild_scheduled_event_exceptions.map((one) => {
     const original = Date.parse(one.original_scheduled_start_time);
     const start = one.scheduled_start_time ? Date.parse(one.scheduled_start_time) : original;
-    if (start < moment || (start === original && !one.is_canceled)) return null;
+    if (start < moment) return null;
     const from = formatFullDate(original);
     const restore = (path: string) => client.api.delete(`${path}/exceptions/${one.event_exception_id}`);
     return (

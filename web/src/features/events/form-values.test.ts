@@ -7,6 +7,7 @@ test("each choice is found again in its rule", () => {
   for (const repeat of repeats) assert.equal(repeatOf(ruleOf(repeat, new Date(2027, 2, 14), "UTC")), repeat);
   assert.equal(repeatOf({ frequency: 2, interval: 1, by_weekday: [1, 3] }), "custom");
   assert.equal(repeatOf({ frequency: 1, interval: 1, by_month_day: [1] }), "custom");
+  assert.equal(repeatOf({ frequency: 2, interval: 1, count: 6 }), "custom");
 });
 
 test("a monthly rule names the weekday and its number in the month", () => {

@@ -2,6 +2,8 @@
 export interface Rule {
   frequency: number;
   interval: number;
+  count?: number | null;
+  end?: string | null;
   by_weekday?: number[] | null;
   by_n_weekday?: { n: number; day: number }[] | null;
   by_month?: number[] | null;
@@ -30,6 +32,7 @@ export function ruleOf(repeat: Repeat, start: Date, zone: string): Rule | null {
 
 export function repeatOf(rule: Rule | null): Repeat {
   if (!rule) return "never";
+  if (rule.count || rule.end) return "custom";
   const days = rule.by_weekday ?? [];
   if (rule.frequency === 2 && days.length <= 1 && rule.interval <= 2) {
     return rule.interval === 1 ? "weekly" : "fortnightly";

@@ -67,13 +67,13 @@ function useTimeProblems({ start, end }: Times, first: Times | undefined, needsE
 
 interface TimeFieldsProps {
   times: Times;
-  isActive: boolean;
+  locked?: "start" | "both" | undefined;
   errorOf(key: string): string | undefined;
   onChange(times: Times): void;
 }
 
 /** The end moves with the start. */
-function TimeFields({ times, isActive, errorOf, onChange }: TimeFieldsProps) {
+function TimeFields({ times, locked, errorOf, onChange }: TimeFieldsProps) {
   const t = useStrings(eventStrings);
   const move = (start: string) => {
     const end = Date.parse(times.end) + Date.parse(start) - Date.parse(times.start);
@@ -88,7 +88,7 @@ function TimeFields({ times, isActive, errorOf, onChange }: TimeFieldsProps) {
         hint={zone().replaceAll("_", " ")}
         error={errorOf("scheduled_start_time")}
         value={times.start}
-        disabled={isActive}
+        disabled={Boolean(locked)}
         onChange={move}
       />
       <Field
@@ -96,6 +96,7 @@ function TimeFields({ times, isActive, errorOf, onChange }: TimeFieldsProps) {
         label={t.endTime}
         error={errorOf("scheduled_end_time")}
         value={times.end}
+        disabled={locked === "both"}
         onChange={(end) => onChange({ ...times, end })}
       />
     </div>
@@ -120,6 +121,12 @@ export function EventForm({ guild, event, onClose }: { guild: Id; event: GuildEv
   const channel = channels.find(({ id }) => id === chosen) ?? channels[0];
   const isExternal = kind === Kind.external;
   const isActive = event?.status === Status.active;
+  const exceptions = event?.guild_scheduled_event_exceptions ?? [];
+  // The times of a rescheduled occurrence are not those of its series.
+  const isRescheduled = exceptions.some(
+    (one) => one.original_scheduled_start_time === event?.original_scheduled_start_time,
+  );
+  const locked = isRescheduled ? "both" : isActive ? "start" : undefined;
   const cover = image === undefined ? event?.image && coverUrl(event) : image;
   const problems = {
     name: !name.trim() && t.nameMissing,
@@ -183,11 +190,13 @@ export function EventForm({ guild, event, onClose }: { guild: Id; event: GuildEv
           />
         )}
       </div>
-      <TimeFields times={times} isActive={isActive} errorOf={errorOf} onChange={setTimes} />
+      <TimeFields times={times} locked={locked} errorOf={errorOf} onChange={setTimes} />
+      {isRescheduled && !isActive && <p>{t.timesLocked}</p>}
+      {exceptions.length > 0 && times.start !== first.start && <p role="alert">{t.exceptionsLost}</p>}
       <Select<Repeat>
         label={t.frequency}
         value={repeat}
-        disabled={isActive}
+        disabled={Boolean(locked)}
         onChange={setRepeat}
         options={choices.map((value) => ({ value, label: t.repeats[value] }))}
       />
@@ -217,7 +226,7 @@ export function OccurrenceForm({ event, onClose }: { event: GuildEvent; onClose(
     });
   return (
     <Dialog title={t.move} wide onClose={onClose} onSubmit={() => save(send)}>
-      <TimeFields times={times} isActive={false} errorOf={errorOf} onChange={setTimes} />
+      <TimeFields times={times} errorOf={errorOf} onChange={setTimes} />
       <div className="answers">
         <Button submit busy={isBusy}>
           {t.save}

@@ -11,6 +11,7 @@ public struct AccountService: Sendable {
     let secondFactor: SecondFactorService
     let methods: SignInMethods
     private let tickets: AccountTickets
+    private let feeds: CalendarFeeds
     private let users: Users
     private let accounts: Accounts
     private let scheduled: ScheduledMessages
@@ -26,6 +27,7 @@ public struct AccountService: Sendable {
         secondFactor = SecondFactorService(database: database, logger: logger, now: now)
         methods = SignInMethods(database)
         tickets = AccountTickets(database)
+        feeds = CalendarFeeds(database)
         users = Users(database)
         accounts = Accounts(database)
         scheduled = ScheduledMessages(database)
@@ -82,6 +84,7 @@ public struct AccountService: Sendable {
     func changePassword(to password: String, of userID: UserID, keeping loginID: LoginID?) async throws {
         try await accounts.setPassword(hash: hash(password), of: userID, at: now())
         try await tickets.revoke(of: userID)
+        try await feeds.remove(of: userID)
         while true {
             let others = try await logins.current(of: userID).map(\.id).filter { $0 != loginID }
             if others.isEmpty { break }

@@ -37,12 +37,15 @@ public struct ScheduledEventFeature: Feature {
     public var reminderSource: ReminderSource {
         { [services] reminder, userID in
             let command = GuildCommand(
-                caller: Caller(userID: userID, isBot: false), operation: .scheduledEvent(.get, reminder.id))
-            let json = try JSON.parse(await services.owners.perform(command, on: reminder.scopeID).body)
-            let event = try ScheduledEvent(stored: json, guildID: reminder.scopeID)
-            guard !event.isFinished, json["user_rsvp"] != .none else { return nil }
+                caller: Caller(userID: userID, isBot: false), operation: .scheduledEvent(.calendar, reminder.id),
+                body: ["interested": true])
+            let reply = try await services.owners.perform(command, on: reminder.scopeID)
+            guard let json = try JSON.parse(reply.body).arrayValue?.first else { return nil }
+            let event = try CalendarFile.Entry(json: json, guildID: reminder.scopeID).event
+            guard !event.isFinished else { return nil }
             return ReminderContent(
-                title: event.name, text: event.location ?? "", guildID: event.guildID, channelID: event.channelID)
+                title: event.name, text: event.location ?? json["channel"]?.stringValue ?? "", guildID: event.guildID,
+                channelID: event.channelID)
         }
     }
 
