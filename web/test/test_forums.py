@@ -143,7 +143,8 @@ def test_a_draft_is_kept_and_similar_posts_are_suggested(club):
     expect(ben.get_by_role("region", name="Similar posts").get_by_role("link")).to_have_text([re.compile("Crampons for the glacier")])
     ben.keyboard.press("Enter")
     ben.keyboard.type("Steel?\nOr not?")
-    ben.locator(".post-form input[type=file]").set_input_files({"name": "boot.png", "mimeType": "image/png", "buffer": png(640, 480)})
+    picture = {"name": "boot.png", "mimeType": "image/png", "buffer": png(640, 480)}
+    ben.locator(".post-form input[type=file]").set_input_files(picture)
     press(ben, "Routes")
     look(club.ben, "forum-new-post")
     club.ben.until(lambda: [draft.get("post") for draft in club.ben.kept("drafts")], [{"title": "Glacier crampons", "tags": [club.tags["Routes"]]}])
@@ -151,10 +152,24 @@ def test_a_draft_is_kept_and_similar_posts_are_suggested(club):
     ben.reload()
     press(ben, "Continue draft")
     expect(ben.get_by_role("textbox", name="Message")).to_have_value("Steel?\nOr not?")
+    expect(ben.get_by_text("boot.png")).to_be_visible()
     club.ben.set_offline(True)
     press(ben, "Post")
     expect(ben.get_by_role("alert").filter(has_text="Could not create the post")).to_be_visible()
     club.ben.set_offline(False)
+
+    # The server got that request after all, and only its response was lost.
+    club.ben.until(lambda: "nonce" in club.ben.kept("drafts")[0]["post"], True)
+    first = {"content": "Stored", "nonce": club.ben.kept("drafts")[0]["post"]["nonce"], "enforce_nonce": True}
+    club.ben.call("POST", f"/channels/{club.forum}/threads", {"name": "Stored", "message": first})
+    ben.reload()
+    press(ben, "Continue draft", "Post")
+    expect(message(ben, "Stored")).to_be_visible()
+    expect(titles(ben)).to_have_count(3)
+
+    press(ben, "New post", "Routes")
+    ben.get_by_label("Title").fill("Glacier crampons")
+    ben.locator(".post-form input[type=file]").set_input_files(picture)
     ben.get_by_label("Title").press("Control+Enter")
     expect(card(ben, "Glacier crampons")).to_contain_text("Routes")
     expect(card(ben, "Glacier crampons").locator("img")).not_to_have_js_property("naturalWidth", 0)

@@ -45,8 +45,8 @@ export interface Draft {
   readonly files: readonly DraftFile[];
   readonly reply?: { message: Message; mention: boolean };
   readonly sticker?: StickerItem;
-  /** What a forum's draft has beside its first message. */
-  readonly post?: { readonly title: string; readonly tags: readonly Id[] };
+  /** What a forum's draft has beside its first message. `nonce` is set once it was sent, and dropped by the next change. */
+  readonly post?: { readonly title: string; readonly tags: readonly Id[]; readonly nonce?: string };
 }
 
 /** A rejected edit, deletion or reaction. `text` is the edit's content, so that it is not lost. */

@@ -6,6 +6,7 @@ import {
   type Guild,
   type Id,
   isByWebhook,
+  isForum,
   isPost,
   type Member,
   type Message,
@@ -253,7 +254,9 @@ export function applyEvent(store: MemoryStore, t: string, d: unknown): void {
     if (!event) return;
     const channel = event.d.channel_id;
     if (t.startsWith("MESSAGE_DELETE")) {
-      store.threadSizes.update(channel, (size) => Math.max(0, size - ((d as { ids?: Id[] }).ids?.length ?? 1)));
+      const { id, ids = [id] } = d as { id: Id; ids?: Id[] };
+      // A post's first message has the post's id, and is not counted.
+      store.threadSizes.update(channel, (size) => Math.max(0, size - ids.filter((one) => one !== channel).length));
     }
     advanceHead(store, channel, event.d);
   });
@@ -395,6 +398,8 @@ function putChannel(store: MemoryStore, channel: Channel): void {
   const { last_message_id: last = null, last_seq: seq = 0, epoch = 0 } = channel;
   const head = store.heads.peek(channel.id);
   if (!head || isLater({ seq, epoch }, head)) store.heads.put(channel.id, { last, seq, epoch });
+  // A forum has no log whose position would move.
+  else if (last && isForum(channel)) advanceLastMessage(store, channel.id, last);
 }
 
 function dropChannel(store: MemoryStore, id: Id): void {

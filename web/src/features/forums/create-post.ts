@@ -6,9 +6,6 @@ import { cacheThread } from "../threads/actions";
 
 export const emptyDraft: Draft = { content: "", files: [] };
 
-/** A draft that is sent again unchanged has the same nonce, so a lost response makes no second post. */
-const nonces = new WeakMap<Draft, string>();
-
 /** Creates a post with the files of the forum's draft, and then discards the draft. `onProgress` gets a share from 0 to 1. */
 export async function createPost(
   forum: Id,
@@ -16,9 +13,11 @@ export async function createPost(
   onProgress: (share: number) => void,
   signal: AbortSignal,
 ): Promise<Channel> {
-  const draft = client.drafts.get(forum);
-  const nonce = nonces.get(draft) ?? newKey();
-  nonces.set(draft, nonce);
+  const written = client.drafts.get(forum);
+  // Stored with the draft, so that sending it again after a lost response or a reload makes no second post.
+  const nonce = written.post?.nonce ?? newKey();
+  const draft = { ...written, post: { title: name, tags, nonce } };
+  client.drafts.set(forum, draft);
   const attachments = draft.files.map(({ file, description }, id) => ({ id, filename: file.name, description }));
   const body = { name, applied_tags: tags, message: { content, attachments, nonce, enforce_nonce: true } };
   const form = new FormData();
@@ -34,6 +33,6 @@ export async function createPost(
   cacheThread(post);
   // One's own post is no news.
   client.histories.markRead(forum, post.id);
-  if (client.drafts.get(forum) === draft) client.drafts.set(forum, emptyDraft);
+  if (client.drafts.get(forum).post?.nonce === nonce) client.drafts.set(forum, emptyDraft);
   return post;
 }

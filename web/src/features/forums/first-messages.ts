@@ -23,6 +23,8 @@ export class FirstMessages {
   readonly #messages = new Table<Message | null>();
   /** Each post's seq when it was fetched. */
   readonly #fetchedAt = new Map<Id, number>();
+  /** The seq of the last event about each first message. */
+  readonly #changedAt = new Map<Id, number>();
   readonly #wanted = new Set<Id>();
   readonly #forum: Id;
   #isFetching = false;
@@ -41,6 +43,9 @@ export class FirstMessages {
       for (const { id, last_seq: seq = 0 } of threads) {
         this.#fetchedAt.set(id, seq);
         this.#messages.put(id, messages.find((message) => message.id === id) ?? null);
+        // An event has overtaken the response.
+        if ((this.#changedAt.get(id) ?? 0) > seq) void this.#request(id);
+        this.#changedAt.delete(id);
       }
     });
   }
@@ -69,8 +74,10 @@ export class FirstMessages {
   }
 
   #apply(post: Id, event: LogEvent): void {
+    if (messageIdOf(event) !== post) return;
+    this.#changedAt.set(post, event.d.seq);
     const message = this.#messages.peek(post);
-    if (!message || messageIdOf(event) !== post) return;
+    if (!message) return;
     const block = applyEvent({ ...emptyBlock, messages: [message] }, event, client.store.me.get()?.id ?? "", false);
     this.#messages.put(post, block.messages[0] ?? null);
   }

@@ -10,6 +10,8 @@ import { fetchPosts, type Page } from "./requests";
 
 /** The server gives no hits of a search beyond this one. */
 const maxOffset = 9975;
+/** Events tell of only the first unread reply in a post off screen, so the order may be wrong after this long. */
+const staleAfterMs = 10_000;
 
 interface Loaded {
   /** The key of the last post that was loaded. Undefined at the end of the forum. */
@@ -38,6 +40,7 @@ export class PostList {
   readonly #held = new Cell<readonly Id[] | undefined>(undefined);
   /** The highest key of the first page, when that was last fetched. */
   #newest: Id | undefined;
+  #refreshedAt = 0;
   #abort: AbortController | undefined;
 
   readonly posts = new Computed(() => {
@@ -57,20 +60,23 @@ export class PostList {
 
   /** Loads the list and keeps it current, until the returned function is called. */
   open(): () => void {
-    // A search is not repeated: its hits would change under the reader.
-    const refresh = () => (this.filter.text && this.loaded.get()) || this.#loadFirst();
+    // After these events the store lacks archived posts.
+    const reload = () => {
+      this.loaded.set(undefined);
+      this.#held.set(undefined);
+      this.#loadFirst();
+    };
+    const onFocus = () => this.#refreshIfStale();
+    addEventListener("focus", onFocus);
     const unsubscribe = subscribe({
-      READY: () => {
-        // The store has lost the archived posts.
-        this.loaded.set(undefined);
-        this.#held.set(undefined);
-        this.#loadFirst();
-      },
+      READY: reload,
+      GUILD_CREATE: ({ id }: { id: Id }) => id === client.store.channels.peek(this.#forum)?.guild_id && reload(),
       RESUMED: () => this.request.get().error && this.retry(),
-      WATCH_RESUMED: () => this.request.get().isLoading || refresh(),
+      WATCH_RESUMED: () => this.request.get().isLoading || this.#refresh(),
     });
-    refresh();
+    this.#refresh();
     return () => {
+      removeEventListener("focus", onFocus);
       unsubscribe();
       this.#abort?.abort();
       this.request.set({ isLoading: false });
@@ -80,6 +86,7 @@ export class PostList {
   /** Keeps posts from moving under somebody who has scrolled down, or lets them. */
   hold(isHeld: boolean): void {
     this.#held.set(isHeld ? (this.#held.get() ?? this.#live.get()) : undefined);
+    if (!isHeld) this.#refreshIfStale();
   }
 
   loadMore(): void {
@@ -92,7 +99,17 @@ export class PostList {
     else this.#loadFirst();
   }
 
+  #refreshIfStale(): void {
+    if (!this.request.get().isLoading && Date.now() - this.#refreshedAt > staleAfterMs) this.#refresh();
+  }
+
+  /** A search is not repeated: its hits would change under the reader. */
+  #refresh(): void {
+    if (!this.filter.text || !this.loaded.get()) this.#loadFirst();
+  }
+
   #loadFirst(): void {
+    this.#refreshedAt = Date.now();
     void this.#load({}, (page) => {
       const keys = this.#keysOf(page);
       // The later pages stay, unless so much is new that a gap could lie before them.

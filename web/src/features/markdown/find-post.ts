@@ -1,21 +1,40 @@
+import { ApiError } from "../../core/api/api";
 import { subscribe } from "../../core/event-bus";
 import { type Channel, type Id, isThread } from "../../core/model/types";
 import { client } from "../../core/start";
-import { TokenBucket } from "../../core/throttle";
+import { Throttle } from "../../core/throttle";
+
+/** One message can mention hundreds of made-up channels. Beyond this many, those that have waited longest stay unknown. */
+const maxQueued = 100;
 
 const asked = new Set<Id>();
-/** One message can mention hundreds of made-up channels. Those beyond this limit stay unknown. */
-const requests = new TokenBucket({ burst: 15, intervalMs: 2000 });
+let queue: Id[] = [];
+const requests = new Throttle(askNext, { burst: 15, intervalMs: 2000 });
 
-subscribe({ READY: () => asked.clear() });
+subscribe({
+  READY: () => asked.clear(),
+  LOGGED_OUT() {
+    queue = [];
+  },
+});
 
 /** Asks once for a mentioned channel that the store lacks, because it may be an archived post or thread. */
 export function findPost(id: Id): void {
-  if (asked.has(id) || requests.waitAt(Date.now()) > 0) return;
+  if (asked.has(id) || queue.includes(id)) return;
+  queue = [...queue, id].slice(-maxQueued);
+  requests.request();
+}
+
+async function askNext(): Promise<void> {
+  const id = queue.shift();
+  if (!id) return;
+  if (queue.length > 0) requests.request();
   asked.add(id);
-  requests.take(Date.now());
-  const store = (found: Channel) => {
+  try {
+    const found = await client.api.get<Channel>(`/channels/${id}`);
     if (isThread(found) && !client.store.channels.peek(id)) client.applyOptimistic("THREAD_CREATE", found);
-  };
-  client.api.get<Channel>(`/channels/${id}`).then(store, () => {});
+  } catch (error) {
+    // Only a refusal is final.
+    if (!(error instanceof ApiError && [403, 404].includes(error.status))) asked.delete(id);
+  }
 }
