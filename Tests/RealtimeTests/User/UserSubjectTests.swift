@@ -5,15 +5,14 @@ import Testing
 @testable import FluxRealtime
 
 struct UserSubjectTests {
-    @Test func aFullListOfMessageRequestsForgetsOnlyUnlistedOnes() throws {
+    @Test func aFullListOfMessageRequestsForgetsOnlyEmptyOnes() throws {
         let ids = (1...PersonalTable.messageRequests.limit).map { Snowflake(UInt64($0)) }
         let full = state([.messageRequests: Dictionary(uniqueKeysWithValues: ids.map { ($0, Array("\($0)".utf8)) })])
         var planning = UserPlanning(now: .now()) { Snowflake(1) }
-        planning.openDirects = Set(ids)
         let (channel, stranger) = (ChannelID(9_000), UserID(9_001))
         #expect(throws: APIError.cannotMessageUser) { try full.expectDirectMessage(channel, from: stranger, planning) }
         #expect(try full.expectDirectMessage(channel, from: UserID(5), planning).changes.isEmpty)
-        planning.openDirects.subtract([ChannelID(7), ChannelID(8)])
+        planning.emptyRequests = [ChannelID(8), ChannelID(7)]
         #expect(
             try full.expectDirectMessage(channel, from: stranger, planning).changes.last
                 == .entry(.messageRequests, ChannelID(7), nil))

@@ -14,7 +14,8 @@ extension Message {
     package mutating func mirror(_ source: Message?) {
         // Hiding the embeds is the following guild's own choice.
         let copied = MessageLimits.senderFlags & ~MessageLimits.suppressEmbedsFlag
-        flags = flags & ~copied | (source.map { $0.flags & copied } ?? MessageLimits.sourceDeletedFlag)
+        flags &= ~(copied | MessageLimits.sourceDeletedFlag)
+        flags |= source.map { $0.flags & copied } ?? MessageLimits.sourceDeletedFlag
         flags |= MessageLimits.crosspostCopyFlag
         content = source?.content ?? "[Original Message Deleted]"
         editedAt = source?.editedAt

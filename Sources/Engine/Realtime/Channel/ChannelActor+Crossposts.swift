@@ -65,10 +65,11 @@ extension ChannelActor {
             try await withMessage(id) { channel, entry, copy in
                 var changed = copy
                 changed.mirror(source)
-                guard changed != copy, source == nil || channel.home?.blocks(changed) != true else {
-                    return try await channel.commitNothing()
-                }
-                try await channel.change(entry, by: nil) { $0.mirror(source) }
+                // A blocked edit empties the copy, because its author may have taken the old text back.
+                let isBlocked = changed != copy && channel.home?.blocks(changed) == true
+                if isBlocked { changed.mirror(nil) }
+                guard changed != copy else { return try await channel.commitNothing() }
+                try await channel.change(entry, by: nil) { $0.mirror(isBlocked ? nil : source) }
             }
         } else if let source {
             guard let webhook = try await Webhooks(services.database).find(webhookID) else { return }

@@ -78,6 +78,7 @@ extension UserActor {
             // Sessions go on under a later owner only if their last event has the stored state's digest.
             emit(.userUpdate, body: [], audience: .nobody)
         }
+        for case .entry(.messageRequests, let id, nil) in plan.changes { revealCall(in: id) }
         if outcome.presenceChanged {
             refreshChosenPresence()
             announcePresence()
@@ -134,7 +135,9 @@ extension UserActor {
                 guard !planning.unreachable.contains(channelID) else { throw APIError.missingAccess }
             case .reminder(.fire(let id)):
                 planning.dueReminder = try await Reminders(services.database).due(id, of: userID)
-            case .expectDirectMessage: planning.openDirects = openDirects
+            case .expectDirectMessage where state.isFullOfMessageRequests:
+                let unlisted = state[.messageRequests].keys.filter { !openDirects.contains($0) }
+                planning.emptyRequests = try await services.directMessages.neverShown(of: unlisted, to: userID)
             case .acknowledgeMany:
                 try await gather(state.unknownChannels(in: command), into: &planning)
             default: break

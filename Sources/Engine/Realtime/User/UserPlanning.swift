@@ -10,8 +10,8 @@ package struct UserPlanning {
     var closedUsers: Set<UserID> = []
     /// The DMs and group DMs that `UserState.unknownChannels` named.
     var directChannels: [ChannelID: Channel] = [:]
-    /// The conversations on the user's list.
-    var openDirects: Set<ChannelID> = []
+    /// Of a full list of message requests, those that were never written in.
+    var emptyRequests: [ChannelID] = []
     /// Channels that do not exist, or that the user is not in.
     var unreachable: Set<ChannelID> = []
     /// The newest message of the channels in which one is acknowledged that may not be written yet; 0 where there is none.

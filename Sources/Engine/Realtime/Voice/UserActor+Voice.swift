@@ -41,17 +41,25 @@ extension UserActor {
 
     /// Shows the sessions how a call has changed. A new call opens its DM, as a message does.
     func receive(_ news: CallUpdate) {
-        guard !user.isBot, !state.isMessageRequest(news.channelID) else { return }
+        guard !user.isBot else { return }
         let (id, known) = (news.channelID, calls[news.channelID])
         calls[id] = news.states.isEmpty ? nil : news
+        guard !state.isMessageRequest(id) else { return }
         if !news.states.isEmpty, known == nil || news.ringing.contains(userID), !leftGroups.contains(id) {
             openIfClosed(id, body: news.opening, shown: .all)
         }
         for (kind, body) in news.events(since: known) { emit(kind, body: body) }
     }
 
+    /// Shows the call of a message request that has just been accepted, as if it began now.
+    func revealCall(in channelID: ChannelID) {
+        if let call = calls.removeValue(forKey: channelID) { receive(call) }
+    }
+
     /// Shows a new session the calls that are going on.
     func showCalls(to session: SessionKey) {
-        for call in calls.values { emit(.callCreate, body: call.body(for: session)) }
+        for call in calls.values where !state.isMessageRequest(call.channelID) {
+            emit(.callCreate, body: call.body(for: session))
+        }
     }
 }

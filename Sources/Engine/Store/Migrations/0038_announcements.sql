@@ -33,6 +33,8 @@ CREATE TABLE crosspost_copies (
     webhook_id bigint NOT NULL,
     channel_id bigint NOT NULL REFERENCES channels ON DELETE CASCADE,
     message_id bigint NOT NULL,
+    -- The webhook's creator, whose access decides on edits; null if the webhook was gone already.
+    creator_id bigint,
     PRIMARY KEY (source_id, webhook_id)
 );
 
@@ -62,7 +64,7 @@ LANGUAGE plpgsql AS $$
 BEGIN
     INSERT INTO crosspost_copies VALUES (
         substring(convert_from(NEW.extras, 'UTF8') FROM '"reference":\{"type":0,"channel":"[0-9]+","message":"([0-9]+)"')::bigint,
-        NEW.author_id, NEW.channel_id, NEW.id);
+        NEW.author_id, NEW.channel_id, NEW.id, (SELECT creator_id FROM webhooks WHERE id = NEW.author_id));
     RETURN NULL;
 END $$;
 

@@ -1,5 +1,6 @@
 """Announcement channels: following, publishing, and what becomes of the copies."""
 import signal
+import subprocess
 from concurrent.futures import ThreadPoolExecutor
 from types import SimpleNamespace
 
@@ -134,6 +135,70 @@ def test_who_gets_no_copy(cluster, press):
     until(lambda: press.texts(press.feed) + press.texts(left) == [GONE] * 4)
     sql(cluster, f"UPDATE crossposts SET published_at = now() - interval '1 hour', due = now() WHERE channel_id = {press.news}")
     until(lambda: sql(cluster, f"SELECT count(*) FROM crossposts WHERE channel_id = {press.news}") == "0")
+
+
+@pytest.mark.long
+def test_a_follower_without_access_gets_only_deletions(cluster, press):
+    press.follow(press.feed)
+    source = press.publish("open")
+    delivered(cluster, press)
+    press.editor.put(f"/guilds/{press.guild}/bans/{press.fan.id}", {})
+    press.editor.patch(source.path, data={"content": "closed"}, files={"files[0]": ("a.txt", b"a")})
+    delivered(cluster, press)
+    assert [(one["content"], one["attachments"]) for one in press.copies(press.feed)] == [("open", [])]
+    press.editor.delete(source.path)
+    until(lambda: press.texts(press.feed) == [GONE])
+
+
+@pytest.mark.long
+def test_an_age_restriction_holds_after_the_follow(cluster, press):
+    adult, other = press.channel(nsfw=True), press.channel(nsfw=True)
+    *_, moved = map(press.follow, (press.feed, adult, other))
+    source = press.publish("mild")
+    delivered(cluster, press)
+    press.editor.patch(f"/channels/{press.news}", {"nsfw": True})
+    press.fan.patch(f"/webhooks/{moved}", {"channel_id": (plain := press.channel())})
+    press.editor.patch(source.path, {"content": "edited"})
+    press.publish("strong")
+    delivered(cluster, press)
+    assert list(map(press.texts, (press.feed, adult, plain))) == [["mild"], ["edited", "strong"], []]
+
+
+@pytest.mark.long
+def test_a_blocked_edit_empties_the_copy(press):
+    press.fan.post(f"/guilds/{press.fan_guild}/auto-moderation/rules", {
+        "name": "Rule", "event_type": 1, "trigger_type": 1, "enabled": True, "actions": [{"type": 1}],
+        "trigger_metadata": {"keyword_filter": ["lottery"]}})
+    press.follow(press.feed)
+    source = press.publish("call 555")
+    until(lambda: press.texts(press.feed) == ["call 555"])
+    for text, shown in ("lottery", (GONE, 10)), ("write to us", ("write to us", 2)):
+        press.editor.patch(source.path, {"content": text})
+        until(lambda: [(one["content"], one["flags"]) for one in press.copies(press.feed)] == [shown])
+
+
+@pytest.mark.long
+def test_a_slow_page_stays_with_its_node(own_cluster):
+    cluster = own_cluster(1)
+    press = Press(*(Client(cluster.nodes[0].url).register() for _ in range(2)))
+    press.follow(press.feed)
+    source = press.publish("first")
+    delivered(cluster, press)
+    deadlines = set()
+
+    def is_renewed():
+        deadlines.add(sql(cluster, f"SELECT due FROM crossposts WHERE message_id = {source.id} AND attempt = {attempt}"))
+        # Taking the page sets one, and a failure may set another.
+        return len(deadlines - {""}) > 2
+
+    attempt = int(sql(cluster, "SELECT attempt FROM crossposts")) + 1
+    with subprocess.Popen(["psql", cluster.database, "-XAtq"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as holder:
+        # The copy's edit waits for this lock, which ends with psql.
+        print(f"BEGIN; SELECT 1 FROM messages WHERE id = {press.copies(press.feed)[0]['id']} FOR UPDATE;", file=holder.stdin, flush=True)
+        assert holder.stdout.readline() == "1\n"
+        press.editor.patch(source.path, {"content": "slow"})
+        until(is_renewed)
+    until(lambda: press.texts(press.feed) == ["slow"])
 
 
 @pytest.mark.long

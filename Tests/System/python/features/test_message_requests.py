@@ -1,7 +1,10 @@
 """A stranger's first DM arrives as a request. test_push.py checks that it is not pushed."""
+import signal
+
 import pytest
-from client import until
+from client import Client, until
 from test_groups import befriend
+from test_search import sql
 from test_voice_states import Talker
 
 
@@ -30,9 +33,11 @@ def test_a_request_is_quiet_until_it_is_accepted(person):
     stranger.post(f"{path}/call/ring", {})
     strangers.expect("CALL_UPDATE", ringing=[ada.id])
     ada.post(f"{path}/messages/{seen['first']}/ack", {})
+    during = ada.connect()
     last = stranger.send(channel, "Anybody?")["id"]
-    events.expect("MESSAGE_CREATE", id=last)
-    assert not {"TYPING_START", "CALL_CREATE", "CALL_UPDATE"} & {one["t"] for one in events.passed}
+    for session in events, during:
+        session.expect("MESSAGE_CREATE", id=last)
+        assert not {"TYPING_START", "CALL_CREATE", "CALL_UPDATE"} & {one["t"] for one in session.passed}
     assert stranger.get(f"{path}/receipts") == []
     stranger.put(f"{path}/recipients/@me")
     assert requests(ada) == [channel] and "is_message_request" not in str([seen, stranger.get(path), stranger.get("/users/@me/channels")])
@@ -40,6 +45,7 @@ def test_a_request_is_quiet_until_it_is_accepted(person):
     assert ada.refusal("PUT", f"{path}/recipients/@me", {"consent_status": 1}) == (400, 50035)
     ada.put(f"{path}/recipients/@me", {"consent_status": 2})
     assert events.expect("CHANNEL_UPDATE", id=channel, is_message_request=False)["recipients"][0]["id"] == stranger.id
+    assert [one["user_id"] for one in events.expect("CALL_CREATE", channel_id=channel)["voice_states"]] == [stranger.id]
     ada.post(f"{path}/messages/{last}/ack", {})
     strangers.expect("READ_RECEIPT", message_id=last)
     assert "CHANNEL_UPDATE" not in {one["t"] for one in strangers.passed}
@@ -75,3 +81,20 @@ def test_who_is_no_stranger(club, person):
     assert requests(ada) == [member]
     befriend(club.member, ada)
     until(lambda: requests(ada) == [])
+
+
+@pytest.mark.long
+def test_a_full_list_keeps_an_ignored_request(own_cluster):
+    cluster = own_cluster(1)
+    node = cluster.nodes[0]
+    ada, pest, stranger = (Client(node.url).register() for _ in range(3))
+    ignored = write(pest, ada)["id"]
+    until(lambda: requests(ada) == [ignored])
+    ada.delete(f"/channels/{ignored}/recipients/@me")
+    node.end(signal.SIGTERM)
+    sql(cluster, f"INSERT INTO message_requests SELECT {ada.id}, {ignored} + n, n::text FROM generate_series(1, 999) n")
+    node.start()
+    newest = write(stranger, ada)["id"]
+    assert sql(cluster, f"SELECT channel_id - {ignored} FROM message_requests ORDER BY 1 LIMIT 2").split() == ["0", "2"]
+    pest.send(ignored, "Please")
+    until(lambda: set(requests(ada)) == {ignored, newest})

@@ -11,6 +11,8 @@ extension UserSubject {
 extension UserState {
     func isMessageRequest(_ channelID: ChannelID) -> Bool { self[.messageRequests][channelID] != nil }
 
+    var isFullOfMessageRequests: Bool { self[.messageRequests].count >= PersonalTable.messageRequests.limit }
+
     /// Decides whether a DM that is about to be made is a request.
     func expectDirectMessage(_ proposed: ChannelID, from senderID: UserID, _ planning: UserPlanning) throws(APIError)
         -> UserPlan
@@ -23,11 +25,9 @@ extension UserState {
             return UserPlan(reply: reply(proposed))
         }
         var changes: [UserChange] = [.entry(.messageRequests, proposed, Array(senderID.description.utf8))]
-        if self[.messageRequests].count >= PersonalTable.messageRequests.limit {
-            // One that was ignored, or never written in, makes room.
-            guard let oldest = self[.messageRequests].keys.filter({ !planning.openDirects.contains($0) }).min() else {
-                throw .cannotMessageUser
-            }
+        if isFullOfMessageRequests {
+            // An ignored one stays, or its sender's next message would notify.
+            guard let oldest = planning.emptyRequests.min() else { throw .cannotMessageUser }
             changes.append(.entry(.messageRequests, oldest, nil))
         }
         return UserPlan(changes: changes, reply: reply(proposed))

@@ -47,6 +47,12 @@ public struct DirectMessages: Sendable {
         try await !database.run(Statement(Queries.shared, [.id(userID), .id(viewerID)])).isEmpty
     }
 
+    /// Those of the DMs that have no message and were never on the person's list.
+    public func neverShown(of ids: [ChannelID], to userID: UserID) async throws(StoreError) -> [ChannelID] {
+        let rows = try await database.run(Statement(Queries.neverShown, [.ids(ids), .id(userID)]))
+        return try rows.map { row throws(StoreError) in try row.id(0) }
+    }
+
     /// The DMs in a person's list with their heads and recipients, those that are closed too if `closed`.
     public func list(of userID: UserID, closed: Bool = false) async throws(StoreError) -> [DirectMessage] {
         try Self.readAll(try await database.run(Self.statement(of: [userID], closed: closed)))
@@ -103,6 +109,14 @@ public struct DirectMessages: Sendable {
             WHERE d.user_id = $2 AND c.kind = \(ChannelKind.groupDirectMessage.rawValue) AND c.recipients @> ARRAY[$1, $2]
             LIMIT 1
             """, [.int8, .int8])
+
+        static let neverShown = PreparedQuery(
+            "directMessages.neverShown",
+            """
+            SELECT asked.id FROM unnest($1) AS asked (id)
+            WHERE NOT EXISTS (SELECT FROM messages WHERE channel_id = asked.id OFFSET 0)
+                AND NOT EXISTS (SELECT FROM dm_members WHERE user_id = $2 AND channel_id = asked.id)
+            """, [.int8Array, .int8])
 
         static let makePair = PreparedQuery(
             "directMessages.makePair",

@@ -11,7 +11,7 @@ public struct Crossposts: Sendable {
         public let messageID: MessageID
         /// Nil if the channel is gone.
         public let guildID: GuildID?
-        let isDeleted: Bool
+        public let isDeleted: Bool
         let isNew: Bool
         let afterID: WebhookID
         let attempt: Int64
@@ -21,15 +21,17 @@ public struct Crossposts: Sendable {
     public struct Follower: Sendable {
         public let webhookID: WebhookID
         public let channelID: ChannelID
-        /// Who made it follow; nil if it has its copy.
+        /// Who made it follow; nil if that is not known.
         public let creatorID: UserID?
+        /// The source is age-restricted, and this channel is not.
+        public let lacksAgeRestriction: Bool
     }
 
     private let database: Database
 
     public init(_ database: Database) { self.database = database }
 
-    /// The delivery that has waited longest. Unless `finish` follows within 10 seconds, its page is given out again.
+    /// The delivery that has waited longest. Unless `renew` or `finish` follows within 10 seconds, its page is given out again.
     public func takeDue() async throws(StoreError) -> Delivery? {
         guard let row = try await database.run(Statement(Queries.takeDue)).first else { return nil }
         return Delivery(
@@ -37,11 +39,20 @@ public struct Crossposts: Sendable {
             isDeleted: try row.bool(3), isNew: try row.bool(4), afterID: try row.id(5), attempt: try row.int(6))
     }
 
+    /// Keeps the page with this node for another 10 seconds.
+    public func renew(_ delivery: Delivery) async throws(StoreError) {
+        try await database.run(Statement(Queries.renew, [.id(delivery.messageID), .int(delivery.attempt)]))
+    }
+
     /// The delivery's page, by growing webhook id.
     public func followers(of delivery: Delivery) async throws(StoreError) -> [Follower] {
-        let values: [SQLValue] = [.id(delivery.messageID), .id(delivery.afterID), .bool(delivery.isNew)]
+        let values: [SQLValue] = [
+            .id(delivery.messageID), .id(delivery.afterID), .bool(delivery.isNew), .id(delivery.channelID),
+        ]
         return try await database.run(Statement(Queries.followers, values)).map { row throws(StoreError) in
-            Follower(webhookID: try row.id(0), channelID: try row.id(1), creatorID: try row.optionalID(2))
+            Follower(
+                webhookID: try row.id(0), channelID: try row.id(1), creatorID: try row.optionalID(2),
+                lacksAgeRestriction: try row.bool(3))
         }
     }
 
@@ -85,20 +96,27 @@ public struct Crossposts: Sendable {
             RETURNING channel_id, message_id, (SELECT guild_id FROM channels WHERE id = channel_id), is_deleted, is_new,
                 after_id, attempt
             """)
+        static let renew = PreparedQuery(
+            "crossposts.renew",
+            "UPDATE crossposts SET due = now() + interval '10 seconds' WHERE message_id = $1 AND attempt = $2",
+            [.int8, .int8])
         static let followers = PreparedQuery(
             "crossposts.followers",
             """
-            SELECT DISTINCT ON (webhook_id) * FROM (
-                (SELECT webhook_id, channel_id, NULL::bigint AS creator_id FROM crosspost_copies
+            SELECT DISTINCT ON (webhook_id) webhook_id, channel_id, creator_id,
+                coalesce((SELECT nsfw FROM channels WHERE id = $4)
+                    AND NOT (SELECT nsfw FROM channels WHERE id = found.channel_id), false)
+            FROM (
+                (SELECT webhook_id, channel_id, creator_id, true AS has_copy FROM crosspost_copies
                  WHERE source_id = $1 AND webhook_id > $2 ORDER BY webhook_id LIMIT \(pageSize))
                 UNION ALL
-                (SELECT w.* FROM crossposts p CROSS JOIN LATERAL (
+                (SELECT w.*, false FROM crossposts p CROSS JOIN LATERAL (
                     SELECT id, channel_id, creator_id FROM webhooks
                     WHERE source_channel_id = p.channel_id AND id > $2 AND created_at <= p.published_at
                     ORDER BY id LIMIT \(pageSize)) w
                  WHERE $3 AND p.message_id = $1)
-            ) found ORDER BY webhook_id, creator_id NULLS FIRST LIMIT \(pageSize)
-            """, [.int8, .int8, .bool])
+            ) found ORDER BY webhook_id, has_copy DESC LIMIT \(pageSize)
+            """, [.int8, .int8, .bool, .int8])
         static let advance = PreparedQuery(
             "crossposts.advance",
             """

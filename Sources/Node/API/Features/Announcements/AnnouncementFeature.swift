@@ -55,7 +55,7 @@ public struct AnnouncementFeature: Feature {
 }
 
 extension Services {
-    /// Whether somebody can read a channel's messages. A follower gets new ones only while its creator can.
+    /// Whether somebody can read a channel's messages. A follower gets new ones and edits only while its creator can.
     func canFollow(_ channel: ChannelID, in guild: GuildID, as user: UserID) async throws -> Bool {
         do {
             let access = try await access(of: user, in: guild, channels: .one(channel))

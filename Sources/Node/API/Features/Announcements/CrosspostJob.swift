@@ -9,6 +9,8 @@ import FluxStore
 struct CrosspostJob: Sendable {
     /// The most deliveries of a node at a time.
     private static let concurrency = 8
+    /// Well under the 10 seconds after which a page is given out again.
+    private static let renewalInterval = Duration.seconds(3)
 
     let services: Services
     let crossposts: Crossposts
@@ -18,7 +20,7 @@ struct CrosspostJob: Sendable {
         var failure: (any Error)?
         while !Task.isCancelled, let delivery = try await crossposts.takeDue() {
             let page = try await crossposts.followers(of: delivery)
-            let outcomes = try await boundedMap(page, concurrency: Self.concurrency) { await deliver(delivery, to: $0) }
+            let outcomes = try await deliver(delivery, toAll: page)
             var delivered: [WebhookID] = []
             for outcome in outcomes {
                 do { delivered.append(try outcome.get()) } catch { failure = error }
@@ -28,12 +30,28 @@ struct CrosspostJob: Sendable {
         if let failure { throw failure }
     }
 
+    /// Renews the page meanwhile. Otherwise nodes would take a slow page from each other, and none could finish it.
+    private func deliver(_ delivery: Crossposts.Delivery, toAll page: [Crossposts.Follower]) async throws
+        -> [Result<WebhookID, any Error>]
+    {
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask {
+                while (try? await Task.sleep(for: Self.renewalInterval)) != nil {
+                    try? await crossposts.renew(delivery)
+                }
+            }
+            defer { group.cancelAll() }
+            return try await boundedMap(page, concurrency: Self.concurrency) { await deliver(delivery, to: $0) }
+        }
+    }
+
     private func deliver(_ delivery: Crossposts.Delivery, to follower: Crossposts.Follower) async
         -> Result<WebhookID, any Error>
     {
         do {
-            if let creator = follower.creatorID {
-                guard let guild = delivery.guildID,
+            // A deletion reveals nothing, so it also reaches those who have lost access.
+            if !delivery.isDeleted {
+                guard !follower.lacksAgeRestriction, let creator = follower.creatorID, let guild = delivery.guildID,
                     try await services.canFollow(delivery.channelID, in: guild, as: creator)
                 else { return .success(follower.webhookID) }
             }
