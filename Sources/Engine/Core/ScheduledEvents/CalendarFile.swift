@@ -49,7 +49,7 @@ package struct CalendarFile {
         // A calendar must have a component, so one without events gets a time zone.
         if entries.isEmpty { write(.utc, named: "UTC") }
         for (name, zone) in zones.sorted(by: { $0.key < $1.key }) { write(zone, named: name) }
-        for entry in entries { write(entry) }
+        for entry in entries { write(Self.keepingPast(of: entry)) }
         line("END:VCALENDAR")
     }
 
@@ -66,6 +66,19 @@ package struct CalendarFile {
             line("END:\(kind)")
         }
         line("END:VTIMEZONE")
+    }
+
+    /// A series that was canceled after some occurrences ends with the last of them, so that calendars keep its past.
+    private static func keepingPast(of entry: Entry) -> Entry {
+        var event = entry.event
+        guard event.status == .canceled, var series = event.series, series.openFrom > series.rule.start else {
+            return entry
+        }
+        let last = series.openFrom.adding(seconds: -1)
+        (series.rule.count, series.rule.end) = (nil, last)
+        series.exceptions.removeAll { $0.original > last }
+        (event.status, event.series) = (.completed, series)
+        return Entry(event, guildName: entry.guildName, channelName: entry.channelName)
     }
 
     private mutating func write(_ entry: Entry) {

@@ -58,6 +58,10 @@ package struct EventSeries: Sendable, Equatable {
     /// Whether an occurrence may begin at `start`: after the one before it, and before the next.
     func keepsOrder(moving original: Timestamp, to start: Timestamp, in zone: ZoneOffsets) -> Bool {
         let between = min(original, start)...max(original, start)
+        // A neighbour may have been moved too.
+        for other in exceptions where other.original != original {
+            if let moved = other.start, other.original < original ? moved >= start : moved <= start { return false }
+        }
         return rule.occurrences(from: between.lowerBound, in: zone).first { $0 != original }.map {
             !between.contains($0)
         } ?? true

@@ -249,6 +249,7 @@ def test_occurrences_are_moved_and_canceled(club):
     owner.patch(f"{path}/exceptions/{moved}", {"is_canceled": False, "scheduled_start_time": (first + 3 * WEEK + DAY).isoformat()})
     assert wrong_fields(exception(0.5)) == wrong_fields(exception(5)) == ["original_scheduled_start_time"]
     assert wrong_fields(exception(2, scheduled_start_time=(first + 3 * WEEK).isoformat())) == ["scheduled_start_time"]
+    assert wrong_fields(exception(4, scheduled_start_time=(first + 3 * WEEK + HOUR).isoformat())) == ["scheduled_start_time"]
     counts = owner.get(f"{path}/users/counts?guild_scheduled_event_exception_ids={skipped}&guild_scheduled_event_exception_ids={moved}")
     assert counts == {"guild_scheduled_event_count": 1, "guild_scheduled_event_exception_counts": {skipped: 0, moved: 1}}
     assert [len(owner.get(f"{path}/{one}/users")) for one in (skipped, moved)] == [0, 1]
@@ -258,6 +259,14 @@ def test_occurrences_are_moved_and_canceled(club):
     wanted = [first, first + 2 * WEEK, first + 3 * WEEK + DAY, first + 4 * WEEK]
     assert occurrences(parse(owner.request("GET", f"{path}/calendar.ics")), 9) == run_through(club, path, 9) == wanted
     assert owner.get(path)["status"] == COMPLETED
+
+
+def test_a_canceled_series_keeps_its_past(club):
+    _, path = create(club, recurrence_rule={"frequency": 3, "count": 9})
+    past = run_through(club, path, 2)
+    club.owner.patch(path, {"status": CANCELED})
+    calendar = parse(club.owner.request("GET", f"{path}/calendar.ics"))
+    assert occurrences(calendar, 9) == past and calendar.events[0]["STATUS"] == "CONFIRMED"
 
 
 def test_the_feed_keeps_text_as_text_and_can_be_revoked(cluster, club):
