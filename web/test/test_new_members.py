@@ -2,10 +2,11 @@
 
 import pytest
 from playwright.sync_api import expect
-from support.evening import say
+from support.evening import say, shown
 from support.hands import Mouse
 from test_rooms import make_guild
 from test_safety import look
+from test_scheduling import sql
 
 PHONE = {"viewport": {"width": 390, "height": 800}}
 
@@ -80,7 +81,7 @@ def test_a_newcomer_answers_accepts_and_is_welcomed(server, people, options):
     page.get_by_role("button", name="Complete").click()
     page.get_by_role("switch", name="I have read").check()
     page.get_by_role("button", name="Submit").click()
-    expect(ada.page.get_by_text(f"{lin.name} joined")).to_be_visible()
+    expect(shown(ada, f"{lin.name} joined")).to_be_visible()
     say(lin, "Hello", Mouse())
 
     page = lin.go(f"/channels/{guild}")
@@ -132,8 +133,11 @@ def test_an_applicant_and_a_moderator_follow_each_other_live(server, people, opt
     desk.get_by_label("Reason").fill("Say more.")
     desk.get_by_role("dialog").get_by_role("button", name="Reject").click()
     expect(page.get_by_text("Reason: Say more.")).to_be_visible()
+    expect(page.get_by_text("You can apply again or withdraw after")).to_be_visible()
+    expect(page.get_by_role("button", name="Apply again")).to_have_count(0)
     look(lin, f"rejected-{size}")
 
+    sql(server, f"UPDATE join_requests SET reviewed_at = reviewed_at - interval '25 hours' WHERE guild_id = {guild}")
     page.reload()
     page.get_by_role("button", name="Apply again").click()
     expect(page.get_by_label("Why do you want to join?")).to_have_value("Because")

@@ -22,5 +22,14 @@ public enum NewMemberOperation: UInt8, Sendable, CaseIterable {
 }
 
 extension APIError {
-    package static let unknownJoinRequest = APIError(status: 404, code: 0, message: "Unknown Join Request")
+    package static let unknownJoinRequest = APIError(status: 404, code: 150_016, message: "Unknown Join Request")
+    package static let joinRequestSubmitted = APIError(
+        status: 400, code: 150_002, message: "The join request has been submitted already.")
+    package static let rejectedRecently = APIError(
+        status: 400, code: 150_024, message: "A rejected join request cannot be replaced or withdrawn for 24 hours.")
+    package static let joinRequestReviewed = APIError(
+        status: 400, code: 910_030, message: "The join request has been reviewed already.")
+    package static let noApplications = APIError(
+        status: 403, code: 910_032, message: "This guild takes no applications. Join it by an invite.")
+    package static let noOnboarding = APIError(status: 400, code: 910_033, message: "This guild has no onboarding.")
 }

@@ -32,6 +32,8 @@ enum GuildLimits {
     static let bans = 100_000
     /// Join requests that wait for a review.
     static let joinRequests = 1_000
+    /// How long a rejected join request can be neither replaced nor withdrawn.
+    static let rejectionSeconds: Int64 = 86_400
     /// Mutes of people who have left.
     static let absentMutes = 10_000
 

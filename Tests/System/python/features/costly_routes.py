@@ -145,6 +145,7 @@ class World:
 
     def invited(self):
         """The id of that guild, to which `applicant` has yet to send the form."""
+        self.applicant.request("DELETE", f"/users/@me/guilds/{self.screened['id']}")
         self.applicant.request("DELETE", f"/guilds/{self.screened['id']}/requests/@me")
         self.owner.invite(self.applicant, self.screened["system_channel_id"])
         return self.screened["id"]
@@ -343,7 +344,7 @@ BODIES = {
     "PATCH /guilds/{guild}/member-verification": lambda w: {**SCREENING, "enabled": False},
     "PUT /guilds/{guild}/requests/@me": lambda w: Valid(APPLICATION, by="applicant", path={"guild": w.invited()}),
     "PATCH /guilds/{guild}/requests/{request}":
-        lambda w: Valid({"action": "REJECTED", "rejection_reason": "No"}, path={"guild": w.screened["id"], "request": w.request}),
+        lambda w: Valid({"action": "APPROVED", "rejection_reason": "No"}, path={"guild": w.screened["id"], "request": w.request}),
     "PUT /guilds/{guild}/onboarding": onboarding,
     "PUT /guilds/{guild}/onboarding-responses": onboarding_responses,
     "PATCH /guilds/{guild}/welcome-screen":

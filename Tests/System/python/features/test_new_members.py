@@ -7,8 +7,9 @@ from test_incidents import direct, later
 from test_member_removal import KICK, MANAGE_GUILD, join, members, role
 from test_moving import bring, flux
 from test_safety import listening_bot, log, refused
+from test_scheduling import SCHEDULED, let_time_come, schedule, settled, texts
 
-INVITE, VIEW, MANAGE_MESSAGES, MANAGE_ROLES = 1 << 0, 1 << 10, 1 << 13, 1 << 28
+INVITE, VIEW, MANAGE_MESSAGES, MANAGE_ROLES, CREATE_EVENTS = 1 << 0, 1 << 10, 1 << 13, 1 << 28, 1 << 44
 RULES = {"field_type": "TERMS", "values": ["Be kind."]}
 QUESTIONS = [{"field_type": "PARAGRAPH", "label": "Why?"},
              {"field_type": "MULTIPLE_CHOICE", "label": "Which?", "choices": ["Tea", "Coffee"], "required": False}]
@@ -31,6 +32,10 @@ def new_invite(club, **more):
 def apply(club, who):
     who.post(f"/invites/{new_invite(club)}", {})
     return who.put(f"/guilds/{club.guild}/requests/@me", answers())["id"]
+
+
+def let_a_day_pass(cluster, who):
+    sql(cluster.database, f"UPDATE join_requests SET reviewed_at = reviewed_at - interval '25 hours' WHERE user_id = {who.id}")
 
 
 def queue(club, **query):
@@ -93,7 +98,31 @@ def test_a_pending_member_only_reads_until_they_accept(club, person):
     until(lambda: new.request("POST", f"/channels/{direct(new, club.member)}/messages", {"content": "Hi"}).is_success)
 
 
-def test_an_application_is_rejected_and_then_approved(club, person):
+@pytest.mark.long
+def test_a_pending_member_sends_no_posts_events_crossposts_or_scheduled_messages(cluster, club, person):
+    owner, guild, new = club.owner, f"/guilds/{club.guild}", club.member
+    forum, news = (owner.post(f"{guild}/channels", {"name": "more", "type": kind})["id"] for kind in (15, 5))
+    # Only who leaves and returns is pending and has messages.
+    announcement = new.send(news, "News")["id"]
+    schedule(new, club.channel, "Later")
+    new.delete(f"/users/@me/guilds/{club.guild}")
+    screen(club, RULES)
+    join(club, new, role(club, CREATE_EVENTS))
+    event = {"name": "Picnic", "entity_type": 3, "entity_metadata": {"location": "The park"}, "privacy_level": 2,
+             "scheduled_start_time": later(hours=1), "scheduled_end_time": later(hours=2)}
+    acts = [("POST", f"/channels/{forum}/threads", {"name": "Mine", "message": {"content": "Hi"}}),
+            ("POST", f"{guild}/scheduled-events", event), ("POST", f"/channels/{news}/messages/{announcement}/crosspost", None)]
+    for act in acts:
+        assert new.refusal(*act) == FORBIDDEN, act
+    let_time_come(cluster, new)
+    settled(cluster, new)
+    assert [one["error"]["code"] for one in new.get(SCHEDULED)] == [50013] and texts(owner, club.channel) == []
+    new.put(f"{guild}/requests/@me", ACCEPT)
+    for act in acts:
+        new.call(*act)
+
+
+def test_an_application_is_rejected_and_then_approved(cluster, club, person):
     owner, guild, new = club.owner, f"/guilds/{club.guild}", person()
     own = f"{guild}/requests/@me"
     form, code = screen(club, RULES, *QUESTIONS), new_invite(club, max_uses=2)
@@ -108,6 +137,7 @@ def test_an_application_is_rejected_and_then_approved(club, person):
         assert wrong(new, "PUT", own, body) == f"form_fields.{field}"
 
     first = new.put(own, answers(which=None))["id"]
+    assert new.refusal("PUT", own, answers()) == (400, 150002)
     assert moderator.expect("GUILD_JOIN_REQUEST_CREATE")["request"] == queue(club, status="SUBMITTED")[0]
     assert [(one.get("label"), one.get("response")) for one in queue(club)[0]["form_responses"][1:]] == [("Why?", "To learn."), ("Which?", None)]
     for path in guild, f"{guild}/channels", f"{guild}/onboarding", f"{guild}/welcome-screen", f"{guild}/requests", f"/channels/{club.channel}":
@@ -118,10 +148,12 @@ def test_an_application_is_rejected_and_then_approved(club, person):
     told = applicant.expect("GUILD_JOIN_REQUEST_UPDATE", status="REJECTED")["request"]
     assert told["rejection_reason"] == "Say more." and "actioned_by_user" not in told
     assert [one["join_request"]["id"] for one in new.get("/users/@me/join-request-guilds")] == [first]
-    assert owner.refusal("PATCH", f"{guild}/requests/{first}", {"action": "APPROVED"})[0] == 400
+    assert owner.refusal("PATCH", f"{guild}/requests/{first}", {"action": "APPROVED"}) == (400, 910030)
+    assert new.refusal("PUT", own, answers()) == new.refusal("DELETE", own) == (400, 150024)
 
+    let_a_day_pass(cluster, new)
     second = new.put(own, answers("To learn printing."))["id"]
-    assert owner.refusal("PATCH", f"{guild}/requests/{first}", {"action": "APPROVED"})[0] == 404
+    assert owner.refusal("PATCH", f"{guild}/requests/{first}", {"action": "APPROVED"}) == (404, 150016)
     assert owner.patch(f"{guild}/requests/{second}", {"action": "APPROVED"})["actioned_by_user"]["id"] == owner.id
     applicant.expect("GUILD_JOIN_REQUEST_UPDATE", status="APPROVED")
     applicant.expect("GUILD_CREATE", id=club.guild)
@@ -136,6 +168,7 @@ def test_answers_give_and_take_roles(club, person):
     owner, guild = club.owner, f"/guilds/{club.guild}"
     path, tea, coffee, other = f"{guild}/onboarding", role(club), role(club), role(club)
     assert club.member.refusal("GET", path) == FORBIDDEN
+    assert club.member.refusal("PUT", f"{path}-responses", {}) == (400, 910033)
     asked = prompt({"role_ids": [tea], "emoji_name": "🍵"}, {"role_ids": [coffee], "channel_ids": [club.channel]},
                    single_select=True, required=True)
     made = owner.put(path, {"enabled": True, "prompts": [asked]})
@@ -206,16 +239,35 @@ def test_other_ends_of_an_application(cluster, club, person):
     deleted.post("/users/@me/delete", {"password": deleted.password})
 
     owner.patch(f"{guild}/requests/{ids[4]}", {"action": "REJECTED"})
+    let_a_day_pass(cluster, paused)
     owner.put(f"{guild}/incident-actions", {"invites_disabled_until": later(hours=1)})
     assert paused.refusal("PUT", f"{guild}/requests/@me", answers())[0] == 403
     owner.put(f"{guild}/incident-actions", {"invites_disabled_until": None})
     owner.patch(f"{guild}/member-verification", {"enabled": False})
+    assert paused.refusal("PUT", f"{guild}/requests/@me", answers()) == (403, 910032)
     join(club, late)
     for one in withdrawn, banned, late:
         events.expect("GUILD_JOIN_REQUEST_DELETE", user_id=one.id)
     assert [one["user_id"] for one in queue(club)] == [paused.id]
     owner.delete(guild)
     assert paused.get("/users/@me/join-request-guilds") == []
+
+
+@pytest.mark.long
+def test_a_spent_invite_still_admits_once_approval_is_off(club, person):
+    guild, first, second = f"/guilds/{club.guild}", person(), person()
+    screen(club, RULES, *QUESTIONS)
+    for one in first, second:
+        one.post(f"/invites/{new_invite(club, max_uses=1)}", {})
+    events = first.connect()
+    screen(club, RULES)
+    assert first.put(f"{guild}/requests/@me", answers())["application_status"] == "APPROVED"
+    events.expect("GUILD_CREATE", id=club.guild)
+    assert member(club, first)["pending"] and first.get("/users/@me/join-request-guilds") == []
+    club.owner.patch(f"{guild}/member-verification", {"enabled": False})
+    assert second.get(f"{guild}/member-verification")["form_fields"] == []
+    second.put(f"{guild}/requests/@me", {"form_fields": []})
+    second.send(club.channel, "Hello")
 
 
 @pytest.mark.long
@@ -226,7 +278,8 @@ def test_the_queue_has_a_limit(cluster, club, person):
     apply(club, person())
     new = person()
     new.post(f"/invites/{new_invite(club)}", {})
-    assert "1000" in new.request("PUT", f"/guilds/{club.guild}/requests/@me", answers()).json()["message"]
+    error = new.request("PUT", f"/guilds/{club.guild}/requests/@me", answers()).json()
+    assert error["code"] == 910031 and "1000" in error["message"]
 
 
 @pytest.mark.long

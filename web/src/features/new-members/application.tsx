@@ -1,5 +1,7 @@
 import { useEffect, useState } from "react";
 import { newMemberStrings } from "strings/newMember";
+import { serverNow } from "../../core/clock";
+import { formatDateTime } from "../../core/i18n/times";
 import { applicationPath } from "../../core/invites";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
@@ -17,6 +19,9 @@ import { Loaded } from "./parts";
 import { appliedGuilds, useScreening } from "./queries";
 import { ScreeningForm } from "./screening-form";
 import type { AppliedGuild } from "./types";
+
+/** For so long the server keeps a rejected application as it is. */
+const rejectionMs = 86_400_000;
 
 const refresh = () => client.queries.invalidate("join-requests/@me");
 
@@ -63,7 +68,9 @@ export function Application({ address, home }: { address: string; home: string }
 
 function Request({ guild, home }: { guild: AppliedGuild; home: string }) {
   const t = useStrings(newMemberStrings);
-  const { application_status: status, rejection_reason: reason } = guild.join_request;
+  const { application_status: status, rejection_reason: reason, reviewed_at } = guild.join_request;
+  const waitsUntil = reviewed_at ? Date.parse(reviewed_at) + rejectionMs : 0;
+  const mustWait = waitsUntil > serverNow();
   const [isReapplying, setReapplying] = useState(false);
   const showsForm = status === "STARTED" || isReapplying;
   const withdraw = () =>
@@ -84,10 +91,16 @@ function Request({ guild, home }: { guild: AppliedGuild; home: string }) {
       {showsForm && <Form guild={guild} />}
       {!showsForm && <p aria-live="polite">{status === "REJECTED" ? t.rejected : t.submitted}</p>}
       {!showsForm && reason && <p dir="auto">{t.reason(reason)}</p>}
-      {!showsForm && status === "REJECTED" && <Button onClick={() => setReapplying(true)}>{t.reapply}</Button>}
-      <ConfirmButton icon="leave" label={t.withdraw} title={t.withdraw} danger onConfirm={withdraw}>
-        <p>{t.withdrawText}</p>
-      </ConfirmButton>
+      {mustWait ? (
+        <p>{t.reapplyAfter(formatDateTime(waitsUntil))}</p>
+      ) : (
+        <>
+          {!showsForm && status === "REJECTED" && <Button onClick={() => setReapplying(true)}>{t.reapply}</Button>}
+          <ConfirmButton icon="leave" label={t.withdraw} title={t.withdraw} danger onConfirm={withdraw}>
+            <p>{t.withdrawText}</p>
+          </ConfirmButton>
+        </>
+      )}
     </>
   );
 }

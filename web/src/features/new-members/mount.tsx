@@ -1,5 +1,7 @@
 import { newMemberMenuStrings } from "strings/newMemberMenu";
+import { newMemberReasonsStrings } from "strings/newMemberReasons";
 import { subscribe } from "../../core/event-bus";
+import { addErrorMessages } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
@@ -43,6 +45,8 @@ subscribe({
     queries.invalidate("join-requests/");
   },
 });
+
+addErrorMessages(newMemberReasonsStrings);
 
 mount("over", Arrival, () => nextStep(openGuild()));
 mount("read-only", RulesBar, ({ guild }) => ownMember(guild)?.pending);

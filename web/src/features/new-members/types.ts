@@ -25,6 +25,7 @@ export interface JoinRequest {
   user_id: Id;
   created_at: string;
   application_status: "STARTED" | "SUBMITTED" | "REJECTED" | "APPROVED";
+  reviewed_at: string | null;
   rejection_reason: string | null;
   form_responses: readonly FormField[];
   /** Only moderators get these two. */

@@ -6,13 +6,15 @@ extension GuildState {
     /// For members, applicants and those who have an invite.
     func showScreening(_ request: GuildRequest) throws(APIError) -> GuildPlan {
         let callerID = request.callerID
+        var shown = newMembers.screening
         if !isMember(callerID) {
             let invite = request.body["invite_code"]?.stringValue.flatMap { invites[$0] }
-            guard newMembers.screening.isEnabled, bans[callerID] == nil,
-                invite?.isSpent(at: request.now) == false || openApplication(request) != nil
-            else { throw .missingAccess }
+            let isInvited = shown.isEnabled && invite?.isSpent(at: request.now) == false
+            guard bans[callerID] == nil, isInvited || openApplication(request) != nil else { throw .missingAccess }
+            // An applicant has nothing left to answer.
+            if !shown.isEnabled { (shown.description, shown.fields) = (nil, []) }
         }
-        return GuildPlan(reply: .ok { $0.json(newMembers.screening.json) })
+        return GuildPlan(reply: .ok { $0.json(shown.json) })
     }
 
     func updateScreening(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
@@ -50,16 +52,13 @@ extension GuildState {
     func submitApplication(_ request: GuildRequest) throws(APIError) -> GuildPlan {
         guard bans[request.callerID] == nil else { throw .bannedFromGuild }
         guard let former = openApplication(request) else { throw .missingAccess }
-        guard newMembers.screening.needsApproval else {
-            throw APIError(status: 403, code: 0, message: "This guild takes no applications. Join it by an invite.")
-        }
-        guard former.status != .submitted else {
-            throw APIError(status: 400, code: 0, message: "The join request has been submitted already.")
-        }
+        guard former.status != .submitted else { throw .joinRequestSubmitted }
+        guard newMembers.screening.needsApproval else { return try admitWithoutReview(former, request) }
+        try requireNoRecentRejection(former, at: request.now)
         try requireOpenToNewcomers(request)
         let stored = request.planning.newMembers
         guard stored.queueLength < GuildLimits.joinRequests else {
-            throw .tooMany("pending join requests", GuildLimits.joinRequests, code: 0)
+            throw .tooMany("pending join requests", GuildLimits.joinRequests, code: 910_031)
         }
         var reader = request.reader
         let responses = newMembers.screening.readApplication(&reader)
@@ -73,8 +72,26 @@ extension GuildState {
             reply: .ok { $0.json(submitted.json) })
     }
 
+    /// Approval was turned off after the person had used their invite, which may be spent. They join as they would by an invite.
+    private func admitWithoutReview(_ started: GuildJoinRequest, _ request: GuildRequest) throws(APIError) -> GuildPlan
+    {
+        guard started.status == .started else { throw .noApplications }
+        try requireOpenToNewcomers(request)
+        guard let user = request.planning.newMembers.applicants[request.callerID] else { throw .unauthorized }
+        var approved = started
+        approved.status = .approved
+        return GuildPlan(changes: arrival(of: user, at: request.now), reply: .ok { $0.json(approved.json) })
+    }
+
+    /// Otherwise a rejected person could return to the queue at once, and erase the rejection.
+    private func requireNoRecentRejection(_ open: GuildJoinRequest, at now: Timestamp) throws(APIError) {
+        guard open.status == .rejected, let reviewedAt = open.reviewedAt else { return }
+        guard reviewedAt.adding(seconds: GuildLimits.rejectionSeconds) <= now else { throw .rejectedRecently }
+    }
+
     func withdrawApplication(_ request: GuildRequest) throws(APIError) -> GuildPlan {
         guard let open = openApplication(request) else { throw .unknownJoinRequest }
+        try requireNoRecentRejection(open, at: request.now)
         return GuildPlan(changes: [.newMembers(.requestDeleted(open))], reply: .nothing)
     }
 
@@ -94,9 +111,7 @@ extension GuildState {
         }
         let reason = reader.optionalName("rejection_reason", 0...160).value
         try reader.finish()
-        guard reviewed.status == .submitted else {
-            throw APIError(status: 400, code: 0, message: "The join request has been reviewed already.")
-        }
+        guard reviewed.status == .submitted else { throw .joinRequestReviewed }
         (reviewed.reviewerID, reviewed.reviewedAt) = (actor.userID, request.now)
         people[actor.userID] = members[actor.userID]?.user
         var joining: [GuildChange] = []

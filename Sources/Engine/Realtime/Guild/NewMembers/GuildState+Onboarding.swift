@@ -46,9 +46,7 @@ extension GuildState {
 
     /// Gives the roles of the chosen options, and takes those of the options that are no longer chosen. Other roles stay.
     func answerOnboarding(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
-        guard newMembers.onboarding.isEnabled else {
-            throw APIError(status: 400, code: 0, message: "This guild has no onboarding.")
-        }
+        guard newMembers.onboarding.isEnabled else { throw .noOnboarding }
         // The questions come before the rules, so a pending member answers too.
         guard !actor.isReadOnly || !actor.member.isTimedOut(at: request.now) else { throw .missingPermissions }
         let onboarding = current(newMembers.onboarding)

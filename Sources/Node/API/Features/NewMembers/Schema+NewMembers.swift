@@ -14,7 +14,7 @@ extension Schema {
     static let screeningChange: Schema = [
         "enabled?": .bool, "description?": .nullable(.string(0, 300)), "form_fields?": .list(screeningField, 0, 6),
     ]
-    static let screeningAnswers: Schema = ["version?": .nullable(.time), "form_fields": .list(screeningField, 1, 6)]
+    static let screeningAnswers: Schema = ["version?": .nullable(.time), "form_fields": .list(screeningField, 0, 6)]
     static let joinRequest = named(
         "JoinRequest",
         [
