@@ -94,6 +94,11 @@ web:
   # web/dist of the checkout that the program was built or is run in. Allowed: a path, or unset.
   directory:
 
+# Channels that visitors read without an account.
+public_pages:
+  # Whether guilds may publish forums and announcement channels on the web. Allowed: on or off.
+  enabled: off
+
 # Voice, camera and screen share.
 voice:
   # Opens the media port. Use the same value on all nodes. Allowed: on or off.
@@ -175,6 +180,10 @@ rate_limits:
   login: 20/60
   # Token refreshes and OAuth2 tokens, per IP address, except loopback. Allowed: tokens/seconds, such as 50/10.
   refresh: 60/60
+  # Public pages, feeds and sitemaps, per IP address, except loopback. Allowed: tokens/seconds, such as 50/10.
+  public_page: 100/10
+  # Files of public pages, per IP address, except loopback. Allowed: tokens/seconds, such as 50/10.
+  public_file: 300/60
   # Payloads of one gateway connection, heartbeats and sends not counted. Allowed: tokens/seconds, such as
   # 50/10.
   gateway: 120/60

@@ -23,6 +23,7 @@ public enum ConfigurationSchema {
             name: "tls", summary: "TLS on the client port: both files or none. SIGHUP reloads them.", keys: tls),
         Section(name: "storage", summary: "Where uploaded files are stored.", keys: storage),
         Section(name: "web", summary: "The web client, which is served at the root of the client port.", keys: web),
+        Section(name: "public_pages", summary: "Channels that visitors read without an account.", keys: publicPages),
         Section(name: "voice", summary: "Voice, camera and screen share.", keys: voice),
         Section(name: "limits", summary: "Limits on what one client or one node may use.", keys: limits),
         Section(
@@ -138,6 +139,12 @@ public enum ConfigurationSchema {
                 + "web/dist of the checkout that the program was built or is run in.")
     ]
 
+    private static let publicPages: [ConfigurationKey] = [
+        ConfigurationKey(
+            "public_pages.enabled", .flag, \.allowsPublicPages,
+            "Whether guilds may publish forums and announcement channels on the web.")
+    ]
+
     private static let limits: [ConfigurationKey] = [
         ConfigurationKey(
             "limits.message_length", .number(1...16_000), \.limits.messageLength,
@@ -206,6 +213,8 @@ public enum ConfigurationSchema {
         case .register: "New accounts, per IP address, except loopback."
         case .login: "Logins, per IP address, except loopback."
         case .refresh: "Token refreshes and OAuth2 tokens, per IP address, except loopback."
+        case .publicPage: "Public pages, feeds and sitemaps, per IP address, except loopback."
+        case .publicFile: "Files of public pages, per IP address, except loopback."
         }
     }
 

@@ -1,7 +1,8 @@
 extension ConfigurationSchema {
     /// The keys that the cluster keeps for all nodes: a client must meet the same rules wherever it connects.
     package static let sharedKeys = keys.filter {
-        ["limits.message_length", "limits.attachment_size", "auth.registration"].contains($0.path)
+        ["limits.message_length", "limits.attachment_size", "auth.registration", "public_pages.enabled"].contains(
+            $0.path)
             || $0.path.hasPrefix("rate_limits.")
     }
 }

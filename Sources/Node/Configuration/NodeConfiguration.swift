@@ -28,6 +28,8 @@ public struct NodeConfiguration: Sendable, Equatable {
     public var outgoingAllowedNetworks: [String] = []
     /// Whether the node fetches the outside pictures of embeds for their readers.
     public var proxiesImages = true
+    /// Whether guilds may publish channels for visitors.
+    public var allowsPublicPages = false
     /// Event loops; nil stands for one per core.
     public var loops: Int?
 

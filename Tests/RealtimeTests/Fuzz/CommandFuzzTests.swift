@@ -60,6 +60,7 @@ import Testing
         ),
         (.createEmoji(EmojiID(77), isAnimated: false), ["name": "cat", "roles": ["3001"]]),
         (.bulkBan, ["user_ids": ["3", "4", "9"], "delete_message_seconds": 60]),
+        (.setPublished(Snowflake(2001), true), ["include_past": true, "invite_code": "abc"]),
         (.prune, ["days": 7, "include_roles": ["3001"], "inactive": ["3"]]),
         (.setIncidentActions, ["invites_disabled_until": "2026-05-29T00:00:00Z", "dms_disabled_until": nil]),
         (.sticker(.create(Snowflake(78), .png)), ["name": "cat", "tags": "🐈", "description": "A cat"]),

@@ -29,6 +29,7 @@ extension GuildOperation: WireCodable {
         // Since version 8.
         case scheduledEvent
         case newMembers
+        case setPublished
     }
 
     public func encode(to writer: inout WireWriter) {
@@ -50,6 +51,10 @@ extension GuildOperation: WireCodable {
         case .createEmoji(let id, let isAnimated):
             id.encode(to: &writer)
             writer.bool(isAnimated)
+        case .setPublished(let id, let isPublished):
+            writer.require(WireVersion(rawValue: 8))
+            writer.value(id)
+            writer.bool(isPublished)
         case .setOverwrite(let id, let target), .deleteOverwrite(let id, let target):
             id.encode(to: &writer)
             target.encode(to: &writer)
@@ -133,6 +138,7 @@ extension GuildOperation: WireCodable {
         case .deleteChannel: self = .deleteChannel(try reader.value())
         case .setOverwrite: self = .setOverwrite(try reader.value(), target: try reader.value())
         case .deleteOverwrite: self = .deleteOverwrite(try reader.value(), target: try reader.value())
+        case .setPublished: self = .setPublished(try reader.value(), try reader.bool())
         case .member: self = .member(try reader.value())
         case .listMembers: self = .listMembers(after: try reader.optional(), limit: try reader.signed())
         case .searchMembers: self = .searchMembers(query: try reader.string(), limit: try reader.signed())
@@ -212,6 +218,7 @@ extension GuildOperation: WireCodable {
         case .deleteChannel: .deleteChannel
         case .setOverwrite: .setOverwrite
         case .deleteOverwrite: .deleteOverwrite
+        case .setPublished: .setPublished
         case .member: .member
         case .listMembers: .listMembers
         case .searchMembers: .searchMembers

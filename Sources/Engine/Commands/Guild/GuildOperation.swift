@@ -32,6 +32,8 @@ public enum GuildOperation: Sendable, Equatable {
     /// Body: `type`, `allow`, `deny`.
     case setOverwrite(ChannelID, target: Snowflake)
     case deleteOverwrite(ChannelID, target: Snowflake)
+    /// Body: `include_past`, `invite_code`. The edge has checked that the operator allows it.
+    case setPublished(ChannelID, Bool)
 
     case member(UserID)
     case listMembers(after: UserID?, limit: Int)
@@ -137,6 +139,7 @@ extension GuildOperation: CommandOperation {
         case .thread(.start, _, _), .safety(.createRule, _), .safety(.updateSettings, _), .safety(.beginLockdown, _):
             WireVersion(rawValue: 3)
         case .scheduledEvent(.create, _, _): ScheduledEventOperation.since
+        case .setPublished(_, true): WireVersion(rawValue: 8)
         case .sticker(.create): StickerOperation.since
         case .integration(.follow): CrosspostOperation.since
         case .setIncidentActions, .countPrune, .prune, .bulkBan: WireVersion(rawValue: 7)
@@ -171,7 +174,7 @@ extension GuildOperation: CommandOperation {
             .setOverwrite, .deleteOverwrite, .updateMember, .updateOwnMember, .addRole, .removeRole, .kick, .ban,
             .unban, .createRole, .updateRole, .reorderRoles, .deleteRole, .createInvite, .acceptInvite, .deleteInvite,
             .createEmoji, .updateEmoji, .deleteEmoji, .addBot, .addMember, .record, .integration, .setIncidentActions,
-            .prune,
+            .prune, .setPublished,
             .bulkBan, .deleteIntegration:
             false
         }

@@ -160,9 +160,7 @@ extension Permissions {
     package static let elevated = moderating.union([
         .administrator, .manageChannels, .manageRoles, .manageWebhooks, .manageNicknames, .manageThreads, .manageEvents,
         .manageGuildExpressions, .viewAuditLog, .viewGuildInsights, .mentionEveryone, .pinMessages, .muteMembers,
-        .deafenMembers, .moveMembers,
-        // PUBLISH_CHANNELS
-        Permissions(rawValue: 1 << 60),
+        .deafenMembers, .moveMembers, .publishChannels,
     ])
 }
 

@@ -56,9 +56,11 @@ public struct Permissions: OptionSet, Hashable, Sendable {
     public static let useExternalApps = Permissions(rawValue: 1 << 50)
     public static let pinMessages = Permissions(rawValue: 1 << 51)
     public static let bypassSlowmode = Permissions(rawValue: 1 << 52)
+    /// Flux's own: lets visitors read a channel. It stands far above Discord's bits, which grow upwards.
+    public static let publishChannels = Permissions(rawValue: 1 << 60)
 
     /// Every permission that has a name.
-    public static let all = Permissions(rawValue: 0x001E_597F_FFFF_FFFF)
+    public static let all = Permissions(rawValue: 0x101E_597F_FFFF_FFFF)
 
     /// The permissions of `@everyone` in a new guild.
     public static let everyoneDefault: Permissions = [

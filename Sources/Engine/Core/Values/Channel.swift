@@ -18,6 +18,8 @@ public struct Channel: Sendable, Equatable {
     /// How many may be in a voice channel; 0 is no limit.
     public var userLimit: Int
     public var overwrites: [Overwrite]
+    /// Nil unless visitors may read it.
+    package var publication: Publication?
     /// Everyone in a direct conversation, oneself included; empty in a guild.
     public var recipients: [UserID]
     /// The owner of a group, or who started a thread.
@@ -109,6 +111,10 @@ public struct Channel: Sendable, Equatable {
         writer.field("position", position)
         writer.field("parent_id", parentID)
         writer.field("nsfw", nsfw)
+        if kind.isPublishable {
+            writer.key("publication")
+            writer.json(publication?.json ?? .null)
+        }
         writer.key("permission_overwrites")
         writer.beginArray()
         for overwrite in overwrites { overwrite.write(to: &writer) }

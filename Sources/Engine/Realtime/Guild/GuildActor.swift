@@ -211,6 +211,7 @@ distributed actor GuildActor: KeyedActor {
         }
         guard var plan = try home.state?.plan(command, planning) else { throw .unknownGuild }
         home.state?.addConsequences(to: &plan, GuildRequest(command, planning))
+        plan.changes = home.state?.unpublishingClosedChannels(plan.changes) ?? plan.changes
         let versions = [command.operation.versionOfCluster] + plan.changes.map(\.versionOfCluster)
         if let version = versions.compactMap(\.self).max(), services.system.hasOwner(olderThan: version) {
             throw APIError(status: 503, code: 0, message: "This needs an upgrade of every node of the cluster.")

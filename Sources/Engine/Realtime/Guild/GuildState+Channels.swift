@@ -71,6 +71,7 @@ extension GuildState {
         try reader.finish()
         try checkGrants(from: old.overwrites, to: channel.overwrites, held: held, actor)
         try checkLimits(ofChannels: [channel])
+        unpublishIfClosed(&channel)
         return GuildPlan(
             changes: channel == old ? [] : [.channelUpdated(channel)], reply: .ok { channel.write(to: &$0) })
     }

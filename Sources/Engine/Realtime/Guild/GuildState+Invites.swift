@@ -159,7 +159,9 @@ extension GuildState {
         approximates: Bool = false
     ) {
         let channel = channels[invite.channelID] ?? Channel(id: invite.channelID, kind: .text)
-        let inviter = invite.inviterID.flatMap { members[$0]?.user ?? request.planning.users[$0] }
+        // Everybody on the web has the code of a public page, and its inviter may have withheld their name.
+        let inviterID = !counts && channel.publication?.inviteCode == invite.code ? nil : invite.inviterID
+        let inviter = inviterID.flatMap { members[$0]?.user ?? request.planning.users[$0] }
         invite.write(
             to: &writer, channel: channel, guild: guild, inviter: inviter, withCounts: counts,
             memberCount: approximates ? members.count : nil, presenceCount: approximates ? presences.count : nil)

@@ -15,7 +15,8 @@ extension GuildState {
         case .guildDeleted: [.deleteGuild(guild.id)]
 
         case .channelCreated(let channel): Self.insertion(of: channel, guild.id)
-        case .channelUpdated(let channel): [.updateChannel(channel)] + overwriteStatements(for: channel)
+        case .channelUpdated(let channel):
+            [.updateChannel(channel)] + overwriteStatements(for: channel) + publicationStatements(for: channel)
         case .threadDeleted(let id) where threads[id]?.post != nil: [.deletePost(id)]
         case .channelDeleted(let id), .threadDeleted(let id): [.deleteChannel(id, guildID: guild.id)]
 

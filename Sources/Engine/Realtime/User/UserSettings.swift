@@ -121,6 +121,7 @@ package struct UserSettings: Sendable, Equatable {
             _ = reader.bool(key)
         }
         _ = reader.bool("message_requests")
+        _ = reader.bool("hide_public_name")
         _ = reader.string("theme", length: 1...32)
         _ = reader.string("locale", length: 2...16)
         _ = reader.snowflakes("restricted_guilds", count: 0...PersonalTable.guildSettings.limit)

@@ -58,6 +58,8 @@ public struct BackupStore: Sendable {
                 Statement(
                     StoredSettings.Queries.remember,
                     [.int(node), .textArray(configured.map(\.key)), .textArray(configured.map(\.value))]))
+            // The backup may hold what has been unpublished or deleted since.
+            statements.append(Statement(StoredSettings.Queries.unset, [.text(PublicContent.switchKey)]))
         }
         if schema >= Self.copiesStep { statements.append(Statement(Self.forgetCopies)) }
         try await database.transaction(statements)

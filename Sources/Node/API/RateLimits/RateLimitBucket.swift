@@ -17,6 +17,8 @@ public enum RateLimitBucket: String, Sendable, CaseIterable {
     case register = "17e6a0fd"
     case login = "f94b3861"
     case refresh = "680fc2ee"
+    case publicPage = "8d24c1b9"
+    case publicFile = "53b7e8a0"
 
     /// The name under which configuration speaks of the bucket.
     public var name: String {
@@ -37,13 +39,15 @@ public enum RateLimitBucket: String, Sendable, CaseIterable {
         case .register: "register"
         case .login: "login"
         case .refresh: "refresh"
+        case .publicPage: "public_page"
+        case .publicFile: "public_file"
         }
     }
 
     /// Whether the bucket counts by address, because its callers have no credential yet. Loopback is exempt from these.
     public var countsByAddress: Bool {
         switch self {
-        case .register, .login, .refresh: true
+        case .register, .login, .refresh, .publicPage, .publicFile: true
         default: false
         }
     }

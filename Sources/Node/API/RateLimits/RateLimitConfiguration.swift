@@ -49,5 +49,7 @@ public struct RateLimitConfiguration: Sendable {
         .register: Rule(tokens: 10, seconds: 60),
         .login: Rule(tokens: 20, seconds: 60),
         .refresh: Rule(tokens: 60, seconds: 60),
+        .publicPage: Rule(tokens: 100, seconds: 10),
+        .publicFile: Rule(tokens: 300, seconds: 60),
     ]
 }

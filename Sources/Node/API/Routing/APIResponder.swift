@@ -110,6 +110,7 @@ public struct APIResponder: Sendable {
     private func answerOfWebClient(to head: HTTPRequest) async -> APIResponse? {
         guard let client = configuration.webClient, head.method == .get || head.method == .head,
             !roots.contains((head.path ?? "/").dropFirst().prefix { $0 != "/" && $0 != "?" })
+                || client.overrides(head.path ?? "")
         else { return nil }
         do {
             return try await client.answer(to: head)

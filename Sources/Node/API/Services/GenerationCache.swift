@@ -1,12 +1,15 @@
 /// A bounded cache that forgets what was not asked for lately: two generations, of which the elder is dropped when the
-/// younger is full. Every operation takes constant time; it holds at most twice `generationLimit` entries.
+/// younger is full. Every operation takes constant time; it holds about twice `generationLimit`, in entries or in their cost.
 struct GenerationCache<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     private let generationLimit: Int
+    private let cost: @Sendable (Value) -> Int
     private var young: [Key: Value] = [:]
+    private var youngCost = 0
     private var old: [Key: Value] = [:]
 
-    init(generationLimit: Int) {
+    init(generationLimit: Int, cost: @escaping @Sendable (Value) -> Int = { _ in 1 }) {
         self.generationLimit = max(1, generationLimit)
+        self.cost = cost
     }
 
     /// The value of `key`, which by this counts as asked for.
@@ -18,16 +21,14 @@ struct GenerationCache<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     }
 
     mutating func insert(_ value: Value, for key: Key) {
-        if young.count >= generationLimit, young[key] == nil {
-            old = young
-            young = [:]
-        }
+        remove(key)
+        if youngCost + cost(value) > generationLimit { (old, young, youngCost) = (young, [:], 0) }
         young[key] = value
-        old[key] = nil
+        youngCost += cost(value)
     }
 
     mutating func remove(_ key: Key) {
-        young[key] = nil
+        youngCost -= young.removeValue(forKey: key).map(cost) ?? 0
         old[key] = nil
     }
 

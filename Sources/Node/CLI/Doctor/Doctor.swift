@@ -162,7 +162,7 @@ struct Doctor {
     }
 
     private func settings(_ survey: DatabaseInfo, of database: Database) async throws(StoreError) -> [Finding] {
-        let needed = 6 + configuration.database.connections + configuration.database.lanes
+        let needed = 8 + configuration.database.connections + configuration.database.lanes
         var findings = [
             Finding(
                 "postgres", survey.freeConnections < needed ? .warning : .ok,

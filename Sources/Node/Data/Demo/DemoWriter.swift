@@ -169,6 +169,7 @@ struct DemoWriter {
             if row.kind.isForum { row.forum = forumSettings(founded: founded) }
             statements.append(.insertChannel(row))
             if row.kind.isForum { try await writePosts(in: row, scribe) }
+            if row.kind.isForum { publish(row, invite: guild.invite, at: founded) }
             guard let role = channel.role.flatMap({ scribe.roles[$0] }) else { continue }
             for overwrite in [
                 Overwrite(id: guildID, kind: .role, allow: [], deny: .viewChannel),

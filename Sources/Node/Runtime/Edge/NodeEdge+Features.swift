@@ -9,8 +9,8 @@ extension NodeEdge {
     static func features(
         _ configuration: NodeConfiguration, engine: NodeEngine, store: NodeStore, services: Services,
         accounts: AccountSystem,
-        administration: Administration, copier: FileCopier, readiness: Readiness, group: any EventLoopGroup,
-        logger: Logger
+        administration: Administration, copier: FileCopier, readiness: Readiness, webClient: WebClient,
+        group: any EventLoopGroup, logger: Logger
     ) throws(CommandFailure) -> [any Feature] {
         let (database, node, origin) = (store.database, store.identity.node.rawValue, engine.address.origin)
         let outgoing = OutgoingHTTP(
@@ -64,6 +64,10 @@ extension NodeEdge {
             FileFeature(
                 copier: copier, resizer: resizer, adminState: administration.adminState, database: database, node: node,
                 readiness: readiness, logger: logger),
+            PublicFeature(
+                services: services, database: database, visitors: store.visitors,
+                files: FileRoutes(storage: copier.storage, adminState: administration.adminState, resizer: resizer),
+                publicOrigin: origin, fontPath: webClient.fontPath),
             ImageProxyFeature(services: services, signer: engine.proxySigner, resizer: resizer, outgoing: outgoing),
             HealthFeature(readiness: readiness, cluster: store.identity.cluster),
             administration,

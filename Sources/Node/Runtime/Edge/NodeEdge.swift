@@ -81,9 +81,11 @@ package struct NodeEdge: Sendable {
             system: accounts, services: services, settings: shared, adminState: adminState,
             connectedUsers: realtime.users)
         operatorResponder = administration.operatorResponder()
+        var webClient = try WebClientLocation(configuration.web).read(publicOrigin: address.origin, logger: logger)
         let features = try Self.features(
             configuration, engine: engine, store: store, services: services, accounts: accounts,
-            administration: administration, copier: copier, readiness: readiness, group: group, logger: logger)
+            administration: administration, copier: copier, readiness: readiness, webClient: webClient, group: group,
+            logger: logger)
         let routes = RouteTable(
             authenticator: accounts.authenticator,
             limits: RateLimitGate(
@@ -92,7 +94,6 @@ package struct NodeEdge: Sendable {
         var answers = APIResponder.Configuration(bodyLimit: shared.current(\.uploads.totalBytes), logger: logger)
         answers.trustedProxies = trustedProxies
         answers.isBanned = adminState.isBanned
-        var webClient = try WebClientLocation(configuration.web).read(publicOrigin: address.origin, logger: logger)
         webClient.archive = WebArchive(WebFiles(store.database))
         webClient.invites = InviteTags(services: services, publicOrigin: address.origin)
         answers.webClient = webClient

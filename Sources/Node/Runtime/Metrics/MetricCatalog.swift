@@ -47,6 +47,7 @@ public enum MetricCatalog {
         MetricDefinition("flux_file_room_bytes", .gauge, "Disk space that uploads may still take, beside the reserve."),
         MetricDefinition("flux_image_cache_bytes", .gauge, "Disk space that resized and outside pictures take."),
         MetricDefinition("flux_image_conversions_total", .counter, "Tries to resize or convert a picture, by outcome."),
+        MetricDefinition("flux_public_pages_total", .counter, "Visitors' requests, by whether the cache had the page."),
         MetricDefinition("flux_job_failures_total", .counter, "Failed runs of a background job, by name."),
         MetricDefinition(
             "flux_job_consecutive_failures", .gauge, "Failed runs of a job since its last success, by name."),

@@ -15,6 +15,8 @@ struct NodeStore: Sendable {
     let database: Database
     /// For search and imports, so that their slow queries cannot hold up log-ins and history.
     let search: Database
+    /// For public pages, so that a crawler takes no connection from members.
+    let visitors: Database
     /// For leases and verdicts, which must not wait behind reads.
     let leases: Database
     /// Who this run of the node is.
@@ -67,6 +69,7 @@ struct NodeStore: Sendable {
             return NodeStore(
                 opened: opened, configuration: settings, database: database,
                 search: try Database(configuration: search, logger: logger),
+                visitors: try Database(configuration: search, logger: logger),
                 leases: try Database(configuration: leases, logger: logger), registration: registration,
                 settings: shared)
         } catch {
@@ -79,6 +82,7 @@ struct NodeStore: Sendable {
     func close(logger: Logger) async {
         await database.close()
         await search.close()
+        await visitors.close()
         await leases.close()
         await opened.close(logger: logger)
     }

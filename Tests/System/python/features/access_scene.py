@@ -17,11 +17,12 @@ from klipy import gif
 from machine import sql
 from test_groups import befriend
 from test_scheduling import later, schedule
+from visitor import PUBLISH_CHANNELS
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import connect
 
 ADMINISTRATOR, VIEW_CHANNEL, READ_HISTORY, MANAGE_THREADS = 1 << 3, 1 << 10, 1 << 16, 1 << 34
-STAFF_PERMISSIONS = (1 << 53) - 1 - ADMINISTRATOR
+STAFF_PERMISSIONS = (1 << 53) - 1 - ADMINISTRATOR + PUBLISH_CHANNELS
 KEEPER = "no loss"
 # A group holds ten people, and the other losses do not touch conversations.
 IN_CONVERSATIONS = KEEPER, "kick", "block", "deleted account"
@@ -180,6 +181,10 @@ class Names:
     @per()
     def code(self):
         return self.boss.post(f"/channels/{self.scene.channels[TEXT]}/invites", {"unique": True})["code"]
+
+    @per()
+    def open_news(self):
+        return self.create("/guilds/{guild}/channels", {"name": "open", "type": 5})
 
     @per()
     def category(self):

@@ -79,6 +79,7 @@ ENTRIES = [
     *at([GROUP, STAGE, VOICE], entry(4, WRITE, JOIN, answer="VOICE_SERVER_UPDATE.*{channel}")),
     *at(CHANNELS, entry(f"GET {C}", VIEW)),
     *at(TEXT, entry(f"GET {C}/threads/active", VIEW)),
+    *at(GUILD, entry(f"PUT {C}/publication", STAFF, {}, channel="open_news"), entry(f"DELETE {C}/publication", STAFF, channel="open_news")),
     *at(GUILD_CHATS, entry(f"GET {G}/gifs", HISTORY, query="q={gif}", filters=True)),
     *at(CHATS,
         entry(f"GET {C}/messages", HISTORY),
@@ -351,7 +352,7 @@ EXEMPT = {
         /applications/{application}/secret /oauth2/@me /oauth2/token /oauth2/token/revoke APPLICATION_COMMAND_PERMISSIONS_UPDATE""",
     "It is for those who are not full members yet; test_new_members.py tries it as a stranger, and after a kick and a ban.":
         "/guilds/{guild}/requests/@me /users/@me/join-request-guilds",
-    "It is the same for everybody.": "/gateway /gateway/bot /gifs/provider /gifs/search /openapi.json /users/{user} ANNOUNCEMENT_UPDATE",
+    "It is the same for everybody.": "/gateway /gateway/bot /gifs/provider /gifs/search /openapi.json /public-pages /users/{user} ANNOUNCEMENT_UPDATE",
     "Its token or code is the permission, and no member owns that.": """
         GET:/invites/{code} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/github /webhooks/{webhook}/{token}/slack
         /webhooks/{webhook}/{token}/messages/{message} /interactions/{interaction}/{token}/callback""",

@@ -14,6 +14,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from dashboard import REDIRECT, Dashboard
 from test_groups import befriend
 from test_scheduling import SCHEDULED, later, schedule
+from visitor import configure
 
 EMBED = {"title": "Title", "description": "Text", "url": "http://127.0.0.1/", "image": {"url": "http://127.0.0.1/a.png"},
          "fields": [{"name": "Name", "value": "Value"}]}
@@ -119,6 +120,11 @@ class World:
     @functools.cached_property
     def file(self):
         return self.owner.post(self.fill(MESSAGES), files={"files[0]": ("a.txt", b"a")})["attachments"][0]["id"]
+
+    @functools.cached_property
+    def publishable(self):
+        configure(self.node, "public_pages.enabled", "on")
+        return self.owner.post(f"/guilds/{self.guild}/channels", {"name": "public", "type": 5})["id"]
 
     @functools.cached_property
     def report(self):
@@ -265,6 +271,7 @@ BODIES = {
     "POST /auth/forgot": lambda w: Valid({"login": fresh()}, by="anyone", refusal=404),
     "POST /auth/reset": lambda w: Valid({"token": "x", "password": fresh()}, by="anyone", refusal=400),
     "POST /auth/oidc/finish": lambda w: Valid({"code": "x", "state": "x"}, by="anyone", refusal=400),
+    "PUT /channels/{channel}/publication": lambda w: Valid({"include_past": True}, path={"channel": w.publishable}),
     "POST /users/@me/oidc/link": lambda w: Valid(WRONG_PASSWORD, refusal=400),
     "POST /users/@me/oidc/unlink": lambda w: {"password": w.owner.password},
     "POST /users/@me/mfa/totp/enable": totp,
@@ -407,7 +414,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /guilds/{guild}/roles/{role} /guilds/{guild}/roles/member-counts /guilds/{guild}/preview /guilds/{guild}/prune /sticker-packs/{pack}
         /applications/{application}/emojis/{emoji}
         /guilds/{guild}/safety /guilds/{guild}/scheduled-events /guilds/{guild}/soundboard-sounds /guilds/{guild}/stickers
-        /guilds/{guild}/stickers/{sticker} /stickers/{sticker} /guilds/{guild}/gifs /gifs/provider /gifs/search
+        /guilds/{guild}/stickers/{sticker} /stickers/{sticker} /guilds/{guild}/gifs /gifs/provider /gifs/search /public-pages
         /guilds/{guild}/scheduled-events/{event} /guilds/{guild}/scheduled-events/{event}/users /users/@me/calendar
         /guilds/{guild}/scheduled-events/{event}/users/counts /guilds/{guild}/scheduled-events/{event}/{exception}/users
         /guilds/{guild}/scheduled-events/{event}/calendar.ics /calendars/{feed}/events.ics
@@ -432,6 +439,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /users/@me/calendar
     """,
     "DELETE": """
+        /channels/{channel}/publication
         /admin/address-bans /admin/announcement /admin/channels/{channel}/messages/{message} /admin/files /admin/guilds/{guild}
         /admin/log-level /admin/messages /admin/quarantine/{file} /admin/users/{user} /applications/{application}
         /applications/{application}/commands/{command} /applications/{application}/guilds/{guild}/commands/{command} /channels/{channel}

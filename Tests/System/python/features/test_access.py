@@ -16,6 +16,7 @@ from access_scene import KEEPER, Names, Scene
 from access_table import ANYWHERE, DM, ENTRIES, EVENTS, EXEMPT, GROUP, GUILD, GUILD_CHATS, HISTORY, LAST_ENTRIES, LOSSES, SCOPES, VIEW
 from client import Client
 from dashboard import Dashboard
+from visitor import Visitor, public_pages
 from websockets.exceptions import ConnectionClosed
 
 SOURCES = Path(__file__).parents[4] / "Sources"
@@ -75,6 +76,7 @@ class Run:
         self.losers = [one for one in scene.members.values() if one.loss != KEEPER]
         requests = [Request(scene, entry, place, member)
                     for entry in ENTRIES + LAST_ENTRIES for place in entry.places for member in scene.members_of(place)]
+        self.visit()
         scene.connect()
         self.lose_access_while_away()
         sessions = self.sessions_from_now_on()
@@ -91,6 +93,31 @@ class Run:
         for (place, need), secret in self.scene.secrets.items():
             if loss in place.lost_by(need) and secret in text:
                 self.faults["secrets", loss].append(f"{source} shows a secret of the {place.name}")
+
+    def visit(self):
+        """A visitor reads a published forum and announcement channel, where the owner refers to every place, and asks for each place."""
+        scene, owner, visitor = self.scene, self.scene.owner, Visitor(self.scene.cluster.nodes[-1])
+        forum, news = (owner.post(f"{scene.path}/channels", {"name": "public", "type": kind})["id"] for kind in (15, 5))
+        for channel in forum, news:
+            owner.put(f"/channels/{channel}/publication", {"include_past": True})
+        post = owner.post(f"/channels/{forum}/threads", {"name": "public", "message": {"content": "public"}})["id"]
+        for place in *GUILD_CHATS, GROUP:
+            channel, secret = scene.channels[place], scene.secret(place, HISTORY)
+            sent = owner.post(f"/channels/{channel}/messages", data={"content": secret}, files={"files[0]": (f"{secret}.txt", secret.encode())})
+            for target in post, news:
+                owner.send(target, f"public <#{channel}> <@&{scene.insider}> {sent['attachments'][0]['url']}")
+                owner.send(target, "", message_reference={"type": 1, "channel_id": channel, "message_id": sent["id"]})
+            id, file = sent["id"], f"{sent['id']}/0/{secret}.txt"
+            for path in (channel, f"{channel}/feed.atom", f"sitemap-{channel}-0.xml", f"{channel}/{id}", f"{forum}/{channel}", f"{news}/{id}",
+                         f"{channel}/{id}/{file}", f"{forum}/{channel}/{file}", f"{forum}/{post}/{file}", f"{news}/{id}/{file}"):
+                if (status := visitor.get(f"/public/{path}", follow=False).status_code) != 404:
+                    self.faults["visitor"].append(f"/public/{path} of the {place.name}: {status}")
+        self.seen_by_visitor = "".join(visitor.crawl(forum, news).values())
+        # The guild's name heads every page.
+        self.faults["visitor"] += [f"a page shows a secret of the {place.name}" for (place, need), secret in scene.secrets.items()
+                                   if secret in self.seen_by_visitor and (place, need) != (GUILD, frozenset(VIEW))]
+        for channel in forum, news:
+            owner.delete(f"/channels/{channel}")
 
     def lose_access_while_away(self):
         """Each member has a second session, which is cut before the loss and resumed after it."""
@@ -184,7 +211,9 @@ class Run:
 def run(cluster):
     scene = Scene(cluster)
     try:
-        yield Run(scene)
+        with public_pages(cluster.nodes[0]):
+            done = Run(scene)
+        yield done
     finally:
         scene.close()
 
@@ -215,6 +244,13 @@ def test_refused_requests_change_nothing(run):
 @pytest.mark.parametrize("subject", ["refusals", "secrets", "events"])
 def test_after_a_loss(run, subject, loss):
     assert_none(run.faults[subject, loss])
+
+
+def test_a_visitor_reads_only_what_is_published(run, cluster, operations):
+    assert_none(run.faults["visitor"])
+    assert "#private-channel" in run.seen_by_visitor and "forwarded" in run.seen_by_visitor and "insider" not in run.seen_by_visitor
+    for route in (route for route, operation in operations.items() if operation["security"]):
+        assert Client(cluster.nodes[0].url).request(*re.sub(r"\{\w+\}", "1", route).split()).status_code == 401, route
 
 
 def test_a_deleted_account_is_refused_everywhere(run, operations):

@@ -42,6 +42,7 @@ export const permissionGroups: readonly {
       "createEvents",
       "manageEvents",
       "manageWebhooks",
+      "publishChannels",
       "manageChannels",
       "manageRoles",
       "manageGuild",
@@ -62,6 +63,7 @@ export const channelPermissionNames: readonly PermissionName[] = [
   "manageChannels",
   "manageRoles",
   "manageWebhooks",
+  "publishChannels",
 ];
 
 /** These permissions allow damage that is hard to undo. */
@@ -72,6 +74,7 @@ export const dangerousPermissions: ReadonlySet<PermissionName> = new Set([
   "manageChannels",
   "manageMessages",
   "manageWebhooks",
+  "publishChannels",
   "banMembers",
   "kickMembers",
 ]);

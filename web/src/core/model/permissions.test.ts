@@ -23,7 +23,7 @@ function inChannel(base: bigint, overwrites: Overwrite[], who = {}): bigint {
 }
 
 test("the sets are those of the contract", () => {
-  assert.equal(allPermissions, 0x001e_597f_ffff_ffffn);
+  assert.equal(allPermissions, 0x101e_597f_ffff_ffffn);
   assert.equal(defaultPermissions & directPermissions, directPermissions);
   assert.equal(
     defaultPermissions ^ directPermissions,

@@ -47,9 +47,10 @@ export const Permission = {
   sendPolls: bit(49),
   pinMessages: bit(51),
   bypassSlowMode: bit(52),
+  publishChannels: bit(60),
 } as const;
 
-const named = [...Array(39).keys(), 40, 43, 44, 46, 49, 50, 51, 52];
+const named = [...Array(39).keys(), 40, 43, 44, 46, 49, 50, 51, 52, 60];
 export const allPermissions = named.reduce((all, index) => all | bit(index), 0n);
 export const defaultPermissions = [0, 6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 35, 36, 37, 38, 46, 49].reduce(
   (a, b) => a | bit(b),

@@ -90,6 +90,8 @@ export interface Channel {
   parent_id?: Id | null;
   permission_overwrites?: Overwrite[];
   nsfw?: boolean;
+  /** Set while visitors may read the channel. */
+  publication?: { include_past: boolean; invite_code: string | null } | null;
   rate_limit_per_user?: number;
   bitrate?: number;
   user_limit?: number;
@@ -436,6 +438,7 @@ export interface Settings {
   read_receipts?: boolean;
   /** Whether a stranger's first DM arrives as a request; on unless false. */
   message_requests?: boolean;
+  hide_public_name?: boolean;
   /** The order of the guild rail; guilds that are not named come first. */
   guild_folders?: readonly GuildFolder[];
   [key: string]: unknown;

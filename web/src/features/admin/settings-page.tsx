@@ -1,12 +1,13 @@
 import { adminStrings } from "strings/admin";
 import { client } from "../../core/start";
-import { RadioGroup, Select } from "../../ui/field";
+import { RadioGroup, Select, Switch } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
 import { formatTimestamp, List, Prompt, Query, Row } from "./parts";
 import { mutate } from "./requests";
 import type { ExpiringText } from "./server-status";
 
 const registration = "auth.registration";
+const publicPages = "public_pages.enabled";
 const levels = ["trace", "debug", "info", "notice", "warning", "error", "critical"];
 
 const save = (key: string, value: string) => client.api.post("/admin/settings", { key, value });
@@ -28,12 +29,20 @@ export function SettingsPage() {
               { value: "closed", label: t.nobody },
             ]}
           />
+          <div className="options">
+            <Switch
+              label={t.publicPages}
+              hint={t.publicPagesHint}
+              checked={settings.some(({ key, value }) => key === publicPages && value === "on")}
+              onChange={(isOn) => mutate(() => save(publicPages, isOn ? "on" : "off"))}
+            />
+          </div>
           <LogLevel />
           <section>
             <h2>{t.limits}</h2>
             <List>
               {settings
-                .filter(({ key }) => key !== registration)
+                .filter(({ key }) => key !== registration && key !== publicPages)
                 .map((setting) => (
                   <Row key={setting.key} title={setting.key} facts={[setting.value]}>
                     <Prompt

@@ -13,6 +13,7 @@ import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
+import { Slot } from "../slots/slots";
 import { AccessList } from "./access-list";
 import { ForumFields, forumValues } from "./forum-fields";
 import { isPrivate, withPrivacy } from "./overwrites";
@@ -169,6 +170,7 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
         disabled={!mayAccess}
         onChange={(permission_overwrites) => edit.change({ permission_overwrites })}
       />
+      <Slot name="channel-settings" props={{ channel: channel.id, guild: guild.id }} />
       <div className="start-line">
         <ConfirmButton
           icon="delete"

@@ -166,6 +166,12 @@ export function PrivacyPage() {
           checked={settings.friend_source_flags?.all ?? true}
           onChange={(all) => save({ friend_source_flags: { all, mutual_friends: true, mutual_guilds: true } })}
         />
+        <Switch
+          label={t.hidePublicName}
+          hint={t.hidePublicNameHint}
+          checked={settings.hide_public_name ?? false}
+          onChange={(hide_public_name) => save({ hide_public_name })}
+        />
       </div>
     </div>
   );

@@ -44,6 +44,8 @@ export interface Slots {
   over: object;
   /** Above a channel's first message. */
   beginning: InChannel;
+  /** In a channel's settings, below who may do what. */
+  "channel-settings": InChannel;
   /** On the settings page for notifications. */
   notifications: object;
   /** A line above the messages. */

@@ -21,7 +21,7 @@ extension Guild: Audited {
 extension Channel: Audited {
     static let auditedKeys = [
         "name", "type", "topic", "nsfw", "parent_id", "rate_limit_per_user", "bitrate", "user_limit", "archived",
-        "locked",
+        "locked", "publication",
         "auto_archive_duration", "invitable", "default_auto_archive_duration", "default_thread_rate_limit_per_user",
         "available_tags", "default_reaction_emoji", "applied_tags", "flags",
     ]

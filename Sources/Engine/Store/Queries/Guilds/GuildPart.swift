@@ -6,6 +6,7 @@ enum GuildPart: String, CaseIterable {
     case rules, safety, stages, voiceStates, voids, absentMutes, stickers
     case scheduledEvents
     case newMembers
+    case publications
 
     /// Returns a statement for each of `allCases`, with at most `limit` rows for each guild.
     static func statements(of ids: [GuildID], limit: Int) -> [Statement] {
@@ -21,7 +22,7 @@ enum GuildPart: String, CaseIterable {
     private var limit: Int {
         switch self {
         case .roles, .emojis, .stickers: 1_000
-        case .channels: 2_000
+        case .channels, .publications: 2_000
         case .scheduledEvents: 1_000
         case .newMembers: 1
         case .threads, .timeOuts, .absentMutes: 100_000
@@ -48,6 +49,7 @@ enum GuildPart: String, CaseIterable {
             SELECT \(ChannelRow.columns) FROM channels c \(ChannelRow.heads)
             WHERE \(Self.isLoaded) AND c.kind NOT IN (10, 11, 12) ORDER BY c.id
             """
+        case .publications: PublicationRow.ofGuild
         case .overwrites:
             """
             SELECT \(OverwriteRow.columns) FROM overwrites o WHERE o.guild_id = wanted.id

@@ -22,6 +22,9 @@ extension Schema {
                 "id": .id, "type": .integer, "guild_id?": .id, "name?": .nullable(.text), "flags": .integer,
                 "last_message_id?": .nullable(.id), "last_pin_timestamp?": .nullable(.time), "last_seq?": .integer,
                 "epoch?": .integer, "recipients?": .list(.user), "owner_id?": .nullable(.id), "icon?": .imageHash,
+                "publication?": .nullable([
+                    "published_at": .time, "include_past": .bool, "invite_code": .nullable(.text),
+                ]),
                 "thread_metadata?": .threadMetadata, "message_count?": .integer, "member_count?": .integer,
                 "total_message_sent?": .integer, "member?": .threadMember, "applied_tags?": .appliedTags,
                 "answer_id?": .nullable(.id),

@@ -35,16 +35,23 @@ public struct FileRoutes: Sendable {
 
     private func attachment(_ request: APIRequest) async throws -> APIResponse {
         guard let channelID = Snowflake(try request.text("channel")),
-            let attachmentID = Snowflake(try request.text("attachment")),
-            let key = AttachmentStore.key(
-                channelID: channelID, attachmentID: attachmentID, filename: try request.text("file"))
+            let attachmentID = Snowflake(try request.text("attachment"))
         else { throw APIError.notFound }
-        if try await adminState?.isQuarantined(attachmentID) == true { throw APIError.notFound }
-        let filename = try request.text("file")
+        return try await attachment(
+            attachmentID, named: request.text("file"), in: channelID, variant: ImageVariant(request.query),
+            cache: "private, max-age=31536000, immutable", to: request)
+    }
+
+    /// - Parameter cache: the value of `Cache-Control`.
+    func attachment(
+        _ id: AttachmentID, named filename: String, in channelID: ChannelID, variant: ImageVariant?, cache: String,
+        to request: APIRequest
+    ) async throws -> APIResponse {
+        guard let key = AttachmentStore.key(channelID: channelID, attachmentID: id, filename: filename),
+            try await adminState?.isQuarantined(id) != true
+        else { throw APIError.notFound }
         let type = MediaType.of(filename) ?? MediaType.unknown
-        let variant = ImageVariant(request.query)
-        var response = FileResponse(
-            tag: Self.tag(of: key.description, variant), cache: "private, max-age=31536000, immutable")
+        var response = FileResponse(tag: Self.tag(of: key.description, variant), cache: cache)
         if !MediaType.isShownInline(type) {
             response.headers[.contentDisposition] = "attachment; filename*=UTF-8''\(PercentEncoding.encode(filename))"
         }

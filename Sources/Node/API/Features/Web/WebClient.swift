@@ -34,6 +34,14 @@ public struct WebClient: Sendable {
     /// Whether there is a client.
     public var isThere: Bool { files[Self.page] != nil }
 
+    /// The address of its typeface.
+    public var fontPath: String? {
+        files.keys.first { $0.hasPrefix(Self.hashedFiles + "text-") && $0.hasSuffix(".woff2") }
+    }
+
+    /// Whether the operator has put a `robots.txt` among its files, which goes before the node's own.
+    func overrides(_ path: String) -> Bool { path == "/robots.txt" && files[path] != nil }
+
     /// Answers GET or HEAD of a path that no route of the API has.
     func answer(to request: HTTPRequest) async throws -> APIResponse {
         let path = String((request.path ?? "/").prefix { $0 != "?" })

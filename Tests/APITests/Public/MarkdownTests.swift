@@ -1,0 +1,74 @@
+import FluxCore
+import FluxFuzzing
+import Testing
+
+@testable import FluxAPI
+
+@Suite struct MarkdownTests {
+    private let renderer = MarkdownRenderer(words: PageWords(locale: "en"))
+
+    /// Without the attributes that every paragraph, list and link has.
+    private func html(_ text: String) -> String {
+        renderer.html(text).source.replacing(#" dir="auto""#, with: "").replacing(
+            #" rel="ugc nofollow noopener""#, with: "")
+    }
+
+    @Test(arguments: [
+        ("***a*** __b__ ~~c~~ _d_", "<p><em><strong>a</strong></em> <u>b</u> <s>c</s> <em>d</em></p>"),
+        ("a_b_c 2*3*4 * d \\*e\\* **f", "<p>a_b_c 2*3*4 * d *e* **f</p>"),
+        ("**a _b** c_", "<p><strong>a _b</strong> c_</p>"),
+        ("`*a*` ``b`c``\nd", "<p><code>*a*</code> <code>b`c</code><br/>d</p>"),
+        ("a```js\n<b>\n```c", #"<p>a</p><pre dir="ltr"><code>&lt;b&gt;</code></pre><p>c</p>"#),
+        ("> a\n> b\nc", "<blockquote><p>a<br/>b</p></blockquote><p>c</p>"),
+        ("## a\n-# b\n#c", #"<p class="heading2"><b>a</b></p><p><small>b</small></p><p>#c</p>"#),
+        ("- a\n  - b\n- c\n3. d", #"<ul><li>a<ul><li>b</li></ul></li><li>c</li></ul><ol start="3"><li>d</li></ol>"#),
+        ("(https://a.example/b_(c)).", #"<p>(<a href="https://a.example/b_(c)">https://a.example/b_(c)</a>).</p>"#),
+        (
+            "[*a* http://b.example](<http://c.example>)",
+            #"<p><a href="http://c.example"><em>a</em> http://b.example</a></p>"#
+        ),
+        ("[a](javascript:b) <data:c>", "<p>[a](javascript:b) &lt;data:c&gt;</p>"),
+        ("<t:0:R>", #"<p><time datetime="1970-01-01T00:00:00Z">1970-01-01 00:00 UTC</time></p>"#),
+        ("see https://a.example/attachments/1/2/b.png now", "<p>see (file for members) now</p>"),
+        (#"¯\_(ツ)_/¯"#, #"<p>¯\_(ツ)_/¯</p>"#),
+    ])
+    func itReadsAsInTheClient(text: String, expected: String) { #expect(html(text) == expected) }
+
+    @Test func plainTextHasNoSpoilersAndNoUnknownNames() {
+        #expect(renderer.plainText("||a ||b<@1> <@&2> <#3>") == "▒▒▒b@member @role #private-channel")
+    }
+
+    @Test func anyTextBecomesBalancedMarkupOfOurOwn() async throws {
+        let pieces =
+            #"* ** *** _ __ ~~ || ` `` ``` [ ]( ) ] < > " ' & \ # -# - 1. >>> a é 山 。 http://a https:// javascript: <@1> <#2> <:a:3> <t:4> /attachments/5/6/ <script> ¯\_(ツ)_/¯"#
+            .split(separator: " ").map(String.init) + [" ", " ", "  ", "\n", "\n", "\u{0B}", "\u{FFFF}", "\u{301}"]
+        let known: Set = [
+            "p", "b", "small", "blockquote", "ul", "ol", "li", "strong", "em", "u", "s", "span", "code", "pre", "a",
+            "bdi",
+            "time", "br", "img",
+        ]
+        var generator = FuzzGenerator(seed: 38)
+        var seen: Set<String> = []
+        for await _ in GivingWay(0..<FuzzBudget.inputs) {
+            let text = (0..<generator.below(24)).map { _ in generator.pick(pieces) }.joined()
+            let bytes = renderer.html(text).bytes
+            var isSound = String(validating: bytes, as: UTF8.self)?.unicodeScalars.contains("\u{FFFD}") == false
+            var open: [String] = []
+            for piece in bytes.split(separator: UInt8(ascii: "<")) {
+                let tag = piece.prefix { $0 != UInt8(ascii: ">") }
+                let parts = tag.split(separator: UInt8(ascii: "\""), omittingEmptySubsequences: false)
+                let name = String(decoding: tag.drop { $0 == 0x2F }.prefix { $0 > 0x60 }, as: UTF8.self)
+                isSound = isSound && known.contains(name) && parts.count % 2 == 1
+                seen.insert(name)
+                if tag.first == 0x2F {
+                    isSound = isSound && open.popLast() == name
+                } else if name == "a" {
+                    isSound = isSound && !open.contains("a") && parts.count == 5 && parts[1].starts(with: "http".utf8)
+                }
+                if tag.first != 0x2F, tag.last != 0x2F { open.append(name) }
+            }
+            try #require(isSound && open.isEmpty, "\(text.debugDescription)")
+        }
+        #expect(seen == known)
+    }
+}

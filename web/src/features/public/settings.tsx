@@ -1,0 +1,128 @@
+import { useState } from "react";
+import { publicNoticeStrings } from "strings/publicNotice";
+import { publishingStrings } from "strings/publishing";
+import { publishingReasonsStrings } from "strings/publishingReasons";
+import { addErrorMessages } from "../../core/i18n/error-messages";
+import { Permission } from "../../core/model/permissions";
+import type { Channel, Id, Invite } from "../../core/model/types";
+import { client } from "../../core/start";
+import { Button } from "../../ui/button";
+import { copyToClipboard } from "../../ui/copy";
+import { Dialog } from "../../ui/dialog";
+import { Switch } from "../../ui/field";
+import { useQuery } from "../../ui/query";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
+import { useValue } from "../../ui/value";
+import type { Slots } from "../slots/slots";
+import { publicPath } from "./publication";
+
+addErrorMessages(publishingReasonsStrings);
+
+export function PublicationSection({ channel }: Slots["channel-settings"]) {
+  const t = useStrings(publicNoticeStrings);
+  return (
+    <section aria-label={t.title}>
+      <h2>{t.title}</h2>
+      <PublicationForm id={channel} />
+    </section>
+  );
+}
+
+export function PublicationDialog({ channel, onClose }: { channel: Id; onClose(): void }) {
+  const t = useStrings(publicNoticeStrings);
+  return (
+    <Dialog title={t.title} onClose={onClose}>
+      <PublicationForm id={channel} />
+    </Dialog>
+  );
+}
+
+interface Choices {
+  past?: boolean;
+  join?: boolean;
+}
+
+/** Nothing becomes public by a switch alone: the choices count once their button is pressed. */
+function PublicationForm({ id }: { id: Id }) {
+  const t = useStrings(publishingStrings);
+  const publication = useValue(() => client.store.channels.get(id)?.publication, [id]);
+  const mayInvite = useValue(() => Boolean(client.store.permissions({ channel: id }) & Permission.createInvites), [id]);
+  const server = useQuery(
+    "public-pages",
+    (signal) => client.api.get<{ enabled: boolean }>("/public-pages", {}, signal),
+    0,
+  );
+  const [choices, setChoices] = useState<Choices>({});
+  const saved = {
+    past: publication?.include_past ?? false,
+    join: Boolean(publication?.invite_code),
+  };
+  const { past, join } = { ...saved, ...choices };
+  const isOff = server.data?.enabled === false;
+  const path = `/channels/${id}/publication`;
+  const address = new URL(publicPath(id), client.store.origin.get() || location.origin).href;
+
+  const change = (failed: string, request: () => Promise<Channel>) =>
+    tryOrToast(failed, async () => {
+      const channel = await request();
+      client.applyOptimistic("CHANNEL_UPDATE", channel);
+      setChoices({});
+      // Search engines keep copies of the Join link. Revoking it takes a permission that a publisher may lack.
+      if (code && !channel.publication?.invite_code) await client.api.delete(`/invites/${code}`).catch(() => {});
+    });
+  const code = publication?.invite_code;
+  // The server hands out an equal invite again, and a new one if that was revoked.
+  const invite = async () =>
+    mayInvite ? (await client.api.post<Invite>(`/channels/${id}/invites`, { max_age: 0 })).code : code;
+  const publish = () =>
+    change(t.notPublished, async () =>
+      client.api.put<Channel>(path, { include_past: past, invite_code: join ? await invite() : null }),
+    );
+  const unpublish = () => change(t.notUnpublished, () => client.api.delete<Channel>(path));
+
+  return (
+    <div className="publication">
+      <p>{isOff ? t.serverOff : publication ? t.published : t.about}</p>
+      {publication && !isOff && (
+        <p>
+          <a href={address} target="_blank" rel="noopener">
+            {address}
+          </a>
+        </p>
+      )}
+      {!isOff && (
+        <div className="options">
+          <Switch
+            label={t.past}
+            hint={t.pastHint}
+            checked={past}
+            onChange={(isOn) => setChoices({ ...choices, past: isOn })}
+          />
+          <Switch
+            label={t.join}
+            hint={t.joinHint}
+            checked={join}
+            disabled={!mayInvite && !saved.join}
+            onChange={(isOn) => setChoices({ ...choices, join: isOn })}
+          />
+        </div>
+      )}
+      <div className="publication-buttons">
+        {!isOff && (!publication || past !== saved.past || join !== saved.join) && (
+          <Button onClick={publish}>{publication ? t.update : t.publish}</Button>
+        )}
+        {publication && !isOff && (
+          <Button kind="plain" icon="link" onClick={() => copyToClipboard(address, t.copied)}>
+            {t.copy}
+          </Button>
+        )}
+        {publication && (
+          <Button kind="plain" onClick={unpublish}>
+            {t.unpublish}
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}
