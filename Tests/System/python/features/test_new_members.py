@@ -10,6 +10,7 @@ from test_safety import listening_bot, log, refused
 from test_scheduling import SCHEDULED, let_time_come, schedule, settled, texts
 
 INVITE, VIEW, MANAGE_MESSAGES, MANAGE_ROLES, CREATE_EVENTS = 1 << 0, 1 << 10, 1 << 13, 1 << 28, 1 << 44
+PUBLISH_CHANNELS = 1 << 60
 RULES = {"field_type": "TERMS", "values": ["Be kind."]}
 QUESTIONS = [{"field_type": "PARAGRAPH", "label": "Why?"},
              {"field_type": "MULTIPLE_CHOICE", "label": "Which?", "choices": ["Tea", "Coffee"], "required": False}]
@@ -195,7 +196,7 @@ def test_an_answer_gives_no_power(club, person):
     editor, path = join(club, person(), staff), f"{guild}/onboarding"
     owner.put(f"/channels/{club.channel}/permissions/{local}", {"type": 0, "allow": str(MANAGE_MESSAGES)})
     managed = member(club, owner.make_bot(club.guild, VIEW))["roles"][0]
-    for one in high, staff, kicker, local, managed, club.guild, "1":
+    for one in high, staff, kicker, role(club, PUBLISH_CHANNELS), local, managed, club.guild, "1":
         assert wrong(editor, "PUT", path, {"prompts": [prompt({"role_ids": [one]})]}) == "prompts.0.options.0.role_ids"
     owner.put(path, {"prompts": [prompt({"role_ids": [high, plain]})]})
     assert wrong(editor, "PUT", path, {"enabled": True}) == "prompts.0.options.0.role_ids"
