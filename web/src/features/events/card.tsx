@@ -8,6 +8,7 @@ import { Icon } from "../../ui/icon";
 import { MenuButton } from "../../ui/menu";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
+import { Markdown } from "../markdown/markdown";
 import type { Slots } from "../slots/slots";
 import { change, join, mayChange, menuOf, setStatus } from "./actions";
 import { coverUrl, type EventIds, type GuildEvent, icons, Kind, Status, useEvent } from "./event";
@@ -84,9 +85,9 @@ export function EventCard({ event }: { event: GuildEvent }) {
         {event.name}
       </button>
       {event.description && (
-        <p className="event-summary" dir="auto">
-          {event.description}
-        </p>
+        <div className="event-summary">
+          <Markdown text={event.description} guild={event.guild_id} />
+        </div>
       )}
     </EventBody>
   );

@@ -34,7 +34,7 @@ export function EventDetails({ ids, onClose }: { ids: EventIds; onClose(): void 
     { value: "people", label: t.interestedCount(event.user_count) },
   ] as const;
   return (
-    <Dialog title={event.name} wide onClose={onClose}>
+    <Dialog title={event.name} className="event-dialog" wide onClose={onClose}>
       <Tabs label={t.event} value={tab} tabs={tabs} onChange={setTab}>
         {tab === "info" ? <Info event={event} /> : <People ids={ids} />}
       </Tabs>
