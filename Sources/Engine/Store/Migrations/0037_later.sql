@@ -74,7 +74,8 @@ CREATE TABLE scheduled_messages (
     due        timestamptz,
     -- A node is trying to send it, and its author cannot change it.
     is_sending boolean     NOT NULL DEFAULT false,
-    -- Since its author last changed it.
+    -- When its author last changed it, and the retries since then.
+    changed_at timestamptz NOT NULL DEFAULT now(),
     retries    integer     NOT NULL DEFAULT 0,
     nonce      text,
     -- UTF-8 JSON: the body of the message create, its files as in messages.extras, and the error that refused it.

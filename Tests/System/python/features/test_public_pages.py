@@ -14,6 +14,7 @@ from client import Client, until
 from machine import Machine, run
 from nodes import ROOT, Cluster
 from test_moving import PNG, bring
+from test_scheduling import SCHEDULED, later, let_time_come, path as scheduled_path, schedule, settled
 from visitor import PUBLISH_CHANNELS, Visitor, configure, public_pages
 
 sys.path += map(str, ROOT.glob(".build/venv-readers/lib/*/site-packages"))
@@ -431,3 +432,18 @@ def test_a_publication_survives_a_restart_but_no_restore_or_import_serves_it(clu
     owner.put(f"/channels/{site.forum}/publication", {"include_past": True})
     page = visitor.read(post.path)
     assert "Anonymous" in page and site.member.name not in page
+
+
+@pytest.mark.long
+def test_what_was_scheduled_before_publishing_waits_for_its_author(cluster, site):
+    early = schedule(site.owner, site.news, "earlybird")
+    site.publish(site.news)
+    schedule(site.owner, site.news, "latecomer")
+    let_time_come(cluster, site.owner)
+    settled(cluster, site.owner)
+    assert [one["error"]["code"] for one in site.owner.get(SCHEDULED)] == [640103]
+    assert "latecomer" in site.everything() and "earlybird" not in site.everything()
+    site.owner.patch(scheduled_path(early), {"scheduled_timestamp": later()})
+    let_time_come(cluster, site.owner)
+    settled(cluster, site.owner)
+    assert "earlybird" in site.everything()

@@ -95,6 +95,11 @@ public struct ScheduledMessages: Sendable {
         try await !database.run(Statement(Queries.locked, [.id(author)])).isEmpty
     }
 
+    /// Whether its channel was published, without its past, after its author last changed it.
+    public func predatesPublication(_ id: Snowflake) async throws(StoreError) -> Bool {
+        try await !database.run(Statement(Queries.predatesPublication, [.id(id)])).isEmpty
+    }
+
     private func first(_ statement: Statement) async throws(StoreError) -> ScheduledMessage? {
         try await database.run(statement).first.map(Self.read)
     }
@@ -165,7 +170,8 @@ public struct ScheduledMessages: Sendable {
             "update",
             revising(
                 """
-                send_at = $3, body = $4, retries = 0, failure = CASE WHEN $5 THEN failure END, due = CASE WHEN NOT $5 THEN $3 END
+                send_at = $3, body = $4, changed_at = now(), retries = 0,
+                failure = CASE WHEN $5 THEN failure END, due = CASE WHEN NOT $5 THEN $3 END
                 """)
                 + " AND NOT is_sending", [.int8, .int8, .timestamptz, .bytea, .bool])
         static let setFiles = query("setFiles", revising("files = $3") + " AND NOT is_sending", [.int8, .int8, .bytea])
@@ -198,6 +204,13 @@ public struct ScheduledMessages: Sendable {
         static let failOfAuthor = query(
             "failOfAuthor", failing("user_id = $1 AND failure IS NULL", with: "$2"), [.int8, .bytea])
         static let finish = query("finish", "SELECT finish_scheduled_message($1, $2)", [.int8, .int8])
+        // A post needs no check: one that is older than the publication stays private with all its replies.
+        static let predatesPublication = query(
+            "predatesPublication",
+            """
+            SELECT FROM scheduled_messages s JOIN publications p USING (channel_id)
+            WHERE s.id = $1 AND NOT p.includes_past AND p.published_at > s.changed_at
+            """, [.int8])
         static let locked = query("locked", "SELECT FROM account_locks WHERE user_id = $1", [.int8])
     }
 }

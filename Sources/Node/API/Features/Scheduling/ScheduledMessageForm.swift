@@ -54,5 +54,7 @@ extension APIError {
     static let tooManyScheduledMessages = APIError(
         status: 400, code: 640_003,
         message: "Maximum number of scheduled messages reached (\(ScheduledMessage.limit))")
+    static let publishedSinceScheduling = APIError(
+        status: 400, code: 640_103, message: "The channel became public on the web after this was scheduled.")
     static let slowmode = APIError(status: 400, code: 20016, message: "Slowmode does not allow another message yet.")
 }

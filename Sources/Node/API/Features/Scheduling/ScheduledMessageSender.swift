@@ -16,6 +16,7 @@ struct ScheduledMessageSender {
     func sendDue(_ id: Snowflake) async throws {
         guard let message = try await messages.begin(id) else { return }
         do {
+            if try await messages.predatesPublication(id) { throw APIError.publishedSinceScheduling }
             try await send(message)
         } catch let error as APIError where error.status < 500 {
             try await messages.end(message.attempt, Self.next(after: error))
