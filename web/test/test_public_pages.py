@@ -59,7 +59,7 @@ def test_a_forum_is_published_and_read(server, people, allowed):
     notice = lin.page.get_by_role("note").filter(has_text="This channel is public.")
     expect(notice).to_be_visible()
     inspect(lin, "public-notice")
-    lin.page.get_by_role("textbox").fill("It is fine at home.")
+    lin.page.get_by_role("textbox", name="Message").fill("It is fine at home.")
     lin.page.keyboard.press("Control+Enter")
     lin.until(lambda: len(lin.call("GET", f"/channels/{post}/messages")), 2)
     notice.get_by_role("link", name="Hide my name").click()
@@ -69,7 +69,7 @@ def test_a_forum_is_published_and_read(server, people, allowed):
     lin.call("PUT", f"/channels/{post}/answer", {"message_id": answer["id"]})
     page = ada.go(f"/channels/{guild}/{post}")
     page.locator("input[type=file]").first.set_input_files({"name": "cartridge.png", "mimeType": "image/png", "buffer": png(900, 400)})
-    page.get_by_role("textbox").press("Enter")
+    page.get_by_role("textbox", name="Message").press("Enter")
     ada.until(lambda: len(ada.call("GET", f"/channels/{post}/messages")), 4)
 
     # The service worker leaves public pages to the server.
