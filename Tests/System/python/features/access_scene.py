@@ -183,10 +183,6 @@ class Names:
         return self.boss.post(f"/channels/{self.scene.channels[TEXT]}/invites", {"unique": True})["code"]
 
     @per()
-    def open_news(self):
-        return self.create("/guilds/{guild}/channels", {"name": "open", "type": 5})
-
-    @per()
     def category(self):
         return self.create("/guilds/{guild}/channels", {"name": "more", "type": 4})
 
