@@ -15,13 +15,14 @@ struct ChaosRun {
     private static let channels = 20
     private static let load = [
         "--rate", "100", "--duration", "600", "--drain", "60", "--marks", "--heartbeat", "3", "--repeats", "200",
+        "--watch",
     ]
 
     private let name: String
     private let bench: BenchRun
     private let cluster: ClusterProcess
 
-    /// Makes people and puts the load on: 40 sessions that all send, in 20 channels.
+    /// Makes people and puts the load on: 40 sessions that all send, in 20 channels. 30 of them watch and switch.
     /// - Parameters:
     ///   - numbers: the nodes over which the sessions are spread; without, all.
     ///   - before: what is done when there are people, just before they connect.
@@ -74,6 +75,8 @@ struct ChaosRun {
         try #require(report.ending == .exit(0), "\(report.summary)")
         #expect(report.counter("acknowledgements") == report.counter("sends"))
         #expect(report.counter("acknowledgements") > 0)
+        #expect(report.counter("switches") > 0)
+        #expect(report.json["audit"]?["badges"]?.intValue == 60)
         let recoveries = report.json["recoveries"]?.arrayValue ?? []
         #expect(recoveries.last?["channels"]?.intValue == Self.channels)
         #expect(recoveries.last?["unrecovered"]?.intValue == 0)

@@ -6,7 +6,7 @@ extension HeavyTests {
     /// `flux-bench chaos` on a node that is killed, paused and started again while it goes on.
     @Suite(.long, .serialized, .timeLimit(.minutes(10))) struct ChaosLoadTests {
         private static let load = [
-            "--rate", "150", "--duration", "120", "--drain", "60", "--marks", "--heartbeat", "3",
+            "--rate", "150", "--duration", "120", "--drain", "60", "--marks", "--heartbeat", "3", "--watch",
         ]
 
         @Test(arguments: ["gateway", "rest"]) func aNodeThatIsKilledLosesNothing(way: String) async throws {
