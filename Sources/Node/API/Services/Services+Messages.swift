@@ -26,10 +26,9 @@ extension Services {
             drawn = id
             return id
         }
-        return try await withMessageBody(of: request, channel: { _ in try channel() }, author: author, message: message)
-        { body, files in
-            try await write(body, files, channel())
-        }
+        return try await withMessageBody(
+            of: request, channel: { _ in try channel() }, author: author, message: message,
+            { body, files in try await write(body, files, channel()) })
     }
 
     /// The same for a body that names its channel. - Parameter channel: finds it in a form's body, before the files are kept.

@@ -112,9 +112,8 @@ struct WebhookMessageRoutes: Sendable {
         switch action {
         case .send:
             let waits = try request.query.flag("wait") ?? false
-            let sent = try await services.withMessageBody(
-                of: request, in: { try place(ofMessageTo: target) }, author: target.webhook.id
-            ) {
+            func draw() throws -> ChannelID { try place(ofMessageTo: target) }
+            let sent = try await services.withMessageBody(of: request, in: draw, author: target.webhook.id) {
                 body, files, id in
                 try await send(body, files: files, in: id, to: target)
             }
