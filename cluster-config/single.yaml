@@ -172,6 +172,8 @@ rate_limits:
   application_create: 20/60
   # Searches. Allowed: tokens/seconds, such as 50/10.
   search: 10/10
+  # Messages that one announcement channel publishes. Allowed: tokens/seconds, such as 50/10.
+  crosspost: 10/3600
   # Deliveries from GitHub to one webhook, shown or not. Allowed: tokens/seconds, such as 50/10.
   github_delivery: 1000/10
   # New accounts, per IP address, except loopback. Allowed: tokens/seconds, such as 50/10.
