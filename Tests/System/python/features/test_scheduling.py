@@ -90,7 +90,8 @@ def test_messages_are_sent_as_last_edited(cluster, club):
 
     let_time_come(cluster, member)
     settled(cluster, member)
-    sent = history(owner, channel)[1:]
+    # A file's address names the node that is asked.
+    sent = history(member, channel)[1:]
     assert [one["content"] for one in sent] == ["now", "at the hut", "typo", ""]
     assert (sent[1]["referenced_message"]["id"], sent[1]["flags"], sent[3]["attachments"]) == (question["id"], SCHEDULED_FLAG, [file])
     assert (texts(owner, thread), texts(owner, direct), member.get(SCHEDULED)) == (["in the thread"], ["in the DM"], [])
