@@ -67,7 +67,7 @@ final class LinkNode: Sendable {
     init(
         _ number: UInt16, incarnation: Int64 = 1, cluster: ClusterID,
         security: LinkSecurity = .plaintextOnLoopback, accepting fingerprints: Set<CertificateFingerprint> = [],
-        adjust: (inout LinkConfiguration) -> Void = { _ in }
+        group: MultiThreadedEventLoopGroup = .singleton, adjust: (inout LinkConfiguration) -> Void = { _ in }
     ) async throws {
         identity = NodeIdentity(name: "node-\(number)", id: NodeID(rawValue: number)!, incarnation: incarnation)
         let events = NIOLockedValueBox<[LinkEvent]>([])
@@ -75,7 +75,7 @@ final class LinkNode: Sendable {
         var configuration = LinkConfiguration.test(cluster, security)
         configuration.onEvent = { event in events.withLockedValue { $0.append(event) } }
         adjust(&configuration)
-        transport = LinkTransport(configuration, identity: identity, group: MultiThreadedEventLoopGroup.singleton)
+        transport = LinkTransport(configuration, identity: identity, group: group)
         transport.attach(receiver: recorder)
         transport.accept(only: fingerprints)
         port = try await transport.start().port ?? 0

@@ -203,6 +203,26 @@ import Testing
         await two.stop()
     }
 
+    @Test(.long) func aLoopThatLeavesItsSocketsUnreadKeepsItsLinks() async throws {
+        let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+        let one = try await LinkNode(1, cluster: cluster, group: group) { $0.limits.silence = .seconds(4) }
+        let two = try await LinkNode(2, cluster: cluster)
+        one.link(to: two)
+        try await untilLinked(one, two)
+        // Each task makes the next one ready, so the loop runs its timers and never asks for its sockets.
+        let (loop, end) = (group.next(), NIODeadline.now() + .seconds(7))
+        let done = loop.makePromise(of: Void.self)
+        @Sendable func work() { if .now() < end { loop.execute(work) } else { done.succeed() } }
+        work()
+        try await done.futureResult.get()
+        #expect(two.send(frame(0), to: one))
+        try await eventually("it arrives") { one.recorder.frames.count == 1 }
+        #expect(one.recorder.losses == 0)
+        await one.stop()
+        await two.stop()
+        try await group.shutdownGracefully()
+    }
+
     @Test func silenceIsALossOnBothSides() async throws {
         let adjust: (inout LinkConfiguration) -> Void = { configuration in
             configuration.limits.pulse = .milliseconds(500)

@@ -366,6 +366,11 @@ final class LinkConnection: ChannelInboundHandler, @unchecked Sendable {
     }
 
     private func beat() {
+        // A loop with a long backlog runs its timers but leaves its sockets unread, so the kernel says when bytes last came.
+        // On this loop the future is complete at once.
+        (context?.channel as? any SocketOptionProvider)?.getTCPInfo().whenSuccess { info in
+            self.pulse?.heard(at: .now() - .milliseconds(Int64(info.tcpi_last_data_recv)))
+        }
         guard !isEnded, let verdict = pulse?.tick(at: .now()) else { return }
         switch verdict {
         case .ping(let number):

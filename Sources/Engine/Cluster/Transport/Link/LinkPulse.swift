@@ -30,7 +30,7 @@ struct LinkPulse {
 
     /// Any bytes came.
     mutating func heard(at now: NIODeadline) {
-        lastHeard = now
+        lastHeard = max(lastHeard, now)
     }
 
     /// A pong came: how long the way there and back took, if it answers the last ping.
