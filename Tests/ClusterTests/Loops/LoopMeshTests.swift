@@ -208,7 +208,9 @@ import Testing
             _ = await on(0, of: mesh) {
                 for _ in 0..<3 { mesh.carrying(300) { mesh.post(to: 1) { ran.withLockedValue { $0 += 1 } } } }
             }
-            try await eventually("the bytes of all frames wait") { mesh.byteBacklog(of: 1) == 1_500 }
+            // From a thread that is no loop of the mesh, as those of the links are.
+            mesh.carrying(100) { mesh.post(to: 1) {} }
+            try await eventually("the bytes of all frames wait") { mesh.byteBacklog(of: 1) == 1_600 }
             #expect(mesh.isCongested)
             isBlocked.withLockedValue { $0 = false }
             try await eventually("nothing waits") { mesh.byteBacklog(of: 1) == 0 && !mesh.isCongested }

@@ -6,6 +6,7 @@ import Foundation
 import Logging
 import NIOConcurrencyHelpers
 import NIOCore
+import NIOPosix
 import Testing
 
 @testable import FluxCluster
@@ -43,14 +44,14 @@ final class LinkedNode: Sendable {
         let watch = LinkWatch()
         var transport: LinkTransport?
         let node = try await TestNode.start(number: number, loops: 2, url: url, limits: SessionLimits(), calls: calls) {
-            identity, group in
+            identity, _ in
             var configuration = LinkConfiguration(
                 cluster: authority.cluster, security: .certificates(try authority.credentials(of: identity.id)),
                 listen: PeerAddress(host: "127.0.0.1", port: 0))
             configuration.onEvent = watch.tell
             configuration.dialect = dialect ?? .ofTestNode(Int(number))
             configuration.logger = TestDatabase.silence
-            let made = LinkTransport(configuration, identity: identity, group: group)
+            let made = LinkTransport(configuration, identity: identity, group: MultiThreadedEventLoopGroup.singleton)
             transport = made
             return made
         }

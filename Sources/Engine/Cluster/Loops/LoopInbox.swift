@@ -10,7 +10,7 @@ import Synchronization
 final class LoopInbox: Sendable {
     private let eventLoop: any EventLoop
     private let counters: LoopCounters
-    private let waiting = NIOLockedValueBox<[LoopWork]>([])
+    private let waiting = NIOLockedValueBox<(work: [LoopWork], byteCount: Int)>(([], 0))
     private let waitingCount = Atomic<Int>(0)
     private let waitingByteCount = Atomic<Int>(0)
 
@@ -24,20 +24,18 @@ final class LoopInbox: Sendable {
     var byteBacklog: Int { waitingByteCount.load(ordering: .relaxed) }
 
     /// From a thread that is no loop of the mesh.
-    func append(_ work: @escaping LoopWork) {
+    func append(_ work: @escaping LoopWork, byteCount: Int = 0) {
         waitingCount.wrappingAdd(1, ordering: .relaxed)
+        if byteCount > 0 { waitingByteCount.wrappingAdd(byteCount, ordering: .relaxed) }
         let isFirst = waiting.withLockedValue { waiting in
-            waiting.append(work)
-            return waiting.count == 1
+            waiting.work.append(work)
+            waiting.byteCount += byteCount
+            return waiting.work.count == 1
         }
         guard isFirst else { return }
         eventLoop.execute {
-            let batch = self.waiting.withLockedValue { waiting in
-                let batch = waiting
-                waiting = []
-                return batch
-            }
-            self.run(batch, byteCount: 0)
+            let batch = self.waiting.withLockedValue { exchange(&$0, with: ([], 0)) }
+            self.run(batch.work, byteCount: batch.byteCount)
         }
     }
 

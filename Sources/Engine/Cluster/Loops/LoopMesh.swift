@@ -25,6 +25,12 @@ public final class LoopMesh: Sendable {
     private let byteBound: Int
 
     private static let current = ThreadSpecificVariable<LoopExecutor>()
+    private static let frame = ThreadSpecificVariable<CarriedFrame>()
+
+    /// The size of the frame that a thread is taking in; else 0. `@unchecked Sendable`: each thread has its own.
+    private final class CarriedFrame: @unchecked Sendable {
+        var byteCount = 0
+    }
 
     /// A mesh over all loops of the group. `bound`: how much may wait for one loop before `offer` refuses. `byteBound`:
     /// how many bytes of other nodes' frames may wait for one loop before the mesh is congested.
@@ -63,12 +69,11 @@ public final class LoopMesh: Sendable {
 
     /// Runs the work on a loop, after all that the caller posted to it before. Never refused.
     public func post(to index: Int, _ work: @escaping LoopWork) {
-        guard let source = currentExecutor else { return executors[index].inbox.append(work) }
-        if source.index == index {
-            source.turn.run(work)
-        } else {
-            source.turn.post(work, to: index)
-        }
+        let source = currentExecutor
+        if let source, source.index == index { return source.turn.run(work) }
+        let byteCount = Self.frame.currentValue?.byteCount ?? 0
+        guard let source else { return executors[index].inbox.append(work, byteCount: byteCount) }
+        source.turn.post(work, to: index, byteCount: byteCount)
     }
 
     /// Like `post`, but false, without effect, when too much waits for that loop already.
@@ -94,13 +99,13 @@ public final class LoopMesh: Sendable {
 
     /// Takes in a frame of that size: what `work` posts to other loops counts with it until it has run, as it keeps the
     /// frame, or what was read from it, in memory. A frame that is spread over several loops counts in full for each of
-    /// them. What the own loop has to do is not counted, as that loop reads little more before it has done it; nor is
-    /// what a thread posts that is none of the mesh's loops, which connections never are on.
+    /// them. What the own loop has to do is not counted, as that loop reads little more before it has done it.
     func carrying<Failure: Error>(_ byteCount: Int, _ work: () throws(Failure) -> Void) throws(Failure) {
-        guard let turn = currentExecutor?.turn else { return try work() }
-        let outer = turn.carriedByteCount
-        turn.carriedByteCount = byteCount
-        defer { turn.carriedByteCount = outer }
+        if Self.frame.currentValue == nil { Self.frame.currentValue = CarriedFrame() }
+        let frame = Self.frame.currentValue
+        let outer = frame?.byteCount ?? 0
+        frame?.byteCount = byteCount
+        defer { frame?.byteCount = outer }
         try work()
     }
 

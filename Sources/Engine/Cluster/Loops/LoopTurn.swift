@@ -43,8 +43,6 @@ final class LoopTurn: @unchecked Sendable {
     private var filledOutboxes: [Int] = []
     private let relays = DueList<() -> Void>()
     private let flushes = DueList<() -> Void>()
-    /// The size of the frame that is being taken in, with which each piece of work for another loop counts; else 0.
-    var carriedByteCount = 0
     /// The other loops' inboxes; set once, before any work runs.
     var inboxes: [LoopInbox] = []
 
@@ -67,14 +65,14 @@ final class LoopTurn: @unchecked Sendable {
         schedule()
     }
 
-    /// Hands the work to another loop when this turn ends.
-    func post(_ work: @escaping LoopWork, to target: Int) {
+    /// Hands the work to another loop when this turn ends. `byteCount`: of the frame that it keeps in memory.
+    func post(_ work: @escaping LoopWork, to target: Int, byteCount: Int) {
         eventLoop.assertInEventLoop()
         if outboxes[target].isEmpty {
             filledOutboxes.append(target)
         }
         outboxes[target].append(work)
-        outboxByteCounts[target] += carriedByteCount
+        outboxByteCounts[target] += byteCount
         schedule()
     }
 

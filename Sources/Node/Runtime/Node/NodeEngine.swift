@@ -7,8 +7,10 @@ import FluxMedia
 import FluxRealtime
 import FluxSecurity
 import FluxStore
+import Glibc
 import Logging
 import NIOCore
+import NIOPosix
 
 /// The engine of a node: its loops, its actors and their slots, its lanes, and its part in the cluster.
 struct NodeEngine: Sendable {
@@ -43,7 +45,14 @@ struct NodeEngine: Sendable {
         let watch = LinkWatch()
         var links = network.configuration
         links.onEvent = watch.tell
-        let transport = LinkTransport(links, identity: identity, group: group)
+        // Links have threads of their own. On an overloaded loop they would leave probes unread, and the node would be voted dead.
+        let linkGroup = MultiThreadedEventLoopGroup(numberOfThreads: (mesh.count + 3) / 4)
+        CrashReport.cover(linkGroup)
+        LoopWatchdog.start(on: linkGroup.next(), for: group) { loop in
+            logger.critical("an event loop hangs, so the node exits", metadata: ["loop": "\(loop)"])
+            _exit(ExitStatus.failure.rawValue)
+        }
+        let transport = LinkTransport(links, identity: identity, group: linkGroup)
         let system = ClusterActorSystem(
             identity: identity, mesh: mesh, transport: transport,
             limits: CallLimits(idleTime: TimeAmount(configuration.limits.passivation)))
