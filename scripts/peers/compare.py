@@ -1,7 +1,6 @@
 """One room, one sender, frames of about 1,000 bytes. The rate rises until a server misses a message or its p99 passes 100 ms."""
 import argparse
 import math
-import re
 import statistics
 import subprocess
 import sys
@@ -10,7 +9,7 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import NamedTuple
 
-from nodes import ROOT, processor_seconds
+from nodes import processor_seconds
 from servers import PROGRAMS, SERVERS, Room
 
 RATES = [10, 50, 200, 500, 800, 1000, 1200, 1400, 1600, 1800, 2000, 2400, 2800, 3400, 4000]
@@ -102,7 +101,7 @@ def main() -> None:
     parser.add_argument("--rates", nargs="+", type=int, default=RATES, help="messages a second of each step")
     parser.add_argument("--seconds", type=int, default=2, choices=range(1, 4), help="of each step; the meter sends no heartbeats")
     parser.add_argument("--rounds", type=int, default=3, help="the servers take turns, and the median counts")
-    parser.add_argument("--write", action="store_true", help="put the table and the plot into docs/internals/benchmarks.md")
+    parser.add_argument("--plot", type=Path, metavar="FILE", help="draw the CPU of a delivery by rate, as SVG")
     options = parser.parse_args()
     rates = sorted(options.rates)
     if rates[0] < 1:
@@ -110,10 +109,8 @@ def main() -> None:
     rounds = [{name: measure(name, options.receivers, options.seconds, rates) for name in options.only} for _ in range(options.rounds)]
     results = {name: median([one[name] for one in rounds]) for name in options.only}
     print(table(results, rates))
-    if options.write:
-        (ROOT / "docs/internals/peers.svg").write_text(plot(results))
-        page = ROOT / "docs/internals/benchmarks.md"
-        page.write_text(re.sub(r"^\| server \|.*\n(\|.*\n)*", table(results, rates), page.read_text(), count=1, flags=re.M))
+    if options.plot:
+        options.plot.write_text(plot(results))
 
 
 if __name__ == "__main__":
