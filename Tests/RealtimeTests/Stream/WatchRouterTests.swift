@@ -54,9 +54,10 @@ import Testing
                 mentioned: mentioned), of: key)
     }
 
-    private func ack(_ id: UInt64, _ watcher: Watcher) throws {
+    private func ack(_ id: UInt64, _ watcher: Watcher, isManual: Bool = false) throws {
         registry.watching.acknowledged(
-            ReadAck(channelID: channel, messageID: MessageID(id)), for: try #require(watcher.watchList))
+            ReadAck(channelID: channel, messageID: MessageID(id), isManual: isManual),
+            for: try #require(watcher.watchList))
     }
 
     private func answer(_ batch: [RecountQueue.Question], _ count: Int, upTo seq: UInt64, relayed: Int64? = 0) {
@@ -117,6 +118,37 @@ import Testing
         answer(recounts.take(), 2, upTo: 4)
         #expect(watcher.take() == ["mentionsUpdate 2", "messageCreate 4", "mentionsUpdate 2"])
         #expect(recounts.take().isEmpty && bystander.take() == ["channelUnread 1"])
+    }
+
+    /// The stored mark may not have the ack yet, and would count mentions that are read.
+    @Test(arguments: [([3, 4], [4, 2]), ([4, 3], [3, 2])] as [([UInt64], [UInt64])])
+    func retractedOwnMessagesAreRecountedFromTheMarkBefore(retracted: [UInt64], marks: [UInt64]) throws {
+        let watcher = try join(1)
+        let own = Mentioned(author: watcher.userID, everyone: true)
+        try ack(2, watcher)
+        for seq: UInt64 in 3...4 { publish(.messageCreate, seq, own) }
+        for (seq, (id, mark)) in zip(UInt64(5)..., zip(retracted, marks)) {
+            publish(.messageDelete, seq, about: id, own)
+            #expect(recounts.take().map(\.question.readUpTo) == [MessageID(mark)])
+        }
+    }
+
+    @Test func aRetractionKeepsTheAcksAroundIt() throws {
+        let watcher = try join(1)
+        let own = Mentioned(author: watcher.userID)
+        func markAfterRetracting(_ id: UInt64, meanwhile: () throws -> Void = {}) throws -> [MessageID?] {
+            publish(.messageCreate, id, own)
+            try meanwhile()
+            publish(.messageDelete, id + 1, about: id, own)
+            return recounts.take().map(\.question.readUpTo)
+        }
+        #expect(try markAfterRetracting(2) == [nil])
+        #expect(try markAfterRetracting(5) { try ack(4, watcher) } == [MessageID(4)])
+        #expect(try markAfterRetracting(7) { try ack(7, watcher) } == [MessageID(7)])
+        try ack(1, watcher, isManual: true)
+        #expect(try markAfterRetracting(9) == [MessageID(1)])
+        registry.watching.forgetWhatWasTold(to: try #require(watcher.watchList))
+        #expect(try markAfterRetracting(11) == [nil])
     }
 
     @Test func aCountIsDroppedWithTheAccess() throws {

@@ -15,6 +15,7 @@ package final class WatchList {
     var rules: [GuildID: NotificationRule] = [:]
     /// How far the person has read, where that has changed during the session.
     var marks: [ChannelID: MessageID] = [:]
+    var recentMarks = RecentMarks()
     /// One for each subscription to a guild.
     var guilds: [GuildID: WatchedGuild] = [:]
 
@@ -27,13 +28,20 @@ package final class WatchList {
 
     /// Moves a read mark: only forward, unless by hand. - Returns: the mark.
     @discardableResult
-    func mark(_ id: MessageID, in channel: ChannelID, isManual: Bool = false) -> MessageID {
+    func mark(_ id: MessageID, in channel: ChannelID, by cause: RecentMarks.Cause) -> MessageID {
         if marks[channel] == nil, marks.count >= Self.markLimit, let oldest = marks.min(by: { $0.value < $1.value }) {
             marks[oldest.key] = nil
         }
-        let mark = isManual ? id : max(id, marks[channel] ?? id)
+        let mark = cause == .manualAck ? id : max(id, marks[channel] ?? id)
         marks[channel] = mark
+        recentMarks.append(id, in: channel, by: cause)
         return mark
+    }
+
+    /// One's own message that is retracted was no ack.
+    func retract(_ id: MessageID, in channel: ChannelID) {
+        let former = recentMarks.retract(id, in: channel)
+        if marks[channel] == id { marks[channel] = former }
     }
 
     func hasRead(_ id: MessageID, in channel: ChannelID) -> Bool { marks[channel].map { $0 >= id } ?? false }

@@ -73,7 +73,7 @@ extension WatchRouter {
     private func count(_ message: NewMessage, for guild: WatchedGuild) {
         let channel = message.head.channelID
         if message.mentioned.author == guild.subscription?.subscriber.userID {
-            guild.list.mark(message.id, in: channel)
+            guild.list.mark(message.id, in: channel, by: .ownMessage)
             guild.recounts[channel] = nil
             guild.shownUnread[channel] = nil
             if !guild.list.channels.contains(channel) { guild.index.channels[channel]?.arm(guild) }
@@ -96,11 +96,10 @@ extension WatchRouter {
     }
 
     private func recount(_ channel: ChannelID, after event: StreamEvent, for guild: WatchedGuild) {
-        // One's own message that is retracted was no ack.
         if event.kind == .messageDelete, event.mentioned?.author == guild.subscription?.subscriber.userID,
-            guild.list.marks[channel] == event.messageID
+            let id = event.messageID
         {
-            guild.list.marks[channel] = nil
+            guild.list.retract(id, in: channel)
         }
         recounts.request(event.head(in: channel), for: guild)
     }

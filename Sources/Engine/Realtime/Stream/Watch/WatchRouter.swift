@@ -44,7 +44,7 @@ package final class WatchRouter {
         let states = opening.readStates?()
         // READY may have shown a mark that Postgres does not have yet.
         for channel in counted {
-            if let id = states?[channel]?.messageID, id != MessageID(0) { list.mark(id, in: channel) }
+            if let id = states?[channel]?.messageID, id != MessageID(0) { list.mark(id, in: channel, by: .ack) }
         }
         for head in opening.recounts {
             recounts.request(head, for: guild, shown: states.map { $0[head.channelID]?.mentionCount ?? 0 })
@@ -63,7 +63,7 @@ package final class WatchRouter {
     /// Gives a session that has moved here its list back. Call it after subscribing, and before the streams go on.
     package func restore(_ state: WatchState, into list: WatchList) {
         replaceChannels(of: list, with: state.channels)
-        (list.rules, list.marks) = (state.rules, state.marks)
+        (list.rules, list.marks, list.recentMarks) = (state.rules, state.marks, state.recentMarks)
         for guild in list.orderedGuilds {
             guard let former = state.guilds[guild.id] else { continue }
             (guild.roles, guild.isLarge) = (former.roles, former.isLarge)
@@ -92,6 +92,8 @@ package final class WatchRouter {
 
     /// The user has a new owner, and an ack may have been lost with the former one.
     func forgetWhatWasTold(to list: WatchList) {
+        // Postgres has all that is left of the former owner's marks, perhaps also one that the session never got.
+        list.recentMarks = RecentMarks()
         for guild in list.orderedGuilds where guild.isLive {
             guild.index.remove(guild)
             guild.index.add(guild)
@@ -179,7 +181,7 @@ package final class WatchRouter {
             }
         }
         // Perhaps a thread whose first event has yet to reach this loop.
-        list.mark(ack.messageID, in: ack.channelID, isManual: ack.isManual)
+        list.mark(ack.messageID, in: ack.channelID, by: ack.isManual ? .manualAck : .ack)
     }
 
     /// An ack does not name its guild.
@@ -190,7 +192,7 @@ package final class WatchRouter {
     /// The client now takes the channel for read and has the ack's count. Both are wrong if newer messages have come.
     private func read(_ ack: ReadAck, in guild: WatchedGuild) {
         let (channel, list) = (ack.channelID, guild.list)
-        let mark = list.mark(ack.messageID, in: channel, isManual: ack.isManual)
+        let mark = list.mark(ack.messageID, in: channel, by: ack.isManual ? .manualAck : .ack)
         let activity = guild.index.channels[channel]
         // Until it is live, the session is elsewhere in the stream than the loop.
         let newest = guild.isLive ? activity?.newest : nil

@@ -18,6 +18,7 @@ package struct WatchState: Sendable, Equatable {
     var rules: [GuildID: NotificationRule]
     var marks: [ChannelID: MessageID]
     var guilds: [GuildID: Guild]
+    var recentMarks: RecentMarks
 }
 
 extension WatchList {
@@ -30,7 +31,7 @@ extension WatchList {
                     roles: guild.roles, isLarge: guild.isLarge, joinedAt: guild.joinedAt,
                     countedUpTo: guild.countedUpTo,
                     recounts: guild.recounts.values.map(\.needed).sorted { $0.channelID < $1.channelID })
-            })
+            }, recentMarks: recentMarks)
     }
 }
 
@@ -41,6 +42,7 @@ extension WatchState: WireCodable {
             fields.table(rules)
             fields.table(marks)
             fields.table(guilds)
+            if fields.version >= RecentMarks.since { fields.value(recentMarks) }
         }
     }
 
@@ -48,7 +50,8 @@ extension WatchState: WireCodable {
         self = try reader.record { fields throws(WireError) in
             WatchState(
                 channels: try fields.list(), rules: try fields.table(), marks: try fields.table(),
-                guilds: try fields.table())
+                guilds: try fields.table(),
+                recentMarks: fields.version >= RecentMarks.since ? try fields.value(RecentMarks.self) : RecentMarks())
         }
         guard channels.count <= WatchList.limit else { throw .malformed("no session watches so many channels") }
     }

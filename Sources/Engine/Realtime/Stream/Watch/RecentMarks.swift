@@ -1,0 +1,55 @@
+import FluxCluster
+import FluxCore
+
+/// A session's latest acks and own messages. They say how far its person has read when one of these messages is retracted.
+///
+/// Postgres cannot say that, because read states are written behind. It is asked only where nothing is left here.
+struct RecentMarks: Sendable, Equatable {
+    static let limit = 32
+
+    enum Cause { case ack, manualAck, ownMessage }
+
+    fileprivate struct Entry: Equatable {
+        let channelID: ChannelID
+        let messageID: MessageID
+        let isOwnMessage: Bool
+    }
+
+    private var entries: [Entry] = []
+
+    mutating func append(_ id: MessageID, in channel: ChannelID, by cause: Cause) {
+        let entry = Entry(channelID: channel, messageID: id, isOwnMessage: cause == .ownMessage)
+        if cause == .manualAck { entries.removeAll { $0.channelID == channel } }
+        guard entry != entries.last else { return }
+        if entries.count >= Self.limit { entries.removeFirst() }
+        entries.append(entry)
+    }
+
+    /// Forgets an own message. An ack of it stays. - Returns: the channel's mark without it; nil if that is not known.
+    mutating func retract(_ id: MessageID, in channel: ChannelID) -> MessageID? {
+        entries.removeAll { $0 == Entry(channelID: channel, messageID: id, isOwnMessage: true) }
+        return entries.lazy.filter { $0.channelID == channel }.map(\.messageID).max()
+    }
+}
+
+extension RecentMarks: WireCodable {
+    static let since = WireVersion(rawValue: 8)
+
+    func encode(to writer: inout WireWriter) { writer.list(entries) }
+
+    init(from reader: inout WireReader) throws(WireError) {
+        entries = try reader.list(of: Entry.self).suffix(Self.limit)
+    }
+}
+
+extension RecentMarks.Entry: WireCodable {
+    func encode(to writer: inout WireWriter) {
+        writer.value(channelID)
+        writer.value(messageID)
+        writer.bool(isOwnMessage)
+    }
+
+    init(from reader: inout WireReader) throws(WireError) {
+        self.init(channelID: try reader.value(), messageID: try reader.value(), isOwnMessage: try reader.bool())
+    }
+}
