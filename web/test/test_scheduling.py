@@ -57,10 +57,11 @@ def test_a_message_that_was_sent_unseen_leaves_the_bar(server, people):
     ada, bob, guild, channel, _, _ = club(server, people)
     other = ada.call("POST", f"/guilds/{guild}/channels", {"name": "elsewhere"})["id"]
     tomorrow = (datetime.now(timezone.utc) + timedelta(days=1)).isoformat()
-    _, sent, _ = (bob.call("POST", "/users/@me/scheduled-messages", {"channel_id": id, "content": "Hi", "scheduled_timestamp": tomorrow})
-                  for id in (channel, other, other))
+    _, sent, last = (bob.call("POST", "/users/@me/scheduled-messages", {"channel_id": id, "content": "Hi", "scheduled_timestamp": tomorrow})
+                     for id in (channel, other, other))
     row = f"id = {sent['scheduled_message_id']}"
-    sql(server, f"UPDATE scheduled_messages SET send_at = now() - interval '1 minute' WHERE {row}")
+    last_row = f"id = {last['scheduled_message_id']}"
+    sql(server, f"UPDATE scheduled_messages SET send_at = now() - interval '1 minute' WHERE {row} OR {last_row}")
     page = bob.go(f"/channels/{guild}/{channel}")
     expect(page.get_by_text("Your message will be sent on")).to_be_visible()
     # As a send whose node dies before it has told the author.
@@ -68,6 +69,9 @@ def test_a_message_that_was_sent_unseen_leaves_the_bar(server, people):
     page.get_by_role("link", name="elsewhere").click()
     expect(page.get_by_role("textbox", name="Message #elsewhere")).to_be_visible()
     expect(page.get_by_text("Your message will be sent on")).to_be_visible()
+    # The same while the channel is open.
+    sql(server, f"DELETE FROM scheduled_messages WHERE {last_row}")
+    expect(page.get_by_text("Your message will be sent on")).to_be_hidden()
 
 
 @pytest.mark.parametrize("size", ["desktop", "phone"])

@@ -1,6 +1,7 @@
 import { useEffect } from "react";
 import { scheduledEntryStrings } from "strings/scheduledEntry";
 import { scheduledReasonsStrings } from "strings/scheduledReasons";
+import { serverNow } from "../../core/clock";
 import { subscribe } from "../../core/event-bus";
 import { addErrorMessages } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
@@ -16,7 +17,7 @@ import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { contribute, mount } from "../slots/slots";
-import { refresh, scheduledIn } from "./scheduled";
+import { refresh, type Scheduled, scheduledIn } from "./scheduled";
 
 const ScheduleDialog = lazy(async () => (await import("./schedule-dialog")).ScheduleDialog);
 const ScheduledList = lazy(async () => (await import("./list")).ScheduledList);
@@ -35,10 +36,20 @@ function ScheduleButton({ channel }: { channel: Id }) {
   return <IconButton icon="clock" label={t.schedule} className="in-add-menu" onClick={() => schedule(channel)} />;
 }
 
+/** A node that dies may not tell that it has sent a message, so the list is fetched again while one is overdue. */
+function refreshWhileOverdue(channel: Id): () => void {
+  const isOverdue = ({ error, send_at_timestamp }: Scheduled) => !error && Date.parse(send_at_timestamp) <= serverNow();
+  const check = () => scheduledIn(channel).some(isOverdue) && refresh();
+  check();
+  const timer = setInterval(check, 10_000);
+  return () => clearInterval(timer);
+}
+
 /** Above the field: what waits for this channel. */
 function ScheduledBar({ channel }: { channel: Id }) {
   const t = useStrings(scheduledEntryStrings);
   const all = useValue(() => scheduledIn(channel), [channel]);
+  useEffect(() => refreshWhileOverdue(channel), [channel]);
   const [next] = all;
   if (!next) return null;
   const failed = all.filter(({ error }) => error).length;
@@ -74,9 +85,7 @@ contribute("own-menu", () => [{ label: getStrings(scheduledEntryStrings).list, i
 subscribe({
   READY: refresh,
   SCHEDULED_MESSAGE_UPDATE: refresh,
-  // A node that dies may not send that event. These make up for it; MESSAGE_CREATE comes only for watched channels.
-  CHANNEL_WATCHED: (channel: Id) =>
-    scheduledIn(channel).some((one) => !one.error && Date.parse(one.send_at_timestamp) <= Date.now()) && refresh(),
+  // A node that dies may not send that event.
   MESSAGE_CREATE: ({ author, flags }: Message) =>
     flags & scheduledFlag && author.id === client.store.me.get()?.id && refresh(),
   REMINDER_CREATE: ({ type }: Reminder) => type === "scheduled_message" && refresh(),
