@@ -74,6 +74,17 @@ def test_a_message_that_was_sent_unseen_leaves_the_bar(server, people):
     expect(page.get_by_text("Your message will be sent on")).to_be_hidden()
 
 
+def test_a_kick_takes_its_reminders_off_the_badge(server, people):
+    ada, bob, guild, channel, say, _ = club(server, people)
+    tomorrow = (datetime.now(timezone.utc) + timedelta(days=1)).isoformat()
+    bob.call("PUT", f"/users/@me/saved-messages/{channel}/{say('Bring the rope')}", {"due_at": tomorrow})
+    let_time_come(server, bob)
+    page = bob.go(f"/channels/@me/{bob.direct(ada)}")
+    expect(page.get_by_role("button", name="Inbox, 1 reminder")).to_be_visible()
+    ada.call("DELETE", f"/guilds/{guild}/members/{bob.call('GET', '/users/@me')['id']}")
+    expect(page.get_by_role("button", name="Inbox", exact=True)).to_be_visible()
+
+
 @pytest.mark.parametrize("size", ["desktop", "phone"])
 def test_editing_failing_and_snoozing(server, people, size):
     ada, bob, guild, channel, say, _ = club(server, people, **PHONE if size == "phone" else {})

@@ -102,12 +102,17 @@ function refresh(): void {
   client.queries.invalidate(bookmarkIdsKey);
   refreshReminders();
 }
+const refreshCount = () => dueCount() > 0 && refreshReminders();
 subscribe({
   READY: refresh,
   SAVED_MESSAGE_CREATE: refresh,
   SAVED_MESSAGE_DELETE: refresh,
   REMINDER_CREATE: ({ id }: { id: Id }) => announce(id),
   REMINDER_DELETE: ({ id }: { id: Id }) => withdraw(id),
+  // The server leaves out reminders of what is no longer readable, and sends no event for that.
+  GUILD_DELETE: refreshCount,
+  CHANNEL_DELETE: refreshCount,
+  RELATIONSHIP_ADD: refreshCount,
   LOGGED_OUT: () => inboxAnchor.set(undefined),
 });
 
