@@ -49,7 +49,9 @@ extension GuildState {
     mutating func screen(_ message: Message, isNew: Bool, at now: Timestamp) -> Verdict {
         let (userID, text) = (message.authorID, message.screenedText)
         let mentions = message.mentions.count + message.mentionRoles.count
-        var verdict = verdict(on: text, mentions: mentions, by: userID, in: message.channelID) { state in
+        var verdict = verdict(
+            on: text, mentions: mentions, by: userID, in: message.channelID, isCopy: message.isCrosspostCopy
+        ) { state in
             isNew && state.recentMessages.isRepeat(message, at: now)
                 || state.advertisesToEveryone(message, at: now)
         }
@@ -88,13 +90,15 @@ extension GuildState {
         return FoldedText(text, steps: &steps).map { $0.link(outside: []) != nil } ?? true
     }
 
-    /// - Parameter isSpam: the signs of spam that the text alone does not show.
+    /// - Parameters:
+    ///   - isCopy: of another guild's announcement. It is checked like a member without roles, though other webhooks are exempt.
+    ///   - isSpam: the signs of spam that the text alone does not show.
     private mutating func verdict(
-        on text: String, mentions: Int, by userID: UserID, in channelID: ChannelID,
+        on text: String, mentions: Int, by userID: UserID, in channelID: ChannelID, isCopy: Bool = false,
         isSpam: (inout GuildState) -> Bool = { _ in false }
     ) -> Verdict {
         var verdict = Verdict()
-        guard let held = members[userID]?.member.roles, !botIDs.contains(userID),
+        guard let held = isCopy ? [] : members[userID]?.member.roles, !botIDs.contains(userID),
             !permissions(of: userID).contains(.manageGuild)
         else { return verdict }
         let parentID = channel(channelID)?.parentID
