@@ -120,8 +120,9 @@ enum MessageExtras {
     }
 
     private static func reference(_ json: JSON) -> MessageReference? {
-        guard let channelID = json["channel"]?.snowflakeValue, let messageID = json["message"]?.snowflakeValue
-        else { return nil }
+        // The notice of following names a channel only.
+        let target = json["message"] == "0" ? MessageID(0) : json["message"]?.snowflakeValue
+        guard let channelID = json["channel"]?.snowflakeValue, let messageID = target else { return nil }
         return MessageReference(
             kind: json["type"]?.intValue.flatMap(MessageReference.Kind.init(rawValue:)) ?? .reply,
             channelID: channelID, messageID: messageID, guildID: json["guild"]?.snowflakeValue)
