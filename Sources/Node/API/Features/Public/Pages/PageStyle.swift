@@ -30,6 +30,7 @@ enum PageStyle {
         .button{flex:none;padding:10px 20px;border-radius:8px;background:var(--pen);color:var(--pen-ink);font-weight:650;text-decoration:none}
         .faint,.quoted,small{color:var(--faint);font-size:14px}
         a.faint,.up a,h2 a{text-decoration:none}
+        time{white-space:nowrap}
         a:hover{text-decoration:underline}
         .up a,footer a,.pages a{display:inline-block;padding-block:10px}
         .up{margin:0}
