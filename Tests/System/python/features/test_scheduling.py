@@ -62,6 +62,11 @@ def history(who, channel):
     return [one for one in reversed(found) if one["type"] in (0, 19)]
 
 
+def without_origin(files):
+    """Each node of the tests has its own address, and a message's files get that of the channel's owner."""
+    return [one | {key: httpx.URL(one[key]).path for key in ("url", "proxy_url")} for one in files]
+
+
 def texts(who, channel):
     return [one["content"] for one in history(who, channel)]
 
@@ -90,10 +95,10 @@ def test_messages_are_sent_as_last_edited(cluster, club):
 
     let_time_come(cluster, member)
     settled(cluster, member)
-    # A file's address names the node that is asked.
-    sent = history(member, channel)[1:]
+    sent = history(owner, channel)[1:]
     assert [one["content"] for one in sent] == ["now", "at the hut", "typo", ""]
-    assert (sent[1]["referenced_message"]["id"], sent[1]["flags"], sent[3]["attachments"]) == (question["id"], SCHEDULED_FLAG, [file])
+    assert (sent[1]["referenced_message"]["id"], sent[1]["flags"], without_origin(sent[3]["attachments"])) == \
+        (question["id"], SCHEDULED_FLAG, without_origin([file]))
     assert (texts(owner, thread), texts(owner, direct), member.get(SCHEDULED)) == (["in the thread"], ["in the DM"], [])
     assert sql(cluster.database, f"SELECT name FROM files WHERE name = '{file['id']}'") == ""
     assert httpx.get(file["url"], trust_env=False).content == b"north"
@@ -278,7 +283,7 @@ def test_administrators_find_and_remove_files(cluster, club):
     assert admin(node, "file", "clean", "--id", large["id"], "--yes") == {"removed": 1}
     until(lambda: httpx.get(large["url"], trust_env=False).status_code == 404)
     member.post(path(scheduled) + "/send")
-    assert [(one["content"], one["attachments"]) for one in history(member, club.channel)] == [("maps", [small])]
+    assert [(one["content"], without_origin(one["attachments"])) for one in history(member, club.channel)] == [("maps", without_origin([small]))]
     assert httpx.get(small["url"], trust_env=False).content == b"b" * 100
 
 
