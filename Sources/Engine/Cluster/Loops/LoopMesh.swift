@@ -27,7 +27,10 @@ public final class LoopMesh: Sendable {
     private static let current = ThreadSpecificVariable<LoopExecutor>()
     private static let frame = ThreadSpecificVariable<CarriedFrame>()
 
-    /// The size of the frame that a thread is taking in; else 0. `@unchecked Sendable`: each thread has its own.
+    /// The size of the frame that a thread is taking in; else 0.
+    ///
+    /// `@unchecked Sendable` is safe: an instance is reached only through `frame`, which gives each thread its own, and only
+    /// in `carrying` and `post`. Both are synchronous and pass no reference on, so no other thread ever sees it.
     private final class CarriedFrame: @unchecked Sendable {
         var byteCount = 0
     }
