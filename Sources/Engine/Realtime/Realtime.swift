@@ -5,6 +5,7 @@ import FluxStore
 import Logging
 import NIOConcurrencyHelpers
 import NIOCore
+import NIOPosix
 
 /// One node's realtime engine: its actors, streams and sessions. What the gateway and the API speak to.
 public final class Realtime: SessionService, Sendable {
@@ -13,6 +14,8 @@ public final class Realtime: SessionService, Sendable {
     let outboxSweep: OutboxSweep
     /// The loops' upkeep, once a second while the engine runs.
     private let upkeep = NIOLockedValueBox<[RepeatedTask]>([])
+    /// Renews the relays' leases while the engine runs (`WantedLeases`).
+    private let leaseThread = NIOLockedValueBox<MultiThreadedEventLoopGroup?>(nil)
     /// Tells the clients to come back elsewhere, while the node drains or is cut off.
     private let drainTask = SingleTask()
 
@@ -77,9 +80,9 @@ public final class Realtime: SessionService, Sendable {
         }
         await services.system.start()
         let renewal = TimeAmount.milliseconds(Int64(RelayLeases.renewalMilliseconds))
-        let renewals = loops.map { loop in
+        let reviews = loops.map { loop in
             loop.executor.eventLoop.scheduleRepeatedTask(initialDelay: renewal, delay: renewal) { _ in
-                loop.renewLeases()
+                loop.reviewLeases()
             }
         }
         let ticks = loops.map { loop in
@@ -87,8 +90,13 @@ public final class Realtime: SessionService, Sendable {
                 loop.tick()
             }
         }
+        let thread = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+        leaseThread.withLockedValue { $0 = thread }
+        let renewals = thread.next().scheduleRepeatedTask(initialDelay: renewal, delay: renewal) { [services] _ in
+            services.links.renewLeases()
+        }
         outboxSweep.start()
-        upkeep.withLockedValue { $0 = ticks + renewals }
+        upkeep.withLockedValue { $0 = ticks + reviews + [renewals] }
     }
 
     // MARK: Commands
@@ -353,6 +361,7 @@ public final class Realtime: SessionService, Sendable {
         await outboxSweep.stop()
         await drainTask.stop()
         for task in upkeep.withLockedValue({ $0 }) { task.cancel() }
+        try? await leaseThread.withLockedValue({ $0.take() })?.shutdownGracefully()
         await services.lanes.drain()
         await services.system.stop()
     }

@@ -7,6 +7,17 @@ import Testing
 @Suite struct RelayLeasesTests {
     private static let owner = NodeID(rawValue: 1)!
 
+    @Test func aBusyLoopKeepsItsLeasesAndOneThatHangsDoesNot() {
+        var wanted = WantedLeases()
+        let other = NodeID(rawValue: 2)!
+        wanted.set([Self.owner], of: 0, at: 0)
+        wanted.set([other], of: 1, at: 5_000)
+        #expect(wanted.owners(at: WantedLeases.lifetime - 1) == [Self.owner, other])
+        #expect(wanted.owners(at: WantedLeases.lifetime) == [other])
+        wanted.set([], of: 1, at: WantedLeases.lifetime)
+        #expect(wanted.owners(at: WantedLeases.lifetime).isEmpty)
+    }
+
     @Test func anAnswerAfterAPauseRevivesTheLeaseAndSaysSo() {
         var leases = RelayLeases()
         _ = leases.renewed(by: Self.owner, askedAt: 100, at: 110)

@@ -336,8 +336,8 @@ final class RealtimeLoop: @unchecked Sendable {
     }
 
     /// Twice a second.
-    func renewLeases() {
-        services.links.renewLeases(from: relays.owners)
+    func reviewLeases() {
+        services.links.wantLeases(from: relays.owners, for: index)
         for resume in confirmations.release(where: { !services.links.mayDeliver($0) }) { resume() }
         for (ticket, entry) in confirmations.outstanding {
             for peer in entry.peers {

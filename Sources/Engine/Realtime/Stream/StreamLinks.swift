@@ -28,6 +28,7 @@ final class StreamLinks: Sendable {
     private let clock: RealtimeClock
     private let logger: Logger
     private let leases = NIOLockedValueBox(RelayLeases())
+    private let wanted = NIOLockedValueBox(WantedLeases())
 
     init(system: ClusterActorSystem, mesh: LoopMesh, clock: RealtimeClock, logger: Logger) {
         self.system = system
@@ -109,10 +110,18 @@ final class StreamLinks: Sendable {
         }
     }
 
-    /// Asks the owners for leases.
-    func renewLeases(from owners: Set<NodeID>) {
+    /// Names the nodes whose streams a loop relays.
+    func wantLeases(from owners: Set<NodeID>, for loop: Int) {
         let now = now
-        for owner in owners { system.send(event: Frame.leaseAsked, to: owner) { $0.unsigned(now) } }
+        wanted.withLockedValue { $0.set(owners, of: loop, at: now) }
+    }
+
+    /// Asks the owners for leases.
+    func renewLeases() {
+        let now = now
+        for owner in wanted.withLockedValue({ $0.owners(at: now) }) {
+            system.send(event: Frame.leaseAsked, to: owner) { $0.unsigned(now) }
+        }
     }
 
     /// Asks a node to say when its relay of a stream has applied everything up to a position.
