@@ -222,9 +222,14 @@ distributed actor SessionActor: KeyedActor {
         async -> Answer
     {
         guard await loop.isFollowed(.guild(id)) else { return .notNow }
-        do { return .opened(try await loop.services.guild(id).open(request)) } catch let error as APIError
-            where error.code == APIError.unknownGuild.code
-        { return .refused } catch { return .notNow }
+        do {
+            // The owner was there just now. A session that gave up on a slow one would free its place in `OpeningQueue` and retry.
+            return .opened(try await withTimeout { try await loop.services.guild(id).open(request) })
+        } catch let error as APIError where error.code == APIError.unknownGuild.code {
+            return .refused
+        } catch {
+            return .notNow
+        }
     }
 
     /// A guild does not know its unloaded posts. Their read states are shown to whoever may view their forum.

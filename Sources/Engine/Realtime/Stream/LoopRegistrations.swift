@@ -8,6 +8,8 @@ final class LoopRegistrations {
     private static let backoff: TimeAmount = .milliseconds(500)
     /// How often the queue is looked at while streams wait.
     private static let retryInterval: TimeAmount = .milliseconds(100)
+    /// A guild's new owner may be slow, and a retry would make it read all listeners and its channels' logs again.
+    private static let returningTimeout: TimeAmount = .seconds(30)
 
     /// The sessions of this node that listen to a stream.
     private struct Listeners {
@@ -57,9 +59,12 @@ final class LoopRegistrations {
     private static func prospect(of key: StreamKey, on loop: RealtimeLoop) -> RegistrationQueue.Prospect {
         guard loop.relays.returning(key) != nil else { return .settled }
         // Whoever waits for the relay learns from the call's failure that the stream cannot be had.
-        if loop.relays.isAwaited(key) { return .reachable }
+        return loop.relays.isAwaited(key) || reachesOwner(of: key, on: loop) ? .reachable : .unreachable
+    }
+
+    private static func reachesOwner(of key: StreamKey, on loop: RealtimeLoop) -> Bool {
         let system = loop.services.system
-        return system.assignment(of: key.slot).node.map(system.reaches) == true ? .reachable : .unreachable
+        return system.assignment(of: key.slot).node.map(system.reaches) == true
     }
 
     private func finished(_ key: StreamKey) {
@@ -94,8 +99,10 @@ final class LoopRegistrations {
         }
         switch key.kind {
         case .guild:
+            let isOwnerThere = position != nil && Self.reachesOwner(of: key, on: loop)
             services.system.invoke(
-                GuildCalls.register, on: .guild(key.id), request, replyOn: loop.index, completion: finished)
+                GuildCalls.register, on: .guild(key.id), request, replyOn: loop.index,
+                deadline: isOwnerThere ? Self.returningTimeout : .seconds(5), completion: finished)
         case .user:
             services.system.invoke(
                 UserCalls.register, on: .user(key.id), request, replyOn: loop.index, completion: finished)
