@@ -23,6 +23,7 @@ def let_time_come(server, person):
     sql(server, command)
 
 
+@pytest.mark.gate
 def test_scheduling_and_reminding(server, people):
     ada, bob, guild, channel, say, _ = club(server, people, timezone_id="Asia/Tokyo")
     say("Who brings the **rope**?")
@@ -51,6 +52,11 @@ def test_scheduling_and_reminding(server, people):
     page.get_by_role("button", name="Inbox, 1 reminder").click()
     page.get_by_role("region", name="Due").get_by_role("button", name="Mark as done").click()
     expect(page.get_by_role("dialog", name="Inbox")).to_contain_text("No reminders")
+
+
+def test_the_list_opens_by_its_address(server, people):
+    _, bob, _, _, _, _ = club(server, people)
+    expect(bob.go("/scheduled").get_by_role("dialog", name="Scheduled messages")).to_contain_text("Nothing is scheduled")
 
 
 def test_a_message_that_was_sent_unseen_leaves_the_bar(server, people):

@@ -41,6 +41,16 @@ test("many askers are one request, and a stale answer shows while the next one c
   assert.deepEqual([cache.get("a", fetch).data, asked], [2, 2]);
 });
 
+test("a request that is invalidated before its view has subscribed is made again", async () => {
+  const { cache } = setup();
+  const shown = new Computed(() => cache.get("a", async () => "here").data);
+  shown.get();
+  cache.invalidate("a");
+  shown.subscribe(() => {});
+  await settled();
+  assert.equal(shown.get(), "here");
+});
+
 test("a view that wants the newest always does not ask for ever", async () => {
   const { cache } = setup();
   let asked = 0;

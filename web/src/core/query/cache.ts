@@ -57,10 +57,9 @@ export class QueryCache implements Queries {
     for (const [key, query] of this.#queries) {
       if (!key.startsWith(prefix)) continue;
       query.freshUntil = 0;
-      // The request in flight was made before the change.
+      // The request in flight was made before the change. The view that made it may not have subscribed yet.
       query.running?.abort();
-      query.running = undefined;
-      if (query.result.hasSubscribers) this.#start(query, defaultStaleAfterMs);
+      if (query.running || query.result.hasSubscribers) this.#start(query, defaultStaleAfterMs);
     }
   }
 
