@@ -158,7 +158,7 @@ public enum MetricCatalog {
     /// The definition of a swift-metrics label. One that is not in the catalog keeps its name, made to fit the format:
     /// counters end in `_total`, timers in `_seconds`.
     static func definition(of label: String, kind: MetricDefinition.Kind) -> MetricDefinition {
-        let name = PrometheusText.sanitized(label)
+        let name = known[label] == nil ? PrometheusText.sanitized(label) : label
         if let definition = known[name] {
             return MetricDefinition(definition.name, kind, definition.help, buckets: definition.buckets)
         }

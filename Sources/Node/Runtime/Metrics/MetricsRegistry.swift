@@ -17,11 +17,12 @@ public final class MetricsRegistry: MetricsFactory {
 
         init(_ dimensions: [(String, String)]) {
             let sorted = dimensions.sorted { $0.0 < $1.0 }
-            names = sorted.map { PrometheusText.sanitized($0.0) }
+            names = sorted.map(\.0)
             values = sorted.map(\.1)
         }
 
-        var pairs: [(String, String)] { Array(zip(names, values)) }
+        /// Sanitized only here, because every HTTP request looks two series up.
+        var pairs: [(String, String)] { Array(zip(names.map(PrometheusText.sanitized), values)) }
 
         static func < (left: Self, right: Self) -> Bool {
             left.values.lexicographicallyPrecedes(right.values)
