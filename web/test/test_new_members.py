@@ -152,7 +152,10 @@ def test_an_applicant_and_a_moderator_follow_each_other_live(server, people, opt
     page.get_by_role("button", name="Submit").click()
     expect(card).to_contain_text("To play chess")
     page.get_by_role("link", name="Close").click()
-    page.get_by_role("link", name="Club, Application pending").click()
+    if size == "phone":
+        page.get_by_role("button", name="Club Application pending").click()
+    else:
+        page.get_by_role("link", name="Club, Application pending").click()
     card.get_by_role("button", name="Approve").click()
     expect(page.get_by_role("navigation", name="Channels").get_by_role("link", name="general")).to_be_visible()
 

@@ -9,6 +9,7 @@ import { GuildIcon } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { ConfirmButton } from "../../ui/confirm-button";
 import { Link } from "../../ui/link";
+import { OptionCard } from "../../ui/option-card";
 import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { useTitle } from "../../ui/title";
@@ -40,6 +41,21 @@ export function AppliedGuilds() {
     </Link>
   ));
   return <>{links}</>;
+}
+
+/** The same on the start screen. */
+export function AppliedCards() {
+  const t = useStrings(newMemberStrings);
+  const cards = useValue(() => appliedGuilds().data, [])?.map(({ id, name, join_request }) => (
+    <OptionCard
+      key={id}
+      icon="clock"
+      title={name}
+      hint={t.status[join_request.application_status]}
+      onClick={() => navigate(applicationPath(id))}
+    />
+  ));
+  return <>{cards}</>;
 }
 
 /** The person's application to a guild: its form, and then how it stands. An approval opens the guild. */
@@ -96,9 +112,15 @@ function Request({ guild, home }: { guild: AppliedGuild; home: string }) {
       ) : (
         <>
           {!showsForm && status === "REJECTED" && <Button onClick={() => setReapplying(true)}>{t.reapply}</Button>}
-          <ConfirmButton icon="leave" label={t.withdraw} title={t.withdraw} danger onConfirm={withdraw}>
-            <p>{t.withdrawText}</p>
-          </ConfirmButton>
+          {status === "STARTED" ? (
+            <Button kind="plain" onClick={withdraw}>
+              {t.cancel}
+            </Button>
+          ) : (
+            <ConfirmButton icon="leave" label={t.withdraw} title={t.withdraw} danger onConfirm={withdraw}>
+              <p>{t.withdrawText}</p>
+            </ConfirmButton>
+          )}
         </>
       )}
     </>

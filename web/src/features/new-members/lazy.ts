@@ -1,4 +1,4 @@
-export { Application, AppliedGuilds } from "./application";
+export { Application, AppliedCards, AppliedGuilds } from "./application";
 export { Arrival } from "./arrival";
 export { RulesBar } from "./rules";
 export { SidebarLinks } from "./sidebar";

@@ -17,6 +17,7 @@ const Arrival = lazy(async () => (await import("./lazy")).Arrival);
 const RulesBar = lazy(async () => (await import("./lazy")).RulesBar);
 const SidebarLinks = lazy(async () => (await import("./lazy")).SidebarLinks);
 const AppliedGuilds = lazy(async () => (await import("./lazy")).AppliedGuilds);
+const AppliedCards = lazy(async () => (await import("./lazy")).AppliedCards);
 const Application = lazy(async () => (await import("./lazy")).Application);
 const WelcomeDialog = lazy(async () => (await import("./lazy")).WelcomeDialog);
 const AccessPage = lazy(async () => (await import("./settings/lazy")).AccessPage);
@@ -52,6 +53,7 @@ mount("over", Arrival, () => nextStep(openGuild()));
 mount("read-only", RulesBar, ({ guild }) => ownMember(guild)?.pending);
 mount("channel-list", SidebarLinks, ({ guild }) => isOn(guild, "onboarding") || isOn(guild, "screening"));
 mount("rail", AppliedGuilds, () => appliedGuilds().data?.length);
+mount("start", AppliedCards, () => appliedGuilds().data?.length);
 mount("screen", Application, ({ address }) => /^\/member-verification\/\d+$/.test(address));
 
 contribute("guild-menu", ({ guild }) => [

@@ -38,6 +38,8 @@ export interface Slots {
   "channel-link": { channel: Channel };
   /** In the rail, below the link to direct messages. */
   rail: object;
+  /** Among the ways to begin, for somebody who is in no community. A phone shows no rail there. */
+  start: object;
   /** Below the list of channels or conversations. */
   side: object;
   /** Over every screen of somebody who is logged in. */

@@ -9,6 +9,7 @@ import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { useTitle } from "../../ui/title";
 import { useValue } from "../../ui/value";
+import { Slot } from "../slots/slots";
 
 /** The screen for somebody who is in no community yet: three ways to begin. */
 export function Welcome() {
@@ -22,6 +23,7 @@ export function Welcome() {
       <h1 dir="auto">{title}</h1>
       <p>{t.text}</p>
       <div className="ways">
+        <Slot name="start" props={{}} />
         <OptionCard
           icon="add"
           title={t.make}
