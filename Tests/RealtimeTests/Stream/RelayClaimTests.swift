@@ -14,6 +14,17 @@ import Testing
         #expect(pair.follower.registrations.count == 1)
     }
 
+    @Test func aHeadDoesNotOvertakeTheEventsOfItsTurn() {
+        let pair = RelayPair()
+        var publisher = pair.publisher
+        pair.owner.hub.publish(publisher.next(.userUpdate, body: [], audience: .everyone), of: RelayPair.key)
+        let heads = pair.owner.hub.takeHeads()[RelayPair.followerID] ?? []
+        #expect(heads.map(\.position) == [publisher.position])
+        for frame in pair.owner.frames { pair.follower.hub.receive(frame, from: RelayPair.ownerID) }
+        pair.follower.hub.receive(heads, from: RelayPair.ownerID)
+        #expect(pair.follower.registrations.count == 1)
+    }
+
     @Test func aLastEventThatIsLostWithItsHeadIsFetched() {
         var pair = RelayPair()
         pair.publish()

@@ -149,6 +149,8 @@ package final class RelayHub {
 
     /// Where the streams stand that moved since this was last asked, by the nodes that are sent them.
     package func takeHeads() -> [NodeID: [StreamHead]] {
+        // A head that overtook its events would look like a gap, and make the relay register again.
+        flushPeers()
         var heads: [NodeID: [StreamHead]] = [:]
         for key in moved {
             guard let relay = relays[key], relay.standing == .home, let position = relay.position else { continue }
