@@ -21,6 +21,8 @@ SESSIONS_OF_A_PROCESS = 17_000
 # How long hidden tabs are held at most. An access token lasts 900 s, and the tabs must open first.
 LONGEST_SECONDS = 540
 RECOVERY_SECONDS = 240
+# Between a watcher's switches in `failover`. Each reads the log of a busy channel, and at 30 s that alone takes a core of the owner.
+SWITCH_SECONDS = 600
 CONNECTING = ("--connect-rate", "100000", "--connecting", "128")
 
 
@@ -165,7 +167,8 @@ class LargeGuild(ExitStack):
         everyone = [self.request("POST", "messages", {"content": "@everyone"})["id"] for _ in range(2)]
         # The last channel stays empty, so that its unread marks must come from the next owner.
         load = self.start("community", self.people, "--sessions", str(self.watchers), "--looking", "1", "--rate", "20", "--mentions", "0.5",
-                          "--channels", str(len(self.channels) - 1), "--member-list", "--marks", "--duration", "400", "--drain", "60")
+                          "--channels", str(len(self.channels) - 1), "--switch", str(SWITCH_SECONDS), "--member-list", "--marks",
+                          "--duration", "400", "--drain", "60")
         wait_for("the load", lambda: load.has_said("messages a second"), 120)
         time.sleep(8)
         self.kill(owner, [load, *tabs])
