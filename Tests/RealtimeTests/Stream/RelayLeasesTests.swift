@@ -11,11 +11,11 @@ import Testing
         var wanted = WantedLeases()
         let other = NodeID(rawValue: 2)!
         wanted.set([Self.owner], of: 0, at: 0)
-        wanted.set([other], of: 1, at: 5_000)
+        wanted.set([Self.owner, other], of: 1, at: 5_000)
         #expect(wanted.owners(at: WantedLeases.lifetime - 1) == [Self.owner, other])
-        #expect(wanted.owners(at: WantedLeases.lifetime) == [other])
-        wanted.set([], of: 1, at: WantedLeases.lifetime)
         #expect(wanted.owners(at: WantedLeases.lifetime).isEmpty)
+        wanted.set([], of: 0, at: WantedLeases.lifetime)
+        #expect(wanted.owners(at: WantedLeases.lifetime) == [Self.owner, other])
     }
 
     @Test func anAnswerAfterAPauseRevivesTheLeaseAndSaysSo() {

@@ -2,6 +2,7 @@ import Distributed
 import FluxCluster
 import FluxCore
 import FluxStore
+import NIOCore
 
 /// Speaks for one session in the cluster, and opens it: puts READY together from what the user and the guilds say (protocol 7.7).
 ///
@@ -21,6 +22,9 @@ distributed actor SessionActor: KeyedActor {
 
     /// How long an owner is waited for, in milliseconds.
     private static let timeout: UInt64 = 30_000
+    /// How long a guild's snapshot is waited for. A session that gives up on a slow owner frees its place in `OpeningQueue` and retries.
+    /// With a relay's registration it stays below the 30 s for which the web client waits for READY.
+    private static let guildTimeout: TimeAmount = .seconds(10)
     /// How long a guild is left alone that could not be had, in milliseconds: at first, and after many times at most.
     private static let backoffs = (first: 250, longest: 4_000)
 
@@ -210,7 +214,7 @@ distributed actor SessionActor: KeyedActor {
             }
             for await (id, answer) in group {
                 answers[id] = answer
-                if let next = remaining.next() {
+                if session.phase == .opening, let next = remaining.next() {
                     group.addTask { (next, await Self.ask(next, request: request(next), on: loop)) }
                 }
             }
@@ -223,8 +227,9 @@ distributed actor SessionActor: KeyedActor {
     {
         guard await loop.isFollowed(.guild(id)) else { return .notNow }
         do {
-            // The owner was there just now. A session that gave up on a slow one would free its place in `OpeningQueue` and retry.
-            return .opened(try await withTimeout { try await loop.services.guild(id).open(request) })
+            return try await CallOptions.$current.withValue(CallOptions(deadline: guildTimeout)) {
+                .opened(try await loop.services.guild(id).open(request))
+            }
         } catch let error as APIError where error.code == APIError.unknownGuild.code {
             return .refused
         } catch {

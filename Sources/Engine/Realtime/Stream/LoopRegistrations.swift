@@ -9,7 +9,7 @@ final class LoopRegistrations {
     /// How often the queue is looked at while streams wait.
     private static let retryInterval: TimeAmount = .milliseconds(100)
     /// A guild's new owner may be slow, and a retry would make it read all listeners and its channels' logs again.
-    private static let returningTimeout: TimeAmount = .seconds(30)
+    private static let returningTimeout: TimeAmount = .seconds(15)
 
     /// The sessions of this node that listen to a stream.
     private struct Listeners {

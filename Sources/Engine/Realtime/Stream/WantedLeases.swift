@@ -4,7 +4,7 @@ import FluxCluster
 ///
 /// The asking does not wait for a busy loop: a lapsed lease makes every relay register again, which would keep that loop busy.
 struct WantedLeases {
-    /// How long a loop's word counts. After that a kick no longer waits for a loop that hangs.
+    /// A loop that is silent for this long ends the renewal of all leases, so that a kick no longer waits for it.
     static let lifetime: UInt64 = 10_000
 
     private var byLoop: [Int: (owners: Set<NodeID>, at: UInt64)] = [:]
@@ -12,6 +12,6 @@ struct WantedLeases {
     mutating func set(_ owners: Set<NodeID>, of loop: Int, at now: UInt64) { byLoop[loop] = (owners, now) }
 
     func owners(at now: UInt64) -> Set<NodeID> {
-        Set(byLoop.values.filter { now < $0.at + Self.lifetime }.flatMap(\.owners))
+        byLoop.values.allSatisfy { now < $0.at + Self.lifetime } ? Set(byLoop.values.flatMap(\.owners)) : []
     }
 }
