@@ -69,20 +69,6 @@ import Testing
         }
     }
 
-    @Test func aCallThatArrivesWithoutTimeLeftDoesNotRun() async throws {
-        try await TestCluster.run(nodes: 2) { cluster in
-            let counter = try cluster.nodes[1].counter(1)
-            #expect(try await counter.increase(by: 1) == 1)
-            await #expect(
-                performing: {
-                    _ = try await CallOptions.$current.withValue(CallOptions(deadline: .zero)) {
-                        try await counter.increase(by: 10)
-                    }
-                }, throws: { if case CallError.timedOut = $0 { true } else { false } })
-            #expect(try await counter.list() == [1])
-        }
-    }
-
     @Test(arguments: TestWiring.allCases) func callsOfOneSenderRunInOrderOnAnotherNode(_ wiring: TestWiring)
         async throws
     {

@@ -86,11 +86,6 @@ final class IncomingCall: Delivery {
     }
 
     private func run(_ target: DistributedTarget, on actor: any KeyedActor, ticket: ActorTicket, in loop: ActorLoop) {
-        // Its caller has given up and may retry. A hot call still runs, because it may be news that nobody repeats.
-        guard deadline > .now() else {
-            loop.finished(ticket)
-            return refuse(CallError.timedOut, in: loop)
-        }
         let system = loop.system
         Task(executorPreference: loop.executor) {
             var decoder = CallInvocationDecoder(self.arguments)
