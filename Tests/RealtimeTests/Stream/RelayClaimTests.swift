@@ -14,6 +14,14 @@ import Testing
         #expect(pair.follower.registrations.count == 1)
     }
 
+    @Test func anOwnerThatHasOutlivedItsIdleRelayTakesANewFollower() {
+        var pair = RelayPair(idle: RelayHub.idleMilliseconds)
+        pair.publish()
+        pair.carry()
+        #expect(pair.follower.shown == [pair.publisher.position])
+        #expect(pair.claim().unfounded == [])
+    }
+
     @Test func aHeadDoesNotOvertakeTheEventsOfItsTurn() {
         let pair = RelayPair()
         var publisher = pair.publisher

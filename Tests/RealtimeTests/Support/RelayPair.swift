@@ -14,8 +14,10 @@ struct RelayPair {
     let follower = HubNode(Self.followerID, isHome: false)
     private(set) var publisher = StreamPublisher(key: Self.key, epoch: 3, at: 1)
 
-    init() {
+    /// - Parameter idle: for how many milliseconds nobody listens before the follower comes.
+    init(idle: UInt64 = 0) {
         owner.hub.streamBegan(Self.key, at: publisher.position, now: 1)
+        if idle > 0 { owner.hub.sweep(at: 1 + idle) { _ in true } }
         follower.hub.subscribe(loop: 0, to: Self.key, at: 1, position: nil)
         register()
     }
@@ -24,7 +26,9 @@ struct RelayPair {
     func register() {
         guard let number = follower.registrations.last else { return }
         let missed = follower.shown.last.flatMap { owner.hub.emitted(Self.key, after: $0) }
-        owner.hub.attach(Self.followerID, registration: number, to: Self.key, replaying: missed ?? [])
+        owner.hub.attach(
+            Self.followerID, registration: number, to: Self.key, at: publisher.position, replaying: missed ?? [], now: 1
+        )
         follower.hub.answered(
             Self.key, registration: number,
             RelayWelcome(

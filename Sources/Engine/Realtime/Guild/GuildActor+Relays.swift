@@ -36,7 +36,8 @@ extension GuildActor {
         let isToldAll = home.watchers.knew(request.listeners, at: next.replayed)
         let next = isToldAll ? next : home.continuation(after: nil)
         loop.relays.attach(
-            request.node, registration: request.number, to: home.publisher.key, replaying: next.replayed)
+            request.node, registration: request.number, to: home.publisher.key, at: home.publisher.position,
+            replaying: next.replayed, now: loop.now)
         return RelayWelcome(owner: services.system.identity.id, continuation: next.0)
     }
 

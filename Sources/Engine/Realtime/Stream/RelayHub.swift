@@ -130,8 +130,13 @@ package final class RelayHub {
     }
 
     /// Sends the stream to another node from here on, first what it missed.
-    package func attach(_ peer: NodeID, registration: UInt64, to key: StreamKey, replaying events: [StreamEvent]) {
+    /// - Parameter position: where the owner stands. It outlives a relay without listeners, which then begins again there.
+    package func attach(
+        _ peer: NodeID, registration: UInt64, to key: StreamKey, at position: StreamPosition,
+        replaying events: [StreamEvent], now: UInt64
+    ) {
         guard peer != node else { return }
+        if relays[key] == nil { relays[key] = Relay(homeAt: position, at: now) }
         audience.insert(peer)
         relays[key]?.attach(peer, registration: registration)
         guard !events.isEmpty else { return }

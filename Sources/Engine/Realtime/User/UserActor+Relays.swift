@@ -8,7 +8,9 @@ extension UserActor {
         let next = succession.next(
             after: request.position, request.view, last: publisher.position, view: view
         ) { loop.relays.emitted(key, after: $0) }
-        loop.relays.attach(request.node, registration: request.number, to: key, replaying: next.replayed)
+        loop.relays.attach(
+            request.node, registration: request.number, to: key, at: publisher.position, replaying: next.replayed,
+            now: loop.now)
         perform(conversations.followed())
         if next.needsResend { resendAfterFailover() }
         return RelayWelcome(owner: services.system.identity.id, continuation: next.continuation)

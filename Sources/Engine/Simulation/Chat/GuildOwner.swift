@@ -166,7 +166,8 @@ final class GuildOwner: ChannelHome {
     ) -> RelayWelcome {
         guard watchers.knew(request.listeners, at: next.replayed) else { return beginAnew(request) }
         node.relays.attach(
-            request.node, registration: request.number, to: guild.key, replaying: next.replayed)
+            request.node, registration: request.number, to: guild.key, at: publisher.position, replaying: next.replayed,
+            now: node.now)
         return RelayWelcome(owner: node.id, continuation: next.0)
     }
 }

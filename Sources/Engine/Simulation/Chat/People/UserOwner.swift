@@ -94,7 +94,9 @@ final class UserOwner {
         let next = succession.next(after: request.position, shown, last: publisher.position, view: view) {
             node.relays.emitted(key, after: $0)
         }
-        node.relays.attach(request.node, registration: request.number, to: key, replaying: next.replayed)
+        node.relays.attach(
+            request.node, registration: request.number, to: key, at: publisher.position, replaying: next.replayed,
+            now: node.now)
         perform(conversations.followed())
         if next.needsResend { compareSoon() }
         trace("node \(request.node), that stands at \(request.position.map { "\($0)" } ?? "-"): \(next.continuation)")
