@@ -171,3 +171,6 @@ def test_registering_by_a_single_use_invite_leads_to_the_form(server, people):
     page.get_by_role("textbox", name="Password").fill("correct horse battery")
     page.keyboard.press("Enter")
     expect(page.get_by_label("Why?")).to_be_visible()
+    page.get_by_role("button", name="Cancel").click()
+    expect(page.get_by_role("button", name="Create a community").first).to_be_visible()
+    assert lin.call("GET", "/users/@me/join-request-guilds") == []

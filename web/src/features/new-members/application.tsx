@@ -74,9 +74,12 @@ export function Application({ address, home }: { address: string; home: string }
       <div className="card">
         {guild && <Request key={guild.join_request.id} guild={guild} home={home} />}
         {!guild && (loading ? <div aria-busy="true" /> : <h1>{error ? t.notLoaded : t.noApplication}</h1>)}
-        <Link className="button quiet" to={home}>
-          {t.close}
-        </Link>
+        {/* A form that was never submitted has Cancel instead. */}
+        {guild?.join_request.application_status !== "STARTED" && (
+          <Link className="button quiet" to={home}>
+            {t.close}
+          </Link>
+        )}
       </div>
     </main>
   );
