@@ -5,11 +5,29 @@ import Foundation
 final class MoveReport {
     private(set) var problemCount = 0
     private var shownAt = ContinuousClock.now
+    private var tally = ProblemTally()
+    private let detailsPath: String?
+    private lazy var details = detailsPath.flatMap(Self.create)
+
+    /// - Parameter detailsPath: a new file for all problems. Only the first of each kind is then shown.
+    init(detailsPath: String? = nil) { self.detailsPath = detailsPath }
 
     /// Names something that was left out or changed.
-    func problem(_ place: String, _ text: String) {
+    /// - Parameter kind: what it has in common with others, if its text names a file or a line.
+    func problem(_ place: String, _ text: String, kind: String? = nil) {
         problemCount += 1
-        say("\(place): \(text)")
+        let line = "\(place): \(text)"
+        guard let details else { return say(line) }
+        Self.write(line, to: details)
+        if tally.add(kind ?? text) { say(line) }
+    }
+
+    /// Counts the problems that were not shown, and says where they are.
+    func summarize() {
+        guard problemCount > 0 else { return }
+        for (kind, count) in tally.repeated { say("\(count) in all: \(kind)") }
+        let place = detailsPath.flatMap { details == nil ? nil : "in \($0)" } ?? "above"
+        say("Skipped or changed: \(problemCount), listed \(place)")
     }
 
     func say(_ text: String) { Self.write(text, to: .standardOutput) }
@@ -19,6 +37,12 @@ final class MoveReport {
         guard .now - shownAt > .seconds(2) else { return }
         shownAt = .now
         Self.write(text(), to: .standardError)
+    }
+
+    /// Never opens an existing file or a link, because the folder may be everybody's.
+    private static func create(_ path: String) -> FileHandle? {
+        let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
+        return descriptor < 0 ? nil : FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
     }
 
     /// Names come from strangers, so no control character reaches the terminal.

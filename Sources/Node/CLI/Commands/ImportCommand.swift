@@ -14,8 +14,8 @@ struct ImportCommand: ParsableCommand {
             abstract: "Import the JSON files of DiscordChatExporter or of `flux export guild`.",
             discussion: """
                 Run it on a node's machine, with the node's configuration. The node may be running. The guild appears when \
-                the import is complete. To resume after an interruption, run the same command again. Everything that is \
-                skipped is listed on standard output, with its file and line.
+                the import is complete. To resume after an interruption, run the same command again. Standard output counts \
+                what is skipped, and names a file that lists each with its file and line.
                 """)
 
         @Argument(help: "A JSON file, or a folder with such files at any depth.", completion: .file())

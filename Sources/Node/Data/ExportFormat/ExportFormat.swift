@@ -14,6 +14,15 @@ enum ExportFormat {
         "ChannelPinnedMessage": 6, "GuildMemberJoin": 7, "ThreadCreated": 18, "Reply": 19,
     ]
 
+    /// Newer versions also have this word. `flux export` keeps the number, which older nodes read.
+    static let importedMessageKinds = messageKinds.merging(["PollResult": 46]) { known, _ in known }
+
+    /// Discord's notices of boosts, discovery, stages, subscriptions, incidents and purchases. Their content is a bare count or title.
+    static let foreignNotices: Set = [8, 9, 10, 11, 14, 15, 16, 17, 22, 25, 26, 27, 28, 29, 31, 32, 36, 37, 38, 39, 44]
+
+    /// Discord gives this id to every deleted account.
+    static let deletedUser = UserID(456_226_577_798_135_808)
+
     static let channelKinds = [
         "GuildTextChat": 0, "DirectTextChat": 1, "GuildVoiceChat": 2, "DirectGroupTextChat": 3, "GuildCategory": 4,
         "GuildNews": 5, "GuildNewsThread": 10, "GuildPublicThread": 11, "GuildPrivateThread": 12, "GuildStageVoice": 13,

@@ -4,7 +4,11 @@ import Foundation
 /// The files of an export. Nothing outside of its folders is read, whatever path or link the export names.
 struct ExportFolder {
     /// Why a file cannot be taken.
-    struct Unusable: Error { let reason: String }
+    struct Unusable: Error {
+        let reason: String
+        /// The reason without the file's name.
+        var kind: String?
+    }
 
     /// Bytes of one media file: the most that Discord accepts.
     static let fileLimit = 500 << 20
@@ -78,10 +82,9 @@ struct ExportFolder {
 
     func media(_ address: String, from file: String, limit: Int = Self.fileLimit) throws(Unusable) -> [UInt8] {
         guard let path = locate(address, from: file) else {
-            throw Unusable(
-                reason: Self.isOnWeb(address)
-                    ? "only its URL is in the export; export with --media"
-                    : "\(address) is not in the export; see --media-dir")
+            if Self.isOnWeb(address) { throw Unusable(reason: "only its URL is in the export; export with --media") }
+            let kind = "not in the export; see --media-dir"
+            throw Unusable(reason: "\(address) is \(kind)", kind: kind)
         }
         let read = try source(of: path)
         guard (try? read(limit..<limit + 1))?.isEmpty == true, let bytes = try? read(0..<limit) else {

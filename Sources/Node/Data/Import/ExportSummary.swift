@@ -49,7 +49,8 @@ struct ExportSummary {
             switch item {
             case .broken(let lines):
                 report.problem(
-                    "\(name):\(lines.lowerBound)", "skipped: invalid JSON, up to line \(lines.upperBound)")
+                    "\(name):\(lines.lowerBound)", "skipped: invalid JSON, up to line \(lines.upperBound)",
+                    kind: "skipped: invalid JSON")
             case .cutOff(let line):
                 report.problem("\(name):\(line)", "skipped: the file is truncated or invalid from here on")
             case .message(let json, let start, let isRepaired):

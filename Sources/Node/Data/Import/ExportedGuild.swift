@@ -38,6 +38,8 @@ final class ExportedGuild {
     private(set) var emojiRoles: [EmojiID: Set<RoleID>] = [:]
     private(set) var stretches: [ChannelID: [Stretch]] = [:]
     private(set) var webhookPictures: [ChannelID: Set<Picture>] = [:]
+    /// The exporter writes a poll as an empty message, so its question is known only from its result.
+    private(set) var pollQuestions: [MessageID: String] = [:]
     /// A sum, so that the names and the order of files do not matter.
     private(set) var fingerprint: UInt64 = 1
     /// With the repeats of overlapping files.
@@ -61,6 +63,7 @@ final class ExportedGuild {
         messageCount += 1
         count(message.id, in: channel)
         layout.note(message: message.id, in: channel)
+        if message.own == .none, let poll = message.closedPoll { pollQuestions[poll.id] = poll.question }
 
         if message.isOfWebhook, let picture = Picture(message.author["avatarUrl"]?.stringValue, in: message.file) {
             webhookPictures[channel, default: []].insert(picture)

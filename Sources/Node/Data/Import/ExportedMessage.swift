@@ -29,9 +29,10 @@ struct ExportedMessage {
         if authorID == UserID(0) { reader.refuse("author.id", code: "", message: "Value is not a snowflake.") }
         for key in ["attachments", "embeds", "stickers", "reactions"] { _ = reader.list(key, count: 0...100) }
         for key in ["mentions", "inlineEmojis"] { _ = reader.list(key, count: 0...4_000) }
-        kind = ExportFormat.number(of: json["type"] ?? "Default", in: ExportFormat.messageKinds).flatMap(
-            MessageKind.init)
-        if kind == nil, content.isEmpty, json.elements("embeds").isEmpty, json.elements("attachments").isEmpty {
+        let number = ExportFormat.number(of: json["type"] ?? "Default", in: ExportFormat.importedMessageKinds)
+        kind = number.flatMap(MessageKind.init)
+        let isBlank = content.isEmpty && json.elements("embeds").isEmpty && json.elements("attachments").isEmpty
+        if kind == nil, isBlank || number.map(ExportFormat.foreignNotices.contains) == true {
             reader.refuse("type", code: "", message: "Flux has no system message of type \(json.label("type") ?? "?").")
         }
         try reader.finish()
@@ -40,6 +41,13 @@ struct ExportedMessage {
 
     /// The fields that only `flux export` writes.
     var own: JSON? { json["flux"] }
+
+    /// The poll that a result is about.
+    var closedPoll: (id: MessageID, question: String)? {
+        guard kind == .pollResult, let id = json["reference"]?["messageId"]?.snowflakeValue else { return nil }
+        let field = json.elements("embeds").first?.elements("fields").first { $0["name"] == "poll_question_text" }
+        return field?.label("value", limit: 300).map { (id, $0) }
+    }
 
     /// On Discord only webhooks are bots without a discriminator.
     var isOfWebhook: Bool {

@@ -15,7 +15,7 @@ final class GuildImport {
     private let media: ImportedMedia
     private let now: Timestamp
     private let writer: ImportRun
-    private var channelNames = ExportedText()
+    private var names = ExportedText()
     private var readCount = 0
 
     init(_ survey: ExportedGuild, owner: User, database: Database, media: ImportedMedia, now: Timestamp) {
@@ -26,7 +26,10 @@ final class GuildImport {
         self.now = now
         writer = ImportRun(of: survey.layout.guild.id, in: database)
         for channel in survey.layout.channels.values where channel.kind != .category && channel.post == nil {
-            channelNames.add("#\(channel.name)", as: "<#\(channel.id)>")
+            names.add("#\(channel.name)", as: "<#\(channel.id)>")
+        }
+        for role in survey.layout.roles.values where role.id != guildID {
+            names.add("@\(role.name)", as: "<@&\(role.id)>")
         }
     }
 
@@ -85,7 +88,8 @@ final class GuildImport {
         guard let stretches = survey.stretches[channel.id] else { return }
         let stored = try await message(.newest, in: channel.id)
         var past = HistoryWriter(of: channel.id, after: stored)
-        var merge = ChannelMerge(stretches, after: stored?.id ?? MessageID(0), in: media.folder, now: now)
+        let skipped = try await hasStarterInParent(channel) ? channel.id : MessageID(0)
+        var merge = ChannelMerge(stretches, after: max(stored?.id ?? skipped, skipped), in: media.folder, now: now)
         while let (messages, read) = try merge.next() {
             var rest = messages[...]
             while !rest.isEmpty { try await writeBatch(from: &rest, in: channel.id, to: &past) }
@@ -102,14 +106,20 @@ final class GuildImport {
         channel.ownerID = channel.ownerID ?? first?.authorID
     }
 
+    /// A thread's file begins with a copy of its starter. The parent is older, so its messages are stored by now.
+    private func hasStarterInParent(_ channel: Channel) async throws -> Bool {
+        guard channel.kind.isThread, channel.post == nil, let parent = channel.parentID else { return false }
+        return try await message(.around(channel.id), in: parent)?.id == channel.id
+    }
+
     private func writeBatch(
         from rest: inout ArraySlice<ExportedMessage>, in channel: ChannelID, to past: inout HistoryWriter
     ) async throws {
         var (batch, statements, rows) = ([ImportedMessage](), [Statement](), 0)
         while rows < Self.batchRows, let source = rest.popFirst() {
             report.progress("writing: \(readCount) of \(survey.messageCount) messages")
-            let conversion = MessageImport(source, in: channel, of: survey.layout, media: media)
-            let message = try await conversion.run(channelNames: channelNames)
+            let conversion = MessageImport(source, in: channel, of: survey, media: media)
+            let message = try await conversion.run(names: names)
             batch.append(message)
             statements += conversion.statements
             rows += message.reactions.reduce(1) { $0 + $1.userIDs.count }
@@ -131,7 +141,7 @@ final class GuildImport {
                 report.say("\(person.author.name) is the account \(user.username) of this server, and needs no claim")
                 continue
             }
-            authors.append(person.author)
+            if id != ExportFormat.deletedUser { authors.append(person.author) }
             guard known[id] == nil else { continue }
             // Only the change to a picture takes its file up.
             var pictured = person.author.user

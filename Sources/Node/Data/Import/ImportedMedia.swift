@@ -75,9 +75,12 @@ final class ImportedMedia {
         do {
             return try await store()
         } catch let unusable as ExportFolder.Unusable {
-            report.problem(place, "\(subject) skipped: \(unusable.reason)")
+            report.problem(
+                place, "\(subject) skipped: \(unusable.reason)",
+                kind: "file skipped: \(unusable.kind ?? unusable.reason)")
         } catch let error as APIError where error.form != nil {
-            report.problem(place, "\(subject) skipped: \(error.fieldsAndReasons)")
+            report.problem(
+                place, "\(subject) skipped: \(error.fieldsAndReasons)", kind: "file skipped: \(error.fieldsAndReasons)")
         }
         return nil
     }

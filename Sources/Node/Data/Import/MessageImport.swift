@@ -9,6 +9,7 @@ final class MessageImport {
 
     private let source: ExportedMessage
     private let layout: GuildLayout
+    private let pollQuestion: String?
     private let media: ImportedMedia
     private var message: Message
     /// The files in embeds and components, by their address in the export.
@@ -16,9 +17,10 @@ final class MessageImport {
     /// To be run after the message is written.
     private(set) var statements: [Statement] = []
 
-    init(_ source: ExportedMessage, in channel: ChannelID, of layout: GuildLayout, media: ImportedMedia) {
+    init(_ source: ExportedMessage, in channel: ChannelID, of survey: ExportedGuild, media: ImportedMedia) {
         self.source = source
-        self.layout = layout
+        layout = survey.layout
+        pollQuestion = survey.pollQuestions[source.id]
         self.media = media
         message = Message(
             id: source.id, channelID: channel, guildID: layout.guild.id, authorID: source.authorID,
@@ -26,15 +28,15 @@ final class MessageImport {
             editedAt: source.json.moment("timestampEdited"), seq: 0, epoch: 0)
     }
 
-    /// - Parameter channelNames: restores the mentions of channels.
-    func run(channelNames: ExportedText) async throws -> ImportedMessage {
+    /// - Parameter names: restores the mentions of channels and roles.
+    func run(names: ExportedText) async throws -> ImportedMessage {
         let json = source.json
         readReference()
         var seen: Set<UserID> = []
         message.mentions = json.elements("mentions").compactMap { $0["id"]?.snowflakeValue }.filter {
             seen.insert($0).inserted
         }
-        if let own = source.own { try await read(own) } else { message.content = text(channelNames) }
+        if let own = source.own { try await read(own) } else { message.content = text(names) }
         let (files, links) = try await files(of: json)
         message.content = ([message.content].filter { !$0.isEmpty } + links).joined(separator: "\n")
         message.embeds = try await embeds(of: json)
@@ -46,7 +48,10 @@ final class MessageImport {
         if let forwarded = json["forwardedMessage"], !forwarded.isNull { try await read(forwarded: forwarded) }
         if layout.channels[message.id]?.parentID == message.channelID { message.flags |= Self.threadFlag }
         if source.isOfWebhook { try await readWebhook() }
-        if message.kind.isSentByPeople, message.isEmpty { note("empty message: the export has no text for it") }
+        if message.isEmpty, let pollQuestion { message.content = pollQuestion }
+        if message.kind.isSentByPeople, message.isEmpty {
+            note("empty message: an open poll, or the exporter's bot lacked the Message Content intent")
+        }
         if let time = json.moment("timestamp"), abs(time.seconds - message.createdAt.seconds) > 60 {
             note("timestamp replaced: the id says \(message.createdAt.iso8601)")
         }
@@ -56,7 +61,7 @@ final class MessageImport {
 
     private func note(_ text: String) { media.report.problem(media.place(of: source), text) }
 
-    private func text(_ channelNames: ExportedText) -> String {
+    private func text(_ names: ExportedText) -> String {
         // The exporter writes an English sentence in place of a notice's content.
         switch message.kind {
         case .threadCreated: return message.reference.flatMap { layout.channels[$0.channelID] }?.name ?? ""
@@ -77,7 +82,7 @@ final class MessageImport {
             else { continue }
             words.add(":\(emoji.name):", as: "<\(emoji.animated ? "a" : ""):\(emoji.key)>")
         }
-        return channelNames.restore(words.restore(source.content))
+        return names.restore(words.restore(source.content))
     }
 
     private func readReference() {
@@ -158,11 +163,19 @@ final class MessageImport {
         }
     }
 
-    /// Stores attachments and Discord's stickers. One that is missing leaves its address or its name for the text.
+    /// The video of a GIF, if the export has it. An embed can play only a video on the web, so it becomes a file.
+    private func clip(of embed: JSON) -> JSON? {
+        guard embed.label("title") == nil, let video = embed["video"],
+            media.folder.locate(video["url"]?.stringValue ?? "", from: source.file) != nil
+        else { return .none }
+        return video
+    }
+
+    /// Stores attachments, GIFs and Discord's stickers. One that is missing leaves its address or its name for the text.
     private func files(of json: JSON) async throws -> (files: [Attachment], links: [String]) {
         var (files, links) = ([Attachment](), [String]())
         let stickers = source.own == .none ? json.elements("stickers") : []
-        for entry in (json.elements("attachments") + stickers).prefix(200) {
+        for entry in (json.elements("attachments") + json.elements("embeds").compactMap(clip) + stickers).prefix(200) {
             // The client cannot play Lottie.
             if entry["format"] == "Lottie" {
                 links.append(entry.label("name") ?? "")
@@ -188,7 +201,7 @@ final class MessageImport {
 
     private func embeds(of json: JSON) async throws -> JSON {
         var embeds: [JSON] = []
-        for embed in json.elements("embeds").prefix(100) {
+        for embed in json.elements("embeds").prefix(100) where clip(of: embed) == .none {
             // The exporter folds the embeds of a gallery into one.
             let gallery = embed.elements("images").dropFirst().prefix(MessageLimits.embeds - 1).map {
                 ["image": $0] as JSON

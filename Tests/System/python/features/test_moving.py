@@ -3,6 +3,7 @@ import base64
 import json
 import re
 import subprocess
+from pathlib import Path
 from types import SimpleNamespace
 
 import httpx
@@ -29,6 +30,14 @@ def flux(cluster, *words, status=0):
 
 def bring(cluster, folder, owner, *more, status=0):
     return flux(cluster, "import", "discord", folder, "--owner", owner.name, *more, status=status)
+
+
+def details(said):
+    """Reads and removes the file that lists an import's problems."""
+    path = Path(re.search("listed in (.*)", said)[1])
+    text = path.read_text()
+    path.unlink()
+    return text
 
 
 def history(who, place):
@@ -134,8 +143,48 @@ def test_broken_parts_are_named_and_the_rest_comes_in(cluster, person, tmp_path)
     for words in [f"a.json:{line}: skipped", "author.id", "embeds.0.title", "future", "truncated", "characters replaced",
                   "--format Json", "unpack", "data package", "export with --media"]:
         assert words in said
+    assert details(said).count("--media-dir") == 3
     assert [(one["content"], one["attachments"]) for one in history(owner, talk["id"])] == [
         (content, []) for content in ["one", "ab\ufffd", f"files\n[f]\n[f]\n[f]\n{addresses[3]}", "embed"]]
+
+
+def test_the_exporters_current_format(cluster, person, tmp_path):
+    owner, guild, talk, role = person(), snowflake(), channel("talk"), {"id": snowflake(), "name": "Guides", "position": 1}
+    ada, gone = author("ada", roles=[role]), author("Deleted User", id="456226577798135808")
+    (tmp_path / "wave.mp4").write_bytes(b"a video")
+    poll, starter = message(1, ada, ""), message(2, gone, "@Guides which rope?")
+    fields = [{"name": "poll_question_text", "value": "Where to?"}, {"name": "total_votes", "value": "8"}]
+    write(tmp_path / "a.json", guild, talk, [
+        poll, starter, message(3, ada, "2", type="8"), message(4, ada, "Safety talk", type="27"),
+        message(5, ada, "Ada's poll has closed.", type="PollResult", reference={"messageId": poll["id"]}, embeds=[{"fields": fields}]),
+        message(6, ada, "https://gifs.invalid/wave", embeds=[{"title": "", "url": "https://gifs.invalid/wave", "video": {"url": "wave.mp4"}}])])
+    orphan = message(7, ada, "only in its thread")
+    for first in (starter, orphan):
+        thread = channel("ropes", id=first["id"], type="GuildPublicThread", categoryId=talk["id"], category="talk")
+        write(tmp_path / f"{first['id']}.json", guild, thread, [first, message(9, ada, "mine")])
+    assert details(bring(cluster, tmp_path, owner)).count("no system message") == 2
+    asked, started, result, gif = history(owner, talk["id"])
+    assert (asked["content"], started["content"]) == ("Where to?", f"<@&{role['id']}> which rope?")
+    assert (result["type"], result["content"], result["embeds"][0]["type"]) == (46, "", "poll_result")
+    assert (gif["embeds"], gif["attachments"][0]["content_type"], download(gif["attachments"][0]["url"])) == ([], "video/mp4", b"a video")
+    assert [[one["content"] for one in history(owner, first["id"])] for first in (starter, orphan)] == [["mine"], [orphan["content"], "mine"]]
+    assert [one["name"] for one in owner.get(f"/guilds/{guild}/imported-authors")] == ["ada"]
+    assert owner.refusal("PUT", f"/guilds/{guild}/imported-authors/{gone['id']}/claims/@me")[0] == 404
+
+
+def test_repeated_problems_are_counted(cluster, person, tmp_path):
+    ada = author("ada")
+    files = [message(second, ada, "see", attachments=[{"url": f"https://cdn.invalid/{name}", "fileName": name}]) for second, name in enumerate("abcdef")]
+    write(tmp_path / "a.json", snowflake(), channel("talk"), files + [message(10 + second, ada, "") for second in range(30)])
+    said = bring(cluster, tmp_path, person())
+    assert "6 in all: file skipped" in said and "30 in all: empty message" in said and "Message Content" in said, said
+    assert len(said.splitlines()) <= 10 and len(details(said).splitlines()) == 36
+
+
+def test_an_export_of_slack_is_named(cluster, person, tmp_path):
+    for name in ("channels.json", "users.json"):
+        (tmp_path / name).write_text("[]")
+    assert "export of Slack" in bring(cluster, tmp_path, person(), status=1)
 
 
 def test_a_claim_needs_an_administrator(cluster, person, old):
