@@ -66,7 +66,10 @@ extension ChatWorld {
         auditPeople()
         guard isAtRest else {
             let waiting = clients.filter { !$0.isSettled }.map { "client \($0.number): \($0.state)" }
-            let busy = nodes.all.map(\.state)
+            let busy =
+                nodes.all.map {
+                    "\($0.state), calls \($0.calls.count), recounting \($0.isRecounting), people at rest \($0.people.isAtRest), arrivals \($0.arrivals.count)"
+                } + ["moderation settled \(moderation.isSettled), outbox \(messages.people.outbox.count)"]
             return auditor.violate(now, "it does not come to rest: \(waiting), \(busy)")
         }
         auditAccess()
