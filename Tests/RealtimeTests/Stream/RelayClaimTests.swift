@@ -22,6 +22,14 @@ import Testing
         #expect(pair.claim().unfounded == [])
     }
 
+    @Test func aFormerOwnersLateAnswerLeavesNoRelay() {
+        let former = HubNode(RelayPair.ownerID, isHome: false)
+        let position = StreamPublisher(key: RelayPair.key, epoch: 3, at: 1).position
+        former.hub.attach(RelayPair.followerID, registration: 1, to: RelayPair.key, at: position, replaying: [], now: 1)
+        former.hub.subscribe(loop: 0, to: RelayPair.key, at: 2, position: nil)
+        #expect(former.registrations == [1])
+    }
+
     @Test func aHeadDoesNotOvertakeTheEventsOfItsTurn() {
         let pair = RelayPair()
         var publisher = pair.publisher

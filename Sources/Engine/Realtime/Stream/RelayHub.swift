@@ -136,7 +136,8 @@ package final class RelayHub {
         replaying events: [StreamEvent], now: UInt64
     ) {
         guard peer != node else { return }
-        if relays[key] == nil { relays[key] = Relay(homeAt: position, at: now) }
+        // An owner that has lost its slot while it prepared its answer must leave no relay that passes for the owner's.
+        if relays[key] == nil, ways.isHome(key.slot) { relays[key] = Relay(homeAt: position, at: now) }
         audience.insert(peer)
         relays[key]?.attach(peer, registration: registration)
         guard !events.isEmpty else { return }
