@@ -3,7 +3,7 @@ import FluxCore
 import FluxStore
 import Foundation
 
-/// Imports the guilds of one export. What is left out is named on standard output.
+/// Imports the guilds of one export. What is left out is counted on standard output, and listed in a file.
 package struct Importer {
     private let path: String
     private let folder: ExportFolder
