@@ -130,7 +130,8 @@ function withMessage(block: Block, message: Message, following: boolean): Block 
       previous.reactions ? { ...message, reactions: previous.reactions } : message,
     );
   }
-  if (block.hasNewer) return block;
+  // A bridge that catches up brings old ids. One before the block would leave a gap.
+  if (block.hasNewer || (block.hasOlder && compareIds(message.id, block.messages[0]?.id ?? "0") < 0)) return block;
   if (block.messages.length < maxMessages) return { ...block, messages: merge(block.messages, [message]) };
   return following ? withNewer(block, [message], false) : { ...block, hasNewer: true };
 }

@@ -277,3 +277,50 @@ test("a channel that the user may no longer read loses its history", async () =>
   const { shown } = await afterFault({ logEntries: [{ id: "1", error: { code: 50_001 } }] });
   assert.equal(shown(), undefined);
 });
+
+test("an import's messages appear in their order, and live ones follow without a look at the log", async () => {
+  const { channel, store, histories, ready, deliver, shown } = setup();
+  channel.write("a");
+  await ready();
+  await histories.open(channel.id);
+  deliver(channel.addImported("5", "7"));
+  await flushPromises();
+  deliver(channel.write("b"));
+  assert.deepEqual(shown(), ["5", "7", "a", "b"]);
+  assert.ok(!channel.requests.includes("/channels/events"));
+  deliver(channel.addImported("2000"));
+  assert.equal(store.heads.peek(channel.id)?.last, "2000");
+});
+
+test("an import that was missed is found in the log", async () => {
+  const { channel, histories, ready, deliver, shown } = setup();
+  channel.write("a");
+  await ready();
+  await histories.open(channel.id);
+  channel.addImported("5");
+  deliver(channel.write("b"));
+  await flushPromises();
+  assert.deepEqual(shown(), ["5", "a", "b"]);
+});
+
+test("a reader who has scrolled up keeps the place after an import, and can load what came before it", async () => {
+  const { channel, histories, ready, deliver, shown } = setup();
+  channel.addImported("10", "30");
+  await ready();
+  await histories.open(channel.id);
+  histories.follow(channel.id, false);
+  deliver(channel.addImported("5", "20"));
+  await flushPromises();
+  assert.deepEqual(shown(), ["10", "20", "30"]);
+  await histories.loadOlder(channel.id);
+  assert.deepEqual([shown(), histories.get(channel.id)?.hasOlder], [["5", "10", "20", "30"], false]);
+});
+
+test("a new message with an id before the loaded ones leaves no gap", async () => {
+  const { channel, histories, ready, deliver, shown } = setup();
+  for (let index = 1; index <= 60; index += 1) channel.write(String(index));
+  await ready();
+  await histories.open(channel.id);
+  deliver(channel.write("late", { id: "5" }));
+  assert.equal(shown()?.[0], "11");
+});

@@ -20,7 +20,7 @@ import { ChannelHistory } from "./channel-history";
 import { Ephemeral } from "./ephemeral";
 import type { Histories, Timeline } from "./histories";
 import { type HistoryStorage, noopHistoryStorage } from "./history-storage";
-import { asLogEvent, isComplete, type LogPosition, type LogResponse } from "./log";
+import { asLogEvent, isComplete, isImport, type LogPosition, type LogResponse } from "./log";
 import { ReadAcks } from "./read-acks";
 
 export interface HistoryDeps {
@@ -195,7 +195,11 @@ export class ChannelHistories implements Histories {
     const event = asLogEvent(t, d);
     // Of an unwatched channel come single messages, and nothing that becomes of them.
     const history = event && this.#deps.subscription(event.d.channel_id) && this.#histories.get(event.d.channel_id);
-    if (event && history?.handleEvent(event, this.#me)) void this.#catchUp([event.d.channel_id]);
+    if (event && history) {
+      const channel = event.d.channel_id;
+      if (isImport(event) && (history.block || history.isBusy)) void this.#reloadAll(channel, history, true);
+      else if (history.handleEvent(event, this.#me)) void this.#catchUp([channel]);
+    }
     if (event || t !== "MESSAGE_DELETE") return;
     // After an owner's death, a retraction has no number.
     const { id, channel_id } = d as Message;
@@ -473,9 +477,10 @@ export class ChannelHistories implements Histories {
           advanceHead(this.#deps.store, one.id, { epoch: log.epoch, seq: log.last_seq });
           if (one.subscription) one.subscription.isHeadKnown = true;
           one.history.hasMissed ||= !this.#isCurrent(one.id, one.history);
-          const fits = isComplete(log, one.place) && !one.history.overlaps(log);
+          const hasImport = log.events.some(isImport);
+          const fits = !hasImport && isComplete(log, one.place) && !one.history.overlaps(log);
           if (fits) this.#caughtUp(one.id, one.history, log, one.subscription);
-          else reloads.push(this.#reloadAll(one.id, one.history));
+          else reloads.push(this.#reloadAll(one.id, one.history, hasImport));
         }
       }
     } catch (error) {
@@ -498,16 +503,16 @@ export class ChannelHistories implements Histories {
     history.subscription = subscription;
   }
 
-  /** Reloads the whole loaded range, so that the scroll position holds. */
-  async #reloadAll(channel: Id, history: ChannelHistory): Promise<void> {
+  /** Reloads the whole loaded range, so that the scroll position holds. An import may have added messages anywhere, also before it. */
+  async #reloadAll(channel: Id, history: ChannelHistory, hasImport: boolean): Promise<void> {
     const { block } = history;
     const first = block?.messages[0];
     // Whoever was at the end wants the newest messages, however many were missed.
-    const isAtEnd = history.hasMissed && history.following && !block?.hasNewer;
+    const isAtEnd = (history.hasMissed || hasImport) && history.following && !block?.hasNewer;
     if (!block || !first || history.isCached || isAtEnd) return this.#restart(channel, history, {});
     history.restart(this.#head(channel));
     const { generation } = history;
-    history.show({ error: null });
+    history.show({ loading: null, error: null });
     history.beginRequest();
     try {
       const messages: Message[] = [];
@@ -518,9 +523,9 @@ export class ChannelHistories implements Histories {
       } while (page.length === 100 && messages.length < maxMessages);
       if (generation !== history.generation) return;
       history.markLoaded(messages);
-      history.setBlock({ messages, hasOlder: block.hasOlder, hasNewer: page.length === 100 });
+      history.setBlock({ messages, hasOlder: block.hasOlder || hasImport, hasNewer: page.length === 100 });
     } catch (error) {
-      history.retry = () => this.#reloadAll(channel, history);
+      history.retry = () => this.#reloadAll(channel, history, hasImport);
       history.show({ error: error instanceof Error ? error : new Error(String(error)) });
     } finally {
       this.#end(channel, history);

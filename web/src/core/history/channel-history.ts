@@ -109,9 +109,9 @@ export class ChannelHistory {
     this.#loaded.clear();
   }
 
-  /** A page that replaces all messages reflects every event up to the creation of its last one. */
+  /** A page that replaces all messages reflects every event up to the creation of its last one. An imported one has seq 0, and tells nothing. */
   advanceTo({ epoch = 0, seq = 0 }: Message): void {
-    if (isLater({ epoch, seq }, this.#position)) this.#position = { epoch, seq };
+    if (seq && isLater({ epoch, seq }, this.#position)) this.#position = { epoch, seq };
   }
 
   /** Shows what an earlier visit has left. */

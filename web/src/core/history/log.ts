@@ -37,7 +37,10 @@ export function isComplete(response: Omit<LogResponse, "events" | keyof LogPosit
   return !response.truncated && response.rolled_back_to === undefined && response.last_seq - since.seq <= logPageSize;
 }
 
-const logged = /^MESSAGE_(CREATE|UPDATE|DELETE|DELETE_BULK|REACTION_\w+)$/;
+/** Whether an import has added or changed messages. They have no events of their own, so they must be reloaded. */
+export const isImport = ({ t }: LogEvent): boolean => t === "CHANNEL_HISTORY_UPDATE";
+
+const logged = /^(MESSAGE_(CREATE|UPDATE|DELETE|DELETE_BULK|REACTION_\w+)|CHANNEL_HISTORY_UPDATE)$/;
 
 /** Returns the event if it belongs to a channel's log. Events of ephemeral messages have no number. */
 export function asLogEvent(t: string, d: unknown): LogEvent | undefined {

@@ -197,6 +197,9 @@ const reducers: Record<string, (store: MemoryStore, d: never) => void> = {
   CHANNEL_UNREAD(store, d: { channel_id: Id; last_message_id: Id }) {
     advanceLastMessage(store, d.channel_id, d.last_message_id);
   },
+  CHANNEL_HISTORY_UPDATE(store, d: { channel_id: Id; last_message_id: Id | null }) {
+    if (d.last_message_id) advanceLastMessage(store, d.channel_id, d.last_message_id);
+  },
   MENTIONS_UPDATE(store, { channel_id: channel, mention_count }: MentionsUpdate) {
     store.mentionIds.delete(channel);
     store.readStates.put(channel, { last_message_id: store.readUpTo(channel), mention_count });

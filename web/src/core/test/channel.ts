@@ -78,6 +78,13 @@ export class FakeChannel {
     return this.#append("MESSAGE_REACTION_ADD", { message_id: id, user_id: user, emoji });
   }
 
+  /** Adds messages as a later import does: under their own ids, and with one event for all. */
+  addImported(...ids: Id[]): LogEvent {
+    const added = ids.map((id) => ({ ...blank, id, channel_id: this.id, content: id, seq: 0, epoch: this.epoch }));
+    this.messages = [...this.messages, ...added].sort((a, b) => compareIds(a.id, b.id));
+    return this.#append("CHANNEL_HISTORY_UPDATE", { up_to: ids.at(-1), last_message_id: this.messages.at(-1)?.id });
+  }
+
   #append(t: string, d: object): LogEvent {
     const event = { t, d: { ...d, channel_id: this.id, seq: this.seq + 1, epoch: this.epoch } };
     this.log.push(event);
