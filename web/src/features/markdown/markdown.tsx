@@ -11,6 +11,7 @@ import { useValue } from "../../ui/value";
 import { userButtonProps } from "../avatars/user-handlers";
 import { parseBlocks } from "./blocks";
 import { CodeBlock } from "./code-block";
+import { CustomEmoji } from "./custom-emoji";
 import { isEmojiOnly } from "./emoji-only";
 import { plainText } from "./inline";
 import { formatTimestamp, namesIn } from "./names";
@@ -117,7 +118,7 @@ function InlineView({ token, context }: { token: Exclude<Inline, { type: "text" 
     case "everyone":
       return context.everyone ? <span className="mention me-too">{token.text}</span> : token.text;
     case "emoji":
-      return <CustomEmoji id={token.id} name={token.name} />;
+      return <CustomEmoji className="custom" id={token.id} name={token.name} title={`:${token.name}:`} />;
     case "time":
       return <Timestamp seconds={token.seconds} style={token.style} />;
   }
@@ -227,18 +228,6 @@ function ChannelLink({ id, message }: { id: Id; message?: Id | undefined }) {
     <Link className="mention" to={channelPath(channel, message)}>
       {message ? `#${name} › ${t.message}` : `#${name}`}
     </Link>
-  );
-}
-
-export function CustomEmoji({ id, name }: { id: Id; name: string }) {
-  return (
-    <img
-      className="custom"
-      src={`/emojis/${id}.webp?size=96`}
-      alt={`:${name}:`}
-      title={`:${name}:`}
-      draggable={false}
-    />
   );
 }
 
