@@ -249,6 +249,8 @@ export const suppressEmbedsFlag = 4;
 /** The flag of a message that notifies nobody. */
 export const silentFlag = 4096;
 export const voiceFlag = 8192;
+/** It came over the bridge from Discord. */
+export const bridgedFlag = 1 << 28;
 /** The server sent it at a time that its author chose. */
 export const scheduledFlag = 1 << 29;
 

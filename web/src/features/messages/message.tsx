@@ -4,6 +4,7 @@ import { isEphemeral } from "../../core/history/ephemeral";
 import { getStrings } from "../../core/i18n/strings";
 import { formatFullDate, formatTime } from "../../core/i18n/times";
 import {
+  bridgedFlag,
   copyFlag,
   type Id,
   isByWebhook,
@@ -140,6 +141,7 @@ function UserMessage({ message, id, isContinued, isEdited, editText }: MessageVi
                 {message.flags & copyFlag ? t.community : isByWebhook(message) ? t.webhook : t.bot}
               </span>
             )}
+            {Boolean(message.flags & bridgedFlag) && <span className="tag">Discord</span>}
             <Time id={id} time={time} />
           </div>
         )}

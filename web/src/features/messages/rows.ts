@@ -1,6 +1,6 @@
 import { isEphemeral } from "../../core/history/ephemeral";
 import { daysBetween } from "../../core/i18n/times";
-import { isUserMessage, type Message, MessageType } from "../../core/model/types";
+import { bridgedFlag, isUserMessage, type Message, MessageType } from "../../core/model/types";
 import type { PendingMessage } from "../../core/outbox/outbox";
 
 /** A row of a channel: what stands before the first message, a message, one that is on its way, or a run of blocked people's. */
@@ -96,10 +96,11 @@ function authorship(row: Row, me: string): { author: string; time: number; isPla
   if ("pending" in row) return { author: me, time: row.pending.writtenAt, isPlain: !row.pending.reply };
   if ("blocked" in row) return { author: "", time: Date.parse(row.blocked[0]?.timestamp ?? ""), isPlain: false };
   if (!("message" in row)) return undefined;
-  const { author, timestamp, type, webhook_id: webhook, interaction } = row.message;
+  const { author, timestamp, type, webhook_id: webhook, interaction, flags } = row.message;
+  // A webhook speaks with many faces, and only a group's first message shows the bridge's tag.
+  const face = webhook ? ` ${author.username} ${author.avatar}` : flags & bridgedFlag ? " bridged" : "";
   return {
-    // A webhook speaks with many faces.
-    author: webhook ? `${author.id} ${author.username} ${author.avatar}` : author.id,
+    author: author.id + face,
     time: Date.parse(timestamp),
     isPlain: type === MessageType.plain && !interaction && !isEphemeral(row.message),
   };
