@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { adminStrings } from "strings/admin";
+import type { Notice } from "../../core/server-status";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { ConfirmButton } from "../../ui/confirm-button";
@@ -15,7 +16,6 @@ import { factsOf, generatePassword } from "./account";
 import { Facts, formatTimestamp, List, Prompt, Query, QuotaRow, Row } from "./parts";
 import { type Profile, ProfileDialog } from "./profile-dialog";
 import { mutate } from "./requests";
-import type { Notice } from "./server-status";
 
 interface Details extends Profile {
   notices?: Notice[];

@@ -1,4 +1,5 @@
 import { adminStrings } from "strings/admin";
+import { serverStatus } from "../../core/server-status";
 import { Link } from "../../ui/link";
 import { SettingsLayout } from "../../ui/settings-layout";
 import { useStrings } from "../../ui/strings";
@@ -12,7 +13,6 @@ import { MessagesPage } from "./messages-page";
 import { OnlinePage } from "./online-page";
 import { OverviewPage } from "./overview-page";
 import { ReportsPage } from "./reports-page";
-import { serverStatus } from "./server-status";
 import { SettingsPage } from "./settings-page";
 
 /** The pages of the server's administrators, at `/admin/PAGE/ID`. */

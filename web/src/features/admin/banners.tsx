@@ -1,13 +1,14 @@
 import { adminEntryStrings } from "strings/adminEntry";
 import { saveSettings } from "../../core/actions";
 import { parseRoute, routePath } from "../../core/routes";
+import { serverStatus } from "../../core/server-status";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Link } from "../../ui/link";
 import { currentPath } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { canModerate, openReports, serverStatus } from "./server-status";
+import { canModerate, openReports } from "./report-queues";
 
 declare module "../../core/model/types" {
   interface Settings {

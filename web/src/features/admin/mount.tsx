@@ -3,6 +3,7 @@ import { adminReasonsStrings } from "strings/adminReasons";
 import { subscribe } from "../../core/event-bus";
 import { addErrorMessages } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
+import { type ServerStatus, serverStatus } from "../../core/server-status";
 import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
 import { Button } from "../../ui/button";
@@ -10,7 +11,7 @@ import { openDialog } from "../../ui/dialog-host";
 import { navigate } from "../../ui/router";
 import { contribute, mount } from "../slots/slots";
 import { AnnouncementBanner, NoticeBanner, ReportsBanner } from "./banners";
-import { canModerate, type ServerStatus, serverStatus } from "./server-status";
+import { canModerate } from "./report-queues";
 
 const Administration = lazy(() => import("./lazy").then((all) => all.Administration));
 const ReportDialog = lazy(() => import("./lazy").then((all) => all.ReportDialog));

@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { adminStrings } from "strings/admin";
 import { language } from "../../core/i18n/strings";
+import type { ExpiringText } from "../../core/server-status";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { TextField } from "../../ui/field";
@@ -8,7 +9,6 @@ import { useStrings } from "../../ui/strings";
 import { formatBytes } from "../files/size";
 import { Duration, formatTimestamp, Query, Row } from "./parts";
 import { mutate } from "./requests";
-import type { ExpiringText } from "./server-status";
 
 const figures = [
   "people",

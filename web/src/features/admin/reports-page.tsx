@@ -11,8 +11,8 @@ import { Tabs } from "../../ui/tabs";
 import { useValue } from "../../ui/value";
 import { Facts, formatTimestamp, Paged, Prompt } from "./parts";
 import type { Category } from "./report-dialog";
+import { queuePath } from "./report-queues";
 import { mutate } from "./requests";
-import { queuePath } from "./server-status";
 
 const states = ["open", "resolved", "dismissed"] as const;
 

@@ -1,10 +1,10 @@
 import { adminStrings } from "strings/admin";
+import type { ExpiringText } from "../../core/server-status";
 import { client } from "../../core/start";
 import { RadioGroup, Select, Switch } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
 import { formatTimestamp, List, Prompt, Query, Row } from "./parts";
 import { mutate } from "./requests";
-import type { ExpiringText } from "./server-status";
 
 const registration = "auth.registration";
 const publicPages = "public_pages.enabled";

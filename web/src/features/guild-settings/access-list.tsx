@@ -1,6 +1,7 @@
 import { useId, useState } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
 import { permissionStrings } from "strings/permission";
+import { type OverwriteState, stateOf, withOverwrite, withState } from "../../core/model/overwrites";
 import { channelPermissionNames, dangerousPermissions } from "../../core/model/permission-groups";
 import { Permission } from "../../core/model/permissions";
 import type { Guild, Id, Overwrite } from "../../core/model/types";
@@ -9,7 +10,6 @@ import { Button } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { type OverwriteState, stateOf, withOverwrite, withState } from "./overwrites";
 import { useRoles } from "./roles-page";
 
 interface AccessListProps {

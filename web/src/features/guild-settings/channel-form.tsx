@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
 import { deleteChannel } from "../../core/deletions";
+import { isPrivate, withPrivacy } from "../../core/model/overwrites";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Guild, isForum, isVoice } from "../../core/model/types";
 import { routePath } from "../../core/routes";
@@ -16,7 +17,6 @@ import { useValue } from "../../ui/value";
 import { Slot } from "../slots/slots";
 import { AccessList } from "./access-list";
 import { ForumFields, forumValues } from "./forum-fields";
-import { isPrivate, withPrivacy } from "./overwrites";
 import { save } from "./saving";
 import { SlowModeSelect } from "./slow-mode-select";
 

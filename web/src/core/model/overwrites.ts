@@ -1,5 +1,5 @@
-import { Permission } from "../../core/model/permissions";
-import type { Id, Overwrite } from "../../core/model/types";
+import { Permission } from "./permissions";
+import type { Id, Overwrite } from "./types";
 
 /** A channel's setting for one permission of a role or a member. */
 export type OverwriteState = "allow" | "deny" | "follow";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { Permission } from "../../core/model/permissions";
-import type { Overwrite } from "../../core/model/types";
 import { isPrivate, stateOf, withPrivacy, withState } from "./overwrites";
+import { Permission } from "./permissions";
+import type { Overwrite } from "./types";
 
 const empty: Overwrite = { id: "5", type: 0, allow: "0", deny: "0" };
 

@@ -1,0 +1,33 @@
+import type { Id } from "./model/types";
+import { client } from "./start";
+
+/** An announcement or a log level. */
+export interface ExpiringText {
+  id: Id;
+  text: string;
+  expires_at: string | null;
+}
+
+export interface Notice {
+  id: Id;
+  text: string;
+  created_at: string;
+}
+
+export interface ServerStatus {
+  administrator: boolean;
+  announcement: ExpiringText | null;
+  /** Older nodes leave them out. */
+  notices?: Notice[];
+}
+
+/** Events keep it fresh, so it is seldom refetched. */
+const staleAfterMs = 600_000;
+
+/** Whether the user is an administrator, with the announcement and their notices. */
+export const serverStatus = () =>
+  client.queries.get(
+    "admin standing",
+    (signal) => client.api.get<ServerStatus>("/users/@me/server", {}, signal),
+    staleAfterMs,
+  );
