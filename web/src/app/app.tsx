@@ -22,6 +22,7 @@ import { useGlobalShortcuts } from "./shortcuts";
 
 const AuthScreen = lazy(() => import("./auth-screen").then((module) => module.AuthScreen));
 const Invitation = lazy(() => import("./lazy").then((module) => module.Invitation));
+const LinkScreen = lazy(() => import("./link-screen").then((module) => module.LinkScreen));
 const Tooltips = lazy(() => firstPaint.then(() => import("../ui/tooltips")).then((view) => view.Tooltips));
 const SettingsScreen = lazy(() => import("./settings").then((settings) => settings.SettingsScreen));
 
@@ -43,7 +44,9 @@ export function App() {
   return (
     <>
       <Boundary of={currentPath.get()} fallback={<SplashScreen />}>
-        {phase === "starting" ? (
+        {route.at === "move" || route.at === "proof" || route.at === "template" ? (
+          <LinkScreen route={route} />
+        ) : phase === "starting" ? (
           <SplashScreen />
         ) : phase === "out" ? (
           <AuthScreen route={route} />

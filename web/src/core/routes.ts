@@ -4,6 +4,7 @@ import type { Id } from "./model/types";
 export type Route =
   | { at: "home" | "login" | "register" | "friends" | "message-requests" | "nowhere" }
   | { at: "invite"; code: string }
+  | LinkRoute
   /** `guild: null`: direct messages. Without a channel: the list of them. `thread` is open beside the channel. */
   | { at: "channel"; guild: Id | null; channel?: Id; message?: Id; thread?: Id }
   | { at: "settings"; page?: string; item?: string }
@@ -11,6 +12,12 @@ export type Route =
   | { at: "person"; user: Id }
   /** An application asks for consent, or its bot to be added to a guild. The server checks the query. */
   | { at: "authorize"; query: string };
+
+/** A page that looks alike to visitors and to those who are logged in. */
+export type LinkRoute =
+  | { at: "proof" | "template"; code: string }
+  /** Where members of a moved guild sign in with Discord. Without a guild: the way back from there. */
+  | { at: "move"; guild?: Id };
 
 /** Parses a path with its query. */
 export function parseRoute(url: string): Route {
@@ -20,7 +27,12 @@ export function parseRoute(url: string): Route {
   const length = parts.length;
   if (length === 0) return { at: "home" };
   if ((first === "login" || first === "register" || first === "message-requests") && length === 1) return { at: first };
-  if (first === "invite" && second && length === 2) return { at: "invite", code: second };
+  if ((first === "invite" || first === "proof" || first === "template") && second && length === 2) {
+    return { at: first, code: second };
+  }
+  if (first === "move" && (length === 1 || (isId(second) && length === 2))) {
+    return { at: first, ...omitUndefined({ guild: second }) };
+  }
   if (first === "channels" && second === "@me" && third === "friends" && length === 3) return { at: "friends" };
   if (first === "channels" && isId(second) && third === "settings" && length <= 5) {
     return { at: "guild-settings", guild: second, ...omitUndefined({ page: fourth, item: fifth }) };
@@ -57,7 +69,11 @@ export function routePath(route: Route): string {
     case "friends":
       return "/channels/@me/friends";
     case "invite":
-      return joinPath("invite", route.code);
+    case "proof":
+    case "template":
+      return joinPath(route.at, route.code);
+    case "move":
+      return joinPath(route.at, route.guild);
     case "channel":
       return joinPath(
         "channels",

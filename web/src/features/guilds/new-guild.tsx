@@ -10,6 +10,7 @@ import { Field } from "../../ui/field";
 import { OptionCard } from "../../ui/option-card";
 import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
+import { Slot } from "../slots/slots";
 import { parseInviteCode } from "./invite-link";
 
 /** Make a community, or join one by its invitation. */
@@ -23,6 +24,7 @@ export function NewGuild({ step: first = "choose", onClose }: { step?: "make" | 
       <div className="ways">
         <OptionCard icon="add" title={t.make} hint={t.makeHint} onClick={() => setStep("make")} first />
         <OptionCard icon="link" title={t.join} hint={t.linkHint(exampleLink())} onClick={() => setStep("join")} />
+        <Slot name="new-guild" props={{}} />
       </div>
     </Dialog>
   );

@@ -40,6 +40,8 @@ export interface Slots {
   rail: object;
   /** Among the ways to begin, for somebody who is in no community. A phone shows no rail there. */
   start: object;
+  /** After the ways to create or join a community, in their dialog and on the start screen. */
+  "new-guild": object;
   /** Below the list of channels or conversations. */
   side: object;
   /** Over every screen of somebody who is logged in. */

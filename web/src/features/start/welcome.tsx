@@ -11,7 +11,7 @@ import { useTitle } from "../../ui/title";
 import { useValue } from "../../ui/value";
 import { Slot } from "../slots/slots";
 
-/** The screen for somebody who is in no community yet: three ways to begin. */
+/** The screen for somebody who is in no community yet: the ways to begin. */
 export function Welcome() {
   const t = useStrings(welcomeStrings);
   const name = useValue(() => client.store.me.get()?.global_name || client.store.me.get()?.username || "", []);
@@ -36,6 +36,7 @@ export function Welcome() {
           hint={t.joinHint}
           onClick={() => showOverlay({ type: "new-guild", step: "join" })}
         />
+        <Slot name="new-guild" props={{}} />
         <OptionCard
           icon="personAdd"
           title={t.friend}

@@ -1,0 +1,126 @@
+import { type FormEvent, useState } from "react";
+import { bridgeStrings } from "strings/bridge";
+import { movingStrings } from "strings/moving";
+import { errorMessage } from "../../core/i18n/error-messages";
+import type { Id } from "../../core/model/types";
+import { serverStatus } from "../../core/server-status";
+import { client } from "../../core/start";
+import { ErrorText, useAttempt } from "../../ui/attempt";
+import { Button } from "../../ui/button";
+import { ConfirmDialog } from "../../ui/dialog";
+import { openDialog } from "../../ui/dialog-host";
+import { Switch } from "../../ui/field";
+import { useQuery } from "../../ui/query";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
+import { useValue } from "../../ui/value";
+import { importKey, isOwner } from "./imported";
+import { Checklist, TokenField } from "./parts";
+import { usePolling } from "./polling";
+
+interface Bridge {
+  enabled: boolean;
+  error: string | null;
+  channels: { id: Id; error: string | null }[];
+  available_channel_ids: Id[];
+}
+
+const maxChannels = 50;
+const keyOf = (guild: Id) => `moving/bridge/${guild}`;
+const pathOf = (guild: Id) => `/guilds/${guild}/bridge`;
+
+/** The bridge to Discord. Any administrator can end it; only an owner who administers the server can start or change it. */
+export function BridgeTab({ guild }: { guild: Id }) {
+  const t = useStrings(bridgeStrings);
+  const result = useQuery(keyOf(guild), (signal) => client.api.get<Bridge>(pathOf(guild), {}, signal));
+  usePolling(keyOf(guild), result, 5000);
+  const mayChange = useValue(() => isOwner(guild) && serverStatus().data?.administrator, [guild]);
+  const { data: bridge, error } = result;
+  if (!bridge) return error ? <ErrorText text={`${t.notLoaded}: ${errorMessage(error)}`} /> : <div aria-busy="true" />;
+  return (
+    <div className="sheet">
+      <p>{t.text}</p>
+      {bridge.enabled && <Running guild={guild} bridge={bridge} />}
+      {mayChange ? <BridgeForm key={String(bridge.enabled)} guild={guild} bridge={bridge} /> : <p>{t.ownerOnly}</p>}
+    </div>
+  );
+}
+
+function Running({ guild, bridge }: { guild: Id; bridge: Bridge }) {
+  const t = useStrings(bridgeStrings);
+  const names = useValue(() => bridge.channels.map(({ id }) => client.store.channels.get(id)?.name ?? id), [bridge]);
+  const end = () =>
+    tryOrToast(t.notEnded, async () => {
+      await client.api.delete(pathOf(guild));
+      client.queries.set(keyOf(guild), { ...bridge, enabled: false, error: null, channels: [] });
+      client.queries.invalidate(importKey(guild));
+    });
+  const ask = () =>
+    openDialog((close) => (
+      <ConfirmDialog title={t.endTitle} confirmLabel={t.end} danger onConfirm={end} onClose={close}>
+        <p>{t.endText}</p>
+      </ConfirmDialog>
+    ));
+  return (
+    <section>
+      <div className="options">
+        <Switch label={t.switch} hint={t.endText} checked onChange={ask} />
+      </div>
+      <ErrorText text={bridge.error} />
+      <ul className="bridge-channels" aria-label={t.state}>
+        {bridge.channels.map(({ id, error }, index) => (
+          <li key={id} data-failed={error || bridge.error ? "" : undefined}>
+            <b dir="auto">{`#${names[index]}`}</b> <span>{error ?? (bridge.error ? t.interrupted : t.working)}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function BridgeForm({ guild, bridge }: { guild: Id; bridge: Bridge }) {
+  const t = useStrings(bridgeStrings);
+  const { tokenMissing } = useStrings(movingStrings);
+  const [token, setToken] = useState("");
+  const [edited, setEdited] = useState<Id[]>();
+  const { busy, error, setError, attempt } = useAttempt(t.notSaved);
+  const available = useValue(
+    () => client.store.channelsOf(guild).filter(({ id }) => bridge.available_channel_ids.includes(id)),
+    [guild, bridge],
+  );
+  const chosen =
+    edited ?? bridge.channels.map(({ id }) => id).filter((id) => bridge.available_channel_ids.includes(id));
+  const save = (event: FormEvent) => {
+    event.preventDefault();
+    if (chosen.length === 0) return setError(t.channelMissing);
+    if (!bridge.enabled && !token.trim()) return setError(tokenMissing);
+    void attempt(async () => {
+      const body = { token: token.trim() || undefined, channel_ids: chosen };
+      client.queries.set(keyOf(guild), await client.api.put(pathOf(guild), body));
+      client.queries.invalidate(importKey(guild));
+      setToken("");
+      setEdited(undefined);
+    });
+  };
+  return (
+    <form className="sheet" noValidate onSubmit={save}>
+      <Checklist
+        label={t.channels(maxChannels)}
+        items={available.map(({ id, name }) => ({ id, name: `#${name}` }))}
+        chosen={chosen}
+        max={maxChannels}
+        onChange={setEdited}
+      />
+      {/* A bridge that has failed may need a new token. */}
+      {(!bridge.enabled || bridge.error) && <TokenField value={token} onChange={setToken} />}
+      <ErrorText text={error} />
+      {(!bridge.enabled || edited || token) && (
+        <div className="start-line">
+          <Button submit busy={busy}>
+            {bridge.enabled ? t.save : t.start}
+          </Button>
+        </div>
+      )}
+    </form>
+  );
+}

@@ -1,0 +1,52 @@
+import type { Id } from "../../../core/model/types";
+import { client } from "../../../core/start";
+
+/** A move by bot token, which the server runs. */
+export interface Move {
+  guild_id: Id;
+  name: string;
+  state: "running" | "done" | "failed";
+  step: "structure" | "members" | "messages" | "finishing";
+  messages: number;
+  /** From 0 to 1. */
+  share: number;
+  seconds_left: number | null;
+  problems: { text: string; count: number }[];
+  error: string | null;
+}
+
+/** What a bot can see on Discord. */
+export interface Preview {
+  bot: { id: Id; username: string };
+  invite_url: string;
+  guilds: { id: Id; name: string }[];
+  guild: {
+    id: Id;
+    name: string;
+    /** It is here already, so the move adds what is new. */
+    exists: boolean;
+    counts: Record<"channels" | "roles" | "members" | "emojis" | "stickers", number>;
+  } | null;
+  problems: string[];
+}
+
+export const movesKey = "moving/moves";
+
+/** The person's moves, until they dismiss them. To be read in a view. */
+export function ownMoves() {
+  return client.queries.get(movesKey, (signal) => client.api.get<Move[]>("/moves", {}, signal), 600_000);
+}
+
+function replaceMove(guild: Id, ...next: Move[]): void {
+  client.queries.set(movesKey, [...(ownMoves().data ?? []).filter(({ guild_id }) => guild_id !== guild), ...next]);
+}
+
+export async function startMove(token: string, guild: Id, reactions: boolean): Promise<void> {
+  replaceMove(guild, await client.api.post<Move>("/moves", { token, guild_id: guild, reactions }));
+}
+
+/** Cancels a running move, or dismisses one that is over. */
+export async function removeMove(guild: Id): Promise<void> {
+  await client.api.delete(`/moves/${guild}`);
+  replaceMove(guild);
+}

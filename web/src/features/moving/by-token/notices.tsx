@@ -1,0 +1,36 @@
+import { useEffect } from "react";
+import { moveStrings } from "strings/move";
+import { client } from "../../../core/start";
+import { Button } from "../../../ui/button";
+import { openDialog } from "../../../ui/dialog-host";
+import { useStrings } from "../../../ui/strings";
+import { useValue } from "../../../ui/value";
+import { usePolling } from "../polling";
+import { MoveDialog } from "./dialog";
+import { movesKey, ownMoves } from "./moves";
+
+/** Mounted while a move runs: no event tells of its progress. */
+export function MovePolling() {
+  usePolling(movesKey, useValue(ownMoves, []), 2000);
+  // A second run may bring authors to a guild that is here already.
+  useEffect(() => () => client.queries.invalidate("moving/import/"), []);
+  return null;
+}
+
+/** The way back to each move. It has no changing numbers, because screen readers announce these lines. */
+export function MoveNotices() {
+  const t = useStrings(moveStrings);
+  const lines = useValue(() => ownMoves().data, [])?.map(({ guild_id: guild, name, state, share }) => (
+    <div className="strip" key={guild}>
+      <b dir="auto">{t.states[state](name)}</b>
+      {state === "running" && <progress className="moving-bar" aria-hidden="true" tabIndex={-1} value={share} />}
+      <Button
+        kind="quiet"
+        onClick={() => openDialog((close) => <MoveDialog guild={guild} showsResult onClose={close} />)}
+      >
+        {t.details}
+      </Button>
+    </div>
+  ));
+  return <>{lines}</>;
+}

@@ -1,0 +1,84 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import { channelPermissions, defaultPermissions, Permission } from "../../../core/model/permissions";
+import { type Channel, ChannelType } from "../../../core/model/types";
+import { type Access, accessOf, commonAccess, groupsOf, overwritesFor, planChanges } from "./access";
+
+const { viewChannel, sendMessages, speak } = Permission;
+const closed = (id: string, more: Partial<Channel> = {}): Channel => ({
+  id,
+  type: ChannelType.text,
+  guild_id: "1",
+  permission_overwrites: [{ id: "1", type: 0, allow: "0", deny: String(viewChannel) }],
+  ...more,
+});
+const changed = (channel: Channel, access: Access) => ({
+  ...channel,
+  permission_overwrites: overwritesFor(channel, access),
+});
+const rights = ({ permission_overwrites: list = [] }: Channel, ...roles: string[]) =>
+  channelPermissions(defaultPermissions, "1", { roles, user: { id: "9" } }, list, 0) & (viewChannel | sendMessages);
+
+const everyone: Access = { mode: "everyone", roles: [] };
+const read: Access = { mode: "read", roles: [] };
+const wardens: Access = { mode: "roles", roles: ["5"] };
+const nobody: Access = { mode: "private", roles: [] };
+
+test("each choice gives its rights, whatever was chosen before, and is read back", () => {
+  const both = viewChannel | sendMessages;
+  const cases: [Access, bigint, bigint][] = [
+    [everyone, both, both],
+    [read, viewChannel, viewChannel],
+    [wardens, 0n, both],
+    [{ mode: "roles", roles: ["6"] }, 0n, 0n],
+    [nobody, 0n, 0n],
+  ];
+  for (const [before] of cases) {
+    for (const [access, ofMember, ofWarden] of cases) {
+      const channel = changed(changed(closed("2"), before), access);
+      assert.deepEqual([rights(channel), rights(channel, "5"), accessOf(channel)], [ofMember, ofWarden, access]);
+    }
+  }
+});
+
+test("a member's overwrite stays, and a read-only voice channel is for listening", () => {
+  const own = { id: "9", type: 1, allow: String(viewChannel), deny: "0" } as const;
+  assert.deepEqual(overwritesFor(closed("2", { permission_overwrites: [own] }), everyone), [own]);
+  const [overwrite] = overwritesFor(closed("2", { type: ChannelType.voice }), read);
+  assert.ok(BigInt(overwrite?.deny ?? 0) & speak);
+});
+
+const all = [
+  closed("2"),
+  closed("3", { type: ChannelType.category }),
+  closed("4", { parent_id: "3" }),
+  closed("7", { parent_id: "3" }),
+  closed("8", { type: ChannelType.category }),
+];
+const groups = groupsOf(all, ["2", "3", "4", "7", "8"]);
+const plan = (choices: Record<string, Access>, of = groups) =>
+  planChanges(of, choices).map(({ id, overwrites }) => [
+    id,
+    accessOf(closed(id, { permission_overwrites: overwrites })),
+  ]);
+
+test("a category opens as far as its channels, and only what differs is sent", () => {
+  assert.deepEqual(plan({ 2: nobody, 4: { mode: "roles", roles: [] } }), []);
+  assert.deepEqual(plan({ 4: read }), [
+    ["3", read],
+    ["4", read],
+  ]);
+  assert.deepEqual(plan({ 4: wardens, 7: { mode: "roles", roles: ["6"] } })[0], [
+    "3",
+    { mode: "roles", roles: ["5", "6"] },
+  ]);
+  assert.deepEqual(plan({ 8: everyone }), [["8", everyone]]);
+});
+
+test("a category that was reviewed before is left alone", () => {
+  assert.deepEqual(plan({ 7: everyone }, groupsOf(all, ["7"])), [["7", everyone]]);
+});
+
+test("channels have a common access only if all agree", () => {
+  assert.deepEqual([commonAccess(all, {}), commonAccess(all, { 4: read })], [nobody, undefined]);
+});

@@ -1,0 +1,55 @@
+import { type FormEvent, type ReactNode, useState } from "react";
+import { guildStrings } from "strings/guild";
+import { routePath } from "../../core/routes";
+import { client } from "../../core/start";
+import { useAttempt } from "../../ui/attempt";
+import { Button } from "../../ui/button";
+import { Field } from "../../ui/field";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
+import { createGuild, type TemplateSource } from "./requests";
+
+interface CreateFormProps {
+  from: TemplateSource;
+  onCreated?(): void;
+  /** The button beside "Create". */
+  children: ReactNode;
+}
+
+/** Names a guild, creates it from a template and opens it. */
+export function CreateForm({ from, onCreated, children }: CreateFormProps) {
+  const t = useStrings(guildStrings);
+  const me = client.store.me.get();
+  const [name, setName] = useState(me ? t.suggestion(me.global_name || me.username) : "");
+  const { busy, error, setError, attempt } = useAttempt(t.notMade);
+  const create = (event: FormEvent) => {
+    event.preventDefault();
+    if ([...name.trim()].length < 2) return setError(t.nameMissing);
+    void attempt(async () => {
+      const guild = await createGuild(from, name.trim());
+      onCreated?.();
+      navigate(routePath({ at: "channel", guild: guild.id }));
+    });
+  };
+  return (
+    <form className="template-form" noValidate onSubmit={create}>
+      <Field
+        label={t.name}
+        hint={t.nameHint}
+        error={error}
+        value={name}
+        onChange={setName}
+        maxLength={100}
+        autoComplete="off"
+        dir="auto"
+        data-autofocus
+      />
+      <div className="answers">
+        {children}
+        <Button submit busy={busy}>
+          {t.makeIt}
+        </Button>
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,52 @@
+import type { ReactNode } from "react";
+import { templateStrings } from "strings/template";
+import { uiStrings } from "strings/ui";
+import { client } from "../../core/start";
+import { Link } from "../../ui/link";
+import { useQuery } from "../../ui/query";
+import { useStrings } from "../../ui/strings";
+import { useTitle } from "../../ui/title";
+import { useValue } from "../../ui/value";
+import { CreateForm } from "./create-form";
+import { TemplatePreview } from "./preview";
+import { fetchTemplate, whyNotLoaded } from "./requests";
+import { outlineOf } from "./template";
+
+/** `/template/CODE`. `form` lets a visitor log in. */
+export function TemplatePage({ code, form }: { code: string; form: ReactNode }) {
+  const t = useStrings(templateStrings);
+  const { cancel } = useStrings(uiStrings);
+  const isIn = useValue(() => Boolean(client.store.me.get()), []);
+  const { data, error } = useQuery(`templates/code/${code}`, () => fetchTemplate({ code }));
+  const outline = outlineOf(data);
+  useTitle(outline?.name);
+  if (!data && !error) return <div aria-busy="true" />;
+  if (!outline) {
+    return (
+      <>
+        <h1>{t.unavailable}</h1>
+        <p role="alert">{error ? whyNotLoaded(error) : t.unreadable}</p>
+        <Link className="button plain" to="/">
+          {t.home}
+        </Link>
+      </>
+    );
+  }
+  return (
+    <>
+      <div>
+        <p>{t.intro}</p>
+        <h1 dir="auto">{outline.name}</h1>
+      </div>
+      <TemplatePreview outline={outline} />
+      {form}
+      {isIn && (
+        <CreateForm from={{ code }}>
+          <Link className="button plain" to="/">
+            {cancel}
+          </Link>
+        </CreateForm>
+      )}
+    </>
+  );
+}

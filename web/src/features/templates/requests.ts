@@ -1,0 +1,28 @@
+import { templateStrings } from "strings/template";
+import { ApiError } from "../../core/api/api";
+import { serverMessage } from "../../core/i18n/server-message";
+import { getStrings } from "../../core/i18n/strings";
+import type { Guild } from "../../core/model/types";
+import { client } from "../../core/start";
+import type { Template, TemplateLink } from "./template";
+
+/** A link, or the content of a file. */
+export type TemplateSource = TemplateLink | Pick<Template, "serialized_source_guild">;
+
+const pathOf = ({ code, source }: TemplateLink) =>
+  `/guilds/templates/${encodeURIComponent(code)}${source ? `?source=${source}` : ""}`;
+
+/** Only Discord's templates need a log-in. */
+export const fetchTemplate = (link: TemplateLink) =>
+  link.source ? client.api.get<Template>(pathOf(link)) : client.api.getPublic<Template>(pathOf(link));
+
+export function whyNotLoaded(error: unknown): string {
+  const t = getStrings(templateStrings);
+  return error instanceof ApiError && error.status === 404 ? t.unknown : serverMessage(t.notLoaded, error);
+}
+
+export function createGuild(from: TemplateSource, name: string): Promise<Guild> {
+  return "code" in from
+    ? client.api.post(pathOf(from), { name })
+    : client.api.post("/guilds/templates", { name, ...from });
+}

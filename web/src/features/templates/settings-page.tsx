@@ -1,0 +1,120 @@
+import { type FormEvent, useEffect, useState } from "react";
+import { templateStrings } from "strings/template";
+import { errorMessage } from "../../core/i18n/error-messages";
+import { formatDateTime } from "../../core/i18n/times";
+import type { Id } from "../../core/model/types";
+import { routePath } from "../../core/routes";
+import { client } from "../../core/start";
+import { ErrorText, useAttempt } from "../../ui/attempt";
+import { Button } from "../../ui/button";
+import { ConfirmButton } from "../../ui/confirm-button";
+import { CopyField } from "../../ui/copy-field";
+import { Field, TextField } from "../../ui/field";
+import { Link } from "../../ui/link";
+import { useQuery } from "../../ui/query";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
+import type { Template } from "./template";
+
+const keyOf = (guild: Id) => `templates/guild/${guild}`;
+const pathOf = (guild: Id, template?: Template) => `/guilds/${guild}/templates${template ? `/${template.code}` : ""}`;
+
+function store(guild: Id, ...templates: Template[]): void {
+  client.queries.set(keyOf(guild), templates);
+  client.queries.invalidate("templates/code/");
+}
+
+/** A guild's one template. */
+export function SettingsPage({ guild }: { guild: Id }) {
+  const t = useStrings(templateStrings);
+  const { data, error } = useQuery(keyOf(guild), (signal) => client.api.get<Template[]>(pathOf(guild), {}, signal));
+  // No event tells that it needs a sync.
+  useEffect(() => client.queries.invalidate(keyOf(guild)), [guild]);
+  if (!data) return error ? <ErrorText text={`${t.notLoaded}: ${errorMessage(error)}`} /> : <div aria-busy="true" />;
+  const [template] = data;
+  return (
+    <div className="sheet">
+      <p>{t.text}</p>
+      <Details key={template?.code} guild={guild} template={template} />
+      {template && <Sharing guild={guild} template={template} />}
+    </div>
+  );
+}
+
+function Details({ guild, template }: { guild: Id; template: Template | undefined }) {
+  const t = useStrings(templateStrings);
+  const [name, setName] = useState(template?.name ?? "");
+  const [description, setDescription] = useState(template?.description ?? "");
+  const { busy, error, setError, attempt } = useAttempt(t.notSaved);
+  const body = { name: name.trim(), description: description.trim() || null };
+  const isSaved = template?.name === body.name && (template.description || null) === body.description;
+  const save = (event: FormEvent) => {
+    event.preventDefault();
+    if (!body.name) return setError(t.nameMissing);
+    void attempt(async () =>
+      store(guild, await client.api[template ? "patch" : "post"]<Template>(pathOf(guild, template), body)),
+    );
+  };
+  return (
+    <form className="template-form" noValidate onSubmit={save}>
+      <Field
+        label={t.name}
+        error={error}
+        value={name}
+        onChange={setName}
+        maxLength={100}
+        autoComplete="off"
+        dir="auto"
+      />
+      <TextField label={t.description} value={description} onChange={setDescription} maxLength={120} dir="auto" />
+      {!isSaved && (
+        <div className="start-line">
+          <Button submit busy={busy}>
+            {template ? t.save : t.generate}
+          </Button>
+        </div>
+      )}
+    </form>
+  );
+}
+
+function download(template: Template): void {
+  const href = URL.createObjectURL(new Blob([JSON.stringify(template)], { type: "application/json" }));
+  Object.assign(document.createElement("a"), { href, download: `${template.name}.json` }).click();
+  // Some browsers read it only after the person has chosen a folder.
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+function Sharing({ guild, template }: { guild: Id; template: Template }) {
+  const t = useStrings(templateStrings);
+  const page = routePath({ at: "template", code: template.code });
+  const path = pathOf(guild, template);
+  const sync = () => tryOrToast(t.notSaved, async () => store(guild, await client.api.put<Template>(path)));
+  const remove = () => tryOrToast(t.notDeleted, () => client.api.delete(path).then(() => store(guild)));
+  return (
+    <section>
+      <CopyField
+        label={t.link}
+        hint={`${t.used(template.usage_count)} · ${t.synced(formatDateTime(Date.parse(template.updated_at)))}`}
+        value={(client.store.origin.get() || location.origin) + page}
+      />
+      {template.is_dirty && <p role="note">{t.dirty}</p>}
+      <div className="start-line">
+        {template.is_dirty && (
+          <Button icon="retry" onClick={sync}>
+            {t.sync}
+          </Button>
+        )}
+        <Link className="button plain" to={page}>
+          {t.preview}
+        </Link>
+        <Button kind="plain" icon="download" onClick={() => download(template)}>
+          {t.download}
+        </Button>
+        <ConfirmButton icon="delete" label={t.delete} title={t.deleteTitle} danger onConfirm={remove}>
+          <p>{t.deleteText}</p>
+        </ConfirmButton>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,29 @@
+import { useState } from "react";
+import { serverMessage } from "../core/i18n/server-message";
+
+/** Runs a form's requests one at a time, and holds why the last one failed. */
+export function useAttempt(failed: string) {
+  const [busy, setBusy] = useState(false);
+  const [error, setError] = useState<string>();
+  const attempt = async (run: () => Promise<unknown>) => {
+    if (busy) return;
+    setBusy(true);
+    setError(undefined);
+    try {
+      await run();
+    } catch (problem) {
+      setError(serverMessage(failed, problem));
+    }
+    setBusy(false);
+  };
+  return { busy, error, setError, attempt };
+}
+
+/** An error that belongs to no single field. */
+export function ErrorText({ text }: { text: string | null | undefined }) {
+  return text ? (
+    <p role="alert" className="error-text">
+      {text}
+    </p>
+  ) : null;
+}
