@@ -58,6 +58,10 @@ let package = Package(
         .systemLibrary(name: "CZlib", path: "Sources/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
         .systemLibrary(name: "CPNG", path: "Sources/CPNG", pkgConfig: "libpng", providers: [.apt(["libpng-dev"])]),
 
+        // libarchive reads the ZIP files of imports.
+        .systemLibrary(
+            name: "CArchive", path: "Sources/CArchive", pkgConfig: "libarchive", providers: [.apt(["libarchive-dev"])]),
+
         // SRTP encrypts voice and video.
         .systemLibrary(
             name: "CSRTP", path: "Sources/CSRTP", pkgConfig: "libsrtp2", providers: [.apt(["libsrtp2-dev"])]),
@@ -158,16 +162,16 @@ let package = Package(
         .target(
             name: "FluxData",
             dependencies: [
-                "CPNG", "FluxCore", "FluxSecurity", "FluxStore", "FluxCommands", "FluxAPI", "FluxConfiguration",
-                nioCore, nioPosix, concurrencyHelpers, logging,
+                "CArchive", "CPNG", "FluxCore", "FluxSecurity", "FluxStore", "FluxCommands", "FluxClient", "FluxAPI",
+                "FluxConfiguration", nioCore, nioPosix, concurrencyHelpers, logging,
             ],
-            path: "Sources/Node/Data", swiftSettings: strict),
+            path: "Sources/Node/Data", resources: [.embedInCode("Slack/Resources")], swiftSettings: strict),
         .target(
             name: "FluxRuntime",
             dependencies: [
                 "CCrash", "CJemalloc", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxCommands",
-                "FluxRealtime", "FluxMedia", "FluxGateway", "FluxAPI", "FluxConfiguration", hummingbird, lifecycle,
-                nioCore, nioPosix, concurrencyHelpers, deque, logging, metrics,
+                "FluxRealtime", "FluxMedia", "FluxGateway", "FluxAPI", "FluxConfiguration", "FluxData", hummingbird,
+                lifecycle, nioCore, nioPosix, concurrencyHelpers, deque, logging, metrics,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
             ],
             path: "Sources/Node/Runtime", swiftSettings: strict),
@@ -180,8 +184,9 @@ let package = Package(
         .target(
             name: "FluxCLI",
             dependencies: [
-                "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxMedia", "FluxAPI", "FluxConfiguration",
-                "FluxData", "FluxRuntime", "FluxBotRun", nioCore, nioPosix, nioHTTP1, logging, metrics,
+                "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxMedia", "FluxAPI",
+                "FluxConfiguration", "FluxData", "FluxRuntime", "FluxBotRun", nioCore, nioPosix, nioHTTP1, logging,
+                metrics,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ],
             path: "Sources/Node/CLI", swiftSettings: strict),

@@ -23,6 +23,7 @@ public actor GatewayClient {
     private let socket: GatewaySocket
     private let token: @Sendable () async throws -> String
     private var state: GatewayState
+    private var followsResumeURL = false
     private var running: Task<Void, Never>?
     private var beating: Task<Void, Never>?
     private var channel: (any NIOCore.Channel)?
@@ -40,6 +41,9 @@ public actor GatewayClient {
         state = GatewayState(intents: intents)
         self.token = token
     }
+
+    /// Resumes at the address that READY names, as Discord requires. A Flux server may be reached by another than its public one.
+    package func followResumeURL() { followsResumeURL = true }
 
     /// Starts the session. It runs until ``close()``, until the events are dropped, or until they end with a ``GatewayError``.
     public func connect() throws(GatewayError) -> Events {
@@ -95,7 +99,10 @@ public actor GatewayClient {
             do {
                 let token = try await token()
                 state.connecting(token: token)
-                code = try await read(socket.open(), into: sink)
+                let named =
+                    followsResumeURL
+                    ? state.resumeURL.flatMap { try? GatewaySocket(url: $0, authoritiesPEM: nil) } : nil
+                code = try await read((named ?? socket).open(), into: sink)
             } catch {
                 guard state.wasGreeted else { throw error as? GatewayError ?? .unreachable("\(error)") }
             }

@@ -19,6 +19,8 @@ struct GatewayState {
     private var isBeatAnswered = true
     private var failures = 0
     private(set) var isOpen = false
+    /// Where READY says that the session is to be resumed.
+    private(set) var resumeURL: String?
     /// Whether a gateway has ever greeted.
     private(set) var wasGreeted = false
 
@@ -38,7 +40,7 @@ struct GatewayState {
         case 1: return [heartbeat]
         case 7, nil: return [.reconnect]
         case 9:
-            if data != true { (session, sequence) = (nil, nil) }
+            if data != true { (session, sequence, resumeURL) = (nil, nil, nil) }
             return [.reconnect]
         case 10:
             wasGreeted = true
@@ -80,7 +82,10 @@ struct GatewayState {
         guard let session, let sequence else {
             return [
                 "op": 2,
-                "d": ["token": .string(token), "intents": JSON(Int(clamping: intents.rawValue)), "properties": [:]],
+                "d": [
+                    "token": .string(token), "intents": JSON(Int(clamping: intents.rawValue)),
+                    "properties": ["os": "linux", "browser": "flux", "device": "flux"],
+                ],
             ]
         }
         return ["op": 6, "d": ["token": .string(token), "session_id": .string(session), "seq": JSON(sequence)]]
@@ -88,7 +93,11 @@ struct GatewayState {
 
     private mutating func dispatched(_ event: GatewayEvent, _ number: Int?) -> [Action] {
         sequence = number ?? sequence
-        if event.name == "READY" { session = event.data["session_id"]?.stringValue }
+        if event.name == "READY" {
+            (session, resumeURL) = (
+                event.data["session_id"]?.stringValue, event.data["resume_gateway_url"]?.stringValue
+            )
+        }
         guard !isOpen, ["READY", "RESUMED"].contains(event.name) else { return [.deliver(event)] }
         isOpen = true
         failures = 0

@@ -34,6 +34,7 @@ public enum ConfigurationSchema {
             keys: authentication + provider),
         Section(name: "mail", summary: "Mail that verifies addresses and resets passwords.", keys: mail),
         Section(name: "gifs", summary: "The search of the GIF picker.", keys: gifs),
+        Section(name: "discord", summary: "The server that guilds move from by a bot token.", keys: discord),
         Section(name: "outgoing", summary: "Requests that the node makes to other servers.", keys: outgoing),
         Section(name: "previews", summary: "Link previews.", keys: previews),
         Section(name: "logging", summary: "What is written to standard error.", keys: logging),

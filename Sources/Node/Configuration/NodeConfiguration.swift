@@ -55,6 +55,7 @@ public struct NodeConfiguration: Sendable, Equatable {
     public var previews = Previews()
     /// The GIF provider.
     public var gifs = GIFSettings()
+    public var discord = DiscordSettings()
     /// Log output.
     public var logging = LogSettings()
 

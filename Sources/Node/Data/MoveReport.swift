@@ -7,34 +7,41 @@ final class MoveReport {
     private var shownAt = ContinuousClock.now
     private var tally = ProblemTally()
     private let detailsPath: String?
+    private let isSilent: Bool
     private lazy var details = detailsPath.flatMap(Self.create)
 
-    /// - Parameter detailsPath: a new file for all problems. Only the first of each kind is then shown.
-    init(detailsPath: String? = nil) { self.detailsPath = detailsPath }
+    /// - Parameters:
+    ///   - detailsPath: a new file for all problems. Only the first of each kind is then shown.
+    ///   - isSilent: in a node, where only `kinds` is read.
+    init(detailsPath: String? = nil, isSilent: Bool = false) {
+        (self.detailsPath, self.isSilent) = (detailsPath, isSilent)
+    }
+
+    var kinds: [ProblemTally.Kind] { tally.kinds }
 
     /// Names something that was left out or changed.
     /// - Parameter kind: what it has in common with others, if its text names a file or a line.
     func problem(_ place: String, _ text: String, kind: String? = nil) {
         problemCount += 1
         let line = "\(place): \(text)"
-        guard let details else { return say(line) }
-        Self.write(line, to: details)
-        if tally.add(kind ?? text) { say(line) }
+        let isFirst = tally.add(kind ?? text, example: line)
+        if let details { Self.write(line, to: details) }
+        if isFirst || details == nil { say(line) }
     }
 
     /// Counts the problems that were not shown, and says where they are.
     func summarize() {
         guard problemCount > 0 else { return }
-        for (kind, count) in tally.repeated { say("\(count) in all: \(kind)") }
+        for kind in kinds where kind.count > 1 { say("\(kind.count) in all: \(kind.name)") }
         let place = detailsPath.flatMap { details == nil ? nil : "in \($0)" } ?? "above"
         say("Skipped or changed: \(problemCount), listed \(place)")
     }
 
-    func say(_ text: String) { Self.write(text, to: .standardOutput) }
+    func say(_ text: String) { if !isSilent { Self.write(text, to: .standardOutput) } }
 
     /// Shows at most one line in two seconds.
     func progress(_ text: @autoclosure () -> String) {
-        guard .now - shownAt > .seconds(2) else { return }
+        guard !isSilent, .now - shownAt > .seconds(2) else { return }
         shownAt = .now
         Self.write(text(), to: .standardError)
     }

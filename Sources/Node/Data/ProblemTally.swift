@@ -3,18 +3,23 @@ struct ProblemTally {
     /// Further kinds are neither shown nor counted on their own.
     static let kindLimit = 20
 
-    private var counts: [(kind: String, count: Int)] = []
-
-    /// Returns whether this is the first of a kind that is shown.
-    mutating func add(_ kind: String) -> Bool {
-        if let index = counts.firstIndex(where: { $0.kind == kind }) {
-            counts[index].count += 1
-            return false
-        }
-        guard counts.count < Self.kindLimit else { return false }
-        counts.append((kind, 1))
-        return true
+    struct Kind {
+        let name: String
+        /// The first problem of this kind.
+        let example: String
+        var count = 1
     }
 
-    var repeated: [(kind: String, count: Int)] { counts.filter { $0.count > 1 } }
+    private(set) var kinds: [Kind] = []
+
+    /// Returns whether this is the first of a kind that is shown.
+    mutating func add(_ name: String, example: String) -> Bool {
+        if let index = kinds.firstIndex(where: { $0.name == name }) {
+            kinds[index].count += 1
+            return false
+        }
+        guard kinds.count < Self.kindLimit else { return false }
+        kinds.append(Kind(name: name, example: String(example.unicodeScalars.prefix(500))))
+        return true
+    }
 }

@@ -150,6 +150,11 @@ extension ChannelOperation: WireCodable {
             writer.byte(60)
             writer.value(id)
             writer.list(attachments)
+        case .imports(let operation, let id):
+            writer.require(ImportOperation.since)
+            writer.byte(80)
+            writer.byte(operation.rawValue)
+            writer.value(id)
         case .posts(let ids):
             writer.require(.forums)
             writer.byte(61)
@@ -195,6 +200,10 @@ extension ChannelOperation: WireCodable {
         case 50: self = .crosspost(try reader.value())
         case 60: self = .createPost(try reader.value(), attachments: try reader.list())
         case 61: self = .posts(try reader.list())
+        case 80:
+            let number = try reader.byte()
+            guard let operation = HistoryOperation(rawValue: number) else { throw .unknownCase(UInt64(number)) }
+            self = .imports(operation, try reader.value())
         case 70: self = .setRinging(try reader.bool())
         case let other: throw .unknownCase(UInt64(other))
         }

@@ -62,6 +62,8 @@ public enum ChannelOperation: Sendable, Equatable {
     case createPost(ChannelID, attachments: [Attachment])
     /// In a forum: up to 100 of its posts, as `threads`, `members` and `first_messages`.
     case posts([ChannelID])
+
+    case imports(HistoryOperation, MessageID)
 }
 
 /// One request to a channel, of a guild or a direct conversation.
@@ -73,7 +75,7 @@ extension ChannelOperation: CommandOperation {
         // The channel knows a message by its key, also the one that tells of a pin.
         case .send, .pin, .onBehalf: true
         case .changeGroup: true
-        case .setRinging, .crosspost: false
+        case .setRinging, .crosspost, .imports: false
         // Its row goes with the commit of the message.
         case .sendScheduled: false
         // A post is known by its id.

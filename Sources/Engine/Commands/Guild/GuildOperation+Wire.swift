@@ -30,6 +30,8 @@ extension GuildOperation: WireCodable {
         case scheduledEvent
         case newMembers
         case setPublished
+        // Since version 9.
+        case imports = 80
     }
 
     public func encode(to writer: inout WireWriter) {
@@ -105,6 +107,10 @@ extension GuildOperation: WireCodable {
             writer.value(operation)
         case .sticker(let operation):
             writer.value(operation)
+        case .imports(let operation, let id):
+            writer.require(ImportOperation.since)
+            writer.byte(operation.rawValue)
+            writer.optional(id)
         case .newMembers(let operation, let id):
             writer.require(NewMemberOperation.since)
             writer.byte(operation.rawValue)
@@ -180,6 +186,7 @@ extension GuildOperation: WireCodable {
         case .integration: self = .integration(try reader.value())
         case .sticker: self = .sticker(try reader.value())
         case .newMembers: self = .newMembers(try Self.numbered(&reader), request: try reader.optional())
+        case .imports: self = .imports(try Self.numbered(&reader), member: try reader.optional())
         case .addMember: self = .addMember(try reader.value())
         case .role: self = .role(try reader.value())
         case .roleMemberCounts: self = .roleMemberCounts
@@ -258,6 +265,7 @@ extension GuildOperation: WireCodable {
         case .integration: .integration
         case .sticker: .sticker
         case .newMembers: .newMembers
+        case .imports: .imports
         case .role: .role
         case .roleMemberCounts: .roleMemberCounts
         case .bulkBan: .bulkBan

@@ -109,6 +109,7 @@ public enum GuildOperation: Sendable, Equatable {
     case integration(IntegrationOperation)
     case sticker(StickerOperation)
     case newMembers(NewMemberOperation, request: Snowflake? = nil)
+    case imports(ImportOperation, member: UserID? = nil)
 }
 
 /// One request to a guild.
@@ -118,7 +119,7 @@ extension GuildCommand {
     /// Whose membership it is about. Of the deletion of a guild these are the members, who find it in the outbox.
     package var subjects: [UserID] {
         switch operation {
-        case .create, .leave, .acceptInvite: [caller.userID]
+        case .create, .leave, .acceptInvite, .imports(.grantProven, _): [caller.userID]
         case .kick(let id), .ban(let id), .addBot(let id, _), .addMember(let id), .deleteIntegration(let id): [id]
         case .bulkBan: body.elements("user_ids").prefix(GuildOperation.bulkBanLimit).compactMap(\.snowflakeValue)
         default: []
@@ -140,6 +141,7 @@ extension GuildOperation: CommandOperation {
             WireVersion(rawValue: 3)
         case .scheduledEvent(.create, _, _): ScheduledEventOperation.since
         case .setPublished(_, true): WireVersion(rawValue: 8)
+        case .imports(.add, _): ImportOperation.since
         case .sticker(.create): StickerOperation.since
         case .integration(.follow): CrosspostOperation.since
         case .setIncidentActions, .countPrune, .prune, .bulkBan: WireVersion(rawValue: 7)
@@ -175,7 +177,7 @@ extension GuildOperation: CommandOperation {
             .unban, .createRole, .updateRole, .reorderRoles, .deleteRole, .createInvite, .acceptInvite, .deleteInvite,
             .createEmoji, .updateEmoji, .deleteEmoji, .addBot, .addMember, .record, .integration, .setIncidentActions,
             .prune, .setPublished,
-            .bulkBan, .deleteIntegration:
+            .bulkBan, .deleteIntegration, .imports:
             false
         }
     }

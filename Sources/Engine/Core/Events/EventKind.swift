@@ -99,6 +99,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case guildJoinRequestCreate = 96
     case guildJoinRequestUpdate = 97
     case guildJoinRequestDelete = 98
+    case channelHistoryUpdate = 99
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
     public var name: String {
@@ -214,6 +215,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
         case .guildJoinRequestCreate: "GUILD_JOIN_REQUEST_CREATE"
         case .guildJoinRequestUpdate: "GUILD_JOIN_REQUEST_UPDATE"
         case .guildJoinRequestDelete: "GUILD_JOIN_REQUEST_DELETE"
+        case .channelHistoryUpdate: "CHANNEL_HISTORY_UPDATE"
         }
     }
 }
@@ -271,7 +273,7 @@ extension EventKind {
             .interactionModalCreate, .reportUpdate, .announcementUpdate, .voiceRefusal, .callCreate, .callUpdate,
             .callDelete, .recentMentionDelete, .savedMessageCreate, .savedMessageDelete, .reminderCreate,
             .reminderDelete,
-            .scheduledMessageUpdate:
+            .scheduledMessageUpdate, .channelHistoryUpdate:
             true
         default: false
         }

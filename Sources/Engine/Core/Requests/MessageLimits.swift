@@ -43,6 +43,8 @@ public enum MessageLimits {
     public static let componentsFlag = 1 << 15
     /// Flux's own: the server sent the message at a time that its author chose. So it does not say that they have read the channel.
     package static let scheduledFlag = 1 << 29
+    /// Marks a message that came over the bridge. A trigger knows this number too.
+    package static let bridgedFlag = 1 << 28
     /// The flags that a sender may set; besides these 4096, silent.
     public static let senderFlags = suppressEmbedsFlag | 4096 | voiceFlag | componentsFlag
 }

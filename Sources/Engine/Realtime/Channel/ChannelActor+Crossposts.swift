@@ -99,7 +99,7 @@ extension ChannelActor {
 
     /// Changes a message's newest state, and returns when that is durable. An edit or a pin that comes in between is kept.
     @discardableResult
-    private func change(_ entry: ActiveMessage, by right: WriteRight?, _ apply: (inout Message) -> Void) async throws
+    func change(_ entry: ActiveMessage, by right: WriteRight?, _ apply: (inout Message) -> Void) async throws
         -> Message
     {
         for _ in 1...3 {

@@ -117,7 +117,11 @@ extension ChannelActor {
 
     /// Messages were deleted: where one was pinned, another pin may be the newest, or none. Clients see it by the deletion.
     func pinsMayHaveGone(with messages: [Message]) async {
-        guard messages.contains(where: \.pinned), await pinTurns.enter() else { return }
+        if messages.contains(where: \.pinned) { await refreshLastPin() }
+    }
+
+    func refreshLastPin() async {
+        guard await pinTurns.enter() else { return }
         defer { pinTurns.leave() }
         do {
             let last = try await newestPin()

@@ -124,6 +124,7 @@ distributed actor ChannelActor: KeyedActor {
             try await showPreviews(command.body, of: links, in: id, editedAt: editedAt)
         case .createPost(let id, let attachments): try await createPost(id, command, attachments: attachments)
         case .posts(let ids): try await posts(ids, command)
+        case .imports(let operation, let id): try await perform(operation, on: id, body: command.body)
         }
     }
 

@@ -10,6 +10,13 @@ struct ChannelEventBody {
         object(sequence) { writer in writer.field("id", id) }
     }
 
+    func historyUpdate(upTo id: MessageID, lastMessageID: MessageID?, sequence: SequenceNumber) -> [UInt8] {
+        object(sequence) { writer in
+            writer.field("up_to", id)
+            writer.field("last_message_id", lastMessageID)
+        }
+    }
+
     func messageDeleteBulk(_ ids: [MessageID], sequence: SequenceNumber) -> [UInt8] {
         object(sequence) { writer in writer.field("ids", ids) }
     }

@@ -194,4 +194,10 @@ package struct ChannelState {
 extension ChannelState {
     /// An imported author was claimed.
     mutating func replaceAuthor(_ former: UserID, with author: UserID) { tail.replaceAuthor(former, with: author) }
+
+    /// Messages up to this id are written past the actor. They are read from Postgres, and new ones get greater ids.
+    mutating func yieldHistory(upTo id: MessageID) {
+        tail.forget(upTo: id)
+        lastMessageID = max(lastMessageID ?? id, id)
+    }
 }

@@ -53,6 +53,12 @@ package struct MessageTail {
         for index in messages.indices where messages[index].authorID == former { messages[index].authorID = author }
     }
 
+    mutating func forget(upTo id: MessageID) {
+        messages.removeAll { $0.id <= id }
+        reacted = reacted.filter { $0 > id }
+        hasOlder = true
+    }
+
     /// Puts a message back at its place, if the tail reaches back so far.
     package mutating func restore(_ message: Message) {
         guard index(of: message.id) == nil else { return replace(message) }

@@ -111,6 +111,7 @@ distributed actor GuildActor: KeyedActor {
         // Outside the turn, so that the raised hands of a whole stage share their commits.
         switch command.operation {
         case .updateMember(let userID), .voice(.updateState, let userID): await home.voiceIsAnnounced(of: userID)
+        case .imports(.add, _): services.users.forgetPlaceholders()
         case .setIncidentActions where command.body["dms_disabled_until"] != .none:
             await services.announceDirectMessagePause(of: home.state?.memberIDs ?? [])
         default: break
@@ -207,18 +208,24 @@ distributed actor GuildActor: KeyedActor {
         planning.isConnected = home.watchers.isListening
         if case .create = command.operation {
             guard home.state == nil else { throw .missingAccess }
-            return try GuildState.found(home.guildID, command, planning)
+            let plan = try GuildState.found(home.guildID, command, planning)
+            try requireVersion(for: plan, command)
+            return plan
         }
         guard var plan = try home.state?.plan(command, planning) else { throw .unknownGuild }
         home.state?.addConsequences(to: &plan, GuildRequest(command, planning))
         plan.changes = home.state?.unpublishingClosedChannels(plan.changes) ?? plan.changes
-        let versions = [command.operation.versionOfCluster] + plan.changes.map(\.versionOfCluster)
-        if let version = versions.compactMap(\.self).max(), services.system.hasOwner(olderThan: version) {
-            throw APIError(status: 503, code: 0, message: "This needs an upgrade of every node of the cluster.")
-        }
+        try requireVersion(for: plan, command)
         let entries = try home.state?.auditEntries(for: plan.changes, GuildRequest(command, planning)) ?? []
         plan.changes += entries.map(GuildChange.audited)
         return plan
+    }
+
+    private func requireVersion(for plan: GuildPlan, _ command: GuildCommand) throws(APIError) {
+        let versions = [command.operation.versionOfCluster] + plan.changes.map(\.versionOfCluster)
+        if let version = versions.compactMap(\.self).max(), services.system.hasOwner(olderThan: version) {
+            throw .needsUpgrade
+        }
     }
 
     /// The accounts that the command speaks of and the guild does not know.
@@ -238,7 +245,7 @@ distributed actor GuildActor: KeyedActor {
     private func settle(_ plan: GuildPlan, _ notices: [OutboxEntry]) async {
         for change in plan.changes {
             switch change {
-            case .channelCreated(let channel), .threadCreated(let channel):
+            case .channelCreated(let channel), .threadCreated(let channel), .threadImported(let channel):
                 services.channels.learn(channel.id, ChannelLocation(guildID: home.guildID))
             case .guildCreated(let founding):
                 for channel in founding.channels {

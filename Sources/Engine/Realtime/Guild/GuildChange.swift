@@ -45,6 +45,8 @@ package enum GuildChange: Sendable, Equatable {
     case threadCreated(Channel)
     /// With its first message.
     case postCreated(Channel, Message)
+    /// A thread or a post of a later import, still without messages.
+    case threadImported(Channel)
     case threadUpdated(Channel)
     case threadDeleted(ChannelID)
     case threadJoined(ChannelID, [UserID], at: Timestamp)
@@ -77,6 +79,7 @@ extension GuildChange {
         case .emojiChanged(let emoji) where !emoji.roles.isEmpty: WireVersion(rawValue: 7)
         case .ruleChanged(let rule) where rule.trigger == .spam || rule.trigger == .preset: WireVersion(rawValue: 7)
         case .channelCreated(let channel) where channel.kind.isForum: .forums
+        case .guildCreated(let founding) where founding.channels.contains(where: \.kind.isForum): .forums
         case .newMembers: NewMemberOperation.since
         default: nil
         }

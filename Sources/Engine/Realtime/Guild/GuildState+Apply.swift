@@ -84,6 +84,7 @@ extension GuildState {
         case .inviteDeleted(let code): return delete(invites: [code], at: now)
         case .threadCreated(let thread): return create(thread: thread)
         case .postCreated(let post, _): return create(post: post)
+        case .threadImported(let thread): return insert(imported: thread)
         case .threadUpdated(let thread): return update(thread: thread)
         case .threadDeleted(let id): return delete(thread: id)
         case .threadJoined(let id, let users, let moment): return join(thread: id, users, at: moment)

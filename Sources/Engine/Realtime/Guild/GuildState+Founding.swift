@@ -63,15 +63,15 @@ private struct FoundingForm {
         var wanted = reader.list("channels", count: 0...GuildLimits.channels).value ?? []
         if wanted.isEmpty { wanted = [["name": "general"]] }
         var room = GuildLimits.overwritesPerRequest
-        let kinds = ChannelKind.ofGuild.filter { ChannelKind(rawValue: $0)?.isForum == false }
         var childCounts: [ChannelID: Int] = [:]
         for (index, element) in wanted.enumerated() {
             var inner = BodyReader(element, path: ["channels", String(index)])
             let name = inner.require("name", inner.name("name", GuildLimits.channelName))
-            let kind = inner.choice("type", of: kinds).value.flatMap(ChannelKind.init(rawValue:)) ?? .text
+            let kind = inner.choice("type", of: ChannelKind.ofGuild).value.flatMap(ChannelKind.init(rawValue:)) ?? .text
             var new = Channel(
                 id: try request.mint(), kind: kind, guildID: founding.guild.id, name: name ?? "", position: index)
             GuildState.readFields(of: &new, &inner)
+            try readForum(of: &new, &inner, request)
             // A longer list is refused unread.
             let listed = element["permission_overwrites"]?.arrayValue?.count ?? 0
             if listed <= GuildLimits.overwrites { room -= listed }
@@ -79,7 +79,7 @@ private struct FoundingForm {
             new.overwrites = overwrites(&inner)
             if let parent = channel("parent_id", of: kind == .category ? [] : [.category], &inner) {
                 new.parentID = parent.id
-                if new.overwrites.isEmpty {
+                if new.overwrites.isEmpty, element["lock_permissions"] != false {
                     new.overwrites = parent.overwrites
                     room -= parent.overwrites.count
                     guard room >= 0 else { throw .tooManyOverwritesAtOnce }
@@ -91,6 +91,24 @@ private struct FoundingForm {
             if let number = inner.placeholder("id").value { numberedChannels[number] = new }
             reader.merge(inner)
         }
+    }
+
+    /// The guild has no emoji yet, so tags lose their custom ones.
+    private func readForum(of channel: inout Channel, _ reader: inout BodyReader, _ request: GuildRequest)
+        throws(APIError)
+    {
+        guard var forum = channel.forum else { return }
+        forum.read(&reader)
+        for index in forum.tags.indices {
+            forum.tags[index].id = try request.mint()
+            if case .custom? = forum.tags[index].emoji { forum.tags[index].emoji = nil }
+        }
+        if case .custom? = forum.defaultReaction { forum.defaultReaction = nil }
+        if forum.requiresTag, forum.tags.allSatisfy(\.isModerated) {
+            reader.refuse(
+                "flags", code: "BASE_TYPE_INVALID", message: "A required tag needs one that is not moderated.")
+        }
+        channel.forum = forum
     }
 
     /// Those of a channel; of several for one role or user the first counts.

@@ -130,7 +130,7 @@ extension GuildState {
     private func readFeatures(_ reader: inout BodyReader) -> [String]? {
         guard let wanted = reader.list("features", count: 0...64).value else { return nil }
         // These follow from other settings, so a list neither sets nor drops them.
-        let derived = NewMemberSettings.featureNames.union([Guild.joinMessagesFeature])
+        let derived = NewMemberSettings.featureNames.union([Guild.joinMessagesFeature, Guild.importedFeature])
         var features = guild.features.filter(derived.contains)
         for (index, value) in wanted.enumerated() where !derived.contains(value.stringValue ?? "") {
             guard let name = value.stringValue, Self.switchableFeatures.contains(name) || guild.features.contains(name)

@@ -16,7 +16,9 @@ extension GuildState {
             return Set(invites.values.compactMap(\.inviterID)).filter { members[$0] == nil }
         case .addBot(let userID, _), .addMember(let userID), .ban(let userID), .unban(let userID), .getBan(let userID):
             return members[userID] == nil ? [userID] : []
-        case .bulkBan:
+        case .imports(.add, _):
+            return command.body.elements("bans").compactMap { $0["user_id"]?.snowflakeValue }
+        case .bulkBan, .imports(.grantProven, _):
             return command.subjects.filter { members[$0] == nil }
         case .listBans(let before, let after, let limit):
             return banPage(before: before, after: after, limit: limit).map(\.userID)
@@ -39,6 +41,7 @@ extension GuildState {
             return try plan(operation, id, exception: exception, request)
         case .integration(let operation): return try plan(operation, request)
         case .newMembers(let operation, let id): return try plan(operation, id: id, request)
+        case .imports(let operation, let id): return try plan(operation, member: id, request)
         case .record:
             guard let entry = AuditEntry(json: command.body) else { throw .internalFailure }
             return GuildPlan(changes: [.audited(entry)], reply: .nothing)
@@ -52,7 +55,7 @@ extension GuildState {
         let actor = try actor(of: request)
         switch command.operation {
         case .create, .invite, .preview, .acceptInvite, .record, .publish, .thread, .integration: throw .missingAccess
-        case .scheduledEvent, .newMembers: throw .missingAccess
+        case .scheduledEvent, .newMembers, .imports: throw .missingAccess
         case .safety(let operation, let rule): return try plan(operation, rule: rule, request, actor)
         case .voice(let operation, let id): return try plan(operation, id, request)
         case .access(let scope): return try showAccess(scope, request, actor)

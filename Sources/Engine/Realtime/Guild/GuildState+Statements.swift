@@ -56,6 +56,10 @@ extension GuildState {
                 .putPost(post), LaneStatements.insertMessages([MessageRow(message)]),
                 .setNewestPost(post.id, in: post.parentID ?? post.id),
             ]
+        case .threadImported(let thread):
+            statements(for: .threadCreated(thread))
+                + (thread.post == nil
+                    ? [] : [.putPost(thread), .setNewestPost(thread.id, in: thread.parentID ?? thread.id)])
         case .threadUpdated(let thread):
             [.updateChannel(thread), .putThread(thread)] + (thread.post == nil ? [] : [Statement.putPost(thread)])
         case .threadJoined(let id, let users, let moment): users.map { .insertThreadMember($0, of: id, at: moment) }

@@ -24,7 +24,7 @@ extension GuildActor {
 }
 
 extension ChannelActor {
-    /// Follows a change of author that is already stored.
+    /// Follows a change of author that a node of wire version 8 or less has stored.
     distributed func replaceAuthor(_ former: UserID, with author: UserID) {
         state.replaceAuthor(former, with: author)
         for held in active.values where held.message?.authorID == former { held.message?.authorID = author }

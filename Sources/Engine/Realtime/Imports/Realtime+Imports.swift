@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 import FluxStore
 
@@ -12,13 +13,16 @@ extension Realtime {
         await services.hint([.user(imported.owner)])
     }
 
-    /// Carries out a confirmed claim, in Postgres and in the channels' memory.
+    /// Carries out the confirmed and the undone claims of a guild, in Postgres and in the channels' memory.
     public func carryOut(_ move: AuthorMove) async throws {
-        for channel in move.channels where try await move.run(in: channel) {
+        for channel in move.channels {
+            guard let newest = try await move.run(in: channel) else { continue }
             do {
-                try await services.channel(channel).replaceAuthor(move.placeholder, with: move.claimant)
-            } catch let error as APIError where error.status == 404 {
-                // The channel was deleted meanwhile.
+                _ = try await perform(
+                    ChannelCommand(caller: .nobody, operation: .imports(.forget, newest)), on: channel)
+            } catch {
+                // The channel may have been deleted meanwhile.
+                guard error.status == 404 else { throw error }
             }
         }
         try await move.finish()

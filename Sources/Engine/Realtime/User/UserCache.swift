@@ -55,6 +55,9 @@ final class UserCache: Sendable {
 
     func user(_ id: UserID) async throws(StoreError) -> User? { try await users([id])[id] }
 
+    /// An import may have given them pictures.
+    func forgetPlaceholders() { entries.withLockedValue { $0.removeAll { $0.value.user.isPlaceholder } } }
+
     /// Takes in what is known to be the newest state.
     func remember(_ users: some Sequence<User>) {
         let now = ContinuousClock.now

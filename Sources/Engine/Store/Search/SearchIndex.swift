@@ -71,10 +71,12 @@ public struct SearchIndex: Sendable {
             Statement(Queries.log, [.ids(channels), .intArray(taken.map(\.logSeq)), .int(piece.share)]),
             Statement(Queries.new, [.ids(channels), .ids(taken.map(\.message)), .int(piece.share)]),
             Statement(Queries.outdated, [.ids(channels), .ids(taken.map(\.outdated)), .int(piece.share)]),
+            Statement(Queries.stale, [.ids(channels), .int(piece.share)]),
         ])
         let changed = try piece.apply(log: answers[0])
         try piece.apply(new: answers[1])
         try piece.apply(outdated: answers[2])
+        try piece.apply(stale: answers[3])
         if !changed.isEmpty {
             let rows = try await database.run(
                 Statement(Queries.changed, [.ids(changed.map(\.channel)), .ids(changed.map(\.message))]))
@@ -92,7 +94,7 @@ public struct SearchIndex: Sendable {
         var lost = Set(channels)
         let written = try await database.transaction(
             [
-                Statement(MessageSearch.settings), Self.write(moved, piece.entries, stems), PostSearch.index(channels),
+                Statement(MessageSearch.settings), Self.write(moved, piece, stems), PostSearch.index(channels),
             ], timeout: .seconds(120))
         for row in written[1] { lost.remove(try row.id(0)) }
         var rest = Array(waiting.dropFirst(taken.count))
@@ -101,11 +103,11 @@ public struct SearchIndex: Sendable {
         return rest
     }
 
-    private static func write(_ cursors: [Cursor], _ entries: [SearchStep.Key: SearchTerms?], _ stems: SearchStems)
+    private static func write(_ cursors: [Cursor], _ piece: SearchStep, _ stems: SearchStems)
         -> Statement
     {
         // In key order, so that a channel's entries lie together on disk.
-        let entries = entries.sorted { ($0.key.channel, $0.key.message) < ($1.key.channel, $1.key.message) }
+        let entries = piece.entries.sorted { ($0.key.channel, $0.key.message) < ($1.key.channel, $1.key.message) }
         return Statement(
             Queries.write,
             [
@@ -114,6 +116,7 @@ public struct SearchIndex: Sendable {
                 .ids(entries.map(\.key.message)), .textArray(entries.map { $0.value?.vector(with: stems) }),
                 .ids(cursors.map(\.outdated)), .textArray(cursors.map(\.title)),
                 .textArray(cursors.map { $0.titleTerms?.vector(with: stems) }),
+                .ids(cursors.map { piece.renewedUpTo[$0.channel] ?? .maximum }),
             ])
     }
 
@@ -130,7 +133,7 @@ public struct SearchIndex: Sendable {
                 coalesce(CASE WHEN s.forms_version = s.version AND s.tags_version = s.version
                     THEN s.outdated_up_to ELSE s.message_id END, 0) AS outdated) own
             CROSS JOIN LATERAL (SELECT (newest.id > coalesce(s.message_id, 0) OR greatest(logged.seq, f.seq) > s.log_seq
-                OR own.title IS DISTINCT FROM s.title) IS TRUE AS is_changed) news
+                OR own.title IS DISTINCT FROM s.title OR EXISTS (SELECT FROM search_stale WHERE channel_id = c.id)) IS TRUE AS is_changed) news
             WHERE c.id = ANY ($1) AND c.deleted_at IS NULL AND (news.is_changed OR own.outdated > 0)
             ORDER BY news.is_changed DESC
             """, [.int8Array])
@@ -174,6 +177,16 @@ public struct SearchIndex: Sendable {
             ORDER BY m.channel_id, m.id DESC
             """, [.int8Array, .int8Array, .int4])
 
+        static let stale = PreparedQuery(
+            "search.stale",
+            """
+            SELECT \(MessageColumns.columns) FROM unnest($1) AS c (id) CROSS JOIN LATERAL (
+                SELECT m.* FROM search_stale s CROSS JOIN LATERAL (
+                    SELECT * FROM messages WHERE channel_id = c.id AND id = s.message_id LIMIT 1) m
+                WHERE s.channel_id = c.id ORDER BY s.message_id LIMIT $2) m
+            ORDER BY m.channel_id, m.id
+            """, [.int8Array, .int4])
+
         static let changed = PreparedQuery(
             "search.changed",
             """
@@ -216,12 +229,17 @@ public struct SearchIndex: Sendable {
             ), written AS (
                 INSERT INTO search_entries SELECT channel_id, message_id, terms::tsvector FROM entries WHERE terms IS NOT NULL
                 ON CONFLICT (channel_id, message_id) DO UPDATE SET terms = excluded.terms
+            ), renewed AS (
+                DELETE FROM search_stale WHERE ctid = ANY (ARRAY(
+                    SELECT s.ctid FROM unnest($1, $12) AS c (id, last) CROSS JOIN LATERAL (
+                        SELECT ctid FROM search_stale WHERE channel_id = c.id AND message_id <= c.last OFFSET 0) s
+                    WHERE c.id = ANY (ARRAY(SELECT channel_id FROM won))))
             )
             SELECT channel_id FROM won
             """,
             [
                 .int8Array, .int8Array, .int8Array, .int8Array, .boolArray, .int8Array, .int8Array, .textArray,
-                .int8Array, .textArray, .textArray,
+                .int8Array, .textArray, .textArray, .int8Array,
             ])
     }
 }

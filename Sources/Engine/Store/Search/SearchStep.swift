@@ -20,6 +20,8 @@ struct SearchStep {
     private var termCount = 0
     /// The author of each new entry, and the message that it replies to.
     private(set) var origins: [Key: (author: UserID, target: MessageID?)] = [:]
+    /// How far the stale entries of a channel were made again, where some may remain.
+    private(set) var renewedUpTo: [ChannelID: MessageID] = [:]
 
     init(_ taken: [SearchIndex.Cursor], share: Int) {
         self.share = share
@@ -91,6 +93,24 @@ struct SearchStep {
         }
         for channel in Array(cursors.keys) where counts[channel, default: 0] < share {
             cursors[channel]?.outdated = MessageID(0)
+        }
+    }
+
+    /// - Parameter messages: those that an import or a claim has changed, each channel's oldest first.
+    mutating func apply(stale messages: Rows) throws(StoreError) {
+        var counts: [ChannelID: Int] = [:]
+        for row in messages {
+            let channel = try row.id(0)
+            if termCount < Self.termLimit {
+                counts[channel, default: 0] += 1
+                renewedUpTo[channel] = try index(row)
+            } else {
+                counts[channel] = share
+                renewedUpTo[channel] = renewedUpTo[channel] ?? MessageID(0)
+            }
+        }
+        for (channel, count) in counts {
+            if count < share { renewedUpTo[channel] = nil } else { rowCounts[channel] = share }
         }
     }
 

@@ -32,9 +32,36 @@ public struct OutgoingHTTP: Sendable {
         try await send(request) { _ in .whole(atMost: request.sizeLimit) }
     }
 
-    /// - Parameter bodyLimit: gets the response's head.
+    /// As `send`, but the body of a 200 goes to the spool as it arrives. Throws `OutgoingError`, or what the spool throws.
+    package func fetch(_ request: OutgoingRequest, into spool: UploadSpool) async throws -> (
+        status: Int, content: UploadedContent?
+    ) {
+        var writer = try spool.begin()
+        var (size, failure) = (0, (any Error)?.none)
+        let response: OutgoingResponse
+        do {
+            response = try await send(request) {
+                $0.status == 200 ? .whole(atMost: .max) : .prefix(0)
+            } drain: { body in
+                size += body.count
+                guard size <= request.sizeLimit else { throw OutgoingError.tooLarge(request.sizeLimit) }
+                do { try await writer.append(ByteBuffer(bytes: body)) } catch {
+                    failure = error
+                    throw error
+                }
+                body = []
+            }
+        } catch { throw failure ?? error }
+        guard response.status == 200 else { return (response.status, nil) }
+        return (response.status, try await writer.finish())
+    }
+
+    /// - Parameters:
+    ///   - bodyLimit: gets the response's head.
+    ///   - drain: gets the body so far after each piece, and may empty it.
     func send(
-        _ request: OutgoingRequest, bodyLimit: (OutgoingResponse) -> BodyLimit
+        _ request: OutgoingRequest, bodyLimit: (OutgoingResponse) -> BodyLimit,
+        drain: (inout [UInt8]) async throws -> Void = { _ in }
     ) async throws(OutgoingError) -> OutgoingResponse {
         let limit = TimeAmount(request.timeLimit)
         let deadline = NIODeadline.now() + limit
@@ -55,7 +82,7 @@ public struct OutgoingHTTP: Sendable {
                 }
                 // A quick server has answered and closed by now, and the end of the request has no bytes.
                 try? await connection.send(.end(nil))
-                let response = try await Self.response(from: connection, limit: bodyLimit)
+                let response = try await Self.response(from: connection, limit: bodyLimit, drain: drain)
                 // A body without a length ends with its connection, also where this side has closed that.
                 try Task.checkCancellation()
                 guard NIODeadline.now() < deadline else { throw OutgoingError.timedOut }
@@ -77,7 +104,8 @@ public struct OutgoingHTTP: Sendable {
     }
 
     private static func response(
-        from connection: ClientConnection, limit choose: (OutgoingResponse) -> BodyLimit
+        from connection: ClientConnection, limit choose: (OutgoingResponse) -> BodyLimit,
+        drain: (inout [UInt8]) async throws -> Void
     ) async throws -> OutgoingResponse {
         var response = OutgoingResponse(status: 0, headers: [:], body: [])
         var limit = BodyLimit.whole(atMost: 0)
@@ -89,6 +117,7 @@ public struct OutgoingHTTP: Sendable {
                 limit = choose(response)
             case .body(let bytes):
                 response.body += bytes.readableBytesView
+                try await drain(&response.body)
             case .end:
                 return response
             }

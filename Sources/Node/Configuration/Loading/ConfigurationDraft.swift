@@ -174,7 +174,9 @@ struct ConfigurationDraft {
         }
         checkStorage()
         let gifs = configuration.gifs.problems(hasImageProxy: configuration.proxiesImages)
-        for (key, message) in configuration.signIn.problems + configuration.voice.problems + gifs {
+        for (key, message) in configuration.signIn.problems + configuration.voice.problems + gifs
+            + configuration.discord.problems
+        {
             report(message, at: key)
         }
     }

@@ -28,7 +28,8 @@ final class GuildExport {
         for emoji in loaded.emojis { emojiPictures[emoji.id] = try await media.emoji(emoji) }
         for sticker in loaded.stickers { stickerPictures[sticker.id] = try await media.sticker(sticker) }
         var listed = loaded.members.map(\.user.id)
-        for (author, isClaimed) in try await ImportedAuthors(of: loaded.guild.id, in: database).all() {
+        for author in try await ImportedAuthors(of: loaded.guild.id, in: database).all() {
+            let isClaimed = author.claim != nil
             people[author.user.id] = try await person(
                 author.user, name: author.name, roles: isClaimed ? [] : author.roles)
             if !isClaimed { listed.append(author.user.id) }

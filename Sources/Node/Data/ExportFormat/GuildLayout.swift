@@ -14,6 +14,8 @@ struct GuildLayout {
     private(set) var newMembers = NewMemberSettings()
     /// The channels that are private because no layout file has told their permissions.
     private(set) var unknownPermissions: Set<ChannelID> = []
+    /// The roles whose permissions no layout file has told.
+    private(set) var unknownRoles: Set<RoleID>
     /// The parents of threads of which the export tells only the name.
     private var guessed: Set<ChannelID> = []
     /// The threads that hold a message with their own id, as only posts do.
@@ -22,6 +24,18 @@ struct GuildLayout {
     init(id: GuildID, name: String) {
         guild = Guild(id: id, name: name, ownerID: id)
         roles = [id: Role(id: id, guildID: id, name: "@everyone", permissions: .everyoneDefault)]
+        unknownRoles = [id]
+    }
+
+    /// Categories, then channels, then threads.
+    var orderedChannels: [Channel] {
+        func rank(_ channel: Channel) -> Int { channel.kind == .category ? 0 : channel.kind.isThread ? 2 : 1 }
+        return channels.values.sorted { (rank($0), $0.id) < (rank($1), $1.id) }
+    }
+
+    /// Of a role or a channel.
+    func knowsPermissions(of id: Snowflake) -> Bool {
+        (roles[id] != nil || channels[id] != nil) && !unknownRoles.contains(id) && !unknownPermissions.contains(id)
     }
 
     /// Adds the `channel` of an exported file, and a parent for it where that has no file. The file does not say who could read
@@ -68,7 +82,7 @@ struct GuildLayout {
     private mutating func addPrivate(_ channel: Channel) {
         channels[channel.id] = channel
         guard !channel.kind.isThread else { return }
-        channels[channel.id]?.overwrites = [Overwrite(id: guild.id, kind: .role, allow: [], deny: .viewChannel)]
+        channels[channel.id]?.overwrites = [.closing(guild.id)]
         unknownPermissions.insert(channel.id)
     }
 
@@ -76,6 +90,7 @@ struct GuildLayout {
     mutating func add(role json: JSON) -> RoleID? {
         guard let id = json["id"]?.snowflakeValue, id != guild.id else { return nil }
         if roles[id] == nil {
+            unknownRoles.insert(id)
             roles[id] = Role(
                 id: id, guildID: guild.id, name: json.label("name") ?? "\(id)", permissions: [],
                 color: ExportFormat.color(json["color"]) ?? 0,
@@ -130,10 +145,17 @@ extension GuildLayout {
         }
         let announcesJoins = file.elements("features").contains(.string(Guild.joinMessagesFeature))
         guild.features = newMembers.features(replacing: announcesJoins ? [Guild.joinMessagesFeature] : [])
-        let listed = reader.parts("roles", count: 0...Self.limits.roles, role).value ?? []
-        for case let role? in listed { roles[role.id] = role }
+        let id = guild.id
+        let listed =
+            reader.parts("roles", count: 0...Self.limits.roles) { Role(imported: &$0, guildID: id) }.value ?? []
+        for case let role? in listed {
+            roles[role.id] = role
+            unknownRoles.remove(role.id)
+        }
         let places =
-            reader.parts("channels", count: 0...Self.limits.channels + Self.limits.threads + Self.limits.posts, channel)
+            reader.parts("channels", count: 0...Self.limits.channels + Self.limits.threads + Self.limits.posts) {
+                Channel(imported: &$0, guildID: id)
+            }
             .value ?? []
         for case let channel? in places {
             channels[channel.id] = channel
@@ -161,71 +183,5 @@ extension GuildLayout {
         guild.verificationLevel = reader.integer("verification_level", in: 0...4).value ?? 0
         guild.defaultMessageNotifications = reader.integer("default_message_notifications", in: 0...1).value ?? 0
         guild.explicitContentFilter = reader.integer("explicit_content_filter", in: 0...2).value ?? 0
-    }
-
-    private func role(_ reader: inout BodyReader) -> Role? {
-        guard let id = reader.require("id", reader.snowflake("id")),
-            let name = reader.require("name", reader.name("name", 1...100))
-        else { return nil }
-        var role = Role(
-            id: id, guildID: guild.id, name: name, permissions: reader.permissions("permissions").value ?? [],
-            color: reader.integer("color", in: 0...0xFF_FFFF).value ?? 0,
-            position: reader.integer("position", in: Self.number).value ?? 0,
-            hoist: reader.bool("hoist").value ?? false,
-            mentionable: reader.bool("mentionable").value ?? false)
-        role.icon = reader.string("icon", length: 1...4_096).value
-        role.unicodeEmoji = reader.string("unicode_emoji", length: 0...100).value
-        var colors = BodyReader(reader.object("colors").value ?? [:], path: ["roles", "\(id)", "colors"])
-        role.secondaryColor = colors.integer("secondary_color", in: 0...0xFF_FFFF).value
-        role.tertiaryColor = colors.integer("tertiary_color", in: 0...0xFF_FFFF).value
-        reader.merge(colors)
-        return role
-    }
-
-    private func channel(_ reader: inout BodyReader) -> Channel? {
-        let kinds = ChannelKind.allCases.filter(\.isOfGuild).map(\.rawValue)
-        guard let id = reader.require("id", reader.snowflake("id")),
-            let name = reader.require("name", reader.name("name", 1...100)),
-            let kind = reader.require("type", reader.choice("type", of: kinds)).flatMap(ChannelKind.init)
-        else { return nil }
-        var channel = Channel(id: id, kind: kind, guildID: guild.id, name: name)
-        channel.position = reader.integer("position", in: Self.number).value ?? 0
-        channel.topic = reader.string("topic", length: kind.isForum ? ForumSettings.guidelinesLength : 0...1_024).value
-        channel.forum?.read(&reader)
-        channel.parentID = reader.snowflake("parent_id").value
-        channel.nsfw = reader.bool("nsfw").value ?? false
-        channel.slowmodeSeconds = reader.integer("rate_limit_per_user", in: 0...21_600).value ?? 0
-        channel.threadDefaults.idleMinutes =
-            reader.choice("default_auto_archive_duration", of: ThreadDetails.idleChoices).value ?? 1_440
-        channel.threadDefaults.slowmodeSeconds =
-            reader.integer("default_thread_rate_limit_per_user", in: 0...21_600).value ?? 0
-        channel.bitrate = reader.integer("bitrate", in: 8_000...384_000).value ?? channel.bitrate
-        channel.userLimit = reader.integer("user_limit", in: 0...(channel.kind == .stage ? 10_000 : 99)).value ?? 0
-        channel.overwrites =
-            reader.parts("permission_overwrites", count: 0...400, Self.overwrite).value?.compactMap(\.self) ?? []
-        guard kind.isThread else { return channel }
-        channel.ownerID = reader.snowflake("owner_id").value
-        var details = BodyReader(
-            reader.object("thread_metadata").value ?? [:], path: ["channels", "\(id)", "thread_metadata"])
-        var thread = ThreadDetails(createdAt: details.timestamp("create_timestamp").value ?? id.timestamp)
-        thread.changedAt = details.timestamp("archive_timestamp").value ?? thread.createdAt
-        thread.idleMinutes = details.choice("auto_archive_duration", of: ThreadDetails.idleChoices).value ?? 1_440
-        thread.isArchived = details.bool("archived").value ?? true
-        thread.isLocked = details.bool("locked").value ?? false
-        thread.isInvitable = details.bool("invitable").value ?? true
-        reader.merge(details)
-        thread.post = PostDetails(answerID: reader.snowflake("answer_id").value)
-        thread.post?.read(&reader)
-        channel.thread = thread
-        return channel
-    }
-
-    private static func overwrite(_ reader: inout BodyReader) -> Overwrite? {
-        guard let id = reader.require("id", reader.snowflake("id")),
-            let kind = reader.require("type", reader.choice("type", of: [0, 1]))
-        else { return nil }
-        return Overwrite(
-            id: id, kind: kind == 0 ? .role : .member, allow: reader.permissions("allow").value ?? [],
-            deny: reader.permissions("deny").value ?? [])
     }
 }

@@ -5,6 +5,15 @@ enum JSONRepair {
     /// Unicode scalar values of one character. No server has stored a longer one, so every real export keeps all its marks.
     static let characterLimit = ExportedMessage.contentLimit
 
+    /// Parses a whole document, mended where it needs that.
+    @Sendable static func parse(_ text: [UInt8]) -> JSON? {
+        let holdsNull = text.indices.contains { text[$0] == UInt8(ascii: "\\") && escapedUnit(text[$0...]) == 0 }
+        guard let json = (holdsNull ? .none : try? JSON.parse(text)) ?? (try? JSON.parse(repair(text))) else {
+            return .none
+        }
+        return text.count > characterLimit ? cuttingCharacters(of: json) ?? json : json
+    }
+
     /// The value with the characters of its strings cut to `characterLimit`; nil if none is longer.
     static func cuttingCharacters(of json: JSON) -> JSON? {
         var isCut = false

@@ -86,9 +86,13 @@ struct ExportFolder {
             let kind = "not in the export; see --media-dir"
             throw Unusable(reason: "\(address) is \(kind)", kind: kind)
         }
+        return try bytes(at: path, limit: limit)
+    }
+
+    func bytes(at path: String, limit: Int) throws(Unusable) -> [UInt8] {
         let read = try source(of: path)
         guard (try? read(limit..<limit + 1))?.isEmpty == true, let bytes = try? read(0..<limit) else {
-            throw Unusable(reason: "\(address) is larger than \(limit >> 20) MiB, or cannot be read")
+            throw Unusable(reason: "\(name(of: path)) is larger than \(limit >> 20) MiB, or cannot be read")
         }
         return bytes
     }

@@ -108,7 +108,7 @@ struct ExportSummary {
 
     /// Tells by a file's first bytes how to get one that can be read.
     private static func advice(on start: [UInt8], line: Int) -> String {
-        if start.starts(with: "PK".utf8) { return "a ZIP archive; unpack it first" }
+        if start.starts(with: "PK".utf8) { return "a ZIP archive; import it by itself, or unpack it first" }
         if start.prefix(4).contains(0) { return "not UTF-8; save it as UTF-8" }
         return switch start.first(where: { $0 > 0x20 && $0 < 0x80 }).map(Unicode.Scalar.init) {
         case "{": "no list of messages was found up to line \(line); it is invalid, or not from DiscordChatExporter"

@@ -1,7 +1,7 @@
 import FluxCore
 import FluxStore
 
-/// The result of the first pass over a guild's files: its layout, its people, and where its messages are.
+/// What is known of a guild before it is written: its layout, its people and, of an export, where its messages are.
 final class ExportedGuild {
     /// A stretch of a file. Files overlap and come in any order, so the second pass merges stretches by their ids.
     struct Stretch {
@@ -32,12 +32,21 @@ final class ExportedGuild {
     /// The guild's own, as its layout file lists them.
     var stickers: [JSON] = []
     var events: [JSON] = []
-    private(set) var people: [UserID: (author: ImportedAuthor, avatar: Picture?, hasRoles: Bool)] = [:]
+    /// AutoMod rules as the API has them.
+    var rules: [JSON] = []
+    var bans: [Ban] = []
+    /// Whether every member is among the people, and marked so.
+    var knowsMembers = false
+    /// The Discord application that has read it.
+    var clientID: ApplicationID?
+    var people: [UserID: (author: ImportedAuthor, avatar: Picture?)] = [:]
+    /// Those of the people who are accounts of this server.
+    var ownAccounts: Set<UserID> = []
+    private var newPeople: [UserID] = []
     private(set) var emojis: [EmojiID: (emoji: Emoji, picture: Picture?, uses: Int)] = [:]
     /// The roles that may use an emoji, as the layout file lists them.
     private(set) var emojiRoles: [EmojiID: Set<RoleID>] = [:]
     private(set) var stretches: [ChannelID: [Stretch]] = [:]
-    private(set) var webhookPictures: [ChannelID: Set<Picture>] = [:]
     /// The exporter writes a poll as an empty message, so its question is known only from its result.
     private(set) var pollQuestions: [MessageID: String] = [:]
     /// A sum, so that the names and the order of files do not matter.
@@ -64,18 +73,41 @@ final class ExportedGuild {
         count(message.id, in: channel)
         layout.note(message: message.id, in: channel)
         if message.own == .none, let poll = message.closedPoll { pollQuestions[poll.id] = poll.question }
-
-        if message.isOfWebhook, let picture = Picture(message.author["avatarUrl"]?.stringValue, in: message.file) {
-            webhookPictures[channel, default: []].insert(picture)
-        }
-        let reactions = message.json.elements("reactions")
-        let others = message.json.elements("mentions") + reactions.flatMap { $0.elements("users") }
-        for person in (message.isOfWebhook ? [] : [message.author]) + others { add(person: person, in: message.file) }
+        addPeople(of: message)
         // A layout file lists the guild's own emoji.
         guard message.own == .none else { return }
-        for emoji in message.json.elements("inlineEmojis") + reactions.compactMap({ $0["emoji"] }) {
+        for emoji in message.json.elements("inlineEmojis")
+            + message.json.elements("reactions").compactMap({ $0["emoji"] })
+        {
             add(emoji: emoji, in: message.file)
         }
+    }
+
+    func addPeople(of message: ExportedMessage) {
+        let others =
+            message.json.elements("mentions") + message.json.elements("reactions").flatMap { $0.elements("users") }
+        for person in (message.isOfWebhook ? [] : [message.author]) + others { add(person: person, in: message.file) }
+    }
+
+    /// Those who were added since the last call.
+    func takeNewPeople() -> [UserID] {
+        defer { newPeople = [] }
+        return newPeople
+    }
+
+    /// The people who can be claimed, and the bots.
+    var authors: [ImportedAuthor] {
+        people.filter { $0.key != ExportFormat.deletedUser && !ownAccounts.contains($0.key) }.map(\.value.author)
+    }
+
+    /// - Parameter member: a member object of the API.
+    func add(member: JSON, as person: JSON) {
+        guard let id = person["id"]?.snowflakeValue else { return }
+        add(person: person, in: layoutFile)
+        people[id]?.author.rights.nick = member.label("nick", limit: 32)
+        people[id]?.author.rights.timedOutUntil = member.moment("communication_disabled_until")
+        // Who has not accepted the rules yet comes in like a stranger.
+        people[id]?.author.rights.isMember = member["pending"] != true
     }
 
     private func count(_ id: Snowflake, in channel: ChannelID) {
@@ -88,17 +120,21 @@ final class ExportedGuild {
     func add(person json: JSON, in file: String) {
         // Reactions list people without their roles.
         let hasRoles = json["roles"] != .none
-        guard let id = json["id"]?.snowflakeValue, people[id].map({ hasRoles && !$0.hasRoles }) ?? true else { return }
+        guard let id = json["id"]?.snowflakeValue, people[id].map({ hasRoles && !$0.author.hasRights }) ?? true else {
+            return
+        }
         let name = json.label("name", limit: 80) ?? "\(id)"
         let isBot = json["isBot"] == true
         let user = User(
             id: id, username: isBot ? name : Self.placeholderName(name, id: id),
             globalName: json.label("nickname", limit: 80) ?? name, isBot: isBot)
         let roles = Set(json.elements("roles").compactMap { layout.add(role: $0) }).sorted()
-        people[id] = (
-            ImportedAuthor(user: user, name: name, roles: roles), Picture(json["avatarUrl"]?.stringValue, in: file),
-            hasRoles
-        )
+        var author = ImportedAuthor(user: user, name: name, roles: roles)
+        author.hasRights = hasRoles
+        if hasRoles, user.globalName?.lowercased() != name.lowercased() { author.rights.nick = user.globalName }
+        if people[id] == nil { newPeople.append(id) }
+        let picture = Picture(json["avatarUrl"]?.stringValue, in: file)
+        people[id] = (author, picture ?? people[id]?.avatar)
     }
 
     func add(emoji json: JSON, in file: String) {
@@ -111,10 +147,7 @@ final class ExportedGuild {
         if let picture, !ExportFolder.isOnWeb(picture.address) { emojis[id]?.picture = picture }
     }
 
-    /// Nobody can register a name with this sign. So a placeholder leaves its person's name free.
-    static let placeholderSign: Character = "~"
-
     private static func placeholderName(_ name: String, id: UserID) -> String {
-        "\(String(name.lowercased().unicodeScalars.prefix(18)))\(placeholderSign)\(String(id.rawValue, radix: 36))"
+        "\(String(name.lowercased().unicodeScalars.prefix(18)))\(User.placeholderSign)\(String(id.rawValue, radix: 36))"
     }
 }

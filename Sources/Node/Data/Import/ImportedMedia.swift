@@ -5,15 +5,15 @@ import Foundation
 
 /// Stores the files of an export with the checks of an upload. A file that cannot be taken is named, and the result is nil.
 final class ImportedMedia {
-    let folder: ExportFolder
+    let source: any MediaSource
     let report: MoveReport
     private let images: ImageStore
     private let attachments: AttachmentStore
     /// By path, because a webhook's picture comes with each of its messages.
     private var hashes: [String: String?] = [:]
 
-    init(_ folder: ExportFolder, report: MoveReport, server: ServerData) {
-        self.folder = folder
+    init(_ source: any MediaSource, report: MoveReport, server: ServerData) {
+        self.source = source
         self.report = report
         images = ImageStore(storage: server.storage, files: StoredFiles(server.database))
         attachments = AttachmentStore(storage: server.storage, files: StoredFiles(server.database))
@@ -22,11 +22,10 @@ final class ImportedMedia {
     /// Stores an avatar or an icon and returns its hash.
     func image(_ picture: ExportedGuild.Picture?, of owner: String) async throws -> String? {
         guard let picture else { return nil }
-        let path = folder.locate(picture.address, from: picture.file) ?? picture.address
+        let path = source.locate(picture.address, from: picture.file) ?? picture.address
         if let known = hashes[path] { return known }
-        let hash = try await attempt("picture of \(owner)", at: folder.name(of: picture.file)) {
-            try await images.keep(
-                folder.media(picture.address, from: picture.file, limit: ImageStore.limit), field: "image")
+        let hash = try await attempt("picture of \(owner)", at: source.name(of: picture.file)) {
+            try await images.keep(bytes(of: picture.address, from: picture.file), field: "image")
         }
         hashes[path] = .some(hash)
         return hash
@@ -34,8 +33,8 @@ final class ImportedMedia {
 
     /// Stores an emoji's picture and returns whether it moves.
     func emoji(_ picture: ExportedGuild.Picture, id: EmojiID, name: String) async throws -> Bool? {
-        try await attempt("emoji \(name)", at: folder.name(of: picture.file)) {
-            let bytes = try folder.media(picture.address, from: picture.file, limit: ImageStore.limit)
+        try await attempt("emoji \(name)", at: source.name(of: picture.file)) {
+            let bytes = try await bytes(of: picture.address, from: picture.file)
             return try await images.keepEmoji(
                 .string("data:image/png;base64," + Data(bytes).base64EncodedString()), as: id)
         }
@@ -45,8 +44,8 @@ final class ImportedMedia {
     func sticker(_ json: JSON, id: Snowflake, in file: String, of guild: GuildID, creator: UserID) async throws
         -> Sticker?
     {
-        try await attempt("sticker \(json.label("name") ?? "\(id)")", at: folder.name(of: file)) {
-            let bytes = try folder.media(json["sourceUrl"]?.stringValue ?? "", from: file, limit: ImageStore.limit)
+        try await attempt("sticker \(json.label("name") ?? "\(id)")", at: source.name(of: file)) {
+            let bytes = try await bytes(of: json["sourceUrl"]?.stringValue ?? "", from: file)
             var sticker = Sticker(
                 id: id, guildID: guild, format: try await images.keepSticker(bytes, as: id), creatorID: creator)
             var reader = BodyReader(json)
@@ -62,11 +61,19 @@ final class ImportedMedia {
     ) async throws -> Attachment? {
         try await attempt("file \(name)", at: place(of: message)) {
             try await attachments.keep(
-                folder.media(address, from: message.file), named: name, description: description, in: channel)
+                source.content(address, from: message.file, limit: ExportFolder.fileLimit), named: name,
+                description: description, in: channel)
         }
     }
 
-    func place(of message: ExportedMessage) -> String { "\(folder.name(of: message.file)):\(message.line)" }
+    func place(of message: ExportedMessage) -> String {
+        source.name(of: message.file) + (message.line > 0 ? ":\(message.line)" : ", message \(message.id)")
+    }
+
+    private func bytes(of address: String, from file: String) async throws -> [UInt8] {
+        let content = try await source.content(address, from: file, limit: ImageStore.limit)
+        return Array(try await content.read(0..<content.size).readableBytesView)
+    }
 
     /// A failure of the server, such as a full disk, is thrown on: the next run then takes the file.
     private func attempt<Value>(_ subject: String, at place: String, _ store: () async throws -> Value) async throws

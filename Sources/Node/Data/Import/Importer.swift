@@ -1,23 +1,33 @@
+import FluxAPI
 import FluxConfiguration
 import FluxCore
 import FluxStore
 import Foundation
 
-/// Imports the guilds of one export. What is left out is counted on standard output, and listed in a file.
+/// Imports the guilds of one export: a file, a folder or a ZIP archive. What is left out is counted on standard output, and listed in a file.
 package struct Importer {
+    /// An export in the exporter's format.
+    private struct Opened {
+        let folder: ExportFolder
+        var media: any MediaSource
+        /// They hold its files.
+        let scratch: [ScratchFolder]
+    }
+
     private let path: String
-    private let folder: ExportFolder
+    private let mediaFolder: String?
+    private let slackToken: String?
     private let now = Timestamp.now()
 
-    package init(_ path: String, mediaFolder: String?) throws {
-        self.path = path
-        folder = try ExportFolder(path, media: mediaFolder)
+    package init(_ path: String, mediaFolder: String?, slackToken: String? = nil) {
+        (self.path, self.mediaFolder, self.slackToken) = (path, mediaFolder, slackToken)
     }
 
     /// Only reads the messages and names the broken ones.
     package func check() throws {
         let report = MoveReport()
-        for guild in try guilds(report) {
+        let export = try open(report, http: OutgoingHTTP())
+        for guild in try guilds(in: export, report) {
             report.say(
                 """
                 \(guild.layout.guild.name): \(guild.messageCount) messages, including duplicates, in \(guild.stretches.count) \
@@ -26,7 +36,81 @@ package struct Importer {
         }
     }
 
-    package func run(into installation: Installation, owner: String) async throws {
+    /// - Parameter actors: nil if no node runs.
+    package func run(into installation: Installation, owner: String, actors: (any ImportActors)?) async throws {
+        try await ServerData.importing(into: installation, owner: owner) { server, account, report in
+            let export = try open(report, http: installation.configuration.outgoingHTTP())
+            defer { withExtendedLifetime(export) {} }
+            let media = ImportedMedia(export.media, report: report, server: server)
+            for guild in try guilds(in: export, report) {
+                let job = GuildImport(
+                    guild, owner: account, database: server.database, media: media, actors: actors, now: now)
+                try await job.begin()
+                try await writeMessages(job, from: export.folder)
+                try await job.finish()
+            }
+        }
+    }
+
+    private func open(_ report: MoveReport, http: OutgoingHTTP) throws -> Opened {
+        var scratch: [ScratchFolder] = []
+        if ZipArchive.isArchive(path) {
+            scratch = [try ScratchFolder()]
+            try ZipArchive.unpack(path, into: scratch[0], report: report)
+        }
+        let folder = try ExportFolder(scratch.first?.path ?? path, media: mediaFolder)
+        guard let slack = SlackExport(folder, named: path, report: report) else {
+            return Opened(folder: folder, media: folder, scratch: scratch)
+        }
+        report.say("\(path): an export of Slack")
+        let out = try ScratchFolder()
+        let files = try slack.convert(into: out)
+        let converted = try ExportFolder(out.path, media: nil)
+        let media = try SlackMedia(files, export: folder, converted: converted, http: http, token: slackToken)
+        return Opened(folder: converted, media: media, scratch: scratch + [out])
+    }
+
+    private func guilds(in export: Opened, _ report: MoveReport) throws -> [ExportedGuild] {
+        defer { withExtendedLifetime(export) {} }
+        var summary = ExportSummary(export.folder, report: report, now: now)
+        let guilds = try summary.run()
+        guard !guilds.isEmpty else {
+            throw CommandFailure(
+                .failure, "\(path): no guild found; export with DiscordChatExporter and --format Json")
+        }
+        return guilds
+    }
+
+    private func writeMessages(_ job: GuildImport, from folder: ExportFolder) async throws {
+        var read = 0
+        for (id, stretches) in job.survey.stretches.sorted(by: { $0.key < $1.key }) {
+            let newest = stretches.map(\.ids.upperBound).max() ?? MessageID(0)
+            guard let history = try await job.history(of: id, upTo: newest) else { continue }
+            let skipped = try await hasStarterInParent(id, job) ? id : MessageID(0)
+            var merge = ChannelMerge(stretches, after: max(history.resumesAfter, skipped), in: folder, now: now)
+            while let (messages, count) = try merge.next() {
+                job.report.progress("writing: \(read) of \(job.survey.messageCount) messages")
+                try await history.write(messages, cursor: nil)
+                read += count
+            }
+            try await history.finish()
+        }
+    }
+
+    /// A thread's file begins with a copy of its starter. The parent is older, so its messages are stored by now.
+    private func hasStarterInParent(_ id: ChannelID, _ job: GuildImport) async throws -> Bool {
+        guard let channel = job.survey.layout.channels[id], channel.kind.isThread, channel.post == nil,
+            let parent = channel.parentID
+        else { return false }
+        return try await job.message(.around(id), in: parent)?.id == id
+    }
+}
+
+extension ServerData {
+    /// Opens the data for a command that imports, and ends with the summary of its problems.
+    static func importing(
+        into installation: Installation, owner: String, _ work: (ServerData, User, MoveReport) async throws -> Void
+    ) async throws {
         guard ServiceUser(owning: installation.dataDirectory) == nil else {
             throw CommandFailure(
                 .usage, "the node could not use files owned by root; run this as its user, such as with `sudo -u flux`")
@@ -34,34 +118,13 @@ package struct Importer {
         let details = FileManager.default.temporaryDirectory.appending(path: "flux-import-\(UUID()).log")
         let report = MoveReport(detailsPath: details.path)
         defer { report.summarize() }
-        try await ServerData.use(installation) { server in
-            guard let account = try await Users(server.database).person(named: owner),
-                !account.username.contains(ExportedGuild.placeholderSign)
-            else { throw CommandFailure(.usage, "--owner \(owner): no account has this username; register first") }
-            let media = ImportedMedia(folder, report: report, server: server)
-            for guild in try guilds(report) {
-                do {
-                    try await GuildImport(guild, owner: account, database: server.database, media: media, now: now)
-                        .run()
-                } catch StoreError.fenced {
-                    throw CommandFailure(.failure, "another import of this guild has taken over")
-                }
+        try await use(installation) { server in
+            guard let account = try await Users(server.database).person(named: owner), !account.isPlaceholder else {
+                throw CommandFailure(.usage, "--owner \(owner): no account has this username; register first")
+            }
+            do { try await work(server, account, report) } catch StoreError.fenced {
+                throw CommandFailure(.failure, "another import of this guild has taken over")
             }
         }
-    }
-
-    private func guilds(_ report: MoveReport) throws -> [ExportedGuild] {
-        let names = folder.files.map(folder.name)
-        guard !names.contains("channels.json") || !names.contains(where: ["users.json", "org_users.json"].contains)
-        else {
-            throw CommandFailure(.failure, "\(path): this is an export of Slack, which Flux cannot import")
-        }
-        var summary = ExportSummary(folder, report: report, now: now)
-        let guilds = try summary.run()
-        guard !guilds.isEmpty else {
-            throw CommandFailure(
-                .failure, "\(path): no guild found; export with DiscordChatExporter and --format Json")
-        }
-        return guilds
     }
 }

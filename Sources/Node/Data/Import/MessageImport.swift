@@ -8,35 +8,66 @@ final class MessageImport {
     private static let threadFlag = 1 << 5
 
     private let source: ExportedMessage
-    private let layout: GuildLayout
+    private let survey: ExportedGuild
     private let pollQuestion: String?
     private let media: ImportedMedia
+    /// Restores the mentions of channels and roles.
+    private let names: ExportedText
     private var message: Message
     /// The files in embeds and components, by their address in the export.
     private var inner: [(address: String, file: Attachment)] = []
     /// To be run after the message is written.
     private(set) var statements: [Statement] = []
 
-    init(_ source: ExportedMessage, in channel: ChannelID, of survey: ExportedGuild, media: ImportedMedia) {
+    init(
+        _ source: ExportedMessage, in channel: ChannelID, of survey: ExportedGuild, media: ImportedMedia,
+        names: ExportedText
+    ) {
         self.source = source
-        layout = survey.layout
+        self.names = names
+        self.survey = survey
         pollQuestion = survey.pollQuestions[source.id]
         self.media = media
         message = Message(
-            id: source.id, channelID: channel, guildID: layout.guild.id, authorID: source.authorID,
+            id: source.id, channelID: channel, guildID: survey.layout.guild.id, authorID: source.authorID,
             kind: source.kind ?? .plain,
             editedAt: source.json.moment("timestampEdited"), seq: 0, epoch: 0)
     }
 
-    /// - Parameter names: restores the mentions of channels and roles.
-    func run(names: ExportedText) async throws -> ImportedMessage {
-        let json = source.json
+    /// The stored message in its new form; nil if this copy has nothing that it lacks.
+    func refresh(_ stored: Message) async throws -> Message? {
         readReference()
+        let text = source.own == .none ? text() : source.content
+        let listed = fileEntries(of: source.json).count {
+            $0["format"] != "Lottie" && has($0["url"] ?? $0["sourceUrl"])
+        }
+        let inside = source.json.elements("embeds").count {
+            clip(of: $0) == .none && (has($0["image"]?["url"]) || has($0["thumbnail"]?["url"]))
+        }
+        switch MessageRefresh(stored: stored, text: text, editedAt: message.editedAt, files: (listed, inside)) {
+        case .nothing: return nil
+        case .everything: return try await run().message
+        case .text:
+            var changed = stored
+            (changed.content, changed.mentions, changed.editedAt) = (text, mentions, message.editedAt)
+            return changed
+        }
+    }
+
+    private var mentions: [UserID] {
         var seen: Set<UserID> = []
-        message.mentions = json.elements("mentions").compactMap { $0["id"]?.snowflakeValue }.filter {
+        return source.json.elements("mentions").compactMap { $0["id"]?.snowflakeValue }.filter {
             seen.insert($0).inserted
         }
-        if let own = source.own { try await read(own) } else { message.content = text(names) }
+    }
+
+    private func has(_ address: JSON?) -> Bool { media.source.has(address?.stringValue, from: source.file) }
+
+    func run() async throws -> ImportedMessage {
+        let json = source.json
+        readReference()
+        message.mentions = mentions
+        if let own = source.own { try await read(own) } else { message.content = text() }
         let (files, links) = try await files(of: json)
         message.content = ([message.content].filter { !$0.isEmpty } + links).joined(separator: "\n")
         message.embeds = try await embeds(of: json)
@@ -46,7 +77,7 @@ final class MessageImport {
         message.stickerIDs = message.stickers.map(\.id)
         if files.first?.recording == nil { message.flags &= ~MessageLimits.voiceFlag }
         if let forwarded = json["forwardedMessage"], !forwarded.isNull { try await read(forwarded: forwarded) }
-        if layout.channels[message.id]?.parentID == message.channelID { message.flags |= Self.threadFlag }
+        if survey.layout.channels[message.id]?.parentID == message.channelID { message.flags |= Self.threadFlag }
         if source.isOfWebhook { try await readWebhook() }
         if message.isEmpty, let pollQuestion { message.content = pollQuestion }
         if message.kind.isSentByPeople, message.isEmpty {
@@ -61,10 +92,10 @@ final class MessageImport {
 
     private func note(_ text: String) { media.report.problem(media.place(of: source), text) }
 
-    private func text(_ names: ExportedText) -> String {
+    private func text() -> String {
         // The exporter writes an English sentence in place of a notice's content.
         switch message.kind {
-        case .threadCreated: return message.reference.flatMap { layout.channels[$0.channelID] }?.name ?? ""
+        case .threadCreated: return message.reference.flatMap { survey.layout.channels[$0.channelID] }?.name ?? ""
         case .channelNameChanged: return String(source.content.trimmingPrefix("Changed the channel name: "))
         case .channelFollowed: return source.content
         default: guard message.kind.isSentByPeople else { return "" }
@@ -77,9 +108,7 @@ final class MessageImport {
         }
         for json in source.json.elements("inlineEmojis") {
             // Without its picture an emoji reads better as a word.
-            guard let emoji = Emoji(exported: json), emoji.id != nil,
-                media.folder.locate(json["imageUrl"]?.stringValue ?? "", from: source.file) != nil
-            else { continue }
+            guard let emoji = Emoji(exported: json), emoji.id != nil, has(json["imageUrl"]) else { continue }
             words.add(":\(emoji.name):", as: "<\(emoji.animated ? "a" : ""):\(emoji.key)>")
         }
         return names.restore(words.restore(source.content))
@@ -165,24 +194,31 @@ final class MessageImport {
 
     /// The video of a GIF, if the export has it. An embed can play only a video on the web, so it becomes a file.
     private func clip(of embed: JSON) -> JSON? {
-        guard embed.label("title") == nil, let video = embed["video"],
-            media.folder.locate(video["url"]?.stringValue ?? "", from: source.file) != nil
-        else { return .none }
+        guard embed.label("title") == nil, let video = embed["video"], has(video["url"]) else { return .none }
         return video
+    }
+
+    private func fileEntries(of json: JSON) -> ArraySlice<JSON> {
+        let stickers = source.own == .none ? json.elements("stickers") : []
+        return (json.elements("attachments") + json.elements("embeds").compactMap(clip) + stickers).prefix(200)
+    }
+
+    /// A web address has a query after its name.
+    private static func name(in address: String) -> String {
+        FileName.clean(ExportFolder.isOnWeb(address) ? String(address.prefix { $0 != "?" }) : address)
     }
 
     /// Stores attachments, GIFs and Discord's stickers. One that is missing leaves its address or its name for the text.
     private func files(of json: JSON) async throws -> (files: [Attachment], links: [String]) {
         var (files, links) = ([Attachment](), [String]())
-        let stickers = source.own == .none ? json.elements("stickers") : []
-        for entry in (json.elements("attachments") + json.elements("embeds").compactMap(clip) + stickers).prefix(200) {
+        for entry in fileEntries(of: json) {
             // The client cannot play Lottie.
             if entry["format"] == "Lottie" {
                 links.append(entry.label("name") ?? "")
                 continue
             }
             let address = (entry["url"] ?? entry["sourceUrl"])?.stringValue ?? ""
-            let name = FileName.clean(entry["fileName"]?.stringValue ?? address)
+            let name = entry["fileName"]?.stringValue.map(FileName.clean) ?? Self.name(in: address)
             let description = (entry["description"] ?? entry["name"])?.stringValue
             if var file = try await media.file(
                 address, named: name, description: description, of: source, in: message.channelID)
@@ -192,8 +228,8 @@ final class MessageImport {
                 files.append(file)
             } else {
                 links.append(
-                    ExportFolder.isOnWeb(address) && address.utf8.count <= MessageLimits.address ? address : "[\(name)]"
-                )
+                    media.source.link(to: address).flatMap { $0.utf8.count <= MessageLimits.address ? $0 : nil }
+                        ?? "[\(name)]")
             }
         }
         return (files, links)
@@ -223,7 +259,8 @@ final class MessageImport {
         guard !parts.isEmpty else { return [] }
         let scheme = "attachment://"
         let numbered = try await JSON.array(parts).changingAddresses { address in
-            ExportFolder.isOnWeb(address) ? address : try await number(of: address).map { "\(scheme)\($0)" }
+            ExportFolder.isOnWeb(address) && !has(.string(address))
+                ? address : try await number(of: address).map { "\(scheme)\($0)" }
         }
         do {
             let edit = try MessageEdit(json: [key: numbered], messageFlags: message.flags)
@@ -241,7 +278,7 @@ final class MessageImport {
     private func number(of address: String) async throws -> Int? {
         if let known = inner.firstIndex(where: { $0.address == address }) { return known }
         guard !address.isEmpty, inner.count < 200,
-            let file = try await media.file(address, named: FileName.clean(address), of: source, in: message.channelID)
+            let file = try await media.file(address, named: Self.name(in: address), of: source, in: message.channelID)
         else { return nil }
         inner.append((address, file))
         return inner.count - 1
@@ -251,7 +288,7 @@ final class MessageImport {
         FileAddress.resolve(json, among: [], of: message.channelID, mediaBase: "")
     }
 
-    private func reactions() -> [ReactionSet] {
+    func reactions() -> [ReactionSet] {
         var sets: [ReactionSet] = []
         for json in source.json.elements("reactions") {
             guard let emoji = Emoji(exported: json["emoji"]) else {

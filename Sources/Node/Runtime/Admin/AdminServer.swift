@@ -72,7 +72,8 @@ package struct AdminServer: Sendable {
     }
 
     private func administer(_ request: Request) async throws -> Response {
-        let body = try await request.body.collect(upTo: Self.bodyLimit)
+        let isImport = request.uri.path.hasPrefix(Self.root + "/imports/")
+        let body = try await request.body.collect(upTo: isImport ? 1 << 20 : Self.bodyLimit)
         if let refusal = Self.refusalOfPage(request) { return refusal }
         guard request.headers[.userAgent]?.hasPrefix("Mozilla/") != true else { return Self.refusalOfBrowser }
         guard let responder = administration() else {

@@ -1,20 +1,28 @@
 import FluxAPI
+import FluxData
 import FluxRealtime
 import FluxStore
 
-/// Claims of imported authors, and what actors must learn after an import or a claim.
+/// Moves, bridges, proofs and claims, and what actors must learn after an import or a claim.
 struct ImportFeature: Feature {
     let tag = "Moderation"
-    let services: Services
+    let imports: ImportServices
+    let mover: MoveRunner
     let store: NodeStore
     let realtime: Realtime
 
-    var routes: [Route] { ClaimRoutes(services: services, database: store.database).routes }
+    var routes: [Route] { imports.routes }
 
-    var jobs: [Job] { [Job("imports.complete", every: .seconds(1)) { try await complete() }] }
+    var jobs: [Job] {
+        [
+            Job("imports.complete", every: .seconds(1)) { try await complete() },
+            Job("imports.moves") { await mover.run(on: node) },
+        ]
+    }
+
+    private var node: UInt16 { store.identity.node.rawValue }
 
     private func complete() async throws {
-        let node = store.identity.node.rawValue
         if let imported = try await FinishedImport.next(for: node, in: store.search) {
             try await realtime.announce(imported)
         }

@@ -1,6 +1,6 @@
 import FluxAPI
 import FluxConfiguration
-import FluxSecurity
+import FluxData
 import Logging
 import NIOCore
 
@@ -10,11 +10,16 @@ extension NodeEdge {
         _ configuration: NodeConfiguration, engine: NodeEngine, store: NodeStore, services: Services,
         accounts: AccountSystem,
         administration: Administration, copier: FileCopier, readiness: Readiness, webClient: WebClient,
-        group: any EventLoopGroup, logger: Logger
+        importSpool: UploadSpool, group: any EventLoopGroup, logger: Logger
     ) throws(CommandFailure) -> [any Feature] {
         let (database, node, origin) = (store.database, store.identity.node.rawValue, engine.address.origin)
-        let outgoing = OutgoingHTTP(
-            group: group, allowedNetworks: AddressRanges(configuration.outgoingAllowedNetworks) ?? .none)
+        let (outgoing, discord) = (configuration.outgoingHTTP(on: group), try configuration.discord.addresses())
+        let imports = ImportServices(
+            services: services, database: database, discord: discord, http: outgoing, publicOrigin: origin)
+        let mover = MoveRunner(
+            services: services, database: database, bulk: store.search, storage: copier.storage, spool: importSpool,
+            discord: discord,
+            http: outgoing, publicOrigin: origin, logger: logger)
         let previews = engine.realtime.previewQueue.map { queue in
             PreviewFeature(
                 services: services, queue: queue, outgoing: outgoing, userAgent: configuration.previews.userAgent,
@@ -47,7 +52,8 @@ extension NodeEdge {
             NewMemberFeature(services: services, database: database),
             ReportFeature(services: services, database: database),
             SearchFeature(services: services, database: store.search, node: node),
-            ImportFeature(services: services, store: store, realtime: engine.realtime),
+            ImportFeature(imports: imports, mover: mover, store: store, realtime: engine.realtime),
+            TemplateFeature(imports: imports),
             WebhookFeature(services: services, database: database, outgoing: outgoing, publicOrigin: origin),
             ApplicationFeature(services: services, database: database, system: accounts, outgoing: outgoing),
             OAuthFeature(services: services, system: accounts),

@@ -1,6 +1,7 @@
 import FluxAPI
 import FluxConfiguration
 import FluxCore
+import FluxData
 import FluxGateway
 import FluxRealtime
 import FluxSecurity
@@ -49,9 +50,11 @@ package struct NodeEdge: Sendable {
         let shared = store.settings
         let reserve = DiskReserve(bytes: configuration.storage.keepFreeBytes)
         let spool: UploadSpool
+        let importSpool: UploadSpool
         let images: ImageCache
         do {
             spool = try UploadSpool(directory: directory.file("uploads"), reserve: reserve)
+            importSpool = try .forImports(in: directory.file("uploads") + "/imports", reserve: reserve)
             images = ImageCache(
                 try DirectoryStorage(root: directory.file("image-cache"), reserve: reserve),
                 bytes: configuration.storage.imageCacheBytes)
@@ -84,7 +87,8 @@ package struct NodeEdge: Sendable {
         var webClient = try WebClientLocation(configuration.web).read(publicOrigin: address.origin, logger: logger)
         let features = try Self.features(
             configuration, engine: engine, store: store, services: services, accounts: accounts,
-            administration: administration, copier: copier, readiness: readiness, webClient: webClient, group: group,
+            administration: administration, copier: copier, readiness: readiness, webClient: webClient,
+            importSpool: importSpool, group: group,
             logger: logger)
         let routes = RouteTable(
             authenticator: accounts.authenticator,

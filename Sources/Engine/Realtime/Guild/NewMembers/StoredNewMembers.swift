@@ -35,7 +35,7 @@ extension GuildActor {
                 guard held.contains(.kickMembers), let request = try await table.find(id, in: guildID) else { break }
                 stored.requests = [request]
                 stored.applicants = try await services.userReads.batch([request.userID])
-            case .acceptInvite, .newMembers(.screening, _), .newMembers(.withdrawRequest, _):
+            case .acceptInvite, .newMembers(.screening, _), .newMembers(.withdrawRequest, _), .imports(.grantProven, _):
                 guard mayHaveRequests, !isMember else { break }
                 stored.requests = try await table.list(of: [callerID], in: guildID)
             case .newMembers(.submitRequest, _):

@@ -1,91 +1,73 @@
 import FluxCore
 
-/// Passes a placeholder's messages and reactions in one guild to the account that claimed it. Every step may be repeated.
+/// Passes the messages, mentions and reactions of a guild's placeholders to the accounts that claimed them, or back. One pass serves all
+/// claims that wait, and every step may be repeated.
 ///
 /// It writes past the lanes, which never change a message's author.
 public struct AuthorMove: Sendable {
-    public let placeholder: UserID
-    public let claimant: UserID
     public let channels: [ChannelID]
     private let guild: GuildID
+    private let authors: [UserID]
+    /// For each author the claimant, or the author if the claim was undone.
+    private let targets: [UserID]
     private let database: Database
 
     /// The next move to make; nil if there is none, or if `node` does not own slot 0, whose owner makes them.
     public static func next(for node: UInt16, in database: Database) async throws(StoreError) -> AuthorMove? {
         guard let row = try await database.run(Statement(nextQuery, [.int(node)])).first else { return nil }
         return AuthorMove(
-            placeholder: try row.id(0), claimant: try row.id(1), channels: try row.ids(2), guild: try row.id(3),
+            channels: try row.ids(3), guild: try row.id(0), authors: try row.ids(1), targets: try row.ids(2),
             database: database)
     }
 
-    /// Goes through one channel, 5,000 messages a transaction. Returns whether either of the two has written there.
-    public func run(in channel: ChannelID) async throws(StoreError) -> Bool {
-        var (last, hasWritten) = (MessageID(0), false)
+    /// Goes through one channel, 5,000 messages a transaction. Returns the newest message that names one of the authors.
+    public func run(in channel: ChannelID) async throws(StoreError) -> MessageID? {
+        var (last, newest) = (MessageID(0), MessageID?.none)
         while !Task.isCancelled {
-            let answers = try await database.transaction([
-                Statement(MessageSearch.settings), Statement(Self.overtakeIndexing, [.id(channel)]),
-                Statement(
-                    Self.moveQuery,
-                    [
-                        .id(channel), .id(last), .id(placeholder), .id(claimant),
-                        .text(SearchTerms.Tag.author(placeholder)), .text(SearchTerms.Tag.author(claimant)),
-                        .text(SearchFilter.repliesToUser(placeholder).term),
-                        .text(SearchFilter.repliesToUser(claimant).term),
-                    ]),
-            ])
-            guard let row = answers[2].first, let end = try row.optionalID(0) else { return hasWritten }
-            last = end
-            if try row.bool(1) { hasWritten = true }
+            let piece = try await database.run(
+                Statement(Self.pieceQuery, [.id(channel), .id(last), .ids(authors + targets)]))
+            guard let row = piece.first, let end = try row.optionalID(0) else { return newest }
+            try await database.run(
+                Self.apply(from: MessageID(last.rawValue + 1), to: end, in: channel, of: guild), timeout: .seconds(120))
+            (last, newest) = (end, try row.optionalID(1) ?? newest)
         }
         throw .closed
     }
 
+    /// A claim that has changed meanwhile waits for the next pass.
     public func finish() async throws(StoreError) {
-        try await database.run(Statement(Self.finishQuery, [.id(guild), .id(placeholder)]))
+        try await database.run(Statement(Self.finishQuery, [.id(guild), .ids(authors), .ids(targets)]))
+    }
+
+    /// Makes a range of messages agree with all claims of their guild.
+    static func apply(from first: MessageID, to last: MessageID, in channel: ChannelID, of guild: GuildID) -> Statement
+    {
+        Statement(applyQuery, [.id(guild), .id(channel), .id(first), .id(last)])
     }
 
     private static let nextQuery = PreparedQuery(
         "authorMove.next",
         """
-        SELECT user_id, claimed_by, ARRAY(SELECT id FROM channels WHERE guild_id = a.guild_id AND deleted_at IS NULL), guild_id
-        FROM imported_authors a WHERE is_moving AND EXISTS (SELECT FROM leases WHERE slot = 0 AND node = $1) LIMIT 1
+        SELECT guild_id, array_agg(user_id), array_agg(coalesce(claimed_by, user_id)),
+            ARRAY(SELECT id FROM channels WHERE guild_id = a.guild_id AND deleted_at IS NULL)
+        FROM imported_authors a WHERE is_moving AND EXISTS (SELECT FROM leases WHERE slot = 0 AND node = $1) GROUP BY 1 LIMIT 1
         """, [.int2])
 
-    // A step of the search index that has read the former author must not write.
-    private static let overtakeIndexing = PreparedQuery(
-        "authorMove.overtakeIndexing",
+    private static let pieceQuery = PreparedQuery(
+        "authorMove.piece",
         """
-        INSERT INTO search_cursors AS s (channel_id, message_id, log_seq, version, is_built) VALUES ($1, 0, 0, 1, false)
-        ON CONFLICT (channel_id) DO UPDATE SET version = s.version + 1, forms_version = s.forms_version + 1,
-            tags_version = s.tags_version + 1
-        """, [.int8])
+        SELECT max(id), max(id) FILTER (WHERE (ARRAY[author_id, former_author] || mentions || former_mentions) && $3) FROM (
+            SELECT id, author_id, former_author, mentions, former_mentions FROM messages
+            WHERE channel_id = $1 AND id > $2 ORDER BY id LIMIT 5000) m
+        """, [.int8, .int8, .int8Array])
 
-    private static let moveQuery = PreparedQuery(
-        "authorMove.move",
-        """
-        WITH piece AS (
-            SELECT max(id) AS last, bool_or(author_id IN ($3, $4)) AS has_written,
-                array_agg(id) FILTER (WHERE author_id = $3) AS ids
-            FROM (SELECT id, author_id FROM messages WHERE channel_id = $1 AND id > $2 ORDER BY id LIMIT 5000) m
-        ), moved AS (
-            UPDATE messages SET author_id = $4 WHERE channel_id = $1 AND id = ANY ((SELECT ids FROM piece)::bigint[])
-        ), indexed AS (
-            UPDATE search_entries SET terms = ts_delete(terms, ARRAY[$5, $7])
-                || CASE WHEN message_id = ANY ((SELECT ids FROM piece)::bigint[]) THEN $6 ELSE '' END::tsvector
-                || CASE WHEN terms @@ $7::tsquery THEN $8 ELSE '' END::tsvector
-            WHERE channel_id = $1 AND message_id > $2 AND message_id <= (SELECT last FROM piece)
-                AND (message_id = ANY ((SELECT ids FROM piece)::bigint[]) OR terms @@ $7::tsquery)
-        ), taken AS (
-            DELETE FROM reactions
-            WHERE channel_id = $1 AND message_id > $2 AND message_id <= (SELECT last FROM piece) AND user_id = $3 RETURNING *
-        ), given AS (
-            INSERT INTO reactions (channel_id, message_id, user_id, seq, emoji_animated, emoji)
-            SELECT $1, message_id, $4, seq, emoji_animated, emoji FROM taken ON CONFLICT DO NOTHING
-        )
-        SELECT last, has_written FROM piece
-        """, [.int8, .int8, .int8, .int8, .text, .text, .text, .text])
+    private static let applyQuery = PreparedQuery(
+        "authorMove.apply", "SELECT apply_claims($1, $2, $3, $4)", [.int8, .int8, .int8, .int8])
 
     private static let finishQuery = PreparedQuery(
-        "authorMove.finish", "UPDATE imported_authors SET is_moving = false WHERE guild_id = $1 AND user_id = $2",
-        [.int8, .int8], repeatable: true)
+        "authorMove.finish",
+        """
+        UPDATE imported_authors a SET is_moving = false FROM unnest($2, $3) AS done (author, target)
+        WHERE a.guild_id = $1 AND a.user_id = done.author AND coalesce(a.claimed_by, a.user_id) = done.target
+        """, [.int8, .int8Array, .int8Array], repeatable: true)
 }

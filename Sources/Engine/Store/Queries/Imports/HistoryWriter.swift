@@ -53,7 +53,7 @@ public struct HistoryWriter: Sendable {
         guard !rows.isEmpty else { return [] }
         last = next
         var statements = [LaneStatements.insertMessages(rows)]
-        let reactions = messages.flatMap(additions)
+        let reactions = messages.flatMap(\.reactionRows)
         if !reactions.isEmpty { statements.append(LaneStatements.addReactions(reactions)) }
         for past in messages {
             guard let pinnedAt = past.pinnedAt else { continue }
@@ -63,15 +63,17 @@ public struct HistoryWriter: Sendable {
         if let lastPinAt { statements.append(.setLastPin(lastPinAt, channelID: channelID)) }
         return statements
     }
+}
 
+extension ImportedMessage {
     /// A reaction's number puts its emoji in order. These stand below all that events of the channel will give.
-    private func additions(of past: ImportedMessage) -> [ReactionFold.Addition] {
-        past.reactions.enumerated().flatMap { position, set in
+    var reactionRows: [ReactionFold.Addition] {
+        reactions.enumerated().flatMap { position, set in
             set.userIDs.map { userID in
                 ReactionFold.Addition(
                     key: ReactionFold.Key(
-                        channelID: channelID, messageID: past.message.id, userID: userID, emoji: set.emoji.key),
-                    animated: set.emoji.animated, seq: SequenceNumber(position - past.reactions.count))
+                        channelID: message.channelID, messageID: message.id, userID: userID, emoji: set.emoji.key),
+                    animated: set.emoji.animated, seq: SequenceNumber(position - reactions.count))
             }
         }
     }

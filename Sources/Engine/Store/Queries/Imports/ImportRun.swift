@@ -1,15 +1,25 @@
 import FluxCore
 
-/// One run of a guild's import. It writes past the actors, which is safe because the guild does not exist until `finish`.
+/// One run of a guild's import. A first import writes past the actors, which is safe because the guild does not exist until `finish`.
 public struct ImportRun: Sendable {
     public enum Start: Sendable, Equatable {
         case fresh, resumed
         /// An interrupted import had other messages. They were removed.
         case restarted
-        /// The same messages were imported before.
-        case finished
-        /// The guild or one of its channels exists, or is still being deleted.
+        /// The guild came by an earlier import, and this one adds to it.
+        /// - Parameter wasInterrupted: the last run may have written what no actor knows of.
+        case adding(wasInterrupted: Bool)
+        /// The guild or one of its channels exists without an import, or is still being deleted.
         case taken
+    }
+
+    /// The kinds of ids that no import brings a second time.
+    package enum Known: Int, Sendable {
+        /// A channel, role, emoji, sticker or filter.
+        case part = 1
+        case ban = 2
+        /// A webhook of the bridge, whose messages are copies.
+        case webhook = 4
     }
 
     private static let timeout = Duration.seconds(600)
@@ -25,6 +35,7 @@ public struct ImportRun: Sendable {
     }
 
     /// Takes the import over from every earlier run.
+    /// - Parameter fingerprint: not 0.
     public func begin(channels: [ChannelID], fingerprint: UInt64) async throws(StoreError) -> Start {
         let digest = Int64(bitPattern: fingerprint)
         let answers = try await database.transaction([
@@ -32,24 +43,49 @@ public struct ImportRun: Sendable {
             Statement(Queries.exists, [.id(guild), .ids(channels)]),
         ])
         guard let earlier = answers[0].first, let exists = answers[1].first else { throw .corrupt("imports: no row") }
-        let (isSame, begun) = (try earlier.int(0) == digest, try earlier.ids(1))
-        if isSame, try exists.bool(1) { return .finished }
+        let (former, begun) = (try earlier.int(0), try earlier.ids(1))
+        if former != 0, try exists.bool(1) {
+            try await write([Statement(Queries.beginAdding, [.id(guild)])])
+            return .adding(wasInterrupted: try earlier.bool(2))
+        }
         if try exists.bool(0) { return .taken }
-        if isSame, !begun.isEmpty { return .resumed }
-        // The fingerprint goes first: nothing may resume from a half-removed past.
-        try await write([Statement(Queries.note, [.id(guild), .int(0), .ids(begun)])])
+        guard former == digest, !begun.isEmpty else {
+            try await clear(begun, begun + channels)
+            try await write([Statement(Queries.note, [.id(guild), .int(digest), .ids(channels)])])
+            return begun.isEmpty ? .fresh : .restarted
+        }
+        // The source may have lost channels meanwhile.
         try await write([
-            Statement(Queries.clear, [.ids(begun + channels)]),
+            Statement(Queries.clear, [.id(guild), .ids(Set(begun).symmetricDifference(channels))]),
             Statement(Queries.note, [.id(guild), .int(digest), .ids(channels)]),
         ])
-        return begun.isEmpty ? .fresh : .restarted
+        return .resumed
+    }
+
+    /// Removes what an interrupted first import has written.
+    package func abandon() async throws(StoreError) {
+        let answers = try await database.transaction([
+            Statement(Queries.takeOver, [.id(guild), .int(run)]), Statement(Queries.exists, [.id(guild), .ids([])]),
+        ])
+        guard let begun = try answers[0].first?.ids(1), try answers[1].first?.bool(0) == false else { return }
+        try await clear(begun, begun)
+        try await write([Statement(Queries.note, [.id(guild), .int(0), .ids([])])])
+    }
+
+    /// The fingerprint goes first: nothing may resume from a half-removed past.
+    private func clear(_ begun: [ChannelID], _ channels: [ChannelID]) async throws(StoreError) {
+        try await write([Statement(Queries.note, [.id(guild), .int(0), .ids(begun)])])
+        try await write([
+            Statement(Queries.clear, [.id(guild), .ids(channels)]), Statement(Queries.reset, [.id(guild)]),
+        ])
     }
 
     /// Runs one transaction. Throws `.fenced` if another run has taken over.
-    public func write(_ statements: [Statement]) async throws(StoreError) {
+    @discardableResult
+    public func write(_ statements: [Statement]) async throws(StoreError) -> [Rows] {
         do {
-            try await database.transaction(
-                [Statement(Queries.fence, [.id(guild), .int(run)])] + statements, timeout: Self.timeout)
+            let fence = Statement(Queries.fence, [.id(guild), .int(run)])
+            return Array(try await database.transaction([fence] + statements, timeout: Self.timeout).dropFirst())
         } catch {
             if case .refused(LaneFence.refusalState, _) = error { throw .fenced }
             throw error
@@ -61,15 +97,67 @@ public struct ImportRun: Sendable {
         Set(try await database.run(Statement(Queries.emojis, [.ids(emojis)])).first?.ids(0) ?? [])
     }
 
-    /// Writes the guild's own rows, which makes it visible.
-    public func finish(_ rows: [Statement], authors: [ImportedAuthor]) async throws(StoreError) {
-        let roles = authors.map { "{" + $0.roles.map(\.description).joined(separator: ",") + "}" }
-        try await write(
-            rows + [
-                Statement(
-                    Queries.finish,
-                    [.id(guild), .ids(authors.map(\.user.id)), .textArray(authors.map(\.name)), .textArray(roles)])
-            ])
+    /// Of these channels: those that are in use in this guild, and those that are deleted or another guild's.
+    package func existing(channels: [ChannelID]) async throws(StoreError) -> (
+        own: Set<ChannelID>, taken: Set<ChannelID>
+    ) {
+        guard let row = try await database.run(Statement(Queries.channels, [.id(guild), .ids(channels)])).first else {
+            return ([], [])
+        }
+        return (Set(try row.ids(0)), Set(try row.ids(1)))
+    }
+
+    package func known(_ kind: Known) async throws(StoreError) -> Set<Snowflake> {
+        Set(try await database.run(Statement(Queries.known, [.id(guild), .int(kind.rawValue)])).first?.ids(0) ?? [])
+    }
+
+    package func remember(_ ids: [Snowflake], as kind: Known) -> Statement {
+        Statement(Queries.remember, [.id(guild), .int(kind.rawValue), .ids(ids)])
+    }
+
+    /// Changes the lists of channels and roles whose permissions wait for an administrator.
+    package func review(adding open: (channels: [ChannelID], roles: [RoleID]), removing settled: [Snowflake])
+        -> Statement
+    {
+        Statement(Queries.review, [.id(guild), .ids(open.channels), .ids(open.roles), .ids(settled)])
+    }
+
+    /// For each channel, the last message that a move by token has read.
+    package func cursors() async throws(StoreError) -> [ChannelID: MessageID] {
+        var cursors: [ChannelID: MessageID] = [:]
+        for row in try await database.run(Statement(Queries.cursors, [.id(guild)])) {
+            cursors[try row.id(0)] = try row.id(1)
+        }
+        return cursors
+    }
+
+    /// It stops where a bridge has begun, which may end before it has carried the rest.
+    package func advance(_ channel: ChannelID, to message: MessageID) -> Statement {
+        Statement(Queries.advance, [.id(guild), .id(channel), .id(message)])
+    }
+
+    /// Nobody but these is a member at the source any more.
+    package func keepMembers(_ ids: [UserID]) -> Statement { Statement(Queries.keepMembers, [.id(guild), .ids(ids)]) }
+
+    /// The last statement of a run. It counts each author's messages, and adds the authors that only an interrupted run has seen.
+    /// - Parameters:
+    ///   - isNew: whether the guild's own rows are written in this transaction.
+    ///   - nobody: the id that stands for all deleted accounts.
+    package func finish(isNew: Bool, nobody: UserID) -> Statement {
+        Statement(Queries.finish, [.id(guild), .bool(isNew), .id(nobody)])
+    }
+
+    /// Makes a placeholder, or gives it the avatar that it lacks. Only the change to a picture takes its file up.
+    package static func putPlaceholder(_ user: User, avatar: String?) -> [Statement] {
+        [
+            Statement(
+                Queries.insertUser,
+                [
+                    .id(user.id), .text(user.username), .text(user.discriminator), .text(user.globalName),
+                    .bool(user.isBot), .timestamp(user.createdAt),
+                ])
+        ]
+            + (avatar.map { [Statement(Queries.setAvatar, [.id(user.id), .text($0)])] } ?? [])
     }
 
     /// Makes uploads go with the forwards that show them. They have no message of their own.
@@ -82,12 +170,21 @@ public struct ImportRun: Sendable {
         Statement(Webhooks.Queries.keepPicture, [.id(channel), .text(hash)])
     }
 
+    /// The avatars that the webhooks' messages in these channels show.
+    package func webhookPictures(in channels: [ChannelID]) async throws(StoreError) -> [(
+        hash: String, channel: ChannelID
+    )] {
+        try await database.run(Statement(Queries.webhookPictures, [.ids(channels)]), timeout: Self.timeout).map {
+            row throws(StoreError) in (try row.text(0), try row.id(1))
+        }
+    }
+
     private enum Queries {
         static let takeOver = PreparedQuery(
             "imports.takeOver",
             """
             INSERT INTO imports (guild_id, fingerprint, run, channels) VALUES ($1, 0, $2, '{}')
-            ON CONFLICT (guild_id) DO UPDATE SET run = $2 RETURNING fingerprint, channels
+            ON CONFLICT (guild_id) DO UPDATE SET run = $2 RETURNING fingerprint, channels, is_adding
             """, [.int8, .int8])
 
         static let exists = PreparedQuery(
@@ -102,22 +199,33 @@ public struct ImportRun: Sendable {
             "imports.note", "UPDATE imports SET fingerprint = $2, channels = $3 WHERE guild_id = $1",
             [.int8, .int8, .int8Array])
 
+        static let beginAdding = PreparedQuery(
+            "imports.beginAdding", "UPDATE imports SET is_adding = true WHERE guild_id = $1", [.int8])
+
         static let fence = PreparedQuery(
             "imports.fence",
-            "SELECT 1 / count(*) FROM (SELECT FROM imports WHERE guild_id = $1 AND run = $2 FOR UPDATE) held",
+            "SELECT 1 / count(*) FROM (SELECT FROM imports WHERE guild_id = $1 AND run = $2 FOR NO KEY UPDATE) held",
             [.int8, .int8])
 
         // A deleted guild with the same ids may have left its log and its index behind.
         static let clear = PreparedQuery(
             "imports.clear",
             """
-            WITH reactions AS (DELETE FROM reactions WHERE channel_id = ANY ($1)),
-                log AS (DELETE FROM channel_log WHERE channel_id = ANY ($1)),
-                floors AS (DELETE FROM channel_floors WHERE channel_id = ANY ($1)),
-                entries AS (DELETE FROM search_entries WHERE channel_id = ANY ($1)),
-                cursors AS (DELETE FROM search_cursors WHERE channel_id = ANY ($1))
-            DELETE FROM messages WHERE channel_id = ANY ($1)
-            """, [.int8Array])
+            WITH reactions AS (DELETE FROM reactions WHERE channel_id = ANY ($2)),
+                log AS (DELETE FROM channel_log WHERE channel_id = ANY ($2)),
+                floors AS (DELETE FROM channel_floors WHERE channel_id = ANY ($2)),
+                entries AS (DELETE FROM search_entries WHERE channel_id = ANY ($2)),
+                cursors AS (DELETE FROM search_cursors WHERE channel_id = ANY ($2)),
+                read AS (DELETE FROM import_cursors WHERE guild_id = $1 AND channel_id = ANY ($2))
+            DELETE FROM messages WHERE channel_id = ANY ($2)
+            """, [.int8, .int8Array])
+
+        static let reset = PreparedQuery(
+            "imports.reset",
+            """
+            WITH read AS (DELETE FROM import_cursors WHERE guild_id = $1)
+            UPDATE imports SET closed_channels = '{}', blank_roles = '{}', client_id = NULL WHERE guild_id = $1
+            """, [.int8])
 
         static let emojis = PreparedQuery(
             "imports.emojis",
@@ -127,23 +235,85 @@ public struct ImportRun: Sendable {
             """,
             [.int8Array])
 
+        static let channels = PreparedQuery(
+            "imports.channels",
+            """
+            SELECT coalesce(array_agg(id) FILTER (WHERE is_own), '{}'), coalesce(array_agg(id) FILTER (WHERE NOT is_own), '{}')
+            FROM (SELECT id, (guild_id = $1 AND deleted_at IS NULL) IS TRUE AS is_own FROM channels WHERE id = ANY ($2)) c
+            """, [.int8, .int8Array])
+
+        static let known = PreparedQuery(
+            "imports.known", "SELECT ARRAY(SELECT id FROM imported_ids WHERE guild_id = $1 AND kind = $2)",
+            [.int8, .int2])
+
+        static let remember = PreparedQuery(
+            "imports.remember", "INSERT INTO imported_ids SELECT $1, $2, unnest($3) ON CONFLICT DO NOTHING",
+            [.int8, .int2, .int8Array])
+
+        static let review = PreparedQuery(
+            "imports.review",
+            """
+            UPDATE imports SET closed_channels = ARRAY(SELECT unnest(closed_channels || $2) EXCEPT SELECT unnest($4)),
+                blank_roles = ARRAY(SELECT unnest(blank_roles || $3) EXCEPT SELECT unnest($4))
+            WHERE guild_id = $1
+            """, [.int8, .int8Array, .int8Array, .int8Array])
+
+        static let cursors = PreparedQuery(
+            "imports.cursors",
+            "SELECT channel_id, message_id FROM import_cursors WHERE guild_id = $1 AND message_id > 0", [.int8])
+
+        static let advance = PreparedQuery(
+            "imports.advance",
+            """
+            INSERT INTO import_cursors VALUES ($1, $2, least($3, (SELECT start_id FROM bridged_channels WHERE channel_id = $2)))
+            ON CONFLICT (guild_id, channel_id) DO UPDATE SET message_id = excluded.message_id
+            """, [.int8, .int8, .int8])
+
+        static let keepMembers = PreparedQuery(
+            "imports.keepMembers",
+            """
+            UPDATE imported_authors SET is_member = false, roles = '{}', threads = '{}'
+            WHERE guild_id = $1 AND is_member AND user_id IN (
+                SELECT user_id FROM imported_authors WHERE guild_id = $1 EXCEPT SELECT unnest($2))
+            """, [.int8, .int8Array])
+
+        static let insertUser = PreparedQuery(
+            "imports.insertUser",
+            """
+            INSERT INTO users (id, username, discriminator, global_name, is_bot, created_at, bio, pronouns, public_flags, locale)
+            VALUES ($1, $2, $3, $4, $5, $6, '', '', 0, 'en-US') ON CONFLICT DO NOTHING
+            """, [.int8, .text, .text, .text, .bool, .timestamptz])
+
+        static let setAvatar = PreparedQuery(
+            "imports.setAvatar", "UPDATE users SET avatar = $2 WHERE id = $1 AND avatar IS NULL", [.int8, .text])
+
         static let leave = PreparedQuery(
             "imports.leave", "UPDATE files SET holds = holds - 1, is_left = true WHERE name = ANY ($1)", [.textArray])
+
+        static let webhookPictures = PreparedQuery(
+            "imports.webhookPictures",
+            #"""
+            SELECT DISTINCT hash, channel_id FROM messages,
+                substring(encode(extras, 'escape') FROM '"avatar":"((?:a_)?[0-9a-f]{32})"\}') AS hash
+            WHERE channel_id = ANY ($1) AND position('"face":'::bytea IN extras) > 0 AND hash IS NOT NULL
+            """#, [.int8Array])
 
         static let finish = PreparedQuery(
             "imports.finish",
             """
-            WITH done AS (UPDATE imports SET channels = '{}', is_new = true WHERE guild_id = $1),
+            WITH done AS (UPDATE imports SET channels = '{}', is_adding = false, is_new = is_new OR $2 WHERE guild_id = $1),
                 pins AS (
                     UPDATE channels c SET last_pin_at = (
                         SELECT max(pinned_at) FROM messages WHERE channel_id = c.id AND pinned_at IS NOT NULL)
-                    WHERE guild_id = $1)
-            INSERT INTO imported_authors (guild_id, user_id, name, roles, message_count)
-            SELECT $1, a.id, a.name, a.roles::bigint[], coalesce(written.count, 0)
-            FROM unnest($2, $3, $4) AS a (id, name, roles) LEFT JOIN (
-                SELECT author_id, count(*) FROM messages
+                    WHERE guild_id = $1 AND $2)
+            INSERT INTO imported_authors AS a (guild_id, user_id, name, roles, message_count)
+            SELECT $1, u.id, split_part(u.username, '~', 1), '{}', written.count FROM (
+                SELECT coalesce(former_author, author_id) AS id, count(*) FROM messages
                 WHERE channel_id = ANY (ARRAY(SELECT id FROM channels WHERE guild_id = $1)) GROUP BY 1
-            ) written ON author_id = a.id
-            """, [.int8, .int8Array, .textArray, .textArray])
+            ) written JOIN users u USING (id)
+            WHERE u.id <> $3 AND (strpos(u.username, '~') > 0 OR u.id IN (SELECT user_id FROM imported_authors WHERE guild_id = $1))
+            ON CONFLICT (guild_id, user_id) DO UPDATE SET message_count = excluded.message_count
+            WHERE a.message_count <> excluded.message_count
+            """, [.int8, .bool, .int8])
     }
 }

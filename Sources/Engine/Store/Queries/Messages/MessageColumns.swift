@@ -30,7 +30,7 @@ enum MessageColumns {
             kind: MessageKind(rawValue: kind) ?? .plain, content: try row.text(at(10)),
             editedAt: try row.optionalTimestamp(at(15)), tts: try row.bool(at(7)), pinned: try row.bool(at(9)),
             mentionEveryone: try row.bool(at(8)), mentions: try row.ids(at(12)), mentionRoles: try row.ids(at(13)),
-            flags: try row.integer(at(5)), nonce: try nonce(row.optionalText(at(11))), seq: try row.int(at(2)),
+            flags: try row.integer(at(5)), nonce: try nonce(row.optionalText(at(11))), seq: max(0, try row.int(at(2))),
             epoch: try row.int(at(3)))
         if let extras = try row.optionalBytes(at(14)) { try MessageExtras.decode(extras, into: &message) }
         return StoredMessage(message: message, deletedSeq: try row.optionalInt(at(16)))

@@ -70,6 +70,7 @@ public struct Administration: Feature {
             route.access = .anyone
             table.add([route], tag: tag)
         }
+        table.add(services.importRoutes, tag: tag)
         return table.makeResponder(configuration: .init(logger: system.logger))
     }
 

@@ -9,11 +9,13 @@ public struct RegistrationGate: Sendable {
     }
 
     private let claims: InviteClaims
+    private let proofs: Proofs
     private let current: @Sendable () -> Mode
 
     /// - Parameter mode: asked at each registration, as it may change.
     public init(_ database: Database, mode: @escaping @Sendable () -> Mode) {
         claims = InviteClaims(database)
+        proofs = Proofs(database)
         current = mode
     }
 
@@ -30,7 +32,11 @@ public struct RegistrationGate: Sendable {
                 throw APIError.form(
                     ["invite"], code: "INVITE_REQUIRED", message: "This server takes new accounts by invitation only.")
             }
-            guard try await claims.claim(invite) else {
+            // A former member's proof stands for an invite.
+            let proof = invite.hasPrefix(ProofLinks.prefix) ? ProofLinks.digest(invite) : nil
+            let isClaimed =
+                if let proof { try await proofs.setRegistered(true, by: proof) } else { try await claims.claim(invite) }
+            guard isClaimed else {
                 throw APIError.form(
                     ["invite"], code: "INVITE_INVALID", message: "This invite is unknown, used up or expired.")
             }
@@ -38,7 +44,11 @@ public struct RegistrationGate: Sendable {
                 return try await register()
             } catch let refusal as APIError {
                 // After any other failure the account may exist.
-                try? await claims.release(invite)
+                if let proof {
+                    _ = try? await proofs.setRegistered(false, by: proof)
+                } else {
+                    try? await claims.release(invite)
+                }
                 throw refusal
             }
         }

@@ -64,8 +64,14 @@ public struct AttachmentStore: Sendable {
     public func keep(
         _ bytes: [UInt8], named filename: String, description: String? = nil, in channelID: ChannelID
     ) async throws -> Attachment {
-        let file = MultipartForm.File(
-            index: 0, filename: nil, contentType: nil, content: UploadedContent(ByteBuffer(bytes: bytes)))
+        try await keep(
+            UploadedContent(ByteBuffer(bytes: bytes)), named: filename, description: description, in: channelID)
+    }
+
+    package func keep(_ content: UploadedContent, named filename: String, description: String?, in channelID: ChannelID)
+        async throws -> Attachment
+    {
+        let file = MultipartForm.File(index: 0, filename: nil, contentType: nil, content: content)
         var described = JSONObject([.init(key: "filename", value: .string(filename))])
         described["description"] = description.map(JSON.string)
         return try await keep(file, describedBy: .object(described), in: channelID).attachment

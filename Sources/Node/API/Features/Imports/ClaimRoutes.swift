@@ -2,37 +2,22 @@ import FluxCommands
 import FluxCore
 import FluxStore
 
-/// A member claims an imported author, and an administrator of the guild confirms it.
-public struct ClaimRoutes: Sendable {
-    private let services: Services
-    private let database: Database
+/// A member claims an imported author, and an administrator of the guild confirms or undoes it.
+struct ClaimRoutes: Sendable {
+    private static let bulkLimit = 100
 
-    public init(services: Services, database: Database) {
-        self.services = services
-        self.database = database
-    }
+    let imports: ImportServices
 
-    @RouteBuilder public var routes: [Route] {
+    @RouteBuilder var routes: [Route] {
         Route(
             .get, "/guilds/{guild}/imported-authors", "List unclaimed imported authors", access: .person,
-            query: ["query?": .string(0, 100), "limit?": .range(1, 100)], response: .list(.importedAuthor)
-        ) { request in
-            let limit = try request.query.integer("limit", in: 1...100) ?? 25
-            let text = request.query["query"] ?? ""
-            guard text.unicodeScalars.count <= 100 else {
-                throw APIError.form(["query"], code: "BASE_TYPE_MAX_LENGTH", message: "Must be 100 or fewer in length.")
-            }
-            let found = try await authors(for: request).unclaimed(matching: text, limit: limit)
-            return APIResponse.writing { writer in
-                writer.beginArray()
-                for author in found { author.write(to: &writer) }
-                writer.endArray()
-            }
-        }
+            query: ["query?": .string(0, 100), "limit?": .range(1, 100), "claimed?": .bool],
+            response: .list(.all(.importedAuthor, ["claimed_by?": .user, "proven?": .bool, "can_undo?": .bool]))
+        ) { try await listAuthors($0) }
         Route(
             .get, "/guilds/{guild}/author-claims", "List claims", access: .person,
             response: .list(["author": .importedAuthor, "user": .user])
-        ) { try await list($0) }
+        ) { try await listClaims($0) }
         Route(
             .put, "/guilds/{guild}/imported-authors/{author}/claims/{user}", "Claim an imported author",
             access: .person, limit: .guildChange, segments: ["user": .idOrMe]
@@ -54,73 +39,98 @@ public struct ClaimRoutes: Sendable {
         Route(
             .post, "/guilds/{guild}/imported-authors/{author}/claims/{user}/confirm", "Confirm a claim",
             access: .person, limit: .guildChange, segments: ["user": .idOrMe]
-        ) { try await confirm($0) }
+        ) { request in
+            let guild = try await imports.guild(of: request, needing: .administrator)
+            guard
+                try await imports.confirm(
+                    request.id("author"), by: request.userID(), in: guild, isProven: false, request)
+            else { throw APIError.notFound }
+            return .noContent
+        }
+        Route(
+            .post, "/guilds/{guild}/author-claims/confirm", "Confirm several claims", access: .person,
+            limit: .guildChange,
+            body: ["claims": .list(["author_id": .id, "user_id": .id], 1, Self.bulkLimit)],
+            response: ["confirmed": .list(.id), "failed": .list(.id)]
+        ) { try await confirmSeveral($0) }
+        Route(
+            .delete, "/guilds/{guild}/imported-authors/{author}/claim", "Undo a claim", access: .person,
+            limit: .guildChange
+        ) { try await undo($0) }
     }
 
     private func authors(for request: APIRequest, needing permissions: Permissions = []) async throws -> ImportedAuthors
     {
-        let guild = try request.id("guild")
-        try await services.access(of: request.caller.userID, in: guild).require(permissions)
-        return ImportedAuthors(of: guild, in: database)
+        ImportedAuthors(of: try await imports.guild(of: request, needing: permissions), in: imports.database)
     }
 
-    private func list(_ request: APIRequest) async throws -> APIResponse {
+    private func listAuthors(_ request: APIRequest) async throws -> APIResponse {
+        let limit = try request.query.integer("limit", in: 1...100) ?? 25
+        let text = request.query["query"] ?? ""
+        guard text.unicodeScalars.count <= 100 else {
+            throw APIError.form(["query"], code: "BASE_TYPE_MAX_LENGTH", message: "Must be 100 or fewer in length.")
+        }
+        guard try request.query.flag("claimed") == true else {
+            return .json(.array(try await authors(for: request).unclaimed(matching: text, limit: limit).map(\.json)))
+        }
+        let found = try await authors(for: request, needing: .administrator).claimed(matching: text, limit: limit)
+        let claimants = try await Users(imports.database).batch(found.compactMap(\.claim?.user))
+        let listed = found.compactMap { author -> JSON? in
+            guard let claim = author.claim, let user = claimants[claim.user] else { return .none }
+            return author.json.overlaid(with: [
+                "claimed_by": .written { user.write(to: &$0) }, "proven": .bool(claim.isProven),
+                "can_undo": .bool(claim.time != nil),
+            ])
+        }
+        return .json(.array(listed))
+    }
+
+    private func listClaims(_ request: APIRequest) async throws -> APIResponse {
         let (guild, caller) = (try request.id("guild"), try request.caller.userID)
-        let seesAll = try await services.access(of: caller, in: guild).permissions.contains(.administrator)
-        let claims = try await ImportedAuthors(of: guild, in: database).claims(of: seesAll ? nil : caller)
-        let claimants = try await Users(database).batch(claims.map(\.claimant))
-        return APIResponse.writing { writer in
-            writer.beginArray()
-            for claim in claims {
-                guard let claimant = claimants[claim.claimant] else { continue }
-                writer.beginObject()
-                writer.key("author")
-                claim.author.write(to: &writer)
-                writer.key("user")
-                claimant.write(to: &writer)
-                writer.endObject()
-            }
-            writer.endArray()
+        let seesAll = try await imports.services.access(of: caller, in: guild).permissions.contains(.administrator)
+        let claims = try await ImportedAuthors(of: guild, in: imports.database).claims(of: seesAll ? nil : caller)
+        let claimants = try await Users(imports.database).batch(claims.map(\.claimant))
+        let listed = claims.compactMap { claim -> JSON? in
+            guard let user = claimants[claim.claimant] else { return .none }
+            return ["author": claim.author.json, "user": .written { user.write(to: &$0) }]
         }
+        return .json(.array(listed))
     }
 
-    private func confirm(_ request: APIRequest) async throws -> APIResponse {
-        let claimant = try request.userID()
-        guard
-            let rights = try await authors(for: request, needing: .administrator).confirm(
-                request.id("author"), by: claimant)
-        else { throw APIError.notFound }
-        // Overwrites go first, because one may deny something that a role gives.
-        for (channel, overwrite) in rights.overwrites {
-            let body: JSON = [
-                "type": 1, "allow": .string("\(overwrite.allow.rawValue)"),
-                "deny": .string("\(overwrite.deny.rawValue)"),
-            ]
-            try await grant(.setOverwrite(channel, target: claimant), request, body: body)
-            try await grant(.deleteOverwrite(channel, target: overwrite.id), request)
+    /// The guild checks the caller again with each claim.
+    private func confirmSeveral(_ request: APIRequest) async throws -> APIResponse {
+        let guild = try await imports.guild(of: request, needing: .administrator)
+        let checked = request.rechecking { _ = try await imports.guild(of: request, needing: .administrator) }
+        var reader = BodyReader(try await checked.json())
+        let field = reader.parts("claims", count: 1...Self.bulkLimit) { part in
+            (part.require("author_id", part.snowflake("author_id")), part.require("user_id", part.snowflake("user_id")))
         }
-        for role in rights.roles { try await grant(.addRole(claimant, role), request) }
+        let claims = reader.require("claims", field) ?? []
+        try reader.finish()
+        var (confirmed, failed) = ([JSON](), [JSON]())
+        for case (let author?, let user?) in claims {
+            var isConfirmed = false
+            do {
+                isConfirmed = try await imports.confirm(author, by: user, in: guild, isProven: false, request)
+            } catch let refusal as APIError where refusal.status < 500 {}
+            if isConfirmed { confirmed.append(JSON(author)) } else { failed.append(JSON(author)) }
+        }
+        return .json(["confirmed": .array(confirmed), "failed": .array(failed)])
+    }
+
+    /// The rights go first. If the rest fails, the claim is still listed and can be undone again.
+    private func undo(_ request: APIRequest) async throws -> APIResponse {
+        let (authors, id) = (try await authors(for: request, needing: .administrator), try request.id("author"))
+        guard let claim = try await authors.find(id)?.claim else { throw APIError.notFound }
+        guard claim.time != nil else {
+            throw APIError(
+                status: 400, code: 910_041, message: "An earlier version confirmed this claim, so it cannot be undone.")
+        }
+        if let granted = claim.granted {
+            _ = try await imports.services.guildReply(
+                .imports(.revoke, member: claim.user), on: request.id("guild"), request, body: granted.json)
+        }
+        try await authors.undo(id, by: claim.user)
         return .noContent
-    }
-
-    /// Acts as the administrator, so the hierarchy of roles holds and the audit log names them.
-    private func grant(_ operation: GuildOperation, _ request: APIRequest, body: JSON = .null) async throws {
-        do {
-            _ = try await services.guildReply(operation, on: request.id("guild"), request, body: body)
-        } catch let error as APIError where error.status == 403 || error.status == 404 {
-            // The role is above the administrator's own, or it is gone.
-        }
-    }
-}
-
-extension ImportedAuthor {
-    fileprivate func write(to writer: inout JSONWriter) {
-        writer.beginObject()
-        writer.key("user")
-        user.write(to: &writer)
-        writer.field("name", name)
-        writer.field("roles", roles)
-        writer.field("message_count", messageCount)
-        writer.endObject()
     }
 }

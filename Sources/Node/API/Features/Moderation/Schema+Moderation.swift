@@ -66,6 +66,4 @@ extension Schema {
                 "message_id": .nullable(.id), "message": .nullable(.object), "note": .nullable(.text),
                 "handler_id": .nullable(.id), "handler_name": .nullable(.text), "handled_at": .nullable(.time),
             ]))
-    static let importedAuthor = named(
-        "ImportedAuthor", ["user": .user, "name": .text, "roles": .list(.id), "message_count": .integer])
 }

@@ -24,7 +24,6 @@ struct AbsentRoutes {
             return .noContent
         }
         ofGuild("regions", "List a guild's voice regions")
-        ofGuild("templates", "List templates", needs: .manageGuild)
         ofGuild(
             "vanity-url", "Get the vanity URL", needs: .manageGuild, ["code": nil, "uses": 0],
             ["code": .null, "uses": .integer])

@@ -14,7 +14,7 @@ public struct WebClient: Sendable {
     static let page = "/index.html"
     /// The first segments of the client's own addresses; the first is that of `/`.
     private static let addresses: Set<Substring> = [
-        "", "login", "register", "channels", "invite", "settings", "friends", "scheduled",
+        "", "login", "register", "channels", "invite", "settings", "friends", "scheduled", "move", "proof", "template",
     ]
 
     let files: [String: WebFile]

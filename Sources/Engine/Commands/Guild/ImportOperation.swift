@@ -1,0 +1,21 @@
+import FluxCluster
+import FluxCore
+
+/// An operation on an imported guild. The raw value is its number between nodes.
+public enum ImportOperation: UInt8, Sendable, CaseIterable {
+    /// Body: `GuildAdditions`. The server acts. Reply: `skipped`, the ids that a limit has kept out.
+    case add = 1
+    /// An administrator gives a member an author's rights. Body: `AuthorRights`. Reply: those that the member has gained.
+    case grant
+    /// As `grant`, for a caller whose proof the edge has checked. They join if the author was a member.
+    case grantProven
+    /// An administrator takes back what a claim gave. Body: the reply of its grant.
+    case revoke
+
+    package static let since = WireVersion(rawValue: 9)
+}
+
+extension APIError {
+    package static let needsInvite = APIError(
+        status: 403, code: 910_040, message: "Join the guild by an invite first, then open this link again.")
+}

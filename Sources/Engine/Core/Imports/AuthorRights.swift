@@ -1,0 +1,42 @@
+/// What an imported author had in their guild, or what a claim has given a member of it.
+package struct AuthorRights: Sendable, Equatable {
+    package var authorID: UserID
+    package var roles: [RoleID] = []
+    package var nick: String?
+    package var timedOutUntil: Timestamp?
+    /// The private threads that they were in.
+    package var threads: [ChannelID] = []
+    /// Their own overwrites. A guild knows them by the author's id, so only its reply lists them.
+    package var overwrites: [ChannelID: Overwrite] = [:]
+    /// Whether they were a member at the last import, and need no invite.
+    package var isMember = false
+
+    package init(authorID: UserID) { self.authorID = authorID }
+
+    /// Reads `json`; nil for anything else.
+    package init?(json: JSON) {
+        guard let id = json["author_id"]?.snowflakeValue else { return nil }
+        authorID = id
+        roles = json.elements("roles").compactMap(\.snowflakeValue)
+        nick = json["nick"]?.stringValue
+        timedOutUntil = json["timed_out_until"]?.stringValue.flatMap { Timestamp(iso8601: $0) }
+        threads = json.elements("threads").compactMap(\.snowflakeValue)
+        isMember = json["is_member"] == true
+        for entry in json.elements("overwrites") {
+            var reader = BodyReader(entry)
+            if let channel = entry["channel_id"]?.snowflakeValue { overwrites[channel] = Overwrite(imported: &reader) }
+        }
+    }
+
+    package var json: JSON {
+        let listed = overwrites.sorted { $0.key < $1.key }.map { channel, overwrite in
+            JSON.written { overwrite.write(to: &$0) }.overlaid(with: ["channel_id": JSON(channel)])
+        }
+        return [
+            "author_id": JSON(authorID), "roles": .array(roles.map { JSON($0) }),
+            "nick": nick.map(JSON.string) ?? .null,
+            "timed_out_until": timedOutUntil.map { .string($0.iso8601) } ?? .null,
+            "threads": .array(threads.map { JSON($0) }), "overwrites": .array(listed), "is_member": .bool(isMember),
+        ]
+    }
+}

@@ -1,0 +1,99 @@
+/// The parts that an import brings to a guild. Their pictures are stored already.
+package struct GuildAdditions: Sendable, Equatable {
+    package var roles: [Role] = []
+    /// Parents before their children.
+    package var channels: [Channel] = []
+    package var emojis: [GuildEmoji] = []
+    package var stickers: [Sticker] = []
+    package var rules: [ModerationRule] = []
+    package var bans: [Ban] = []
+    /// New roles of members who have claimed an author.
+    package var memberRoles: [UserID: [RoleID]] = [:]
+    /// For a guild that has none.
+    package var icon: String?
+
+    package init() {}
+
+    /// Reads `json`. Throws the fields that are wrong.
+    package init(json: JSON, guildID: GuildID, at now: Timestamp) throws(APIError) {
+        var reader = BodyReader(json)
+        func list<Value>(_ key: String, _ read: (inout BodyReader) -> Value?) -> [Value] {
+            reader.parts(key, count: 0...Self.pieceLimit, read).value?.compactMap(\.self) ?? []
+        }
+        roles = list("roles") { Role(imported: &$0, guildID: guildID) }
+        channels = list("channels") { Channel(imported: &$0, guildID: guildID) }
+        emojis = list("emojis") { part in
+            guard let id = part.require("id", part.snowflake("id")),
+                let name = part.require("name", part.string("name", length: 1...32))
+            else { return nil }
+            var emoji = GuildEmoji(id: id, guildID: guildID, name: name, animated: part.bool("animated").value == true)
+            emoji.roles = part.snowflakes("roles", count: 0...250).value ?? []
+            return emoji
+        }
+        stickers = list("stickers") { part in
+            guard let id = part.require("id", part.snowflake("id")),
+                let format = part.choice("format_type", of: [1, 2, 4]).value.flatMap(Sticker.Format.init)
+            else { return nil }
+            var sticker = Sticker(id: id, guildID: guildID, format: format, creatorID: nil)
+            sticker.read(from: &part)
+            return sticker
+        }
+        rules = list("rules") { part in
+            guard let id = part.require("id", part.snowflake("id")),
+                let creator = part.require("creator_id", part.snowflake("creator_id"))
+            else { return nil }
+            return ModerationRule(id: id, guildID: guildID, creatorID: creator, &part)
+        }
+        bans = list("bans") { part in
+            let reason = part.string("reason", length: 0...512).value
+            return part.require("user_id", part.snowflake("user_id")).map {
+                Ban(guildID: guildID, userID: $0, reason: reason, createdAt: now)
+            }
+        }
+        let given: [(UserID, [RoleID])] = list("members") { part in
+            let roles = part.snowflakes("roles", count: 0...250).value ?? []
+            return part.require("user_id", part.snowflake("user_id")).map { ($0, roles) }
+        }
+        memberRoles = Dictionary(given) { first, _ in first }
+        icon = reader.string("icon", length: 32...34).value
+        try reader.finish()
+    }
+
+    package var json: JSON {
+        let members = memberRoles.sorted { $0.key < $1.key }.map { id, roles -> JSON in
+            ["user_id": JSON(id), "roles": .array(roles.map { JSON($0) })]
+        }
+        return [
+            "roles": .array(roles.map { role in .written { role.write(to: &$0) } }),
+            "channels": .array(channels.map { channel in .written { channel.write(to: &$0) } }),
+            "emojis": .array(emojis.map { emoji in .written { emoji.write(to: &$0) } }),
+            "stickers": .array(stickers.map { sticker in .written { sticker.write(to: &$0) } }),
+            "rules": .array(rules.map(\.json)),
+            "bans": .array(bans.map { ["user_id": JSON($0.userID), "reason": $0.reason.map(JSON.string) ?? .null] }),
+            "members": .array(members), "icon": icon.map(JSON.string) ?? .null,
+        ]
+    }
+
+    /// The most of one kind in one command.
+    private static let pieceLimit = 250
+
+    /// The same in pieces that each fit into a command, in the order in which they must be added. There is at least one.
+    package var pieces: [GuildAdditions] {
+        func split<Value>(_ values: [Value], _ size: Int, _ set: (inout Self, [Value]) -> Void) -> [Self] {
+            stride(from: 0, to: values.count, by: size).map { start in
+                var piece = Self()
+                set(&piece, Array(values[start...].prefix(size)))
+                return piece
+            }
+        }
+        var first = Self()
+        (first.roles, first.icon) = (roles, icon)
+        var pieces = [first] + split(channels, 20) { $0.channels = $1 }
+        pieces += split(emojis, 100) { $0.emojis = $1 } + split(stickers, 100) { $0.stickers = $1 }
+        pieces += split(rules, 1) { $0.rules = $1 } + split(bans, 200) { $0.bans = $1 }
+        return pieces
+            + split(Array(memberRoles), 100) { piece, given in
+                for (id, roles) in given { piece.memberRoles[id] = roles }
+            }
+    }
+}

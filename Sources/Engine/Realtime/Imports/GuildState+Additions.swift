@@ -1,0 +1,161 @@
+import FluxCommands
+import FluxCore
+
+/// Adding the parts of a later import. What the guild has stays as it is, unless an export had left its permissions open.
+extension GuildState {
+    mutating func plan(_ operation: ImportOperation, member: UserID?, _ request: GuildRequest) throws(APIError)
+        -> GuildPlan
+    {
+        if operation == .add {
+            return add(try GuildAdditions(json: request.body, guildID: guild.id, at: request.now), request)
+        }
+        guard let rights = AuthorRights(json: request.body) else { throw .internalFailure }
+        if operation == .grantProven { return try grant(proven: rights, request) }
+        let actor = try actor(of: request)
+        try actor.require(.administrator)
+        guard let member else { throw .unknownMember }
+        return try operation == .grant
+            ? grant(rights, to: member, by: actor, request) : revoke(rights, of: member, by: actor)
+    }
+
+    private func add(_ additions: GuildAdditions, _ request: GuildRequest) -> GuildPlan {
+        var skipped: [Snowflake] = []
+        let newRoles = additions.roles.filter { roles[$0.id] == nil }
+        var changes = roleChanges(
+            new: newRoles.fitting(GuildLimits.roles - roles.count, \.id, &skipped), known: additions.roles)
+        changes += channelChanges(additions.channels, skipped: &skipped)
+        let newEmojis = additions.emojis.filter { emojis[$0.id] == nil }
+        for var emoji in newEmojis.fitting(GuildLimits.emojis - emojis.count, \.id, &skipped) {
+            emoji.roles.removeAll { roles[$0] == nil }
+            changes.append(.emojiChanged(emoji))
+        }
+        let newStickers = additions.stickers.filter { stickers[$0.id] == nil }
+        changes += newStickers.fitting(Sticker.limit - stickers.count, \.id, &skipped).map(GuildChange.stickerChanged)
+        for rule in additions.rules where !filters.contains(where: { $0.rule.id == rule.id }) {
+            let room = rule.trigger.limit - filters.count { $0.rule.trigger == rule.trigger }
+            changes += [rule].fitting(room, \.id, &skipped).map(GuildChange.ruleChanged)
+        }
+        let newBans = additions.bans.filter { bans[$0.userID] == nil && $0.userID != guild.ownerID }
+        let banned = newBans.fitting(GuildLimits.bans - bans.count, \.userID, &skipped)
+        for ban in banned {
+            if let user = request.planning.users[ban.userID] {
+                changes.append(.banAdded(ban, user: user, by: guild.ownerID))
+            }
+        }
+        changes += departure(of: banned.map(\.userID).filter(isMember), keepingRestrictionsFrom: request.now)
+        for (id, given) in additions.memberRoles.sorted(by: { $0.key < $1.key }) {
+            guard var member = members[id]?.member else { continue }
+            let gained = given.filter { roles[$0] != nil && !member.roles.contains($0) }
+            member.roles += gained
+            if !gained.isEmpty { changes.append(.memberUpdated(member)) }
+        }
+        if guild.icon == nil, let icon = additions.icon {
+            var changed = guild
+            changed.icon = icon
+            changes.append(.guildUpdated(changed))
+        }
+        return GuildPlan(changes: changes, reply: .ok { $0.json(["skipped": .array(skipped.map { JSON($0) })]) })
+    }
+
+    /// A new role takes its former position, and those from there on move up.
+    private func roleChanges(new: [Role], known: [Role]) -> [GuildChange] {
+        var changes: [GuildChange] = []
+        for role in known {
+            guard var old = roles[role.id], old.permissions == (old.isEveryone ? .everyoneDefault : []) else {
+                continue
+            }
+            (old.permissions, old.hoist, old.mentionable) = (role.permissions, role.hoist, role.mentionable)
+            if old != roles[role.id] { changes.append(.roleUpdated(old)) }
+        }
+        guard !new.isEmpty else { return changes }
+        var order = orderedRoles
+        for role in new.sorted(by: { $0.position < $1.position }) {
+            order.insert(role, at: min(max(1, role.position), order.count))
+        }
+        var moves: [RoleID: Int] = [:]
+        for (position, var role) in order.enumerated() {
+            if roles[role.id] == nil {
+                role.position = position
+                changes.append(.roleCreated(role))
+            } else if role.position != position {
+                moves[role.id] = position
+            }
+        }
+        return changes + (moves.isEmpty ? [] : [.rolesMoved(moves)])
+    }
+
+    private func channelChanges(_ wanted: [Channel], skipped: inout [Snowflake]) -> [GuildChange] {
+        var changes: [GuildChange] = []
+        var added: [ChannelID: ChannelKind] = [:]
+        var (channelCount, overwrites) = (channels.count, overwriteCount)
+        var counts = (
+            threads: threads.all.count - threads.posts.count, activePosts: threads.activePosts.count, active: 0
+        )
+        counts.active = threads.active.count - counts.activePosts
+        for var channel in wanted where threads[channel.id] == nil && added[channel.id] == nil {
+            let parent = channel.parentID.flatMap { added[$0] ?? channels[$0]?.kind }
+            if !channel.kind.isThread {
+                if parent != .category || channel.kind == .category { channel.parentID = nil }
+                overwrites += channel.overwrites.count
+                if let old = channels[channel.id] {
+                    guard old.overwrites == [.closing(guild.id)] else { continue }
+                    if overwrites <= GuildLimits.overwritesOfGuild {
+                        changes.append(.channelUpdated(old.opened(as: channel)))
+                    }
+                } else if channelCount < GuildLimits.channels, overwrites <= GuildLimits.overwritesOfGuild {
+                    channelCount += 1
+                    added[channel.id] = channel.kind
+                    changes.append(.channelCreated(channel))
+                } else {
+                    skipped.append(channel.id)
+                }
+                continue
+            }
+            let isPost = parent?.isForum == true && channel.kind == .publicThread
+            guard isPost || (parent == .text || parent == .news) && counts.threads < GuildLimits.threads else {
+                skipped.append(channel.id)
+                continue
+            }
+            channel.post = isPost ? PostDetails(tags: channel.post?.tags ?? []) : nil
+            let isFull =
+                isPost ? counts.activePosts >= GuildLimits.activePosts : counts.active >= GuildLimits.activeThreads
+            if isFull { channel.thread?.isArchived = true }
+            if channel.thread?.isArchived == false { if isPost { counts.activePosts += 1 } else { counts.active += 1 } }
+            if !isPost { counts.threads += 1 }
+            added[channel.id] = channel.kind
+            changes.append(.threadImported(channel))
+        }
+        return changes
+    }
+
+    /// Clients hold active threads only. It is not `newly_created`, because bots answer those.
+    mutating func insert(imported thread: Channel) -> [GuildEvent] {
+        if thread.post != nil, let forumID = thread.parentID {
+            withChannel(forumID) { $0.lastMessageID = max($0.lastMessageID ?? thread.id, thread.id) }
+        }
+        threads.insert(thread)
+        guard threads.active.contains(thread.id) else { return [] }
+        return [GuildEvent(.threadCreate, audience: audience(of: thread.id)) { thread.write(to: &$0) }]
+    }
+}
+
+extension Channel {
+    /// A closed channel with what its export could not tell.
+    fileprivate func opened(as source: Channel) -> Channel {
+        var channel = self
+        (channel.overwrites, channel.position, channel.nsfw) = (source.overwrites, source.position, nsfw || source.nsfw)
+        channel.parentID = parentID ?? source.parentID
+        if forum?.tags.isEmpty == true, let settings = source.forum {
+            (channel.forum, channel.topic) = (settings, topic ?? source.topic)
+        }
+        return channel
+    }
+}
+
+extension Array {
+    /// Those for which there is room. The others' ids are added to `skipped`.
+    fileprivate func fitting(_ room: Int, _ id: (Element) -> Snowflake, _ skipped: inout [Snowflake]) -> [Element] {
+        skipped += dropFirst(Swift.max(0, room)).map(id)
+        return Array(prefix(Swift.max(0, room)))
+    }
+}

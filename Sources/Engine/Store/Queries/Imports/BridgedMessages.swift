@@ -1,0 +1,65 @@
+import FluxCore
+
+/// The two ids of each message that the bridge has carried in one channel.
+package struct BridgedMessages: Sendable {
+    package struct Pair: Sendable, Equatable {
+        package let remote: MessageID
+        package let local: MessageID
+        /// Whether it was written here.
+        package let isOutgoing: Bool
+    }
+
+    private let channel: SQLValue
+    private let database: Database
+
+    package init(in channel: ChannelID, _ database: Database) {
+        self.channel = .id(channel)
+        self.database = database
+    }
+
+    /// By their ids on Discord.
+    package func find(remote ids: [MessageID]) async throws(StoreError) -> [MessageID: Pair] {
+        guard !ids.isEmpty else { return [:] }
+        return Dictionary(try await pairs(Self.byRemote, .ids(ids)).map { ($0.remote, $0) }) { first, _ in first }
+    }
+
+    package func find(local id: MessageID) async throws(StoreError) -> Pair? {
+        try await pairs(Self.byLocal, .id(id)).first
+    }
+
+    /// The newest whose messages still stand here, oldest first.
+    package func newest(_ count: Int) async throws(StoreError) -> [Pair] {
+        try await pairs(Self.newest, .int(count)).reversed()
+    }
+
+    /// Notes the placeholders that the bridge has replaced by their claimants, so that those claims can be undone.
+    package func noteClaims(in remote: MessageID, author: UserID?, mentions: [UserID]) async throws(StoreError) {
+        try await database.run(Statement(Self.noteClaims, [channel, .id(remote), .id(author), .ids(mentions)]))
+    }
+
+    private func pairs(_ query: PreparedQuery, _ value: SQLValue) async throws(StoreError) -> [Pair] {
+        try await database.run(Statement(query, [channel, value])).map { row throws(StoreError) in
+            Pair(remote: try row.id(0), local: try row.id(1), isOutgoing: try row.bool(2))
+        }
+    }
+
+    private static let select = "SELECT remote_id, local_id, is_outgoing FROM bridged_messages b WHERE channel_id = $1"
+    private static let byRemote = PreparedQuery(
+        "bridgedMessages.byRemote", "\(select) AND remote_id = ANY ($2)", [.int8, .int8Array])
+    private static let byLocal = PreparedQuery(
+        "bridgedMessages.byLocal", "\(select) AND local_id = $2", [.int8, .int8])
+
+    private static let newest = PreparedQuery(
+        "bridgedMessages.newest",
+        """
+        SELECT * FROM (\(select) ORDER BY remote_id DESC LIMIT $2) b
+        WHERE (SELECT deleted_seq IS NULL FROM messages WHERE channel_id = $1 AND id = b.local_id) ORDER BY remote_id DESC
+        """, [.int8, .int4])
+
+    private static let noteClaims = PreparedQuery(
+        "bridgedMessages.noteClaims",
+        """
+        UPDATE messages SET former_author = $3, former_mentions = nullif($4, '{}') WHERE channel_id = $1
+            AND id = coalesce((SELECT local_id FROM bridged_messages WHERE channel_id = $1 AND remote_id = $2), $2)
+        """, [.int8, .int8, .int8, .int8Array], repeatable: true)
+}

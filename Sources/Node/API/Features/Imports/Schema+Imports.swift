@@ -1,0 +1,36 @@
+extension Schema {
+    static let importedAuthor = named(
+        "ImportedAuthor", ["user": .user, "name": .text, "roles": .list(.id), "message_count": .integer])
+
+    static let movedGuild: Schema = ["id": .id, "name": .text, "icon": .imageHash]
+
+    static let importState = named(
+        "ImportState",
+        [
+            "closed_channel_ids": .list(.id), "blank_role_ids": .list(.id), "bridged_channel_ids": .list(.id),
+            "has_claimed": .bool, "has_unclaimed": .bool, "client_id": .nullable(.id), "sign_in_url": .nullable(.text),
+            "redirect_uri": .text,
+        ])
+
+    static let movePreview: Schema = [
+        "bot": ["id": .id, "username": .text], "invite_url": .text, "guilds": .list(["id": .id, "name": .text]),
+        "guild": .nullable(["id": .id, "name": .text, "exists": .bool, "counts": .map(.integer)]),
+        "problems": .list(.text),
+    ]
+
+    static let move = named(
+        "Move",
+        [
+            "guild_id": .id, "name": .text, "state": .choice("running", "done", "failed"),
+            "step": .choice("structure", "members", "messages", "finishing"), "messages": .integer, "share": .number,
+            "seconds_left": .nullable(.integer), "problems": .list(["text": .text, "count": .integer]),
+            "error": .nullable(.text),
+        ])
+
+    static let bridge = named(
+        "Bridge",
+        [
+            "enabled": .bool, "error": .nullable(.text), "channels": .list(["id": .id, "error": .nullable(.text)]),
+            "available_channel_ids": .list(.id),
+        ])
+}

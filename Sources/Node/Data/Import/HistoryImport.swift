@@ -1,0 +1,132 @@
+import FluxAPI
+import FluxCore
+import FluxStore
+
+/// Writes the messages of one channel, by growing ids.
+protocol HistoryImport: AnyObject {
+    /// An interrupted run has written the messages up to this one.
+    var resumesAfter: MessageID { get }
+    /// - Parameter cursor: goes into the last transaction.
+    func write(_ messages: [ExportedMessage], cursor: Statement?) async throws
+    func finish() async throws
+}
+
+/// Into a guild that does not exist yet. The newest stored message is the checkpoint, so an interrupted import doubles nothing.
+final class FirstHistory: HistoryImport {
+    /// Messages and reactions that make a transaction full.
+    private static let batchRows = 20_000
+
+    let resumesAfter: MessageID
+    private let channel: ChannelID
+    private let job: GuildImport
+    private var writer: HistoryWriter
+
+    init(of channel: ChannelID, in job: GuildImport) async throws {
+        (self.channel, self.job) = (channel, job)
+        let stored = try await job.message(.newest, in: channel)
+        (resumesAfter, writer) = (stored?.id ?? MessageID(0), HistoryWriter(of: channel, after: stored))
+    }
+
+    func write(_ messages: [ExportedMessage], cursor: Statement?) async throws {
+        var rest = messages[...]
+        while !rest.isEmpty {
+            var (batch, statements, rows) = ([ImportedMessage](), [Statement](), 0)
+            while rows < Self.batchRows, let source = rest.popFirst() {
+                let conversion = job.conversion(of: source, in: channel)
+                let message = try await conversion.run()
+                batch.append(message)
+                statements += conversion.statements
+                rows += message.reactions.reduce(1) { $0 + $1.userIDs.count }
+            }
+            if rest.isEmpty, let cursor { statements.append(cursor) }
+            try await job.run.write(writer.write(batch) + statements)
+        }
+    }
+
+    func finish() async throws {
+        guard var channel = job.survey.layout.channels[self.channel] else { return }
+        let newest = try await job.message(.newest, in: channel.id)
+        let count = Int(newest?.seq ?? 0)
+        (channel.lastMessageID, channel.lastSeq) = (newest?.id, SequenceNumber(count))
+        if var thread = channel.thread {
+            let first = try await job.message(.after(MessageID(0)), in: channel.id)
+            let replies = thread.post != nil && first?.id == channel.id ? count - 1 : count
+            (thread.messageCount, thread.totalSent) = (replies, replies)
+            (channel.thread, channel.ownerID) = (thread, channel.ownerID ?? first?.authorID)
+        }
+        job.survey.layout.channels[channel.id] = channel
+        job.counts.messages += count
+    }
+}
+
+/// Into a channel that is served. Each message is looked up first, so any part may be repeated.
+final class LaterHistory: HistoryImport {
+    let resumesAfter = MessageID(0)
+    private let channel: ChannelID
+    private let job: GuildImport
+    private let later: LaterImport
+    private let store: HistoryAdditions
+    /// The newest message that is to come, as far as it is known.
+    private let expected: MessageID
+    private var reserved: MessageID
+    /// The newest message that has changed past the actor.
+    private var newestChange: MessageID?
+
+    init(of channel: ChannelID, upTo expected: MessageID, in job: GuildImport, _ later: LaterImport) async throws {
+        (self.channel, self.job, self.later) = (channel, job, later)
+        self.expected = expected.timestamp <= job.now ? expected : MessageID(0)
+        store = HistoryAdditions(in: channel, job.database)
+        reserved = try await store.reserved()
+        if later.wasInterrupted, reserved > MessageID(0) { newestChange = reserved }
+    }
+
+    func write(_ messages: [ExportedMessage], cursor: Statement?) async throws {
+        let wanted = messages.filter { !later.bridgeWebhooks.contains($0.authorID) }
+        for start in stride(from: 0, to: wanted.count, by: Messages.pageLimit) {
+            try await write(page: wanted[start...].prefix(Messages.pageLimit))
+        }
+        if let cursor { try await job.run.write([cursor]) }
+    }
+
+    private func write(page: ArraySlice<ExportedMessage>) async throws {
+        let known = try await store.known(page.map(\.id), guild: job.guildID)
+        let given = try await MessageReactions(job.database).counts(
+            of: Array(known.stored.keys), in: channel, viewer: UserID(0))
+        var (new, reacted, statements) = ([ImportedMessage](), [ImportedMessage](), [Statement]())
+        var changed: [(message: Message, editedAt: Timestamp?)] = []
+        for source in page where !known.excluded.contains(source.id) {
+            let conversion = job.conversion(of: source, in: channel)
+            if let stored = known.stored[source.id] {
+                if let message = try await conversion.refresh(stored) { changed.append((message, stored.editedAt)) }
+                let missing = conversion.reactions().filter { set in
+                    given[source.id]?.contains { $0.emoji.key == set.emoji.key } != true
+                }
+                if !missing.isEmpty { reacted.append(ImportedMessage(stored, reactions: missing)) }
+            } else {
+                new.append(try await conversion.run())
+            }
+            statements += conversion.statements
+        }
+        let bridged = try await BridgedMessages(in: channel, job.database).find(
+            remote: new.compactMap(\.message.reference?.messageID))
+        for index in new.indices {
+            if let target = new[index].message.reference.flatMap({ bridged[$0.messageID] }) {
+                new[index].message.reference?.messageID = target.local
+            }
+        }
+        guard let newest = ((new + reacted).map(\.message.id) + changed.map(\.message.id)).max() else { return }
+        if newest > reserved {
+            reserved = max(newest, expected)
+            try await later.actors.announceHistory(upTo: reserved, in: channel)
+        }
+        newestChange = max(newest, newestChange ?? newest)
+        try await job.run.write(
+            store.write(new: new, changed: changed, reactions: reacted, guild: job.guildID) + statements)
+        job.counts.messages += new.count
+        job.counts.changed += Set(changed.map(\.message.id) + reacted.map(\.message.id)).count
+    }
+
+    func finish() async throws {
+        if let newestChange { try await later.actors.announceHistory(upTo: newestChange, in: channel) }
+    }
+}

@@ -1,0 +1,108 @@
+import FluxAPI
+import FluxCore
+import FluxStore
+
+/// Gives a guild that is here already the parts that no import has brought before. What was changed or deleted here stays so.
+struct LaterImport {
+    let actors: any ImportActors
+    let wasInterrupted: Bool
+    /// Their messages on Discord are copies of those here.
+    private(set) var bridgeWebhooks: Set<WebhookID> = []
+    /// Those of the import that are here and take messages.
+    private(set) var channels: Set<ChannelID> = []
+
+    init(actors: any ImportActors, wasInterrupted: Bool) {
+        (self.actors, self.wasInterrupted) = (actors, wasInterrupted)
+    }
+
+    /// - Parameter addsParts: false if only messages are wanted.
+    mutating func prepare(_ job: GuildImport, addsParts: Bool) async throws {
+        guard let here = try await GuildLoading(job.database).load(job.guildID) else { throw APIError.unknownGuild }
+        if addsParts { try await addParts(job, to: here) }
+        bridgeWebhooks = try await job.run.known(.webhook)
+        channels = try await job.run.existing(channels: Array(job.survey.layout.channels.keys)).own
+            .subtracting(here.channels.filter { !$0.kind.holdsMessages }.map(\.id))
+    }
+
+    private func addParts(_ job: GuildImport, to here: LoadedGuild) async throws {
+        let (layout, run, parts) = (job.survey.layout, job.run, job.parts)
+        let existing = try await run.existing(channels: Array(layout.channels.keys))
+        let present = existing.own.union(here.roles.map(\.id) + here.rules.map(\.id))
+        let known = try await run.known(.part).union(present).union(existing.taken)
+        // An earlier export did not tell their permissions, and this source does.
+        let waiting = try await ImportedGuild.find(job.guildID, in: job.database).map {
+            $0.closedChannels + $0.blankRoles
+        }
+        let settled = Set(waiting ?? []).filter { layout.knowsPermissions(of: $0) }
+        let claimants = try await ImportedAuthors(of: job.guildID, in: job.database).claimants(among: nil)
+        let members = Set(here.members.map(\.user.id))
+
+        var additions = GuildAdditions()
+        additions.roles = try await parts.roles { !known.contains($0) || settled.contains($0) }
+        additions.channels = layout.orderedChannels.filter { !known.contains($0.id) || settled.contains($0.id) }.map {
+            source in
+            var channel = source
+            for (index, overwrite) in source.overwrites.enumerated() where overwrite.kind == .member {
+                if let claimant = claimants[overwrite.id], members.contains(claimant),
+                    !channel.overwrites.contains(where: { $0.id == claimant })
+                {
+                    channel.overwrites[index].id = claimant
+                }
+            }
+            if channel.kind.isThread {
+                channel.ownerID = channel.ownerID.map { claimants[$0] ?? $0 } ?? here.guild.ownerID
+            }
+            return channel
+        }
+        additions.emojis = try await parts.emojis(without: known, room: GuildLayout.limits.emojis - here.emojis.count)
+        additions.stickers = try await parts.stickers(without: known, room: Sticker.limit - here.stickers.count)
+        additions.rules = parts.rules(without: known)
+        let banned = try await run.known(.ban)
+        for var ban in job.survey.bans where !banned.contains(ban.userID) {
+            additions.bans.append(ban)
+            guard let claimant = claimants[ban.userID] else { continue }
+            ban.userID = claimant
+            additions.bans.append(ban)
+        }
+        let newRoles = Set(additions.roles.map(\.id)).subtracting(known)
+        for (author, claimant) in claimants {
+            let gained = job.survey.people[author]?.author.roles.filter(newRoles.contains) ?? []
+            if !gained.isEmpty { additions.memberRoles[claimant, default: []] += gained }
+        }
+        if here.guild.icon == nil { additions.icon = try await parts.picture(layout.guild.icon, of: layout.guild.name) }
+
+        // Listed before they exist, so that an interruption leaves none without its review.
+        let open = layout.unknownPermissions.subtracting(known)
+        try await run.write([
+            run.review(adding: (Array(open), Array(layout.unknownRoles.subtracting(known))), removing: [])
+        ])
+        var skipped: Set<Snowflake> = []
+        for piece in additions.pieces {
+            skipped.formUnion(
+                try await actors.add(piece.json, to: job.guildID).elements("skipped").compactMap(\.snowflakeValue))
+        }
+        for id in skipped.sorted()
+        where layout.channels[id]?.parentID.map({ known.contains($0) && !present.contains($0) }) != true {
+            let name = layout.channels[id]?.name ?? layout.roles[id]?.name ?? "\(id)"
+            job.report.problem(name, "skipped: the guild has reached a limit for its kind, or its parent is missing")
+        }
+        let added = Set(additions.ids).subtracting(skipped)
+        try await run.write([
+            run.remember(Array(added.union(existing.own)), as: .part),
+            run.review(adding: ([], []), removing: Array(settled)),
+            run.remember(job.survey.bans.map(\.userID).filter { !skipped.contains($0) }, as: .ban),
+        ])
+        job.counts.channels = additions.channels.count {
+            $0.kind != .category && added.contains($0.id) && !known.contains($0.id)
+        }
+        job.counts.closed = open.intersection(added).count
+    }
+}
+
+extension GuildAdditions {
+    /// Of all but the bans and @everyone, whose id an old guild's first channel has too.
+    var ids: [Snowflake] {
+        roles.filter { !$0.isEveryone }.map(\.id) + channels.map(\.id) + emojis.map(\.id) + stickers.map(\.id)
+            + rules.map(\.id)
+    }
+}

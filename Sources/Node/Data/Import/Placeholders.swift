@@ -1,0 +1,43 @@
+import FluxCore
+import FluxStore
+
+/// Makes the accounts that stand for the people of an import.
+struct Placeholders {
+    /// People of one transaction.
+    private static let batchSize = 100
+
+    let survey: ExportedGuild
+    let media: ImportedMedia
+    let database: Database
+
+    /// Writes those whom the survey has met since the last call, and returns the ones who can be claimed or are bots.
+    @discardableResult
+    func write() async throws -> [ImportedAuthor] {
+        let ids = survey.takeNewPeople()
+        var authors: [ImportedAuthor] = []
+        for start in stride(from: 0, to: ids.count, by: Self.batchSize) {
+            media.report.progress("writing: \(start) of \(ids.count) people")
+            let people = ids[start...].prefix(Self.batchSize).compactMap { survey.people[$0] }
+            let known = try await Users(database).batch(people.map(\.author.user.id))
+            try await media.source.prepare(
+                people.filter { known[$0.author.user.id]?.avatar == nil }.compactMap(\.avatar?.address))
+            var statements: [Statement] = []
+            for (author, picture) in people {
+                let user = known[author.user.id]
+                if let user, !user.isBot, !user.isPlaceholder {
+                    media.report.problem(
+                        author.name, "is the account \(user.username) here, and needs no claim",
+                        kind: "is an account here, and needs no claim")
+                    survey.ownAccounts.insert(user.id)
+                    continue
+                }
+                if author.user.id != ExportFormat.deletedUser { authors.append(author) }
+                guard user?.avatar == nil else { continue }
+                let avatar = try await media.image(picture, of: author.name)
+                if user == nil || avatar != nil { statements += ImportRun.putPlaceholder(author.user, avatar: avatar) }
+            }
+            if !statements.isEmpty { try await database.transaction(statements, timeout: .seconds(60)) }
+        }
+        return authors
+    }
+}

@@ -1,0 +1,36 @@
+import FluxConfiguration
+import Foundation
+
+/// A private folder in the temporary directory. It goes with this object, or with the next one if its process was killed.
+final class ScratchFolder {
+    private static let prefix = "flux-scratch-"
+
+    let path: String
+
+    init() throws(CommandFailure) {
+        let (manager, parent) = (FileManager.default, FileManager.default.temporaryDirectory.path)
+        for name in (try? manager.contentsOfDirectory(atPath: parent)) ?? [] where name.hasPrefix(Self.prefix) {
+            guard let process = pid_t(name.dropFirst(Self.prefix.count).prefix(while: \.isNumber)),
+                kill(process, 0) != 0,
+                errno == ESRCH,
+                (try? manager.attributesOfItem(atPath: "\(parent)/\(name)"))?[.ownerAccountID] as? UInt
+                    == UInt(getuid())
+            else { continue }
+            try? manager.removeItem(atPath: "\(parent)/\(name)")
+        }
+        path = "\(parent)/\(Self.prefix)\(getpid())-\(UUID())"
+        guard mkdir(path, 0o700) == 0 else {
+            throw CommandFailure(.cannotCreate, "\(parent): cannot be written; set TMPDIR to a folder with room")
+        }
+    }
+
+    deinit { try? FileManager.default.removeItem(atPath: path) }
+
+    /// Makes a new file, with its folders. `name` must have no part `..`.
+    func create(_ name: String) throws -> FileHandle {
+        let url = URL(fileURLWithPath: "\(path)/\(name)")
+        try FileManager.default.createDirectory(at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
+        try Data().write(to: url)
+        return try FileHandle(forWritingTo: url)
+    }
+}
