@@ -10,6 +10,7 @@ import time
 from collections import defaultdict
 from datetime import datetime, timedelta, timezone
 
+import httpx
 from access_table import DM, FORUM, GROUP, GUILD, HISTORY, LOSSES, POST, PRIVATE_THREAD, STAFF, STAGE, TEXT, THREAD, VIEW, VOICE
 from client import TIMEOUT, Client, Gateway, until
 from dashboard import Dashboard
@@ -265,6 +266,16 @@ class Names:
         self.scene.user.put(f"/guilds/{self.guild}/imported-authors/{author}/claims/@me")
         return author
 
+    @per()
+    def imported(self):
+        """The guild, as if it had come by an import."""
+        sql(self.scene.cluster.database, f"INSERT INTO imports (guild_id, fingerprint, run, channels) VALUES ({self.guild}, 1, 1, '{{}}')")
+        return self.guild
+
+    @per()
+    def template(self):
+        return self.boss.post(f"/guilds/{self.guild}/templates", {"name": self.scene.secret(GUILD, STAFF)})["code"]
+
     @per("member")
     def command(self):
         path = self.fill("/applications/{application}/guilds/{guild}/commands")
@@ -431,6 +442,9 @@ class Scene:
         looking, hidden = self.members[KEEPER].watching
         for channel in (self.channels[place] for place in (TEXT, THREAD)):
             self.owner.delete(f"/channels/{channel}/messages/{self.owner.send(channel, '@everyone')['id']}")
+            # As `flux import` does.
+            httpx.post(f"{self.cluster.nodes[0].admin_url}/admin/v1/imports/channels/{channel}/1", headers={"X-Flux-Admin": "1"},
+                       trust_env=False).raise_for_status()
         hidden.wait(f"MENTIONS_UPDATE.*{self.channels[TEXT]}")
         looking.wait("MEMBER_LIST_UPDATE")
 

@@ -218,10 +218,11 @@ ENTRIES = [
             "/soundboard-sounds",
             "/regions", "/roles/{role}", "/roles/member-counts", "/preview")),
         *(entry(f"GET {G}{path}", STAFF) for path in (
-            "/bans", "/safety", "/webhooks", "/reports", "/auto-moderation/rules", "/auto-moderation/rules/{rule}", "/templates",
+            "/bans", "/safety", "/webhooks", "/reports", "/auto-moderation/rules", "/auto-moderation/rules/{rule}",
             "/integrations", "/vanity-url", "/prune")),
         entry(f"GET {G}/audit-logs", STAFF, shows=AS_DISCORD),
         entry(f"GET {G}/invites", STAFF, shows=AS_DISCORD),
+        entry(f"GET {G}/templates", STAFF, shows=AS_DISCORD),
         entry(f"GET {G}/bans/{{user}}", STAFF, user="banned"),
         entry(f"GET {G}/members", VIEW, query="limit=100"),
         entry(f"GET {G}/members/search", VIEW, query="query=p&limit=100"),
@@ -284,6 +285,16 @@ ENTRIES = [
         entry(f"PUT {G}/imported-authors/{{author}}/claims/{{user}}", VIEW, user="me"),
         entry(f"DELETE {G}/imported-authors/{{author}}/claims/{{user}}", VIEW, user="me"),
         entry(f"POST {G}/imported-authors/{{author}}/claims/{{user}}/confirm", VIEW, by="owner"),
+        entry(f"POST {G}/author-claims/confirm", VIEW, {"claims": [{"author_id": "{author}", "user_id": "{user}"}]}, by="owner"),
+        entry(f"DELETE {G}/imported-authors/{{author}}/claim", VIEW, by="owner"),
+        entry(f"GET {G}/import", VIEW, guild="imported"),
+        entry(f"PATCH {G}/import", VIEW, {"client_id": "1"}, guild="imported", by="owner"),
+        entry(f"GET {G}/bridge", VIEW, by="owner"),
+        entry(f"DELETE {G}/bridge", VIEW, by="owner"),
+        entry(f"PUT {G}/templates/{{code}}", STAFF, code="template"),
+        entry(f"PATCH {G}/templates/{{code}}", STAFF, {"name": "New"}, code="template"),
+        entry(f"DELETE {G}/templates/{{code}}", STAFF, code="template"),
+        entry(f"POST {G}/templates", STAFF, {"name": "{secret}"}),
         entry(f"DELETE {G}/bans/{{user}}", STAFF, user="banned"),
         entry(f"POST {G}/bulk-ban", STAFF, {"user_ids": ["{banned}"]}),
         entry(f"DELETE {G}/members/{{user}}", STAFF),
@@ -312,7 +323,7 @@ EVENTS = [
         MESSAGE_REACTION_REMOVE MESSAGE_REACTION_REMOVE_ALL MESSAGE_REACTION_REMOVE_EMOJI MESSAGE_POLL_VOTE_ADD MESSAGE_POLL_VOTE_REMOVE
         TYPING_START THREAD_CREATE THREAD_UPDATE THREAD_DELETE THREAD_LIST_SYNC THREAD_MEMBER_UPDATE THREAD_MEMBERS_UPDATE WEBHOOKS_UPDATE
         VOICE_STATE_UPDATE VOICE_SERVER_UPDATE CALL_CREATE CALL_UPDATE CALL_DELETE STAGE_INSTANCE_CREATE STAGE_INSTANCE_UPDATE
-        STAGE_INSTANCE_DELETE CHANNEL_INFO WATCH_ACK CHANNEL_UNREAD MENTIONS_UPDATE MEMBER_LIST_UPDATE"""),
+        STAGE_INSTANCE_DELETE CHANNEL_INFO WATCH_ACK CHANNEL_UNREAD MENTIONS_UPDATE MEMBER_LIST_UPDATE CHANNEL_HISTORY_UPDATE"""),
     ([GUILD, VOICE], VIEW, """GUILD_SCHEDULED_EVENT_CREATE GUILD_SCHEDULED_EVENT_UPDATE GUILD_SCHEDULED_EVENT_DELETE
         GUILD_SCHEDULED_EVENT_USER_ADD GUILD_SCHEDULED_EVENT_USER_REMOVE"""),
     ([GUILD], STAFF, "GUILD_JOIN_REQUEST_CREATE GUILD_JOIN_REQUEST_UPDATE GUILD_JOIN_REQUEST_DELETE"),
@@ -355,7 +366,11 @@ EXEMPT = {
     "It is the same for everybody.": "/gateway /gateway/bot /gifs/provider /gifs/search /openapi.json /public-pages /users/{user} ANNOUNCEMENT_UPDATE",
     "Its token or code is the permission, and no member owns that.": """
         GET:/invites/{code} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/github /webhooks/{webhook}/{token}/slack
-        /webhooks/{webhook}/{token}/messages/{message} /interactions/{interaction}/{token}/callback""",
+        /webhooks/{webhook}/{token}/messages/{message} /interactions/{interaction}/{token}/callback
+        /guilds/templates /guilds/templates/{code}""",
+    "It is for those who are not members yet; test_proofs.py tries it after a kick and a ban.": "/guilds/{guild}/proof /proofs/{code}",
+    "It needs Discord and the server's administrator; test_move_by_token.py and test_bridge.py try it without that right.":
+        "/moves /moves/preview /moves/{guild} PUT:/guilds/{guild}/bridge",
     "It is for the server's administrators; test_access.py tries every such route without that right.": "/admin/*",
     "Flux lacks the feature, so the response is always empty.": """
         /sticker-packs/{pack} /applications/{application}/entitlements /applications/{application}/skus

@@ -12,7 +12,8 @@ import pytest
 sys.path.insert(0, str(Path(__file__).parents[4] / "scripts"))
 
 from client import Client, Gateway
-from nodes import ROOT, Cluster
+from discord_mock import Discord, options
+from nodes import ROOT, Cluster, free_port
 
 # Memory, because a disk is slow to delete a database.
 Cluster.place = "/dev/shm" if os.path.isdir("/dev/shm") else None
@@ -63,6 +64,24 @@ def own_cluster():
     yield start
     for one in started:
         one.stop()
+
+
+@pytest.fixture(scope="session")
+def target():
+    """One node that guilds move to. It looks for Discord on the port `discord_port`."""
+    port = free_port()
+    started = Cluster(1, [*OPTIONS, *options(f"http://127.0.0.1:{port}")], program=os.environ["FLUX"])
+    started.discord_port = port
+    yield started
+    started.stop()
+
+
+@pytest.fixture
+def discord(target):
+    """A new mock of Discord where `target` looks for it."""
+    mock = Discord(port=target.discord_port)
+    yield mock
+    mock.stop()
 
 
 @pytest.fixture(autouse=True)

@@ -8,10 +8,12 @@ from datetime import datetime, timedelta, timezone
 
 import httpx
 import pyotp
-from client import Client, Gateway
+from client import Client, Gateway, until
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from dashboard import REDIRECT, Dashboard
+from discord_export import channel, snowflake, write
+from moving import bring
 from test_groups import befriend
 from test_scheduling import SCHEDULED, later, schedule
 from visitor import configure
@@ -27,6 +29,8 @@ POLL = {"question": {"text": "Well?"}, "answers": [{"poll_media": {"text": "Yes"
 SCREENING = {"enabled": True, "form_fields": [{"field_type": "TERMS", "values": ["Be kind."]}, {"field_type": "PARAGRAPH", "label": "Why?"},
                                               {"field_type": "MULTIPLE_CHOICE", "label": "Which?", "choices": ["One"]}]}
 APPLICATION = {"form_fields": [{"field_type": "TERMS", "response": True}, {"response": "Because"}, {"response": 0}]}
+TEMPLATE = {"roles": [{"id": 0, "name": "@everyone"}],
+            "channels": [{"id": 1, "name": "talk", "permission_overwrites": [{"id": 0, "type": 0, "deny": "2048"}]}]}
 WRONG_PASSWORD = {"password": "not the password"}
 MESSAGES = "/channels/{channel}/messages"
 EVENTS = "/guilds/{guild}/scheduled-events"
@@ -147,6 +151,22 @@ class World:
         """Another guild, which takes applications."""
         guild = self.owner.post("/guilds", {"name": "Screened"})
         self.owner.patch(f"/guilds/{guild['id']}/member-verification", SCREENING)
+        return guild
+
+    founder = functools.cached_property(person)
+    spare_guild = made("/guilds", {"name": "Spare"})
+    template = functools.cached_property(lambda self: self.owner.post(f"/guilds/{self.guild}/templates", {"name": "Clubs"})["code"])
+
+    def without_template(self):
+        for template in self.owner.get(f"/guilds/{self.spare_guild}/templates"):
+            self.owner.delete(f"/guilds/{self.spare_guild}/templates/{template['code']}")
+        return self.spare_guild
+
+    @functools.cached_property
+    def imported(self):
+        guild, cluster = snowflake(), self.node.cluster
+        bring(cluster, write(cluster.home / f"{guild}.json", guild, channel("talk"), []), self.owner)
+        until(lambda: self.owner.request("PATCH", f"/guilds/{guild}/import", {"client_id": "1"}).is_success)
         return guild
 
     def invited(self):
@@ -272,6 +292,16 @@ BODIES = {
     "POST /auth/reset": lambda w: Valid({"token": "x", "password": fresh()}, by="anyone", refusal=400),
     "POST /auth/oidc/finish": lambda w: Valid({"code": "x", "state": "x"}, by="anyone", refusal=400),
     "PUT /channels/{channel}/publication": lambda w: Valid({"include_past": True}, path={"channel": w.publishable}),
+    "POST /moves/preview": lambda w: Valid({"token": "not a token", "guild_id": "1"}, refusal=400),
+    "POST /moves": lambda w: Valid({"token": "not a token", "guild_id": "1", "reactions": True}, refusal=400),
+    "PUT /guilds/{guild}/bridge": lambda w: Valid({"token": "not a token", "channel_ids": [w.channel]}, refusal=400),
+    "PATCH /guilds/{guild}/import": lambda w: Valid({"reviewed": True, "client_id": "1"}, path={"guild": w.imported}),
+    "POST /guilds/{guild}/proof": lambda w: Valid({"access_token": "not a token"}, by="anyone", path={"guild": w.imported}, refusal=400),
+    "POST /guilds/{guild}/author-claims/confirm": lambda w: {"claims": [{"author_id": "1", "user_id": w.user}]},
+    "POST /guilds/{guild}/templates": lambda w: Valid({"name": "Clubs", "description": "Text"}, path={"guild": w.without_template()}),
+    "PATCH /guilds/{guild}/templates/{code}": lambda w: Valid({"name": "Clubs", "description": "Text"}, path={"code": w.template}),
+    "POST /guilds/templates/{code}": lambda w: Valid({"name": "Copy"}, by="founder", path={"code": w.template}),
+    "POST /guilds/templates": lambda w: Valid({"name": "Copy", "serialized_source_guild": TEMPLATE}, by="founder"),
     "POST /users/@me/oidc/link": lambda w: Valid(WRONG_PASSWORD, refusal=400),
     "POST /users/@me/oidc/unlink": lambda w: {"password": w.owner.password},
     "POST /users/@me/mfa/totp/enable": totp,
@@ -423,6 +453,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /guilds/{guild}/member-verification /guilds/{guild}/requests /users/@me/join-request-guilds /guilds/{guild}/onboarding
         /guilds/{guild}/welcome-screen /guilds/{guild}/new-member-welcome
         /guilds/{guild}/vanity-url /guilds/{guild}/voice-states/{user}
+        /guilds/{guild}/import /guilds/{guild}/proof /proofs/{code} /moves /guilds/{guild}/bridge /guilds/templates/{code}
         /guilds/{guild}/webhooks /invites/{code} /oauth2/applications/@me /oauth2/authorize /openapi.json /soundboard-default-sounds
         /oauth2/@me /oauth2/tokens
         /stage-instances/{channel} /sticker-packs /users/@me /users/@me/archive/{code} /users/@me/channels /users/@me/connections
@@ -436,9 +467,10 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /auth/verify/resend /channels/{channel}/polls/{message}/expire /channels/{channel}/thread-members/{user} /channels/{channel}/typing
         /guilds/{guild}/delete /guilds/{guild}/imported-authors/{author}/claims/{user}/confirm /invites/{code} /users/@me/push/test
         /applications/{application}/secret /users/@me/scheduled-messages/{scheduled}/send /channels/{channel}/messages/{message}/crosspost
-        /users/@me/calendar
+        /users/@me/calendar /proofs/{code}
     """,
     "DELETE": """
+        /guilds/{guild}/imported-authors/{author}/claim /moves/{guild} /guilds/{guild}/bridge /guilds/{guild}/templates/{code}
         /channels/{channel}/publication
         /admin/address-bans /admin/announcement /admin/channels/{channel}/messages/{message} /admin/files /admin/guilds/{guild}
         /admin/log-level /admin/messages /admin/quarantine/{file} /admin/users/{user} /applications/{application}
@@ -460,6 +492,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /webhooks/{webhook} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/messages/{message}
     """,
     "PUT": """
+        /guilds/{guild}/templates/{code}
         /channels/{channel}/messages/pins/{message} /channels/{channel}/messages/{message}/reactions/{emoji}/{user}
         /guilds/{guild}/scheduled-events/{event}/users/@me
         /channels/{channel}/pins/{message} /channels/{channel}/thread-members/{user}

@@ -17,6 +17,7 @@ from client import TIMEOUT, Client
 from conftest import OPTIONS
 from costly import KEYS, MARKS, OPCODES, TEXTS, Opcode, Route, character, encoded
 from costly_routes import BODIES, FORMS, GATEWAY, GATEWAY_DOWN, MESSAGES, VOICE, VOICE_DOWN, WITHOUT_BODY, World, fresh
+from discord_mock import Discord
 from nodes import Cluster
 
 SOURCES = Path(__file__).parents[4] / "Sources"
@@ -34,7 +35,9 @@ def memory(node, name):
 
 @pytest.fixture(scope="module")
 def own_node(request):
-    cluster = Cluster(1, OPTIONS, program=os.environ["FLUX"])
+    discord = Discord()
+    request.addfinalizer(discord.stop)
+    cluster = Cluster(1, [*OPTIONS, *discord.options], program=os.environ["FLUX"])
     request.addfinalizer(cluster.stop)
     node = cluster.nodes[0]
     cap = memory(node, "VmData") + (2 << 30)

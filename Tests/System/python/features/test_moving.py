@@ -3,49 +3,18 @@ import base64
 import json
 import re
 import subprocess
-from pathlib import Path
 from types import SimpleNamespace
 
 import httpx
 import pytest
 from client import Client, until
 from discord_export import author, channel, message, snowflake, write
+from moving import bring, command, details, download, flux, history
 from test_search import found, search, sql
 from test_voice_messages import form as voice_form
 
 PICTURE = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg=="
 PNG = base64.b64decode(PICTURE)
-
-
-def command(cluster, *words):
-    return [cluster.program, *words, "--data-dir", cluster.nodes[0].data, "--database-url", cluster.database,
-            "--set", f"storage.directory={cluster.home}/files"]
-
-
-def flux(cluster, *words, status=0):
-    done = subprocess.run(command(cluster, *words), capture_output=True, text=True)
-    assert done.returncode == status, done.stdout + done.stderr
-    return done.stdout + done.stderr
-
-
-def bring(cluster, folder, owner, *more, status=0):
-    return flux(cluster, "import", "discord", folder, "--owner", owner.name, *more, status=status)
-
-
-def details(said):
-    """Reads and removes the file that lists an import's problems."""
-    path = Path(re.search("listed in (.*)", said)[1])
-    text = path.read_text()
-    path.unlink()
-    return text
-
-
-def history(who, place):
-    return who.get(f"/channels/{place}/messages?limit=100")[::-1]
-
-
-def download(url):
-    return httpx.get(url, trust_env=False).raise_for_status().content
 
 
 @pytest.fixture
@@ -105,8 +74,8 @@ def test_an_export_comes_in(cluster, person, old):
     assert found(owner, f"/guilds/{old.guild}", "thread") == ["in a thread"]
     assert owner.send(old.talk, "new")["seq"] == 7
 
-    assert "already imported" in bring(cluster, old.folder, owner)
-    assert "on this server already" in bring(cluster, old.folder / "a.json", owner, status=1)
+    for part in old.folder, old.folder / "a.json":
+        assert "added 0 messages and 0 channels, and updated 0" in bring(cluster, part, owner)
     owner.delete(f"/channels/{old.talk}/messages/{forward['id']}")
     until(lambda: httpx.get(forwarded, trust_env=False).status_code == 404)
 
@@ -179,12 +148,6 @@ def test_repeated_problems_are_counted(cluster, person, tmp_path):
     said = bring(cluster, tmp_path, person())
     assert "6 in all: file skipped" in said and "30 in all: empty message" in said and "Message Content" in said, said
     assert len(said.splitlines()) <= 10 and len(details(said).splitlines()) == 36
-
-
-def test_an_export_of_slack_is_named(cluster, person, tmp_path):
-    for name in ("channels.json", "users.json"):
-        (tmp_path / name).write_text("[]")
-    assert "export of Slack" in bring(cluster, tmp_path, person(), status=1)
 
 
 def test_a_claim_needs_an_administrator(cluster, person, old):

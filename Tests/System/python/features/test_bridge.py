@@ -1,0 +1,175 @@
+"""The bridge to Discord: against a mock, and against a second Flux cluster through restarts of both sides."""
+import os
+import re
+import signal
+import threading
+import time
+from concurrent.futures import ThreadPoolExecutor
+from types import SimpleNamespace
+
+import httpx
+import pytest
+from client import Client, until
+from discord_mock import PNG, options
+from moving import administrator, download, finished, history, move, newcomer, prove, texts
+from test_search import sql
+
+
+@pytest.fixture
+def bridged(target, discord):
+    owner, ada, talk = administrator(target), discord.add_member("ada"), discord.add_channel("talk")
+    old = discord.add_message(talk, ada, "old")
+    move(owner, discord)
+    discord.add_message(talk, ada, "before the bridge")
+    until(lambda: owner.request("GET", f"/guilds/{discord.id}").is_success)
+    owner.put(f"/guilds/{discord.id}/bridge", {"token": discord.token, "channel_ids": [talk]})
+    until(lambda: discord.sockets and texts(owner, talk) == ["old", "before the bridge"] and owner.get("/moves") == [])
+    return SimpleNamespace(owner=owner, ada=ada, talk=talk, old=old, place=f"/guilds/{discord.id}",
+                           there=lambda: [one["content"] for one in discord.messages(talk)][2:], here=lambda: texts(owner, talk)[2:])
+
+
+@pytest.mark.standalone
+def test_messages_files_replies_edits_and_deletions_go_both_ways(target, discord, bridged):
+    owner, talk, bob = bridged.owner, bridged.talk, discord.add_member("bob", nick="Bob")
+    member, session = prove(newcomer(target), discord, bridged.ada), owner.connect()
+    theirs = discord.add_message(talk, bob, f"hello <@{bridged.ada['id']}>", {"a.png": PNG}, mentions=[bridged.ada])
+    copy = session.expect("MESSAGE_CREATE", content=f"hello <@{member.id}>")
+    assert (copy["author"]["global_name"], copy["mentions"][0]["id"], download(copy["attachments"][0]["url"])) == ("Bob", member.id, PNG)
+
+    owner.patch("/users/@me", {"global_name": "Discord Fan"})
+    ours = owner.post(f"/channels/{talk}/messages", files={"files[0]": ("b ö.png", PNG)}, data={"payload_json": (
+        f'{{"content": "<@{member.id}> <@{owner.id}> {"x" * 1900}", "message_reference": {{"message_id": "{copy["id"]}"}}}}')})
+    sent = until(lambda: discord.messages(talk)[3:])[0]
+    whole = sent["content"] + "".join(embed["description"] for embed in sent["embeds"])
+    assert whole == f"-# ↪ [Bob](<{discord.url}/channels/{discord.id}/{talk}/{theirs['id']}>)\n<@{bridged.ada['id']}> @Discord Fan {'x' * 1900}"
+    assert (sent["author"]["username"], sent["attachments"][0]["filename"]) == ("D\u200aiscord Fan", "b ö.png")
+    assert discord.files[sent["attachments"][0]["url"]] == PNG and sent["allowed_mentions"]["parse"] == []
+    reply = discord.add_message(talk, bridged.ada, "a reply", type=19, message_reference={"message_id": sent["id"]})
+    answer = session.expect("MESSAGE_CREATE", content="a reply")
+    assert (answer["referenced_message"]["id"], answer["author"]["id"]) == (ours["id"], member.id)
+
+    discord.edit_message(theirs, "edited there")
+    discord.edit_message(bridged.old, "old, edited")
+    owner.patch(f"/channels/{talk}/messages/{ours['id']}", {"content": "edited here"})
+    until(lambda: sent["content"].endswith("edited here") and texts(owner, talk)[0] == "old, edited")
+    assert bridged.here() == ["edited there", "edited here", "a reply"] and len(history(owner, talk)[2]["attachments"]) == 1
+    # Each side's moderators delete what the other side wrote.
+    discord.delete_message(sent)
+    owner.delete(f"/channels/{talk}/messages/{copy['id']}")
+    until(lambda: bridged.here() == bridged.there() == ["a reply"])
+
+    # A ban here keeps somebody's messages out.
+    owner.put(f"{bridged.place}/bans/{bob['id']}", {})
+    discord.add_message(talk, bob, "banned")
+    discord.delete_message(reply)
+    owner.send(talk, "last")
+    until(lambda: bridged.there() == ["banned", "last"] and bridged.here() == ["last"])
+    assert member.refusal("DELETE", f"{bridged.place}/bridge") == (403, 50013) and member.get(f"{bridged.place}/import")["bridged_channel_ids"] == [talk]
+    owner.delete(f"{bridged.place}/bridge")
+    until(lambda: not discord.sockets)
+    assert (discord.webhooks, discord.commands, sql(target, f"SELECT count(*) FROM bridges WHERE guild_id = {discord.id}")) == ({}, [], "0")
+    # A later run knows what the bridge has carried.
+    discord.add_message(talk, bridged.ada, "after the bridge")
+    move(owner, discord)
+    assert [text for text in bridged.here() if text != "banned"] == ["last", "after the bridge"] and discord.violations == 0
+
+
+@pytest.mark.standalone
+def test_it_catches_up_and_doubles_nothing_whose_answer_was_lost(discord, bridged):
+    owner, talk = bridged.owner, bridged.talk
+    edited, deleted = (discord.add_message(talk, bridged.ada, text) for text in ("one", "two"))
+    until(lambda: bridged.here() == ["one", "two"])
+    with discord.lock:
+        discord.disconnect()
+        discord.edit_message(edited, "one, edited")
+        discord.delete_message(deleted)
+        discord.add_message(talk, bridged.ada, "three")
+    until(lambda: bridged.here() == ["one, edited", "three"])
+    lost = [(0, None)]
+    discord.interfere = lambda method, path: lost.pop() if lost and "wait=true" in path else None
+    for text in "four", "five":
+        owner.send(talk, text)
+    until(lambda: bridged.there()[-1] == "five")
+    # Somebody deletes its webhook on Discord.
+    discord.webhooks.clear()
+    owner.send(talk, "six")
+    until(lambda: bridged.there()[-1] == "six")
+    assert bridged.here() == bridged.there() == ["one, edited", "three", "four", "five", "six"]
+
+
+@pytest.mark.standalone
+def test_the_bot_gives_a_one_time_link(target, discord, bridged):
+    late = discord.add_member("late", [discord.bot_role], "Latecomer")
+    key = discord.use_command(late)
+    answer = until(lambda: discord.answers.get(key))
+    member = newcomer(target)
+    member.post("/proofs/" + re.search(f"<{member.url}/proof/(.*)>", answer["content"])[1])
+    own = member.get(f"{bridged.place}/members/{member.id}")
+    assert (answer["flags"], own["nick"], own["roles"]) == (64, "Latecomer", [discord.bot_role])
+    # An administrator of the guild may end the bridge, but only its owner starts one.
+    assert member.refusal("PUT", f"{bridged.place}/bridge", {"channel_ids": [bridged.talk]}) == (403, 50013)
+    key = discord.use_command(late)
+    assert "claimed already" in until(lambda: discord.answers.get(key))["content"]
+    member.delete(f"{bridged.place}/bridge")
+
+
+def send_surely(client, channel, number, text):
+    """Repeats until the server has it. The nonce makes that one message."""
+    while True:
+        try:
+            if client.request("POST", f"/channels/{channel}/messages", {"content": text, "nonce": number, "enforce_nonce": True}).is_success:
+                return
+        except httpx.TransportError:
+            pass
+        time.sleep(0.2)
+
+
+@pytest.mark.long
+def test_nothing_is_lost_or_doubled_through_restarts_of_both_sides(own_cluster):
+    """FLUX_BRIDGE_MESSAGES=10000 is the full size. It takes five minutes, at Discord's 50 requests a second."""
+    count, source = int(os.environ.get("FLUX_BRIDGE_MESSAGES", "600")), own_cluster(1)
+    founder = newcomer(source)
+    guild = founder.post("/guilds", {"name": "Club"})["id"]
+    talk, bot = founder.get(f"/guilds/{guild}/channels")[0]["id"], founder.make_bot(guild)
+    fresh = own_cluster(2, *options(source.nodes[0].url))
+    heir = administrator(fresh)
+    heir.post("/moves", {"token": bot.token, "guild_id": guild})
+    assert finished(heir, guild)["state"] == "done"
+    until(lambda: heir.request("GET", f"/guilds/{guild}").is_success)
+    heir.put(f"/guilds/{guild}/bridge", {"token": bot.token, "channel_ids": [talk]})
+    stopped = threading.Event()
+
+    def carried(cluster, word):
+        return int(sql(cluster, f"SELECT count(*) FROM messages WHERE channel_id = {talk} AND content LIKE '{word} %'"))
+
+    def write(client, word):
+        for number in range(count):
+            # Not far ahead of the bridge, so that both directions are busy at each restart.
+            while number % 50 == 0 and carried(source, "here") < number - 200 and not stopped.is_set():
+                time.sleep(0.2)
+            if not stopped.is_set():
+                send_surely(client, talk, number, f"{word} {number}")
+
+    def reach(number):
+        while (done := min(carried(source, "here"), carried(fresh, "there"))) < number:
+            deadline = time.monotonic() + 180
+            while min(carried(source, "here"), carried(fresh, "there")) == done:
+                assert time.monotonic() < deadline, heir.get(f"/guilds/{guild}/bridge")
+                time.sleep(0.2)
+
+    with ThreadPoolExecutor(2) as pool:
+        try:
+            writers = [pool.submit(write, Client(founder.url, founder.token), "there"), pool.submit(write, heir, "here")]
+            for step, node in enumerate([source.nodes[0], *fresh.nodes, source.nodes[0], *fresh.nodes], 1):
+                reach(count * step // 8)
+                node.end(signal.SIGKILL)
+                node.start()
+            reach(count)
+        finally:
+            stopped.set()
+    assert [writer.result() for writer in writers] == [None, None]
+    for client in founder, heir:
+        read = texts(client, talk)
+        for word in "here", "there":
+            assert [text for text in read if text.startswith(word)] == [f"{word} {number}" for number in range(count)]
+        assert len(read) == 2 * count

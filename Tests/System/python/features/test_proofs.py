@@ -1,0 +1,101 @@
+"""People prove who they were on Discord, and administrators confirm and undo claims."""
+from datetime import datetime, timedelta, timezone
+
+import pytest
+from client import Client, until
+from moving import administrator, history, move, newcomer, prove
+from test_search import search
+from visitor import configure
+
+pytestmark = pytest.mark.standalone
+
+
+def test_a_proof_gives_everything_once_and_can_be_undone(target, discord):
+    owner, visitor, place = administrator(target), Client(target.nodes[0].url), f"/guilds/{discord.id}"
+    wardens = discord.add_role("Wardens")
+    ada, bob = discord.add_member("ada", [wardens], "Ada L"), discord.add_member("bob")
+    talk = discord.add_channel("talk", permission_overwrites=[{"id": ada["id"], "type": 1, "allow": "8192", "deny": "0"}])
+    first = discord.add_message(talk, ada, "mine")
+    discord.add_message(talk, bob, f"hello <@{ada['id']}>", type=19, message_reference={"message_id": first["id"]}, mentions=[ada],
+                        reactions=[{"emoji": {"id": None, "name": "👍"}, "count": 1, "users": [ada]}])
+    move(owner, discord, reactions=True)
+    assert f"client_id={discord.bot['id']}" in visitor.get(f"{place}/proof")["sign_in_url"]
+    for token in "wrong", discord.sign_in(ada, application="1"):
+        assert visitor.refusal("POST", f"{place}/proof", {"access_token": token}) == (400, 50035)
+    code = visitor.post(f"{place}/proof", {"access_token": discord.sign_in(ada)})["code"]
+    assert visitor.get(f"/proofs/{code}")["author"]["name"] == "ada"
+    configure(target.nodes[0], "auth.registration", "invitation")
+    try:
+        until(lambda: visitor.get("/auth/registration")["mode"] == "invitation")
+        member = Client(visitor.url).register(invite=code)
+        assert visitor.refusal("POST", "/auth/register", {"username": "second", "password": "long enough, surely", "invite": code})[0] == 400
+    finally:
+        configure(target.nodes[0], "auth.registration", "open")
+        until(lambda: visitor.get("/auth/registration")["mode"] == "open")
+    member.post(f"/proofs/{code}")
+    assert owner.refusal("POST", f"/proofs/{code}")[0] == 404
+    assert visitor.refusal("POST", f"{place}/proof", {"access_token": discord.sign_in(ada)}) == (403, 910042)
+
+    def found(**filters):
+        return [hit["content"] for hit, in search(member, place, **filters)["messages"]]
+
+    def state():
+        mine, mention, *_ = history(member, talk)
+        own = member.get(f"{place}/members/{member.id}")
+        return (mine["author"]["id"], mention["content"], mention["mentions"][0]["id"], mention["reactions"][0]["me"], own["roles"], own["nick"],
+                member.get(f"/channels/{talk}")["permission_overwrites"][0]["id"], found(mentions=member.id),
+                found(author_id=member.id), len(found(replied_to_user_id=member.id)))
+
+    member.send(talk, "written here")
+    hello = f"hello <@{member.id}>"
+    until(lambda: state() == (member.id, hello, member.id, True, [wardens], "Ada L", member.id, [hello], ["written here", "mine"], 1))
+    claimed, = owner.get(f"{place}/imported-authors?claimed=true")
+    assert (claimed["claimed_by"]["id"], claimed["proven"], member.get(f"{place}/import")["has_claimed"]) == (member.id, True, True)
+    assert member.refusal("DELETE", f"{place}/imported-authors/{ada['id']}/claim") == (403, 50013)
+    owner.delete(f"{place}/imported-authors/{ada['id']}/claim")
+    until(lambda: state() == (ada["id"], f"hello <@{ada['id']}>", ada["id"], False, [], None, ada["id"], [], ["written here"], 0))
+
+
+def test_bans_time_outs_and_kicks_hold(target, discord):
+    owner, visitor, place, talk = administrator(target), Client(target.nodes[0].url), f"/guilds/{discord.id}", discord.add_channel("talk")
+    troll, left, quiet = discord.user("troll"), discord.user("left"), discord.add_member("quiet")
+    discord.members[quiet["id"]]["communication_disabled_until"] = (datetime.now(timezone.utc) + timedelta(days=1)).isoformat()
+    discord.bans.append({"user": troll, "reason": None})
+    for user in troll, left:
+        discord.add_message(talk, user, "hello")
+    move(owner, discord)
+    for user, words in (troll, "banned"), (discord.user("stranger"), "not in the guild"):
+        assert words in visitor.request("POST", f"{place}/proof", {"access_token": discord.sign_in(user)}).text
+
+    # Who had left needs an invite, and the link stays good.
+    returned, code = newcomer(target), visitor.post(f"{place}/proof", {"access_token": discord.sign_in(left)})["code"]
+    assert returned.refusal("POST", f"/proofs/{code}") == (403, 910040)
+    owner.invite(returned, talk)
+    assert returned.refusal("PUT", f"{place}/imported-authors/{troll['id']}/claims/@me")[0] == 404
+    returned.post(f"/proofs/{code}")
+
+    banned = newcomer(target)
+    owner.put(f"{place}/bans/{banned.id}", {})
+    code = visitor.post(f"{place}/proof", {"access_token": discord.sign_in(quiet)})["code"]
+    assert banned.refusal("POST", f"/proofs/{code}") == (403, 40007)
+    member = prove(newcomer(target), discord, quiet)
+    assert member.refusal("POST", f"/channels/{talk}/messages", {"content": "hello"})[0] == 403
+    owner.delete(f"{place}/members/{member.id}")
+    assert visitor.refusal("POST", f"{place}/proof", {"access_token": discord.sign_in(quiet)})[0] == 403
+
+
+def test_claims_are_confirmed_in_bulk(target, discord):
+    owner, place, talk = administrator(target), f"/guilds/{discord.id}", discord.add_channel("talk")
+    authors = [discord.add_member(f"author{number}") for number in range(3)]
+    for user in authors:
+        discord.add_message(talk, user, "hello")
+    move(owner, discord)
+    until(lambda: owner.request("GET", place).is_success)
+    members = [newcomer(target) for _ in authors]
+    for member, user in zip(members, authors[:2]):
+        owner.invite(member, talk)
+        member.put(f"{place}/imported-authors/{user['id']}/claims/@me")
+    body = {"claims": [{"author_id": user["id"], "user_id": member.id} for member, user in zip(members, authors)]}
+    assert members[0].refusal("POST", f"{place}/author-claims/confirm", body) == (403, 50013)
+    assert owner.post(f"{place}/author-claims/confirm", body) == {"confirmed": [user["id"] for user in authors[:2]], "failed": [authors[2]["id"]]}
+    until(lambda: [one["author"]["id"] for one in history(owner, talk)] == [members[0].id, members[1].id, authors[2]["id"]])
