@@ -57,6 +57,10 @@ def community_screens(nia, greta, node: Node) -> Screens:
             subprocess.run([node.program, "import", "discord", folder, "--owner", "nia", *node.options], check=True)
         return f"/channels/{old}"
 
+    @cache
+    def template() -> str:
+        return call("POST", f"/guilds/{guild}/templates", {"name": "Hiking club", "description": "Tours, a hut and a notice board."})["code"]
+
     def at(place: str, *buttons: str) -> Callable[[], None]:
         def show() -> None:
             furnish()
@@ -99,6 +103,12 @@ def community_screens(nia, greta, node: Node) -> Screens:
         "guild-profile": at(club, menu, "Edit community profile"),
         "notifications": at(club, menu, "Notifications"),
         "claims": lambda: at(imported(), menu, "Imported authors")(),
+        "review": lambda: at(f"{imported()}/settings/import", "Set up permissions")(),
+        **{f"import-{tab}": lambda tab=tab: at(f"{imported()}/settings/import/{tab}")() for tab in ("sign-in", "claims", "bridge")},
+        "new-guild": at(club, "Add a community"),
+        "move": lambda: at(imported(), menu, "Add what is new on Discord")(),
+        "guild-template": at(f"{club}/settings/template"),
+        "template": lambda: at(f"/template/{template()}")(),
         "new-filter": at(f"{club}/settings/filters", "Block words and links"),
         **{f"guild-{name}": at(f"{club}/settings/{name}") for name in ("emoji", "webhooks", "commands", "safety", "audit", "reports")},
         **{name: at(f"/settings/{name}") for name in ("account", "security", "logins", "bots")},
