@@ -84,6 +84,7 @@ def test_an_owner_moves_a_guild_in_the_browser(club, ada):
     press(page, "Show details")
     page.get_by_role("progressbar", name="Progress").wait_for()
     club.readable.set()
+    expect(page.get_by_role("dialog")).to_contain_text("Old Club has moved1 message")
     press(page, "Go to community")
     expect(page.get_by_role("article")).to_contain_text("The footbridge is closed")
     stored = page.evaluate("JSON.stringify([localStorage, sessionStorage])") + str(ada.context.storage_state(indexed_db=True))
@@ -93,6 +94,11 @@ def test_an_owner_moves_a_guild_in_the_browser(club, ada):
 def test_problems_a_cancelled_move_and_a_second_run(club, node, ada, people):
     ben = people("ben", node)
     ben.register()
+    ben.page.set_viewport_size({"width": 360, "height": 640})
+    ben.page.get_by_role("button", name="Start from a template").wait_for()
+    ben.page.mouse.move(180, 300)
+    ben.page.mouse.wheel(0, 2000)
+    expect(ben.page.get_by_role("main").get_by_role("link", name="Settings")).to_be_in_viewport()
     ben.page.get_by_role("button", name="Move from Discord").click()
     expect(ben.page.get_by_role("dialog")).to_contain_text("Ask the person who runs it")
 

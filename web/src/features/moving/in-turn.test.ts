@@ -4,7 +4,7 @@ import { ApiError } from "../../core/api/api";
 import { sendInTurn } from "./in-turn";
 
 /** Sends three items to a server that gives these answers first. Returns what happened, in order. */
-async function play(failures: (ApiError | undefined)[]): Promise<string[]> {
+async function play(failures: (ApiError | undefined)[], width = 1): Promise<string[]> {
   const log: string[] = [];
   const send = async (item: string) => {
     log.push(item);
@@ -12,7 +12,9 @@ async function play(failures: (ApiError | undefined)[]): Promise<string[]> {
     if (failure) throw failure;
   };
   const sleep = async (milliseconds: number) => void (milliseconds > 100 && log.push(`${milliseconds} ms`));
-  await sendInTurn(["a", "b", "c"], send, () => {}, sleep).catch((error) => log.push(`failed ${error.status}`));
+  await sendInTurn(["a", "b", "c"], send, () => {}, { width, sleep }).catch((error) =>
+    log.push(`failed ${error.status}`),
+  );
   return log;
 }
 
@@ -20,6 +22,7 @@ const limited = new ApiError(429, 0, "", {}, 1.5);
 
 test("a rate limited request is repeated after the time that the server names", async () => {
   assert.deepEqual(await play([undefined, limited]), ["a", "b", "1500 ms", "b", "c"]);
+  assert.deepEqual(await play([limited], 2), ["a", "b", "1500 ms", "a", "c"]);
 });
 
 test("another failure ends the run, and so does a rate limit without end", async () => {

@@ -7,23 +7,26 @@ const maxAttempts = 10;
 
 const wait = (milliseconds: number) => new Promise<void>((done) => setTimeout(done, milliseconds));
 
-/** Sends a request for each item, one at a time, and waits out rate limits. Any other failure ends it. */
+/** Sends a request for each item, `width` at a time, and waits out rate limits. Any other failure ends it. */
 export async function sendInTurn<T>(
   items: readonly T[],
   send: (item: T) => Promise<unknown>,
   onProgress: (done: number) => void,
-  sleep = wait,
+  { width = 1, sleep = wait } = {},
 ): Promise<void> {
-  for (const [index, item] of items.entries()) {
-    onProgress(index);
+  const sendOne = async (item: T) => {
     for (let attempt = 1; ; attempt += 1) {
       try {
-        await Promise.all([send(item), sleep(pauseMs)]);
-        break;
+        return await send(item);
       } catch (error) {
         if (!(error instanceof ApiError) || error.status !== 429 || attempt === maxAttempts) throw error;
         await sleep((error.retryAfter ?? 1) * 1000);
       }
     }
+  };
+  for (let start = 0; start < items.length; start += width) {
+    onProgress(start);
+    const batch = items.slice(start, start + width);
+    await Promise.all([...batch.map(sendOne), sleep(pauseMs * batch.length)]);
   }
 }

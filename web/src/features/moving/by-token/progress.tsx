@@ -30,7 +30,7 @@ export function MoveProgress({ move, onRetry, onClose }: { move: Move; onRetry()
     return remove();
   };
   return (
-    <Dialog title={title} onClose={onClose}>
+    <Dialog title={title} className="moving-dialog" onClose={onClose}>
       <LiveRegion className="moving-state">
         <b dir="auto">{t.states[state](move.name)}</b>
         {state === "running" && <p>{t.steps[move.step]}</p>}

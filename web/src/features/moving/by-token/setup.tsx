@@ -41,7 +41,7 @@ export function MoveSetup({ guild: fixed, onStarted, onClose }: MoveSetupProps) 
   const look = (guild: Id | undefined) => attempt(async () => setPreview(await fetchPreview(token.trim(), guild)));
 
   // Discord shows a token once, so a stray click must not lose it.
-  const frame = { title, onClose, ignoreBackdrop: true };
+  const frame = { title, onClose, className: "moving-dialog", ignoreBackdrop: true };
   if (!preview) {
     return (
       <Dialog key="token" {...frame} onSubmit={() => (token.trim() ? look(fixed) : setError(common.tokenMissing))}>
@@ -99,6 +99,7 @@ export function MoveSetup({ guild: fixed, onStarted, onClose }: MoveSetupProps) 
           href={preview.invite_url}
           target="_blank"
           rel="noreferrer"
+          data-autofocus
         >
           {t.invite}
         </a>

@@ -20,15 +20,15 @@ export function ChannelsStep({ guild, closed, ...step }: StepProps & { guild: Id
   const t = useStrings(importReviewStrings);
   const groups = useValue(() => groupsOf(client.store.channelsOf(guild), closed), [guild, closed]);
   const [choices, setChoices] = useState<Choices>({});
-  const [progress, saveAll] = useSaving();
+  // Several at a time, because the channel list is drawn anew for each frame that brings a change.
+  const [progress, saveAll] = useSaving(10);
   const choose = (channels: readonly Channel[], access: Access) =>
     setChoices((now) => ({ ...now, ...Object.fromEntries(channels.map(({ id }) => [id, access])) }));
   // One request a channel, so that none is open for a moment to more people than were chosen.
   const save = () =>
-    saveAll(planChanges(groups, choices), async ({ id, overwrites }) => {
-      const channel = await client.api.patch<Channel>(`/channels/${id}`, { permission_overwrites: overwrites });
-      client.applyOptimistic("CHANNEL_UPDATE", channel);
-    });
+    saveAll(planChanges(groups, choices), ({ id, overwrites }) =>
+      client.api.patch(`/channels/${id}`, { permission_overwrites: overwrites }),
+    );
   const shared = { guild, choices, choose };
   return (
     <Step {...step} title={t.channelsTitle} progress={progress} onNext={async () => (await save()) && step.onNext()}>

@@ -20,12 +20,12 @@ export interface StepProps {
 type Progress = { done: number; total: number } | undefined;
 
 /** Saves many changes. That goes on when the dialog closes; a failure ends it, and shows as a toast. */
-export function useSaving() {
+export function useSaving(width = 1) {
   const t = useStrings(importReviewStrings);
   const [progress, setProgress] = useState<Progress>();
   const save = <T,>(items: readonly T[], send: (item: T) => Promise<unknown>) =>
     tryOrToast(t.notSaved, () =>
-      sendInTurn(items, send, (done) => setProgress({ done, total: items.length })).finally(() =>
+      sendInTurn(items, send, (done) => setProgress({ done, total: items.length }), { width }).finally(() =>
         setProgress(undefined),
       ),
     );
