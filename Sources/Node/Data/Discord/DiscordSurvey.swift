@@ -182,9 +182,7 @@ final class DiscordSurvey {
     /// Members with their roles and private threads, and the banned.
     func readPeople(withMembers: Bool) async throws {
         if withMembers {
-            guild.knowsMembers = try await pages(
-                of: "\(path)/members", limit: Guild.maximumMembers, id: { $0["user"]?["id"] }
-            ) { member in
+            guild.knowsMembers = try await pages(of: "\(path)/members", limit: Guild.maximumMembers) { member in
                 guild.add(member: member, as: format.person(member["user"], member: member))
             }
             if !guild.knowsMembers {
@@ -198,7 +196,7 @@ final class DiscordSurvey {
             }
         }
         guard found.permissions().contains(.banMembers) else { return }
-        _ = try await pages(of: "\(path)/bans", limit: Self.banLimit, id: { $0["user"]?["id"] }) { ban in
+        _ = try await pages(of: "\(path)/bans", limit: Self.banLimit) { ban in
             guard let id = ban["user"]?["id"]?.snowflakeValue else { return }
             // Their avatars would be downloaded for nothing.
             guild.add(person: format.person(ban["user"]).overlaid(with: ["avatarUrl": nil]), in: Self.place)
@@ -207,13 +205,14 @@ final class DiscordSurvey {
         }
     }
 
-    /// Reads a list by growing ids. Returns false if Discord refuses it.
-    private func pages(of path: String, limit: Int, id: (JSON) -> JSON?, take: (JSON) -> Void) async throws -> Bool {
+    /// Reads a list by the growing ids of its users. Returns false if Discord refuses it.
+    private func pages(of path: String, limit: Int, take: (JSON) -> Void) async throws -> Bool {
+        func id(_ entry: JSON) -> UserID? { entry["user"]?["id"]?.snowflakeValue }
         var (after, count) = (Snowflake(0), 0)
         while true {
             guard let page = try await client.getIfAllowed("\(path)?limit=\(Self.page)&after=\(after)")?.arrayValue
             else { return false }
-            let new = page.filter { id($0)?.snowflakeValue.map { $0 > after } == true }
+            let new = page.filter { id($0).map { $0 > after } == true }
             new.prefix(limit - count).forEach(take)
             count += new.count
             report.progress("reading: \(guild.people.count) people")
@@ -221,7 +220,7 @@ final class DiscordSurvey {
                 report.problem(Self.place, "only the first \(limit) of \(path) are read")
                 return true
             }
-            guard page.count >= Self.page, let last = new.compactMap({ id($0)?.snowflakeValue }).max() else {
+            guard page.count >= Self.page, let last = new.compactMap(id).max() else {
                 return true
             }
             after = last

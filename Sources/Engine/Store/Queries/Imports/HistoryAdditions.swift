@@ -42,7 +42,10 @@ package struct HistoryAdditions: Sendable {
 
     /// The actor's own statements. They also outdate the channel's public pages, which notice only new messages by themselves.
     package static func reserve(upTo id: MessageID, in channel: ChannelID) -> [Statement] {
-        [.setNewestPost(id, in: channel), Statement(Queries.outdatePages, [.id(channel)])]
+        [
+            .setNewestPost(id, in: channel), Statement(Queries.outdatePages, [.id(channel)]),
+            Statement(Queries.requireReaders),
+        ]
     }
 
     /// The statements of one transaction.
@@ -106,6 +109,11 @@ package struct HistoryAdditions: Sendable {
             "historyAdditions.replyCount",
             "SELECT count(*) FROM messages WHERE channel_id = $1 AND id <= $2 AND id <> $1 AND deleted_seq IS NULL",
             [.int8, .int8])
+
+        /// An older node cannot read such a channel's head or log, so it refuses to start from now on.
+        static let requireReaders = PreparedQuery(
+            "historyAdditions.requireReaders",
+            "UPDATE schema_migrations SET oldest_reader = number WHERE name = 'moving' AND oldest_reader < number")
 
         static let outdatePages = PreparedQuery(
             "historyAdditions.outdatePages",
