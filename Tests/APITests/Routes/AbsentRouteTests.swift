@@ -25,15 +25,14 @@ import Testing
         "/guilds/3/regions",
         "/voice/regions",
     ]
-    private static let forModerators = [
-        "/guilds/3/templates"
-    ]
+    private static let forModerators = ["/guilds/3/vanity-url"]
 
     @Test func whatThereIsNoneOfIsAnEmptyList() async throws {
         try await TestNode.run(owners: Self.owners(.manageGuild)) { node in
             for path in Self.open + Self.forModerators {
                 let answer = try await node.client.send("GET", "/api/v10" + path, as: "bot 7")
-                #expect(answer.status == 200 && answer.text == "[]", "\(path)")
+                let empty = Self.open.contains(path) ? "[]" : #"{"code":null,"uses":0}"#
+                #expect(answer.status == 200 && answer.text == empty, "\(path)")
             }
         }
     }

@@ -96,6 +96,16 @@ import Testing
             .newMembers(.updateWelcomeScreen),
             ["enabled": true, "welcome_channels": [["channel_id": "2000", "description": "d", "emoji_id": nil]]]
         ),
+        (
+            .imports(.add),
+            [
+                "roles": [["id": "3100", "name": "r", "position": 1, "permissions": "8"]],
+                "channels": [["id": "2100", "type": 0, "name": "c", "parent_id": "2002"]],
+                "emojis": [["id": "4100", "name": "e"]], "bans": [["user_id": "9"]],
+                "members": [["user_id": "3", "roles": ["3100"]]],
+            ]
+        ),
+        (.imports(.grantProven), ["author_id": "77", "roles": ["3001", "3002"], "nick": "n", "is_member": true]),
         (.reorderRoles, [["id": "3001", "position": 2], ["id": "3002", "position": 1]]),
         (
             .createInvite(GuildWorld.general, code: "abc"),
@@ -318,7 +328,7 @@ import Testing
             .expungeMany([MessageID(5), MessageID(6)]), .createPost(ChannelID(5), attachments: [file]),
             .posts([ChannelID(5)]), .onBehalf(WebhookSender(), .createPost(ChannelID(5), attachments: [])),
             .showPreviews(MessageID(5), editedAt: nil, links: ["https://a.example/"]),
-            .crosspost(.publish(MessageID(5))),
+            .crosspost(.publish(MessageID(5))), .imports(.announce, MessageID(5)), .imports(.send, MessageID(5)),
             .crosspost(.deliver(MessageID(5), from: ChannelID(3), in: GuildID(7), by: WebhookID(9))),
         ] {
             add(ChannelCommand(caller: caller, operation: operation, body: ["content": "c"]))

@@ -120,8 +120,8 @@ def adapt(case, real, own_address):
                 part[key] = real[key.removesuffix("_id")]
 
 
-def test_no_server_error_and_no_answer_outside_the_schema(own_cluster, own_address):
-    node = own_cluster(1).nodes[0]
+def test_no_server_error_and_no_answer_outside_the_schema(own_cluster, own_address, discord):
+    node = own_cluster(1, *discord.options).nodes[0]
     document = Client(node.url).get("/openapi.json")
     schemathesis.openapi.from_dict(document).validate()
     for item in document["paths"].values():

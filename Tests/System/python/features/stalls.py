@@ -14,6 +14,7 @@ import largest
 from client import TIMEOUT, Client
 from costly import OPCODES, Opcode, Route
 from costly_routes import BODIES, World
+from discord_mock import Discord
 from nodes import Cluster
 from websockets.sync.client import connect
 
@@ -142,14 +143,16 @@ def main():
     parser.add_argument("--show", type=int, default=15, metavar="COUNT", help="how many of the longest to print")
     arguments = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
+    discord = Discord()
     # Of two nodes one does not own the actor, so the body and the reply also cross a link.
-    cluster = Cluster(2, ["--rate-limits", "off", "--set", "loops=1"], program=arguments.flux)
+    cluster = Cluster(2, ["--rate-limits", "off", "--set", "loops=1", *discord.options], program=arguments.flux)
     try:
         meter = Meter(cluster.nodes)
         measure_all(meter, re.compile(arguments.only).search)
     finally:
         threading.excepthook = lambda _: None
         cluster.stop()
+        discord.stop()
     results = sorted(meter.results, reverse=True)
     for held, name in results[:arguments.show]:
         print(f"{held * 1000:6.1f} ms  {name}")
