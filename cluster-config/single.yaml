@@ -242,6 +242,13 @@ gifs:
   # How strictly KLIPY filters its results. Allowed: one of off, low, medium, high.
   content_filter: medium
 
+# The server that guilds move from by a bot token.
+discord:
+  # The URL of its API. Allowed: an https:// URL.
+  api_url: https://discord.com/api/v10
+  # The URL of its pictures. Allowed: an https:// URL.
+  cdn_url: https://cdn.discordapp.com
+
 # Requests that the node makes to other servers.
 outgoing:
   # Fetch the outside pictures of embeds for their readers. Off: they are links. Allowed: on or off.
