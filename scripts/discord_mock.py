@@ -372,7 +372,7 @@ class Handler(BaseHTTPRequestHandler):
             answer = (429, {"message": "You are being rate limited.", "retry_after": wait, "global": False}) if wait else discord.answer(
                 self.command, path, query, self.headers.get("Authorization", ""), body, files)
         if not other:
-            self.respond(*answer, headers)
+            self.respond(answer[0], answer[1], headers)
 
     do_GET = do_POST = do_PATCH = do_DELETE = handle_request
 
