@@ -4,6 +4,7 @@ import FluxCore
 extension EventKind {
     /// The first wire version that knows this kind.
     package var since: WireVersion {
+        if rawValue > Self.guildJoinRequestDelete.rawValue { return WireVersion(rawValue: 9) }
         if rawValue > Self.memberListUpdate.rawValue { return WireVersion(rawValue: 8) }
         if rawValue > Self.guildStickersUpdate.rawValue { return WireVersion(rawValue: 7) }
         if rawValue > Self.stageInstanceDelete.rawValue { return WireVersion(rawValue: 6) }

@@ -117,6 +117,9 @@ public final class Realtime: SessionService, Sendable {
                         GuildCommand(caller: command.caller, operation: .access(.none)))
                     return .ok { $0.json([]) }
                 }
+                if case .sound(.list, _) = command.operation {
+                    return try await self.services.listSoundsBesideOlderOwner(for: command.caller, in: guild)
+                }
                 guard case .integration(let operation) = command.operation, command.operation.versionOfCluster == nil
                 else { throw CallError.unknownTarget }
                 return try await self.services.performBesideOlderOwner(operation, command, on: guild)

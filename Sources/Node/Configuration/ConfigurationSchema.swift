@@ -210,6 +210,7 @@ public enum ConfigurationSchema {
         case .search: "Searches."
         case .crosspost: "Messages that one announcement channel publishes."
         case .gitHubDelivery: "Deliveries from GitHub to one webhook, shown or not."
+        case .soundboard: "Sounds that one person plays in a voice channel, counted by each node."
         case .register: "New accounts, per IP address, except loopback."
         case .login: "Logins, per IP address, except loopback."
         case .refresh: "Token refreshes and OAuth2 tokens, per IP address, except loopback."

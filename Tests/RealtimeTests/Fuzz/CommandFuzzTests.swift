@@ -64,6 +64,7 @@ import Testing
         (.prune, ["days": 7, "include_roles": ["3001"], "inactive": ["3"]]),
         (.setIncidentActions, ["invites_disabled_until": "2026-05-29T00:00:00Z", "dms_disabled_until": nil]),
         (.sticker(.create(Snowflake(78), .png)), ["name": "cat", "tags": "🐈", "description": "A cat"]),
+        (.sound(.create, Snowflake(79)), ["name": "horn", "volume": 1, "emoji_name": "🎺", "emoji_id": nil]),
         (
             .scheduledEvent(.create),
             [

@@ -30,6 +30,8 @@ extension GuildOperation: WireCodable {
         case scheduledEvent
         case newMembers
         case setPublished
+        // Since version 9.
+        case sound
     }
 
     public func encode(to writer: inout WireWriter) {
@@ -105,6 +107,10 @@ extension GuildOperation: WireCodable {
             writer.value(operation)
         case .sticker(let operation):
             writer.value(operation)
+        case .sound(let operation, let id):
+            writer.require(SoundOperation.since)
+            writer.byte(operation.rawValue)
+            writer.value(id)
         case .newMembers(let operation, let id):
             writer.require(NewMemberOperation.since)
             writer.byte(operation.rawValue)
@@ -179,6 +185,7 @@ extension GuildOperation: WireCodable {
             self = .scheduledEvent(try Self.numbered(&reader), try reader.optional(), exception: try reader.optional())
         case .integration: self = .integration(try reader.value())
         case .sticker: self = .sticker(try reader.value())
+        case .sound: self = .sound(try Self.numbered(&reader), try reader.value())
         case .newMembers: self = .newMembers(try Self.numbered(&reader), request: try reader.optional())
         case .addMember: self = .addMember(try reader.value())
         case .role: self = .role(try reader.value())
@@ -257,6 +264,7 @@ extension GuildOperation: WireCodable {
         case .scheduledEvent: .scheduledEvent
         case .integration: .integration
         case .sticker: .sticker
+        case .sound: .sound
         case .newMembers: .newMembers
         case .role: .role
         case .roleMemberCounts: .roleMemberCounts

@@ -108,6 +108,7 @@ public enum GuildOperation: Sendable, Equatable {
     case scheduledEvent(ScheduledEventOperation, Snowflake? = nil, exception: Snowflake? = nil)
     case integration(IntegrationOperation)
     case sticker(StickerOperation)
+    case sound(SoundOperation, Snowflake)
     case newMembers(NewMemberOperation, request: Snowflake? = nil)
 }
 
@@ -141,6 +142,7 @@ extension GuildOperation: CommandOperation {
         case .scheduledEvent(.create, _, _): ScheduledEventOperation.since
         case .setPublished(_, true): WireVersion(rawValue: 8)
         case .sticker(.create): StickerOperation.since
+        case .sound(.create, _): SoundOperation.since
         case .integration(.follow): CrosspostOperation.since
         case .setIncidentActions, .countPrune, .prune, .bulkBan: WireVersion(rawValue: 7)
         default: nil
@@ -165,6 +167,7 @@ extension GuildOperation: CommandOperation {
         case .scheduledEvent(let operation, _, _): operation.isRead
         case .voice(let operation, _): operation.isRead
         case .sticker(let operation): operation.isRead
+        case .sound(let operation, _): operation.isRead
         case .newMembers(let operation, _): operation.isRead
         case .get, .summary, .listChannels, .channel, .member, .listMembers, .searchMembers, .listBans, .getBan,
             .listRoles, .listEmojis, .emoji, .invite, .listInvites, .access, .publish, .preview, .countPrune, .role,

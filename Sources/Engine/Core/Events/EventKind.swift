@@ -99,6 +99,10 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case guildJoinRequestCreate = 96
     case guildJoinRequestUpdate = 97
     case guildJoinRequestDelete = 98
+    case guildSoundboardSoundCreate = 99
+    case guildSoundboardSoundUpdate = 100
+    case guildSoundboardSoundDelete = 101
+    case voiceChannelEffectSend = 102
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
     public var name: String {
@@ -214,6 +218,10 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
         case .guildJoinRequestCreate: "GUILD_JOIN_REQUEST_CREATE"
         case .guildJoinRequestUpdate: "GUILD_JOIN_REQUEST_UPDATE"
         case .guildJoinRequestDelete: "GUILD_JOIN_REQUEST_DELETE"
+        case .guildSoundboardSoundCreate: "GUILD_SOUNDBOARD_SOUND_CREATE"
+        case .guildSoundboardSoundUpdate: "GUILD_SOUNDBOARD_SOUND_UPDATE"
+        case .guildSoundboardSoundDelete: "GUILD_SOUNDBOARD_SOUND_DELETE"
+        case .voiceChannelEffectSend: "VOICE_CHANNEL_EFFECT_SEND"
         }
     }
 }
@@ -229,14 +237,16 @@ extension EventKind {
             .guilds
         case .guildMemberAdd, .guildMemberUpdate, .guildMemberRemove: .guildMembers
         case .guildBanAdd, .guildBanRemove, .guildAuditLogEntryCreate: .guildModeration
-        case .guildEmojisUpdate, .guildStickersUpdate: .guildExpressions
+        case .guildEmojisUpdate, .guildStickersUpdate, .guildSoundboardSoundCreate, .guildSoundboardSoundUpdate,
+            .guildSoundboardSoundDelete:
+            .guildExpressions
         case .guildIntegrationsUpdate, .integrationCreate, .integrationDelete: .guildIntegrations
         case .webhooksUpdate: .guildWebhooks
         case .guildScheduledEventCreate, .guildScheduledEventUpdate, .guildScheduledEventDelete,
             .guildScheduledEventUserAdd, .guildScheduledEventUserRemove:
             .guildScheduledEvents
         case .inviteCreate, .inviteDelete: .guildInvites
-        case .voiceStateUpdate: .guildVoiceStates
+        case .voiceStateUpdate, .voiceChannelEffectSend: .guildVoiceStates
         case .presenceUpdate: .guildPresences
         case .messageCreate, .messageUpdate, .messageDelete, .messageDeleteBulk: .guildMessages
         case .messageReactionAdd, .messageReactionRemove, .messageReactionRemoveAll, .messageReactionRemoveEmoji:

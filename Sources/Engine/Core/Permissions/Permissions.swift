@@ -49,8 +49,10 @@ public struct Permissions: OptionSet, Hashable, Sendable {
     public static let useExternalStickers = Permissions(rawValue: 1 << 37)
     public static let sendMessagesInThreads = Permissions(rawValue: 1 << 38)
     public static let moderateMembers = Permissions(rawValue: 1 << 40)
+    public static let useSoundboard = Permissions(rawValue: 1 << 42)
     public static let createGuildExpressions = Permissions(rawValue: 1 << 43)
     public static let createEvents = Permissions(rawValue: 1 << 44)
+    public static let useExternalSounds = Permissions(rawValue: 1 << 45)
     public static let sendVoiceMessages = Permissions(rawValue: 1 << 46)
     public static let sendPolls = Permissions(rawValue: 1 << 49)
     public static let useExternalApps = Permissions(rawValue: 1 << 50)
@@ -60,14 +62,14 @@ public struct Permissions: OptionSet, Hashable, Sendable {
     public static let publishChannels = Permissions(rawValue: 1 << 60)
 
     /// Every permission that has a name.
-    public static let all = Permissions(rawValue: 0x101E_597F_FFFF_FFFF)
+    public static let all = Permissions(rawValue: 0x101E_7D7F_FFFF_FFFF)
 
     /// The permissions of `@everyone` in a new guild.
     public static let everyoneDefault: Permissions = [
         .createInstantInvite, .addReactions, .viewChannel, .sendMessages, .embedLinks, .attachFiles,
         .readMessageHistory, .useExternalEmojis, .connect, .speak, .useVAD, .changeNickname, .useApplicationCommands,
         .sendMessagesInThreads, .createPublicThreads, .createPrivateThreads, .sendPolls, .stream, .requestToSpeak,
-        .useExternalStickers, .sendVoiceMessages,
+        .useExternalStickers, .sendVoiceMessages, .useSoundboard, .useExternalSounds,
     ]
 
     /// The permissions of the recipients in a direct conversation.

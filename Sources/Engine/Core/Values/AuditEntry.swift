@@ -33,6 +33,8 @@ public struct AuditEntry: Sendable, Equatable {
         case threadCreate = 110
         case threadUpdate, threadDelete
         case commandPermissionUpdate = 121
+        case soundCreate = 130
+        case soundUpdate, soundDelete
         case ruleCreate = 140
         case ruleUpdate, ruleDelete, ruleBlocked, ruleAlerted, ruleTimedOut
         case promptCreate = 163

@@ -95,7 +95,7 @@ package struct ForumTag: Sendable, Equatable {
     }
 }
 
-/// The emoji of a tag, or a forum's default reaction.
+/// The emoji of a tag or a soundboard's sound, or a forum's default reaction.
 package enum ForumEmoji: Sendable, Equatable {
     case standard(String)
     case custom(EmojiID)

@@ -26,6 +26,8 @@ package enum GuildChange: Sendable, Equatable {
     case emojiDeleted(EmojiID)
     case stickerChanged(Sticker)
     case stickerDeleted(Snowflake)
+    case soundChanged(SoundboardSound)
+    case soundDeleted(Snowflake)
 
     case memberAdded(Member, User)
     case memberUpdated(Member)

@@ -1,12 +1,10 @@
 import FluxCore
 
-/// A custom emoji or a sticker: a named picture of a guild. Discord calls both expressions, and the same permissions manage them.
+/// A custom emoji, a sticker or a sound: a named file of a guild. Discord calls them expressions, and the same permissions manage them.
 protocol GuildExpression: Equatable, Audited {
     static var limit: Int { get }
     static var unknown: APIError { get }
     static var tooMany: APIError { get }
-    /// The event that carries a guild's whole list, and the list's key in it.
-    static var event: (kind: EventKind, key: StaticString) { get }
     static func all(in state: GuildState) -> [Snowflake: Self]
 
     var id: Snowflake { get }
@@ -22,7 +20,6 @@ extension GuildEmoji: GuildExpression {
     static var limit: Int { GuildLimits.emojis }
     static var unknown: APIError { .unknownEmoji }
     static var tooMany: APIError { .tooManyEmojis }
-    static var event: (kind: EventKind, key: StaticString) { (.guildEmojisUpdate, "emojis") }
     static func all(in state: GuildState) -> [Snowflake: Self] { state.emojis }
 
     var changed: GuildChange { .emojiChanged(self) }
@@ -44,11 +41,25 @@ extension GuildEmoji: GuildExpression {
 extension Sticker: GuildExpression {
     static var unknown: APIError { .unknownSticker }
     static var tooMany: APIError { .tooManyStickers }
-    static var event: (kind: EventKind, key: StaticString) { (.guildStickersUpdate, "stickers") }
     static func all(in state: GuildState) -> [Snowflake: Self] { state.stickers }
 
     var changed: GuildChange { .stickerChanged(self) }
     var deleted: GuildChange { .stickerDeleted(id) }
 
     mutating func read(from reader: inout BodyReader, in state: GuildState) { read(from: &reader) }
+}
+
+extension SoundboardSound: GuildExpression {
+    static var unknown: APIError { .unknownSound }
+    static var tooMany: APIError { .tooManySounds }
+    static func all(in state: GuildState) -> [Snowflake: Self] { state.sounds }
+
+    var changed: GuildChange { .soundChanged(self) }
+    var deleted: GuildChange { .soundDeleted(id) }
+
+    mutating func read(from reader: inout BodyReader, in state: GuildState) {
+        let old = emoji
+        read(from: &reader)
+        state.check(emoji, was: old, at: [], &reader)
+    }
 }

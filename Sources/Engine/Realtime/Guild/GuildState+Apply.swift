@@ -52,6 +52,8 @@ extension GuildState {
         case .emojiDeleted(let id): return [setEmoji(id, to: nil)]
         case .stickerChanged(let sticker): return [setSticker(sticker.id, to: sticker)]
         case .stickerDeleted(let id): return [setSticker(id, to: nil)]
+        case .soundChanged(let sound): return [setSound(sound.id, to: sound)]
+        case .soundDeleted(let id): return [setSound(id, to: nil)]
 
         case .memberAdded(let member, let user):
             insert(member, user)

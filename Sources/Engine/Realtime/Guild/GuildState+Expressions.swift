@@ -1,7 +1,7 @@
 import FluxCommands
 import FluxCore
 
-/// Listing, creating, changing and deleting custom emoji and stickers. Their pictures are the edge's business.
+/// Listing, creating, changing and deleting custom emoji, stickers and sounds. Their files are the edge's business.
 extension GuildState {
     /// Older first.
     func ordered<Expression: GuildExpression>(_ kind: Expression.Type) -> [Expression] {
@@ -63,11 +63,11 @@ extension GuildState {
     }
 
     /// The event after any change of a list.
-    func expressionsEvent<Expression: GuildExpression>(_ kind: Expression.Type) -> GuildEvent {
-        GuildEvent(kind.event.kind) { writer in
+    func listEvent(_ event: EventKind, _ key: StaticString, of kind: (some GuildExpression).Type) -> GuildEvent {
+        GuildEvent(event) { writer in
             writer.beginObject()
             writer.field("guild_id", guild.id)
-            writer.key(kind.event.key)
+            writer.key(key)
             writeAll(kind, to: &writer)
             writer.endObject()
         }
@@ -102,7 +102,7 @@ extension GuildState {
         return new
     }
 
-    private func write(_ expression: some GuildExpression, to writer: inout JSONWriter) {
+    func write(_ expression: some GuildExpression, to writer: inout JSONWriter) {
         expression.write(to: &writer, creator: expression.creatorID.flatMap { members[$0]?.user })
     }
 }

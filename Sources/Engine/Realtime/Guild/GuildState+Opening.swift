@@ -63,7 +63,8 @@ extension GuildState {
         writeVoice(in: visibility, to: &writer)
         writer.key("guild_scheduled_events")
         writeEvents(for: userID, in: visibility, withCount: true, to: &writer)
-        writer.emptyListField("soundboard_sounds")
+        writer.key("soundboard_sounds")
+        writeAll(SoundboardSound.self, to: &writer)
         writer.endObject()
         return (visibility, writer.bytes)
     }

@@ -110,6 +110,7 @@ extension GuildState {
         case .updateEmoji(let id): return try updateExpression(GuildEmoji.self, id, request, actor)
         case .deleteEmoji(let id): return try deleteExpression(GuildEmoji.self, id, actor)
         case .sticker(let operation): return try plan(operation, request, actor)
+        case .sound(let operation, let id): return try plan(operation, id, request, actor)
 
         case .createInvite(let channelID, let code): return try createInvite(code, to: channelID, request, actor)
         case .deleteInvite(let code): return try deleteInvite(code, request, actor)

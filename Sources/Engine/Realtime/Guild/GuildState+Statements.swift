@@ -29,6 +29,8 @@ extension GuildState {
         case .emojiDeleted(let id): [.deleteEmoji(id, guildID: guild.id)]
         case .stickerChanged(let sticker): [.putSticker(sticker)]
         case .stickerDeleted(let id): [.deleteSticker(id)]
+        case .soundChanged(let sound): [.putSound(sound)]
+        case .soundDeleted(let id): [.deleteSound(id)]
 
         case .memberAdded(let member, _): [.insertMember(member)]
         case .memberUpdated(let member): [.updateMember(member)]

@@ -20,6 +20,7 @@ package struct GuildState {
     private(set) var botIDs: Set<UserID> = []
     private(set) var emojis: [EmojiID: GuildEmoji] = [:]
     private(set) var stickers: [Snowflake: Sticker] = [:]
+    private(set) var sounds: [Snowflake: SoundboardSound] = [:]
     private(set) var invites: [String: Invite] = [:]
     private(set) var bans: [UserID: Ban] = [:]
     /// When the time-outs end of people who have left: who comes back is met by theirs.
@@ -80,6 +81,7 @@ package struct GuildState {
             emojis[emoji.id] = emoji
         }
         for sticker in loaded.stickers { stickers[sticker.id] = sticker }
+        for sound in loaded.sounds { sounds[sound.id] = sound }
         members.reserveCapacity(loaded.members.count)
         for entry in loaded.members {
             // A role whose deletion is committed may still stand in a member that was read just before.
@@ -286,7 +288,7 @@ extension GuildState {
     mutating func setEmoji(_ id: EmojiID, to emoji: GuildEmoji?) -> GuildEvent {
         emojis[id] = emoji
         bodies.forgetGuild()
-        return expressionsEvent(GuildEmoji.self)
+        return listEvent(.guildEmojisUpdate, "emojis", of: GuildEmoji.self)
     }
 
     /// Takes a deleted role from the emoji. One that had no other is for all members again.
@@ -294,13 +296,18 @@ extension GuildState {
         let restricted = emojis.values.filter { $0.roles.contains(roleID) }.map(\.id)
         for id in restricted { emojis[id]?.roles.removeAll { $0 == roleID } }
         bodies.forgetGuild()
-        return restricted.isEmpty ? [] : [expressionsEvent(GuildEmoji.self)]
+        return restricted.isEmpty ? [] : [listEvent(.guildEmojisUpdate, "emojis", of: GuildEmoji.self)]
     }
 
     mutating func setSticker(_ id: Snowflake, to sticker: Sticker?) -> GuildEvent {
         stickers[id] = sticker
         bodies.forgetGuild()
-        return expressionsEvent(Sticker.self)
+        return listEvent(.guildStickersUpdate, "stickers", of: Sticker.self)
+    }
+
+    mutating func setSound(_ id: Snowflake, to sound: SoundboardSound?) -> GuildEvent {
+        defer { sounds[id] = sound }
+        return soundEvent(id, becoming: sound)
     }
 
     mutating func setInvite(_ invite: Invite) { invites[invite.code] = invite }

@@ -33,10 +33,7 @@ extension Session {
         }
         switch request {
         case .sounds(let ids):
-            for id in ids where subscriptions[.guild(id)] != nil {
-                let body: JSON = ["guild_id": JSON(id), "soundboard_sounds": []]
-                dispatch(StreamEvent(kind: .soundboardSounds, body: body.encoded()))
-            }
+            askForSounds(of: ids.filter { subscriptions[.guild($0)] != nil })
         case .channels(let id, let fields):
             guard subscriptions[.guild(id)] != nil else { return }
             let (key, services, home) = (key, loop.services, loop.index)
@@ -47,6 +44,22 @@ extension Session {
                     let channels = try? JSON.parse(reply.body).arrayValue
                 else { return }
                 services.reach(key, from: home) { $0.show(channels, of: id, fields: fields) }
+            }
+        }
+    }
+
+    /// Asks one guild at a time, because a bot may name thousands.
+    private func askForSounds(of ids: [GuildID]) {
+        let (key, services, home) = (key, loop.services, loop.index)
+        let caller = Caller(userID: userID, isBot: identity.isBot)
+        Task {
+            for id in ids {
+                guard let sounds = try? await services.sounds(of: id, for: caller) else { continue }
+                services.reach(key, from: home) { session in
+                    guard session.subscriptions[.guild(id)] != nil else { return }
+                    let body: JSON = ["guild_id": JSON(id), "soundboard_sounds": sounds]
+                    session.dispatch(StreamEvent(kind: .soundboardSounds, body: body.encoded()))
+                }
             }
         }
     }

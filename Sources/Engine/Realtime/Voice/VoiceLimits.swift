@@ -25,6 +25,10 @@ extension APIError {
     static let voiceNeedsUpgrade = APIError(
         status: 503, code: 40100, message: "Voice needs an upgrade of every node of the cluster.")
     static let mayNotStream = APIError(status: 403, code: 50100, message: "You may not show a camera or a screen here.")
+    static let soundWhileMuted = APIError(
+        status: 400, code: 50167, message: "Cannot send voice effect when user is server muted, deafened or suppressed")
+    static let soundNeedsVoice = APIError(
+        status: 400, code: 50168, message: "User must be in voice channel to send voice channel effect")
     static let stageIsOpen = APIError(status: 400, code: 150006, message: "The Stage is already open")
 
     static func roomIsFull(_ limit: Int) -> APIError {

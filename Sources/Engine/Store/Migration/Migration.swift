@@ -64,5 +64,6 @@ public struct Migration: Sendable {
         Migration(40, "forums", PackageResources._040_forums_sql, oldestReader: 11),
         Migration(41, "new_members", PackageResources._041_new_members_sql, oldestReader: 11),
         Migration(42, "public_pages", PackageResources._042_public_pages_sql, oldestReader: 11),
+        Migration(43, "soundboard", PackageResources._043_soundboard_sql, oldestReader: 11),
     ]
 }

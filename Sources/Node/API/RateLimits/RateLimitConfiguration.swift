@@ -46,6 +46,7 @@ public struct RateLimitConfiguration: Sendable {
         .search: Rule(tokens: 10, seconds: 10),
         .crosspost: Rule(tokens: 10, seconds: 3_600),
         .gitHubDelivery: Rule(tokens: 1_000, seconds: 10),
+        .soundboard: Rule(tokens: 5, seconds: 5),
         .register: Rule(tokens: 10, seconds: 60),
         .login: Rule(tokens: 20, seconds: 60),
         .refresh: Rule(tokens: 60, seconds: 60),

@@ -28,6 +28,7 @@ extension NodeEdge {
             UserFeature(services: services),
             GuildFeature(services: services),
             StickerFeature(services: services, database: database),
+            SoundboardFeature(services: services),
             MemberFeature(services: services),
             PruneFeature(services: services, database: database) { [realtime = engine.realtime] before, limit in
                 try await realtime.users(connectedTo: Int(node), before: before, limit: limit)

@@ -45,7 +45,7 @@ extension UserBucket {
         case .applicationCreate?: self = .applicationCreate
         case .search?: self = .search
         case .messageCreate?, .messageChange?, .bulkDelete?, .reaction?, .typing?, .gitHubDelivery?, .register?,
-            .login?, .refresh?, .crosspost?, .publicPage?, .publicFile?:
+            .login?, .refresh?, .crosspost?, .publicPage?, .publicFile?, .soundboard?:
             return nil
         }
     }
@@ -63,7 +63,7 @@ extension RateLimitBucket {
         case .crosspost: .crosspost
         case .acknowledge, .guildChange, .guildCreate, .friendRequest, .applicationCreate, .search, .gitHubDelivery,
             .register, .login,
-            .refresh, .publicPage, .publicFile:
+            .refresh, .publicPage, .publicFile, .soundboard:
             nil
         }
     }

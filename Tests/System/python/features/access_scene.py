@@ -15,6 +15,7 @@ from client import TIMEOUT, Client, Gateway, until
 from dashboard import Dashboard
 from klipy import gif
 from machine import sql
+from sounds import SILENCE
 from test_groups import befriend
 from test_scheduling import later, schedule
 from visitor import PUBLISH_CHANNELS
@@ -197,6 +198,13 @@ class Names:
     @per()
     def sticker(self):
         return self.create("/guilds/{guild}/stickers", {"name": self.scene.secret(GUILD, VIEW), "tags": "a", "file": self.picture})
+
+    sound_file = SILENCE
+
+    @per()
+    def sound(self):
+        body = {"name": self.scene.secret(GUILD, VIEW), "sound": SILENCE}
+        return self.boss.post(f"{self.scene.path}/soundboard-sounds", body)["sound_id"]
 
     @property
     def new_event(self):

@@ -77,6 +77,7 @@ ENTRIES = [
         entry(f"POST {C}/call/ring", WRITE, {}),
         entry(f"POST {C}/call/stop-ringing", WRITE, {"recipients": ["{owner}"]})),
     *at([GROUP, STAGE, VOICE], entry(4, WRITE, JOIN, answer="VOICE_SERVER_UPDATE.*{channel}")),
+    *at(VOICE, entry(f"POST {C}/send-soundboard-sound", WRITE, {"sound_id": "{sound}"})),
     *at(CHANNELS, entry(f"GET {C}", VIEW)),
     *at(TEXT, entry(f"GET {C}/threads/active", VIEW)),
     *at(GUILD, entry(f"PUT {C}/publication", STAFF, {}, channel="open_news"), entry(f"DELETE {C}/publication", STAFF, channel="open_news")),
@@ -215,7 +216,7 @@ ENTRIES = [
         *(entry(f"GET {G}{path}", VIEW) for path in (
             "", "/channels", "/roles", "/members/{user}", "/emojis", "/emojis/{emoji}", "/threads/active",
             "/application-command-index", "/imported-authors", "/author-claims", "/stickers", "/stickers/{sticker}",
-            "/soundboard-sounds",
+            "/soundboard-sounds", "/soundboard-sounds/{sound}",
             "/regions", "/roles/{role}", "/roles/member-counts", "/preview")),
         *(entry(f"GET {G}{path}", STAFF) for path in (
             "/bans", "/safety", "/webhooks", "/reports", "/auto-moderation/rules", "/auto-moderation/rules/{rule}", "/templates",
@@ -252,6 +253,9 @@ ENTRIES = [
         entry(f"POST {G}/stickers", STAFF, {"name": "{secret}2", "tags": "a", "file": "{picture}"}),
         entry(f"PATCH {G}/stickers/{{sticker}}", STAFF, {"tags": "b"}),
         entry(f"DELETE {G}/stickers/{{sticker}}", STAFF),
+        entry(f"POST {G}/soundboard-sounds", STAFF, {"name": "{secret}2", "sound": "{sound_file}"}),
+        entry(f"PATCH {G}/soundboard-sounds/{{sound}}", STAFF, {"volume": 0.5}),
+        entry(f"DELETE {G}/soundboard-sounds/{{sound}}", STAFF),
         entry(f"POST {G}/auto-moderation/rules", STAFF, RULE),
         entry(f"PATCH {G}/auto-moderation/rules/{{rule}}", STAFF, {"enabled": False}),
         entry(f"DELETE {G}/auto-moderation/rules/{{rule}}", STAFF),
@@ -304,7 +308,8 @@ LAST_ENTRIES = [
 EVENTS = [
     ([GUILD], VIEW, """GUILD_CREATE GUILD_UPDATE GUILD_DELETE GUILD_ROLE_CREATE GUILD_ROLE_UPDATE GUILD_ROLE_DELETE GUILD_MEMBER_ADD
         GUILD_MEMBER_UPDATE GUILD_MEMBER_REMOVE GUILD_MEMBERS_CHUNK GUILD_BAN_ADD GUILD_BAN_REMOVE GUILD_EMOJIS_UPDATE PRESENCE_UPDATE
-        GUILD_STICKERS_UPDATE SOUNDBOARD_SOUNDS GUILD_INTEGRATIONS_UPDATE"""),
+        GUILD_STICKERS_UPDATE SOUNDBOARD_SOUNDS GUILD_INTEGRATIONS_UPDATE GUILD_SOUNDBOARD_SOUND_CREATE GUILD_SOUNDBOARD_SOUND_UPDATE
+        GUILD_SOUNDBOARD_SOUND_DELETE"""),
     ([GUILD], STAFF, """GUILD_AUDIT_LOG_ENTRY_CREATE AUTO_MODERATION_RULE_CREATE AUTO_MODERATION_RULE_UPDATE
         AUTO_MODERATION_RULE_DELETE AUTO_MODERATION_ACTION_EXECUTION REPORT_UPDATE INTEGRATION_CREATE INTEGRATION_DELETE"""),
     ([GUILD, *CHANNELS], VIEW, """CHANNEL_CREATE CHANNEL_UPDATE CHANNEL_DELETE CHANNEL_PINS_UPDATE CHANNEL_RECIPIENT_ADD
@@ -312,7 +317,7 @@ EVENTS = [
         MESSAGE_REACTION_REMOVE MESSAGE_REACTION_REMOVE_ALL MESSAGE_REACTION_REMOVE_EMOJI MESSAGE_POLL_VOTE_ADD MESSAGE_POLL_VOTE_REMOVE
         TYPING_START THREAD_CREATE THREAD_UPDATE THREAD_DELETE THREAD_LIST_SYNC THREAD_MEMBER_UPDATE THREAD_MEMBERS_UPDATE WEBHOOKS_UPDATE
         VOICE_STATE_UPDATE VOICE_SERVER_UPDATE CALL_CREATE CALL_UPDATE CALL_DELETE STAGE_INSTANCE_CREATE STAGE_INSTANCE_UPDATE
-        STAGE_INSTANCE_DELETE CHANNEL_INFO WATCH_ACK CHANNEL_UNREAD MENTIONS_UPDATE MEMBER_LIST_UPDATE"""),
+        STAGE_INSTANCE_DELETE CHANNEL_INFO WATCH_ACK CHANNEL_UNREAD MENTIONS_UPDATE MEMBER_LIST_UPDATE VOICE_CHANNEL_EFFECT_SEND"""),
     ([GUILD, VOICE], VIEW, """GUILD_SCHEDULED_EVENT_CREATE GUILD_SCHEDULED_EVENT_UPDATE GUILD_SCHEDULED_EVENT_DELETE
         GUILD_SCHEDULED_EVENT_USER_ADD GUILD_SCHEDULED_EVENT_USER_REMOVE"""),
     ([GUILD], STAFF, "GUILD_JOIN_REQUEST_CREATE GUILD_JOIN_REQUEST_UPDATE GUILD_JOIN_REQUEST_DELETE"),

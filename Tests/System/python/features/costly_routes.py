@@ -12,6 +12,7 @@ from client import Client, Gateway
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from dashboard import REDIRECT, Dashboard
+from sounds import SILENCE
 from test_groups import befriend
 from test_scheduling import SCHEDULED, later, schedule
 from visitor import configure
@@ -108,6 +109,17 @@ class World:
     @functools.cached_property
     def sticker(self):
         return self.owner.post(f"/guilds/{self.guild}/stickers", {"name": "wave", "tags": "wave", "file": self.image})["id"]
+
+    @functools.cached_property
+    def sound(self):
+        return self.owner.post(f"/guilds/{self.guild}/soundboard-sounds", {"name": "hush", "sound": SILENCE})["sound_id"]
+
+    def joined_room(self):
+        """A voice channel in which the owner is."""
+        session = self.owner.connect()
+        session.send(4, {"guild_id": self.guild, "channel_id": self.room})
+        session.expect("VOICE_SERVER_UPDATE", channel_id=self.room)
+        return self.room
 
     @functools.cached_property
     def exception(self):
@@ -319,6 +331,10 @@ BODIES = {
     f"PATCH {EVENTS}/{{event}}/exceptions/{{exception}}": lambda w: {"scheduled_end_time": END, "is_canceled": False},
     "POST /guilds/{guild}/stickers": lambda w: {"name": fresh(), "tags": "wave", "description": "Text", "file": w.image},
     "PATCH /guilds/{guild}/stickers/{sticker}": lambda w: {"name": fresh(), "tags": "wave", "description": "Text"},
+    "POST /guilds/{guild}/soundboard-sounds": lambda w: {"name": fresh(), "sound": SILENCE, "volume": 1, "emoji_name": "🔔"},
+    "PATCH /guilds/{guild}/soundboard-sounds/{sound}": lambda w: {"name": fresh(), "volume": 1, "emoji_name": "🔔"},
+    "POST /channels/{channel}/send-soundboard-sound": lambda w: Valid(
+        {"sound_id": w.sound, "source_guild_id": w.guild}, path={"channel": w.joined_room()}),
     "POST /channels/{channel}/invites": lambda w: {"max_age": 60},
     "PUT /applications/{application}/commands": lambda w: [COMMAND],
     "POST /applications/{application}/commands": lambda w: COMMAND,
@@ -414,6 +430,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /guilds/{guild}/roles/{role} /guilds/{guild}/roles/member-counts /guilds/{guild}/preview /guilds/{guild}/prune /sticker-packs/{pack}
         /applications/{application}/emojis/{emoji}
         /guilds/{guild}/safety /guilds/{guild}/scheduled-events /guilds/{guild}/soundboard-sounds /guilds/{guild}/stickers
+        /guilds/{guild}/soundboard-sounds/{sound}
         /guilds/{guild}/stickers/{sticker} /stickers/{sticker} /guilds/{guild}/gifs /gifs/provider /gifs/search /public-pages
         /guilds/{guild}/scheduled-events/{event} /guilds/{guild}/scheduled-events/{event}/users /users/@me/calendar
         /guilds/{guild}/scheduled-events/{event}/users/counts /guilds/{guild}/scheduled-events/{event}/{exception}/users
@@ -449,7 +466,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /channels/{channel}/permissions/{overwrite} /channels/{channel}/pins/{message} /channels/{channel}/recipients/{user}
         /channels/{channel}/thread-members/{user} /guilds/{guild} /guilds/{guild}/auto-moderation/rules/{rule} /guilds/{guild}/bans/{user}
         /guilds/{guild}/emojis/{emoji} /guilds/{guild}/imported-authors/{author}/claims/{user} /guilds/{guild}/lockdown
-        /guilds/{guild}/requests/@me
+        /guilds/{guild}/requests/@me /guilds/{guild}/soundboard-sounds/{sound}
         /guilds/{guild}/stickers/{sticker} /guilds/{guild}/integrations/{integration} /applications/{application}/emojis/{emoji}
         /guilds/{guild}/scheduled-events/{event} /guilds/{guild}/scheduled-events/{event}/users/@me /users/@me/calendar
         /guilds/{guild}/scheduled-events/{event}/exceptions/{exception}
@@ -503,4 +520,4 @@ VOICE = {
     "selectProtocol": (1, lambda w: offer(1)), "speaking": (5, lambda w: {"speaking": 1}), "heights": (100, lambda w: {"heights": {"0": 1}}),
     "heartbeat": (3, lambda w: {"t": 1}),
 }
-VOICE_DOWN = {"ready", "sessionDescription", "resumed", "clientsConnect", "clientDisconnect", "quality", "limit"}
+VOICE_DOWN = {"ready", "sessionDescription", "resumed", "clientsConnect", "clientDisconnect", "quality", "limit", "codec"}

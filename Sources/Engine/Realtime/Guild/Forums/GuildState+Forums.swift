@@ -29,7 +29,7 @@ extension GuildState {
     }
 
     /// A custom emoji that has been deleted may stay, so that the rest can be edited.
-    private func check(_ emoji: ForumEmoji?, was old: ForumEmoji?, at path: [String], _ reader: inout BodyReader) {
+    func check(_ emoji: ForumEmoji?, was old: ForumEmoji?, at path: [String], _ reader: inout BodyReader) {
         guard emoji != old else { return }
         switch emoji {
         case .standard(let name)? where !Emoji(id: nil, name: name).isStandard:

@@ -63,6 +63,11 @@ extension Sticker: Audited {
     var auditedObject: JSON { .written { write(to: &$0) } }
 }
 
+extension SoundboardSound: Audited {
+    static let auditedKeys = ["name", "volume", "emoji_id", "emoji_name"]
+    var auditedObject: JSON { .written { write(to: &$0) } }
+}
+
 extension Member: Audited {
     static let auditedKeys = ["nick", "mute", "deaf", "communication_disabled_until", "bypasses_verification"]
     var auditedObject: JSON {

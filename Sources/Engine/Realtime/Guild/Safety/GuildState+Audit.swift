@@ -60,6 +60,9 @@ extension GuildState {
         case .stickerChanged(let new):
             difference(stickers[new.id] == nil ? .stickerCreate : .stickerUpdate, new.id, stickers[new.id], new)
         case .stickerDeleted(let id): difference(.stickerDelete, id, stickers[id], nil)
+        case .soundChanged(let new):
+            difference(sounds[new.id] == nil ? .soundCreate : .soundUpdate, new.id, sounds[new.id], new)
+        case .soundDeleted(let id): difference(.soundDelete, id, sounds[id], nil)
         case .memberAdded(_, let user): user.isBot ? [Deed(action: .botAdd, target: user.id)] : []
         case .memberUpdated(let new):
             difference(.memberUpdate, new.userID, members[new.userID]?.member, new) + roleDeeds(new)

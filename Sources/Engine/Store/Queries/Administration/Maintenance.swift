@@ -210,6 +210,7 @@ public struct Maintenance: Sendable {
                 where: "x.guild_id = ANY ($1)"),
             purge("deletedRoles", table: "roles", key: "guild_id, id", where: "x.guild_id = ANY ($1)"),
             purge("deletedEmojis", table: "emojis", key: "guild_id, id", where: "x.guild_id = ANY ($1)"),
+            purge("deletedSounds", table: "soundboard_sounds", key: "id", where: "x.guild_id = ANY ($1)"),
             purge("deletedStickers", table: "stickers", key: "id", where: "x.guild_id = ANY ($1)"),
             purge(
                 "deletedGuilds", table: "guilds", key: "id",

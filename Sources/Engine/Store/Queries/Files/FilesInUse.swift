@@ -1,4 +1,4 @@
-/// The storage keys of the files that the database names: attachments, pictures, emoji and stickers.
+/// The storage keys of the files that the database names: attachments, pictures, emoji, stickers and sounds.
 public struct FilesInUse: Sendable {
     /// The first schema that lists attachments.
     public static let firstSchema = 26
@@ -72,6 +72,7 @@ public struct FilesInUse: Sendable {
             "guild_events":
                 "SELECT format('images/%s/%s', left(right(image, 32), 2), right(image, 32)) FROM guild_events WHERE image IS NOT NULL",
             "stickers": "SELECT format('emojis/%s', id) FROM stickers",
+            "soundboard_sounds": "SELECT format('emojis/%s', id) FROM soundboard_sounds",
             "application_emojis": "SELECT format('emojis/%s', id) FROM application_emojis",
             "scheduled_uploads":
                 "SELECT key FROM scheduled_uploads JOIN files ON name = id::text WHERE key IS NOT NULL",

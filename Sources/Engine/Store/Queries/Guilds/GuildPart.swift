@@ -7,6 +7,7 @@ enum GuildPart: String, CaseIterable {
     case scheduledEvents
     case newMembers
     case publications
+    case sounds
 
     /// Returns a statement for each of `allCases`, with at most `limit` rows for each guild.
     static func statements(of ids: [GuildID], limit: Int) -> [Statement] {
@@ -21,7 +22,7 @@ enum GuildPart: String, CaseIterable {
     /// The most rows that are read for one guild. Its actor keeps a guild well below that.
     private var limit: Int {
         switch self {
-        case .roles, .emojis, .stickers: 1_000
+        case .roles, .emojis, .stickers, .sounds: 1_000
         case .channels, .publications: 2_000
         case .scheduledEvents: 1_000
         case .newMembers: 1
@@ -64,6 +65,7 @@ enum GuildPart: String, CaseIterable {
             """
         case .emojis: "SELECT \(EmojiRow.columns) FROM emojis e WHERE e.guild_id = wanted.id ORDER BY e.id"
         case .stickers: "SELECT \(Stickers.columns) FROM stickers s WHERE s.guild_id = wanted.id ORDER BY s.id"
+        case .sounds: SoundboardSounds.ofGuild
         case .timeOuts:
             "SELECT user_id, ends_at FROM time_outs WHERE guild_id = wanted.id AND ends_at > now() ORDER BY user_id"
         case .absentMutes: "SELECT user_id, mute, deaf, left_at FROM absent_mutes WHERE guild_id = wanted.id"

@@ -11,6 +11,8 @@ public struct LoadedGuild: Sendable, Equatable {
     public var emojis: [GuildEmoji]
     /// By id.
     public var stickers: [Sticker] = []
+    /// By id.
+    package var sounds: [SoundboardSound] = []
     /// By user id.
     public var members: [GuildMember]
     /// When the time-outs end of people who have left.

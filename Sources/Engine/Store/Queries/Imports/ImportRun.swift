@@ -123,7 +123,8 @@ public struct ImportRun: Sendable {
             "imports.emojis",
             """
             SELECT ARRAY(SELECT id FROM emojis WHERE id = ANY ($1) UNION SELECT id FROM stickers WHERE id = ANY ($1)
-                UNION SELECT id FROM application_emojis WHERE id = ANY ($1))
+                UNION SELECT id FROM application_emojis WHERE id = ANY ($1)
+                UNION SELECT id FROM soundboard_sounds WHERE id = ANY ($1))
             """,
             [.int8Array])
 

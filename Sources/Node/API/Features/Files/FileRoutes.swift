@@ -29,6 +29,7 @@ public struct FileRoutes: Sendable {
                     try await image(request) { Snowflake(String($0)).flatMap(ImageStore.emojiKey) }
                 }
             }
+            Route(method, atRoot: "/soundboard-sounds/{sound}") { try await sound($0) }
             Route(method, atRoot: "/guilds/{guild}/users/{user}/avatars/{file}") { try await image($0) }
         }
     }
@@ -66,6 +67,17 @@ public struct FileRoutes: Sendable {
     ) async throws -> APIResponse {
         guard let key = key(try Self.name(in: request).stem) else { throw APIError.notFound }
         return try await image(source(key), to: request, cache: "public, max-age=31536000, immutable")
+    }
+
+    private func sound(_ request: APIRequest) async throws -> APIResponse {
+        guard let key = Snowflake(try request.text("sound")).flatMap(ImageStore.emojiKey),
+            let start = try await storage.open(key, range: nil)?.reader.next(),
+            let type = SoundFile.contentType(of: Array(start.readableBytesView.prefix(4)))
+        else { throw APIError.notFound }
+        let response = FileResponse(
+            tag: Self.tag(of: key.description, nil), cache: "public, max-age=31536000, immutable")
+        if let unchanged = response.notModified(for: request) { return unchanged }
+        return try await response.file(ofType: type, to: request, open: source(key).open)
     }
 
     private func defaultAvatar(_ request: APIRequest) async throws -> APIResponse {

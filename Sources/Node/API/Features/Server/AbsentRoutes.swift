@@ -1,7 +1,7 @@
 import FluxCommands
 import FluxCore
 
-/// Routes for features that this server lacks but libraries request unprompted: sticker packs and sounds. They
+/// Routes for features that this server lacks but libraries request unprompted: sticker packs and default sounds. They
 /// answer an empty list to those who may see it; a 404 makes a library give up.
 struct AbsentRoutes {
     let services: Services
@@ -18,7 +18,6 @@ struct AbsentRoutes {
             .get, "/users/@me/connections", "List connected accounts", access: .person, scope: .connections,
             response: .emptyList
         ) { _ in .json(JSON.array([])) }
-        ofGuild("soundboard-sounds", "List sounds", ["items": []], ["items": .emptyList])
         Route(.get, "/guilds/{guild}/new-member-welcome", "Get the server guide", access: .user) { request in
             try await require([], in: request.id("guild"), request)
             return .noContent

@@ -14,5 +14,16 @@ extension Schema {
             "discoverable_disabled": .bool,
             "guild_scheduled_event_id": .nullable(.id),
         ])
+    static let sound = named(
+        "SoundboardSound",
+        [
+            "sound_id": .id, "guild_id": .id, "name": .text, "volume": .number, "emoji_id": .nullable(.id),
+            "emoji_name": .nullable(.text), "available": .bool, "user?": .user,
+        ])
+    static let soundEdit: Schema = [
+        "name?": .string(2, 32), "volume?": .nullable(.number), "emoji_id?": .nullable(.id),
+        "emoji_name?": .nullable(.string(0, 100)),
+    ]
+    static let newSound = all(soundEdit, ["name": .string(2, 32), "sound": .matching("^data:[^,]*;base64,")])
     static let callRecipients = named("CallRecipients", ["recipients?": .nullable(.list(.id, 0, 10))])
 }

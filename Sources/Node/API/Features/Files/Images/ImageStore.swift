@@ -59,18 +59,22 @@ public struct ImageStore: Sendable {
     }
 
     private func keep(_ picture: (bytes: [UInt8], header: ImageHeader), ofExpression id: Snowflake) async throws {
-        guard let key = Self.emojiKey(id) else { throw APIError.internalFailure }
-        try await beginUpload(of: "\(id)", at: key)
-        try await storage.put(
-            UploadedContent(ByteBuffer(bytes: picture.bytes)), at: key, contentType: picture.header.format.contentType)
+        try await keep(picture.bytes, ofType: picture.header.format.contentType, ofExpression: id)
     }
 
-    /// Forgets the picture of an emoji or a sticker that is gone. One that cannot be reached now goes later.
+    /// Keeps the checked file of an emoji, a sticker or a sound under its id.
+    func keep(_ bytes: [UInt8], ofType contentType: String, ofExpression id: Snowflake) async throws {
+        guard let key = Self.emojiKey(id) else { throw APIError.internalFailure }
+        try await beginUpload(of: "\(id)", at: key)
+        try await storage.put(UploadedContent(ByteBuffer(bytes: bytes)), at: key, contentType: contentType)
+    }
+
+    /// Forgets the file of an emoji, a sticker or a sound that is gone. One that cannot be reached now goes later.
     func forgetEmoji(_ id: EmojiID) async {
         if let key = Self.emojiKey(id) { try? await storage.delete(key) }
     }
 
-    /// Where the picture of an emoji or a sticker is kept.
+    /// Where the file of an emoji, a sticker or a sound is kept.
     static func emojiKey(_ id: EmojiID) -> ObjectKey? { ObjectKey(["emojis", "\(id)"]) }
 
     static func bytes(of value: JSON, field: String) throws(APIError) -> [UInt8] {
