@@ -90,7 +90,9 @@ let package = Package(
             path: "Sources/Engine/Security", swiftSettings: strict),
         .target(
             name: "FluxMedia",
-            dependencies: ["FluxCore", "FluxSecurity", "CSRTP", "CZlib", nioCore, nioPosix, metrics],
+            dependencies: [
+                "FluxCore", "FluxSecurity", "CSRTP", "CZlib", nioCore, nioPosix, concurrencyHelpers, metrics,
+            ],
             path: "Sources/Engine/Media", swiftSettings: strict),
         .target(
             name: "FluxCluster",

@@ -104,11 +104,11 @@ voice:
   # Opens the media port. Use the same value on all nodes. Allowed: on or off.
   enabled: on
   # The media port, UDP and TCP; 0.0.0.0 includes IPv6. Default: 7402, or a free port if that is taken, on the
-  # address of listen, or on all addresses behind a proxy. Allowed: host:port, with port 0 for any free one, or
-  # unset.
+  # address of listen. If that is the loopback: on all addresses, but without a public_url only for this
+  # machine. Allowed: host:port, with port 0 for any free one, or unset.
   listen:
-  # The addresses advertised to clients, for a node behind NAT. Allowed: a list, each an IP address, with a port
-  # if that differs.
+  # The addresses advertised to clients, for a node behind NAT. A host name is looked up every 10 seconds.
+  # Allowed: a list, each an IP address or a host name, with a port if that differs.
   public_addresses: []
   # TURN servers for clients that cannot reach the media port. Allowed: a list, each a URL such as
   # turn:HOST:3478 or turns:HOST:443.
@@ -176,6 +176,9 @@ rate_limits:
   crosspost: 10/3600
   # Deliveries from GitHub to one webhook, shown or not. Allowed: tokens/seconds, such as 50/10.
   github_delivery: 1000/10
+  # Sounds that one person plays in a voice channel, counted by each node. Allowed: tokens/seconds, such as
+  # 50/10.
+  soundboard: 5/5
   # New accounts, per IP address, except loopback. Allowed: tokens/seconds, such as 50/10.
   register: 10/60
   # Logins, per IP address, except loopback. Allowed: tokens/seconds, such as 50/10.

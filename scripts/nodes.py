@@ -104,7 +104,8 @@ class Node:
                                    check=True, capture_output=True, text=True).stdout.split()[-1]
             command = ["node", "join", f"127.0.0.1:{first.link}", "--token", token, *options]
         with self.log.open("a") as log:
-            self.process = subprocess.Popen([self.program, *command], stdout=log, stderr=log, env=os.environ | NO_PREVIEWS)
+            media = {"FLUX_VOICE_LISTEN": self.cluster.media_listen} if self.cluster.media_listen else {}
+            self.process = subprocess.Popen([self.program, *command], stdout=log, stderr=log, env=media | os.environ | NO_PREVIEWS)
 
     def get(self, path: str) -> str | None:
         try:
@@ -133,6 +134,8 @@ class Cluster:
     logs: str | None = None
     # The directory for the data; the system's temporary one if None.
     place: str | None = None
+    # Where the media port is, unless an option says so. By itself a node would also open it on the machine's other addresses.
+    media_listen: str | None = "127.0.0.1:0"
 
     def __init__(self, count: int, options: Sequence[str] = ("--rate-limits", "off"), tls: bool = False, program: str | None = None,
                  standalone: bool = False, data: Path | None = None, balanced: bool = True) -> None:

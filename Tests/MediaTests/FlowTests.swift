@@ -6,49 +6,128 @@ import Testing
 @testable import FluxMedia
 
 @Suite struct FlowTests {
-    /// The estimates of the last five seconds on each of these lines in turn. The sender uses all that it is allowed.
-    private func estimates(capacities: [Int], lossPercent: Int) -> [[Int]] {
-        var (estimator, log, random) = (BandwidthEstimator(), ArrivalLog(), FuzzGenerator(seed: 1))
-        var travelling: [(sequence: UInt16, arrival: Int)] = []
-        var (now, busyUntil) = (0, 0)
-        return capacities.map { capacity in
-            func send(bytes: Int) {
-                for start in stride(from: 0, to: bytes, by: 1_000) {
-                    let size = min(1_000, bytes - start)
-                    if busyUntil < now + 400_000, random.below(100) >= lossPercent {
-                        busyUntil = max(busyUntil, now) + size * 8_000_000 / capacity
-                        travelling.append((estimator.upcoming, busyUntil + 100_000))
-                    }
-                    estimator.didSend(bytes: size, at: now)
-                }
-            }
-            return (0..<700).map { tick in
-                now += 50_000
-                send(bytes: estimator.estimate / 160)
-                send(bytes: estimator.padding(at: now))
-                while let next = travelling.first, next.arrival <= now {
-                    log.note(travelling.removeFirst().sequence, of: 1, at: next.arrival)
-                }
-                if let feedback = log.feedback() { estimator.take(feedback) }
-                if tick % 5 == 0 { estimator.review(wanted: 10_000_000, at: now) }
-                return estimator.estimate
-            }.suffix(100)
-        }
-    }
-
-    @Test(arguments: [0, 5]) func theEstimateFollowsTheLine(lossPercent: Int) {
-        let capacities = [3_000_000, 300_000, 1_500_000]
-        for (capacity, found) in zip(capacities, estimates(capacities: capacities, lossPercent: lossPercent)) {
-            #expect(found.min()! > capacity * 6 / 10 && found.max()! <= capacity)
-        }
-    }
-
     @Test func everyVideoGetsALayerBeforeOneGetsALargerOne() {
-        let layers = [(180, 100), (360, 400), (720, 1_500)]
+        let layers = [(180, [100]), (360, [400]), (720, [1_500])]
         let videos = [150, 900, 0].map { LayerChoice.Video(layers: layers, shownHeight: $0) }
+        let choices = [150, 500, 600, 9_000].map { LayerChoice(videos, bandwidth: $0, isLimit: true) }
         let expected: [[Int?]] = [[nil, 0, nil], [0, 0, nil], [0, 1, nil], [0, 2, nil]]
-        #expect([150, 500, 600, 9_000].map { LayerChoice(videos, bandwidth: $0).layers } == expected)
-        #expect([150, 500].map { LayerChoice(videos, bandwidth: $0).isStarved } == [true, false])
+        #expect(choices.map { $0.steps.map { $0?.layer } } == expected)
+        #expect(choices.map(\.isStarved) == [true, false, false, false])
+    }
+
+    @Test func theFrameRateIsHalvedBeforeTheSizeChanges() {
+        let video = LayerChoice.Video(
+            layers: [(180, [150, 90, 60]), (360, [500, 300, 200])], shownHeight: 360, current: .init(layer: 1))
+        let steps = [500, 400, 250, 100, 60, 50].map { LayerChoice([video], bandwidth: $0, isLimit: true).steps[0] }
+        let expected: [[Int]?] = [[1, 0], [1, 1], [0, 0], [0, 1], [0, 2], nil]
+        #expect(steps.map { $0.map { [$0.layer, $0.dropped] } } == expected)
+        #expect(LayerChoice([video], bandwidth: 100, isLimit: false).steps == [video.current])
+    }
+
+    /// Frames of two packets in three temporal layers, some packets late, while the wanted layer keeps changing.
+    @Test(arguments: 1...5 as ClosedRange<UInt64>) func droppedLayersLeaveNoGapInAnyNumber(seed: UInt64) throws {
+        var (rewriter, random) = (VideoRewriter(), FuzzGenerator(seed: seed))
+        func payload(_ sequence: Int) throws -> VideoPayload {
+            let frame = sequence / 2
+            let layer: UInt8 = [0x00, 0xA0, 0x60, 0x80][frame % 4]
+            let bytes: [UInt8] = [0x80, 0xA0, 0x80 | UInt8(frame >> 8), UInt8(frame & 0xFF), layer, 1]
+            return try #require(VideoPayload(ByteBuffer(bytes: bytes), codec: .vp8))
+        }
+        var order = Array(0..<4_000)
+        // Only second packets are late: a frame that is wholly missing leaves its picture number open.
+        for index in stride(from: 1, to: 3_990, by: 8) where random.oneIn(2) {
+            let late = index + 2 * random.below(2)
+            order.insert(order.remove(at: late), at: late + 3)
+        }
+        rewriter.follow(try payload(0), sequence: 0, timestamp: 0, at: 0)
+        var (numbers, pictures, layers) = ([UInt16](), [UInt32: UInt16](), [UInt32: Int]())
+        for sequence in order {
+            if random.oneIn(100) { rewriter.wantedLayer = random.below(4) }
+            guard
+                let sent = rewriter.map(
+                    try payload(sequence), sequence: sequence, timestamp: UInt32(sequence / 2 * 3_000), at: 0)
+            else { continue }
+            numbers.append(sent.sequence)
+            guard case .vp8(let vp8)? = sent.payload else { continue }
+            #expect(
+                pictures.updateValue(try #require(vp8.picture), forKey: sent.timestamp) ?? vp8.picture == vp8.picture)
+            layers[sent.timestamp] = vp8.temporalLayer
+        }
+        #expect(numbers.sorted() == Array(1...UInt16(numbers.count)))
+        #expect(pictures.sorted { $0.key < $1.key }.map(\.value) == Array(1...UInt16(pictures.count)))
+        #expect(layers.values.count { $0 == 0 } == 500 && pictures.count < 1_900)
+    }
+
+    @Test func aPacketIsRepeatedOnceARoundTripAndWithinTheBudget() {
+        var (kept, budget) = (RetransmissionBuffer(), BitrateLimit(80_000))
+        let payload = VideoPayload(ByteBuffer(repeating: 1, count: 1_000), codec: .h264)
+        for sequence: UInt16 in 0..<100 {
+            kept.keep(RTPHeader(payloadType: 96, sequence: sequence, timestamp: 0, ssrc: 1), payload)
+        }
+        let times = stride(from: 0, to: 1_000_000, by: 50_000).filter {
+            kept.take(0, roundTrip: 100_000, budget: &budget, at: $0) != nil
+        }
+        let repeated = (1..<200 as Range<UInt16>).filter {
+            kept.take($0, roundTrip: 100_000, budget: &budget, at: 2_000_000) != nil
+        }
+        #expect(times == [0, 100_000, 200_000, 300_000])
+        #expect(repeated.count == 10)
+    }
+
+    @Test func soundIsRepeatedOnlyForItsOwnLossesAndWhereThereIsRoom() {
+        var redundancy = Redundancy()
+        var now = 0
+        func copies(after seconds: Int = 1, loss: Double, room: Int? = nil, roundTrip: Int = 50_000) -> Int {
+            for _ in 0..<50 * seconds {
+                now += 20_000
+                redundancy.didSend(bytes: 250, at: now)
+            }
+            redundancy.note(loss: loss, at: now)
+            for _ in 0..<2 { redundancy.note(roundTrip: roundTrip, at: now) }
+            redundancy.review(room: room, at: now)
+            return redundancy.copies
+        }
+        #expect([0, 0.005, 0.05, 0.2].map { copies(loss: $0) } == [0, 0, 1, 2])
+        #expect([250_000, 150_000].map { copies(loss: 0.2, room: $0) } == [1, 0])
+        #expect(copies(after: 31, loss: 0) == 0)
+        // A full line, and the report that still tells of its losses.
+        #expect([copies(loss: 0.3, roundTrip: 400_000), copies(after: 5, loss: 0.3)] == [0, 0])
+        #expect(copies(after: 20, loss: 0.05) == 1)
+    }
+
+    @Test func botsGetSpeechThenFiveFramesOfSilenceAndNoNoise() {
+        var gate = SpeechGate()
+        var (sequence, heard) = (0, [SpeechGate.Packet]())
+        func play(frames: Range<Int>, level: UInt8, every: Int = 1) {
+            for frame in frames {
+                if frame % every == 0 {
+                    sequence += 1
+                    let sound = AudioFrame(timestamp: UInt32(960 * frame), sound: ByteBuffer(string: "sound"))
+                    heard += gate.take(sound, sequence: sequence, level: level, at: 20_000 * frame)
+                }
+                heard += gate.tick(at: 20_000 * frame)
+            }
+        }
+        play(frames: 0..<100, level: 50, every: 20)
+        #expect(heard.isEmpty)
+        for start in [100, 200] {
+            play(frames: start..<start + 30, level: 20)
+            play(frames: start + 30..<start + 100, level: 90)
+        }
+        let word = Array(repeating: false, count: 40) + Array(repeating: true, count: 5)
+        #expect(heard.map { $0.frame.sound == SpeechGate.silence } == word + word)
+        #expect(heard.map(\.sequence) == Array(1...90))
+    }
+
+    @Test func aNewRoomGoesToTheThreadWithTheFewestSeats() {
+        var placement = RoomPlacement(shards: 2)
+        func seat(_ room: UInt64, _ user: UInt64) -> MediaSeat {
+            MediaSeat(room: Snowflake(room), user: Snowflake(user))
+        }
+        let shards = [seat(1, 1), seat(1, 2), seat(1, 2), seat(2, 3), seat(3, 4), seat(4, 5)].map { placement.add($0) }
+        let removed = [seat(2, 3), seat(2, 3)].map { placement.remove($0) }
+        #expect(shards == [0, 0, 0, 1, 1, 0])
+        #expect(removed == [1, nil] && placement[Snowflake(2)] == nil)
     }
 
     @Test func aGapIsAskedForAndFilledOnceAcrossTheWrap() {
@@ -86,17 +165,18 @@ import Testing
         func speak(_ one: Participant, _ sequence: UInt16) {
             var packet = ByteBuffer()
             RTPHeader(payloadType: 120, sequence: sequence, timestamp: 0, ssrc: one.ssrc).write(to: &packet)
+            packet.writeString("sound")
             room.feed(.microphone, of: one.user).layers[0].takeSound(
-                RTPPacket(packet)!, isRedundant: false, level: UInt8(5 * one.ssrc))
+                RTPPacket(packet)!, isRedundant: false, level: UInt8(4 * one.ssrc))
         }
-        for sequence: UInt16 in 1...2 {
+        for sequence: UInt16 in 1...3 {
             turn.packets = []
             for one in people.dropFirst() { speak(one, sequence) }
             room.chooseVoices(at: 0)
         }
         #expect(turn.packets.compactMap { RTPPacket($0.datagram)?.header.ssrc } == Array(1...12))
         turn.signals = []
-        for sequence: UInt16 in 3...2_000 { speak(people[1], sequence) }
+        for sequence: UInt16 in 4...2_000 { speak(people[1], sequence) }
         #expect(turn.packets.count < 500 && turn.signals.count == 1)
         people.forEach(room.remove)
         #expect(room.feeds.isEmpty && room.bots.isEmpty)

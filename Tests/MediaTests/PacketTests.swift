@@ -63,9 +63,9 @@ import Testing
             estimator.didSend(bytes: 1_200, at: now)
             for case .arrivals(var feedback) in RTCPPacket.all(in: $0) {
                 feedback.firstSequence = estimator.upcoming &- 2
-                estimator.take(feedback)
+                estimator.take(feedback, at: now)
             }
-            estimator.review(wanted: 5_000_000, at: now)
+            estimator.review(wanted: 5_000_000, isStarved: false, at: now)
             #expect(estimator.estimate >= BandwidthEstimator.range.lowerBound)
         }
     }
@@ -74,6 +74,15 @@ import Testing
         let sample = ByteBuffer(bytes: [0x90, 0xE0, 0x81, 2, 3, 0x20, 0x10, 0, 0, 0x9D, 1, 0x2A, 0x80, 2, 0x68, 1])
         #expect(VP8Payload(sample)?.keyFrameHeight == 360)
         await damage(sample) { if let read = VP8Payload($0) { #expect(VP8Payload(written(read.write)) == read) } }
+    }
+
+    @Test func h264() async {
+        // The baseline profile at 1280 by 720, alone and in an aggregate behind another unit.
+        let parameters: [UInt8] = [0x67, 0x42, 0xC0, 0x1F, 0xDA, 0x01, 0x40, 0x16, 0xE4]
+        let sample = ByteBuffer(bytes: [0x78, 0, 2, 0x09, 0x10, 0, 9] + parameters)
+        let payloads = [sample, ByteBuffer(bytes: parameters), ByteBuffer(bytes: [0x7C, 0x85, 1])]
+        #expect(payloads.map { H264Payload($0)?.keyFrameHeight } == [720, 720, nil])
+        await damage(sample) { #expect((0...0x3FFF).contains(H264Payload($0)?.keyFrameHeight ?? 0)) }
     }
 
     @Test func redundantAudio() async {
@@ -108,11 +117,13 @@ import Testing
         a=ice-ufrag:u
         a=ice-pwd:p
         a=fingerprint:sha-256 \(String(repeating: "00", count: 32))
-        m=video 9
+        m=video 9 UDP 102 96
         a=mid:0
         a=rtpmap:96 VP8/90000
         a=rtpmap:97 rtx/90000
         a=fmtp:97 apt=96
+        a=rtpmap:102 H264/90000
+        a=fmtp:102 packetization-mode=1;profile-level-id=42e01f
         a=extmap:4 urn:ietf:params:rtp-hdrext:sdes:mid
         a=rid:l send
         a=ssrc:5 cname:c
@@ -120,7 +131,8 @@ import Testing
         """
 
     @Test func anOfferCannotAddLinesToItsAnswer() async throws {
-        #expect(try SDPOffer(Self.offer).sections.first?.repairType == 97)
+        let formats = try SDPOffer(Self.offer).sections[0].formats
+        #expect(formats.map(\.codec) == [.h264, .vp8] && formats.map(\.repairType) == [nil, 97])
         var random = FuzzGenerator(seed: 1)
         for await _ in GivingWay(0..<FuzzBudget.inputs / 5) {
             let sdp = JSON.string(random.mutate(Self.offer, alphabet: "am=: /;\n\r019"))
@@ -131,7 +143,7 @@ import Testing
                 case .offer(let offer, _) = try? MediaRequest(
                     op: random.pick([1, 1, 1, 5, 100]), random.oneIn(4) ? random.mutate(body) : body)
             else { continue }
-            let names = offer.sections.flatMap { $0.layers + [$0.mid] }.joined()
+            let names = offer.sections.flatMap { $0.layers + [$0.mid] + $0.formats.compactMap(\.profile) }.joined()
             #expect(names.utf8.allSatisfy { $0 > 32 })
         }
     }

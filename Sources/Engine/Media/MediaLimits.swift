@@ -9,9 +9,11 @@ enum MediaLimits {
     /// Sizes of one video.
     static let layers = 3
     /// Bits a second of everything that one participant sends.
-    static let bitrate = 8_000_000
+    static let bitrate = 16_000_000
     /// Bits a second of one sound: twice the most that Opus makes, for its redundant copy.
     static let soundBitrate = 1_100_000
+    /// Bits a second that a browser is asked to spend on a screen's sound.
+    static let screenSoundBitrate = 128_000
     /// Addresses from which one browser may send.
     static let paths = 64
     /// SSRCs under which one browser may send. libsrtp2 keeps state for each.
@@ -20,6 +22,8 @@ enum MediaLimits {
     static let voices = 12
     /// A browser that sends nothing for this long has withdrawn its consent (RFC 7675).
     static let silence: Microseconds = 30_000_000
+    /// Datagrams that wait for a thread of the engine. More are dropped.
+    static let waitingDatagrams = 4_096
     /// TCP connections that have not shown a password yet.
     static let strangers = 512
 }

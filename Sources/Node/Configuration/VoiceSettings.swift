@@ -31,10 +31,10 @@ extension ConfigurationSchema {
         ConfigurationKey(
             "voice.listen", optional: .endpoint, \.voice.listen,
             "The media port, UDP and TCP; 0.0.0.0 includes IPv6. Default: 7402, or a free port if that is taken, on the address of "
-                + "listen, or on all addresses behind a proxy."),
+                + "listen. If that is the loopback: on all addresses, but without a public_url only for this machine."),
         ConfigurationKey(
             "voice.public_addresses", list: publicAddress, \.voice.publicAddresses,
-            "The addresses advertised to clients, for a node behind NAT."),
+            "The addresses advertised to clients, for a node behind NAT. A host name is looked up every 10 seconds."),
         ConfigurationKey(
             "voice.turn_urls", list: turnURL, \.voice.turnURLs,
             "TURN servers for clients that cannot reach the media port."),
@@ -47,11 +47,21 @@ extension ConfigurationSchema {
     ]
 
     private static let publicAddress = ConfigurationValueType<Endpoint>(
-        allowed: "an IP address, with a port if that differs",
+        allowed: "an IP address or a host name, with a port if that differs",
         scalar: { text in
             let endpoint = Endpoint(text) ?? Endpoint(host: text, port: 0)
-            return ClientAddress(endpoint.host) == nil || endpoint.isEveryAddress ? nil : endpoint
+            let isValid = ClientAddress(endpoint.host) == nil ? isHostName(endpoint.host) : !endpoint.isEveryAddress
+            return isValid ? endpoint : nil
         }, text: { $0.port == 0 ? $0.host : $0.description })
+
+    /// A name whose last label is a number is a mistyped address.
+    private static func isHostName(_ text: String) -> Bool {
+        let labels = text.split(separator: ".", omittingEmptySubsequences: false)
+        return text.utf8.count <= 253 && labels.last?.contains(where: \.isLetter) == true
+            && labels.allSatisfy {
+                !$0.isEmpty && $0.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "-") }
+            }
+    }
 
     private static let turnURL = ConfigurationValueType<String>(
         allowed: "a URL such as turn:HOST:3478 or turns:HOST:443",

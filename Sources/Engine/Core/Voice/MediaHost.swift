@@ -34,7 +34,7 @@ public enum MediaSignal: Equatable, Sendable {
 /// A node's media engine, as the owners of channels see it. Calls return at once and take effect in their order.
 public protocol MediaHost: Sendable {
     /// Opens a seat, in place of an earlier one. With `resuming`, the seat keeps its media and only gets a new `signal`.
-    /// - Parameter signal: called in order, on the engine's thread.
+    /// - Parameter signal: called in order, on one of the engine's threads.
     func admit(_ seat: MediaSeat, grant: MediaGrant, resuming: Bool, signal: @escaping @Sendable (MediaSignal) -> Void)
     /// Takes a client's message of the voice gateway.
     func receive(op: Int, _ body: JSON, from seat: MediaSeat)

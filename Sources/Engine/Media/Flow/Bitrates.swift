@@ -17,7 +17,7 @@ struct BitrateMeter {
 
 /// Lets a bit rate pass, and one second's worth at once.
 struct BitrateLimit {
-    private let bitrate: Int
+    var bitrate: Int
     private var busyUntil: Microseconds = 0
 
     init(_ bitrate: Int) { self.bitrate = bitrate }

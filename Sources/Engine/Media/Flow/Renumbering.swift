@@ -8,7 +8,7 @@ struct Renumbering {
     private var sequenceOffset = 0
     /// The first number since the last switch. Lower ones belong to the stream before.
     private var first = 0
-    private var newest: (sequence: Int, timestamp: UInt32, at: Microseconds) = (0, 0, 0)
+    private(set) var newest: (sequence: Int, timestamp: UInt32, at: Microseconds) = (0, 0, 0)
 
     init(clockRate: Int) { self.clockRate = clockRate }
 
@@ -43,9 +43,10 @@ struct PictureRenumbering {
         offsets.base = newest.base &+ 1 &- (payload.basePicture ?? 0)
     }
 
-    mutating func map(_ payload: VP8Payload, sequence: Int) -> VP8Payload {
+    /// - Parameter dropped: the frames before this one that were left out since the last switch.
+    mutating func map(_ payload: VP8Payload, sequence: Int, dropped: UInt16) -> VP8Payload {
         var mapped = payload
-        mapped.picture = payload.picture.map { ($0 &+ offsets.picture) & 0x7FFF }
+        mapped.picture = payload.picture.map { ($0 &+ offsets.picture &- dropped) & 0x7FFF }
         mapped.basePicture = payload.basePicture.map { $0 &+ offsets.base }
         if sequence > newestSequence {
             (newestSequence, newest) = (sequence, (mapped.picture ?? 0, mapped.basePicture ?? 0))

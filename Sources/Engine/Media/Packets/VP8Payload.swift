@@ -37,6 +37,14 @@ struct VP8Payload: Equatable {
         return piece.getInteger(at: 8, endianness: .little, as: UInt16.self).map { Int($0 & 0x3FFF) }
     }
 
+    var byteCount: Int { piece.readableBytes }
+
+    /// 0 for a frame that every receiver needs.
+    var temporalLayer: Int { layerFlags & 0x20 == 0 ? 0 : Int((layer ?? 0) >> 6) }
+
+    /// The frame builds on the lowest temporal layer alone, so a receiver can take up its layer here.
+    var isLayerSync: Bool { layerFlags & (layer ?? 0) & 0x20 != 0 }
+
     func write(to buffer: inout ByteBuffer) {
         var present = layerFlags
         if picture != nil { present |= 0x80 }

@@ -9,8 +9,9 @@ final class BrowserPeer {
     var bandwidth = BandwidthEstimator()
     /// The heights at which videos are shown, by section.
     var heights: [String: Int] = [:]
-    /// Sound is sent with redundancy until the first reports are in, and for a while after each report of a loss.
-    private(set) var repeatsSoundUntil: Microseconds
+    var redundancy = Redundancy()
+    /// Retransmissions get a quarter of the estimate, so that they cannot keep a full line full.
+    var retransmissions = BitrateLimit(BandwidthEstimator.range.lowerBound)
     private let uplink: Uplink
     private var ssrcs: [String: UInt32] = [:]
     private var outlets: [UInt32: Outlet] = [:]
@@ -26,7 +27,6 @@ final class BrowserPeer {
     init(_ participant: Participant, over connection: SecureConnection) {
         (self.participant, self.connection, turn) = (participant, connection, participant.turn)
         uplink = Uplink(from: participant, over: connection)
-        repeatsSoundUntil = turn.now + 10_000_000
     }
 
     // MARK: Negotiating
@@ -83,21 +83,25 @@ final class BrowserPeer {
         switch packet {
         case .senderReport(let ssrc, let time, let timestamp, _, _):
             uplink.takeSenderReport(of: ssrc, time: time, timestamp: timestamp)
-        case .receiverReport(let block): if outlets[block.ssrc]?.current != nil { take(block) }
+        case .receiverReport(let block):
+            if let outlet = outlets[block.ssrc], outlet.current != nil { take(block, on: outlet) }
         case .missing(let ssrc, let sequences):
             guard let outlet = outlets[ssrc] else { return }
             for sequence in sequences { outlet.resend(sequence) }
         case .keyFrameRequest(let ssrc): outlets[ssrc]?.chosen?.wantsKeyFrame = true
-        case .arrivals(let feedback): bandwidth.take(feedback)
+        case .arrivals(let feedback):
+            let former = bandwidth.estimate
+            bandwidth.take(feedback, at: turn.now)
+            if bandwidth.estimate < former { chooseLayers() }
         }
     }
 
-    private func take(_ block: ReportBlock) {
+    private func take(_ block: ReportBlock, on outlet: Outlet) {
         // The report also counts the packets that never reached the server.
-        let lostBefore = outlets[block.ssrc]?.current?.reception.unmendedLoss ?? 0
+        let lostBefore = outlet.current?.reception.unmendedLoss ?? 0
         reported.loss += max(0, Double(block.fractionLost) / 256 - lostBefore)
         reported.count += 1
-        if block.fractionLost > 1 { repeatsSoundUntil = turn.now + 30_000_000 }
+        if !outlet.feed.track.source.isVideo { redundancy.note(loss: outlet.soundLoss(in: block), at: turn.now) }
         let span = UInt32(truncatingIfNeeded: turn.ntpTime >> 16) &- block.lastReport &- block.sinceLastReport
         if block.lastReport != 0, span < 10 << 16 { participant.line.roundTrip = Int(span) * 1_000_000 / 65_536 }
     }
@@ -108,26 +112,61 @@ final class BrowserPeer {
         try connection.tick()
         guard connection.isOpen else { return }
         let now = turn.now
-        if let video = videos.first {
-            if now >= nextChoice { chooseLayers() }
-            video.outlet.pad(bytes: bandwidth.padding(at: now))
-        }
+        if now >= nextChoice { chooseLayers() }
+        videos.first?.outlet.pad(bytes: bandwidth.padding(at: now))
         connection.send(uplink.feedback(at: now))
         if now >= nextReport { report() }
     }
 
     private func chooseLayers() {
-        nextChoice = turn.now + 240_000
-        let offered = videos.map(\.outlet.feed.liveLayers)
+        let now = turn.now
+        nextChoice = now + 240_000
+        guard !videos.isEmpty else { return redundancy.review(room: nil, at: now) }
+        let offered = videos.map { decodableLayers(for: $0.outlet) }
         let wishes = zip(videos, offered).map { video, layers in
             LayerChoice.Video(
-                layers: layers.map { ($0.height, $0.meter.bitrate) }, shownHeight: heights[video.mid] ?? 0x3FFF,
-                current: layers.firstIndex { $0 === video.outlet.chosen })
+                layers: layers.map { ($0.height, $0.bitrates) }, shownHeight: heights[video.mid] ?? 0x3FFF,
+                current: layers.firstIndex { $0 === video.outlet.chosen }.map {
+                    LayerChoice.Step(layer: $0, dropped: video.outlet.droppedLayers)
+                })
         }
-        let choice = LayerChoice(wishes, bandwidth: bandwidth.estimate)
-        for index in videos.indices { videos[index].outlet.choose(choice.layers[index].map { offered[index][$0] }) }
+        let isLimited = bandwidth.isLimited(at: now)
+        let choice = LayerChoice(wishes, bandwidth: bandwidth.forVideo, isLimit: isLimited)
+        for (index, step) in choice.steps.enumerated() { apply(step, of: offered[index], to: videos[index].outlet) }
         participant.line.isStarved = choice.isStarved
-        bandwidth.review(wanted: choice.wanted, at: turn.now)
+        bandwidth.review(wanted: choice.wanted, isStarved: choice.isStarved, at: now)
+        retransmissions.bitrate = bandwidth.estimate / 4
+        if bandwidth.isCongested, choice.wanted > 0 { redundancy.noteCongestion(at: now) }
+        redundancy.review(room: isLimited ? bandwidth.estimate - choice.needed : nil, at: now)
+    }
+
+    private func apply(_ step: LayerChoice.Step?, of layers: [Inlet], to outlet: Outlet) {
+        guard let step else { return outlet.pause() }
+        // On a full line, a larger layer and its retransmissions would only delay the smaller one's key frame.
+        if bandwidth.isCongested, layers[(step.layer + 1)...].contains(where: { $0 === outlet.current }) {
+            outlet.pause()
+        }
+        outlet.choose(layers[step.layer], dropping: step.dropped)
+    }
+
+    /// If there are none, the sender is asked for VP8. The receiver is told when that has not helped for five seconds.
+    private func decodableLayers(for outlet: Outlet) -> [Inlet] {
+        let live = outlet.feed.liveLayers
+        let decodable = live.filter { outlet.accepts($0.codec) }
+        guard decodable.isEmpty, let layer = live.first else {
+            outlet.undecodableSince = nil
+            return decodable
+        }
+        layer.askForVP8()
+        let since = outlet.undecodableSince ?? turn.now
+        outlet.undecodableSince = since
+        if turn.now - since > 5_000_000 {
+            outlet.undecodableSince = .max
+            let message = "A video comes as \(layer.codec.rawValue), which the offer lacks."
+            participant.tell(
+                .limit, ["code": "CODEC", "message": .string(message), "user_id": JSON(layer.sender.user)])
+        }
+        return []
     }
 
     private func report() {
@@ -139,7 +178,10 @@ final class BrowserPeer {
             participant.line.note(downwardLoss: loss)
             bandwidth.take(reportedLoss: loss, at: turn.now)
             turn.metrics.downwardLoss.record(loss)
-            if let roundTrip = participant.line.roundTrip { turn.metrics.roundTrip.recordMicroseconds(roundTrip) }
+            if let roundTrip = participant.line.roundTrip {
+                turn.metrics.roundTrip.recordMicroseconds(roundTrip)
+                redundancy.note(roundTrip: roundTrip, at: turn.now)
+            }
         } else if turn.now - lastReported > 10_000_000 {
             // A browser that receives nothing reports nothing, and an old mark must not stay for ever.
             participant.line.note(downwardLoss: 0)

@@ -19,10 +19,10 @@ final class SecureConnection {
     private var senders: Set<UInt32> = []
     private var lastHeard: Microseconds
 
-    init(with remote: Credentials, context: DTLSContext, turn: MediaTurn) throws(MediaRefusal) {
+    init(with remote: Credentials, username: String, context: DTLSContext, turn: MediaTurn) throws(MediaRefusal) {
         guard let handshake = DTLSConnection(context, peerFingerprint: remote.fingerprint) else { throw .noCipher }
         own = Credentials(
-            username: Hexadecimal.encode(SecureRandom.bytes(8)), password: Hexadecimal.encode(SecureRandom.bytes(16)),
+            username: username, password: Hexadecimal.encode(SecureRandom.bytes(16)),
             fingerprint: context.fingerprint)
         (self.remote, self.turn, self.handshake, lastHeard) = (remote, turn, handshake, turn.now)
     }
@@ -68,9 +68,15 @@ final class SecureConnection {
         return packet
     }
 
-    func send(_ packet: inout ByteBuffer, isControl: Bool) {
-        if let path, outbound?.protect(&packet, isControl: isControl) == true { turn.send(packet, on: path) }
+    /// Encrypts a packet in its place, and sends it. False if it could not be encrypted.
+    @discardableResult
+    func send(_ packet: inout ByteBuffer, isControl: Bool) -> Bool {
+        guard outbound?.protect(&packet, isControl: isControl) == true else { return false }
+        send(encrypted: packet)
+        return true
     }
+
+    func send(encrypted packet: ByteBuffer) { if let path { turn.send(packet, on: path) } }
 
     func send(_ packets: [RTCPPacket]) {
         var rest = packets[...]

@@ -5,8 +5,7 @@ final class Uplink {
     /// An inlet, with the numbers that its section gave to things.
     private struct Route {
         var inlet: Inlet
-        var codecType: UInt8
-        var repairType: UInt8?
+        var format: SDPOffer.Format
         var levelID: UInt8?
     }
 
@@ -46,9 +45,9 @@ final class Uplink {
         if let sequence: UInt16 = packet.value(ofExtension: transportSequenceID)?.peekInteger() {
             arrivals.note(sequence, of: header.ssrc, at: now)
         }
-        guard let route = routes[header.ssrc] ?? findRoute(of: packet) else { return }
-        let isRepair = header.payloadType == route.repairType
-        guard isRepair || header.payloadType == route.codecType else { return }
+        let known = routes[header.ssrc].flatMap { $0.format.includes(header.payloadType) ? $0 : nil }
+        guard let route = known ?? findRoute(of: packet) else { return }
+        let isRepair = header.payloadType == route.format.repairType
         if route.inlet.feed.track.source.isVideo {
             route.inlet.takeVideo(packet, isRepair: isRepair)
             connection.send(route.inlet.requests(at: now))
@@ -80,20 +79,23 @@ final class Uplink {
     private func findRoute(of packet: RTPPacket) -> Route? {
         let ssrc = packet.header.ssrc
         guard let name = name(in: packet) ?? names[ssrc], let (section, feed) = sources[name.mid],
-            name.layer < feed.layers.count
+            name.layer < feed.layers.count,
+            let format = section.formats.first(where: { $0.includes(packet.header.payloadType) })
         else { return nil }
         names[ssrc] = name
-        if !section.isVideo || packet.header.payloadType == section.codecType {
-            if let former = feed.layers[name.layer].ssrc, former != ssrc {
-                // A new SSRC has new numbers, so receivers must switch to it as to another layer.
+        if !section.isVideo || packet.header.payloadType == format.type {
+            if let former = feed.layers[name.layer].ssrc,
+                former != ssrc || feed.layers[name.layer].codec != format.codec
+            {
+                // A new SSRC has new numbers, and a new codec needs a key frame. So receivers must switch as to another layer.
                 feed.layers[name.layer] = Inlet(from: sender, into: feed)
-                (names[former], routes) = (nil, [:])
+                if former != ssrc { names[former] = nil }
+                routes = [:]
             }
-            feed.layers[name.layer].ssrc = ssrc
+            (feed.layers[name.layer].ssrc, feed.layers[name.layer].codec) = (ssrc, format.codec)
         }
-        routes[ssrc] = Route(
-            inlet: feed.layers[name.layer], codecType: section.codecType, repairType: section.repairType,
-            levelID: section.extensions[.audioLevel])
+        guard feed.layers[name.layer].codec == format.codec else { return nil }
+        routes[ssrc] = Route(inlet: feed.layers[name.layer], format: format, levelID: section.extensions[.audioLevel])
         return routes[ssrc]
     }
 

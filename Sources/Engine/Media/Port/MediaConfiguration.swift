@@ -8,6 +8,8 @@ public struct MediaConfiguration: Sendable {
     public var listen: [SocketAddress]
     /// The addresses that clients are told instead, behind NAT. Port 0 stands for the port that is listened on.
     public var publicAddresses: [SocketAddress] = []
+    /// Only packets from the loopback and from the addresses of `listen` are heard.
+    public var servesOnlyThisMachine = false
     public var relays: TURNServers?
     /// The secret with which a ``MediaProbe`` gets an answer.
     public var probePassword: String

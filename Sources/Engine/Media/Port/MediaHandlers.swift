@@ -41,27 +41,36 @@ final class StreamHandler: ChannelInboundHandler {
 
     private let port: MediaPort
     private var path: Path?
-    private var isStranger = true
+    /// The worker that got the first datagram, which must show a password.
+    private var worker: MediaWorker?
+    private var isChecking = false
     private var review: Scheduled<Void>?
 
     init(port: MediaPort) { self.port = port }
 
     func channelActive(context: ChannelHandlerContext) {
-        path = context.remoteAddress.map { port.open(context.channel, from: $0) }
+        guard let remote = context.remoteAddress, port.allows(remote) else { return context.close(promise: nil) }
+        path = port.open(context.channel, from: remote)
         scheduleReview(of: context.channel)
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        guard let path else { return }
-        port.take(Self.unwrapInboundIn(data), on: path)
-        guard isStranger else { return }
-        isStranger = false
-        port.strangers.removeAll { $0 === context.channel }
-        if !port.knows(path) { context.close(promise: nil) }
+        // Until the first datagram is judged, another could claim the path at a second worker.
+        guard let path, !isChecking else { return }
+        let (isFirst, channel) = (worker == nil, context.channel)
+        isChecking = isFirst
+        let taker = port.take(Self.unwrapInboundIn(data), on: path)
+        guard isFirst else { return }
+        guard let taker else { return channel.close(promise: nil) }
+        worker = taker
+        port.strangers.removeAll { $0 === channel }
+        taker.loop.submit {}.hop(to: channel.eventLoop).assumeIsolated().whenComplete { _ in
+            if self.port.knows(path) { self.isChecking = false } else { channel.close(promise: nil) }
+        }
     }
 
     func channelInactive(context: ChannelHandlerContext) {
-        path.map(port.close)
+        if let path { port.close(context.channel, path: path, worker: worker) }
         path = nil
         review?.cancel()
     }

@@ -1,57 +1,42 @@
+import FluxSecurity
 import NIOCore
 
-/// Connects the switchboard to sockets and a clock. It lives on the media loop.
+/// Hands what the sockets read to the workers. It lives on the first worker's loop, so a node with one room needs no second thread.
 final class MediaPort {
     /// TCP connections that have shown no password, oldest first.
     var strangers: [any Channel] = []
-    /// Their keys continue the numbers of the UDP sockets.
-    private var streams: [Int: any Channel] = [:]
-    private let switchboard: Switchboard
-    private let sockets: [DatagramSocket]
-    private let loop: any EventLoop
-    private let start = NIODeadline.now()
-    private var nextStream: Int
-    private var isTicking = false
+    /// If set, only these addresses and the loopback are heard.
+    var allowedSenders: [ClientAddress]?
+    private let workers: [MediaWorker]
+    private let shards: Shards
+    private let sockets: MediaSockets
+    private let metrics = MediaMetrics()
 
-    init(_ switchboard: Switchboard, sockets: [DatagramSocket], loop: any EventLoop) {
-        (self.switchboard, self.sockets, self.loop, nextStream) = (switchboard, sockets, loop, sockets.count)
+    init(workers: [MediaWorker], shards: Shards, sockets: MediaSockets) {
+        (self.workers, self.shards, self.sockets) = (workers, shards, sockets)
     }
 
-    private var now: Microseconds { Int((NIODeadline.now() - start).nanoseconds / 1_000) }
-
-    /// Runs one event, and then sends its results.
-    func perform(_ event: (Switchboard) -> Void) {
-        let turn = switchboard.turn
-        turn.now = now
-        event(switchboard)
-        // The results are taken out first, because a write to TCP may read, and so come back here.
-        let (packets, signals) = (turn.packets, turn.signals)
-        (turn.packets, turn.signals) = ([], [])
-        for (send, signal) in signals { send(signal) }
-        var bytes = 0
-        for (path, datagram) in packets {
-            if send(datagram, on: path) { bytes += datagram.readableBytes } else { turn.metrics.unsent.increment() }
+    /// - Returns: the worker that got the datagram.
+    @discardableResult
+    func take(_ datagram: ByteBuffer, on path: Path) -> MediaWorker? {
+        guard allows(path.remote) else {
+            metrics.unproven.increment()
+            return nil
         }
-        turn.metrics.sentBytes.increment(by: bytes)
-        if !isTicking, !switchboard.isEmpty { scheduleTick() }
+        let worker = workers[shards.shard(for: datagram, on: path)]
+        if !worker.deliver(datagram, on: path) { metrics.unsent.increment() }
+        return worker
     }
 
-    func take(_ datagram: ByteBuffer, on path: Path) {
-        let turn = switchboard.turn
-        var hasResults = false
-        perform {
-            if !$0.take(datagram, on: path) { turn.metrics.unproven.increment() }
-            hasResults = !turn.packets.isEmpty
-        }
-        turn.metrics.receivedBytes.increment(by: datagram.readableBytes)
-        if hasResults { turn.metrics.forwarding.recordMicroseconds(now - turn.now) }
+    func allows(_ remote: SocketAddress) -> Bool {
+        guard let allowedSenders else { return true }
+        let sender = ClientAddress(remote)
+        return sender.isLoopback || allowedSenders.contains(sender)
     }
 
     func open(_ stream: any Channel, from remote: SocketAddress) -> Path {
-        nextStream += 1
-        streams[nextStream] = stream
         strangers.append(stream)
-        let path = Path(socket: nextStream, remote: remote)
+        let path = Path(socket: sockets.add(.tcp(stream)), remote: remote)
         if strangers.count > MediaLimits.strangers {
             let oldest = strangers.removeFirst()
             oldest.close(promise: nil)
@@ -59,27 +44,13 @@ final class MediaPort {
         return path
     }
 
-    func knows(_ path: Path) -> Bool { switchboard.knows(path) }
+    /// Whether a browser has shown its password on this path, and is still there.
+    func knows(_ path: Path) -> Bool { shards.owner(of: path) != nil }
 
-    func close(_ path: Path) {
-        let stream = streams.removeValue(forKey: path.socket)
+    /// - Parameter worker: the one that got the connection's first datagram.
+    func close(_ stream: any Channel, path: Path, worker: MediaWorker?) {
+        sockets.remove(path.socket)
         strangers.removeAll { $0 === stream }
-        switchboard.forget(path)
-    }
-
-    private func send(_ datagram: ByteBuffer, on path: Path) -> Bool {
-        if path.socket < sockets.count { return sockets[path.socket].send(datagram, to: path.remote) }
-        // A connection that is behind loses packets, as UDP would.
-        guard let stream = streams[path.socket], stream.isWritable else { return false }
-        stream.writeAndFlush(StreamFraming.frame(datagram), promise: nil)
-        return true
-    }
-
-    private func scheduleTick() {
-        isTicking = true
-        loop.assumeIsolated().scheduleTask(in: .microseconds(Int64(Switchboard.tickInterval))) {
-            self.isTicking = false
-            self.perform { $0.tick() }
-        }
+        worker?.execute { $0.forget(path) }
     }
 }

@@ -1,60 +1,65 @@
 import FluxCore
+import NIOConcurrencyHelpers
 import NIOCore
-import NIOPosix
 
-/// A node's media engine: one port, and one event loop that forwards sound and video without decoding them.
+/// A node's media engine: one port, and event loops that forward sound and video without decoding them. Each room lives on one loop.
 public final class MediaServer: MediaHost {
-    /// The addresses that clients are told.
-    public let addresses: [SocketAddress]
-    private let port: NIOLoopBound<MediaPort>
-    private let channels: [any NIOCore.Channel]
+    private let shards: Shards
+    private let workers: [MediaWorker]
+    private let listeners: MediaListeners
+    private let placement: NIOLockedValueBox<RoomPlacement>
 
     /// Opens the port.
-    /// - Parameter loop: should do nothing else, because a long turn of other work would be heard.
+    /// - Parameter loops: 1 to 256. They should do nothing else, because a long turn of other work would be heard.
     /// - Throws: `IOError` if an address cannot be listened on.
-    public init(_ configuration: MediaConfiguration, on loop: any EventLoop) async throws {
-        var sockets: [DatagramSocket] = []
-        var channels: [any NIOCore.Channel] = []
-        do {
-            var bound: [SocketAddress] = []
-            for var address in configuration.listen {
-                address.port = bound.first?.port ?? address.port
-                let socket = try DatagramSocket(boundTo: address)
-                let channel = try await Self.read(socket, on: loop)
-                sockets.append(socket)
-                channels.append(channel)
-                bound.append(channel.localAddress ?? address)
+    public init(_ configuration: MediaConfiguration, on loops: [any EventLoop]) async throws {
+        let (shards, sockets) = (Shards(count: loops.count), MediaSockets())
+        var workers: [MediaWorker] = []
+        for (index, loop) in loops.enumerated() {
+            let worker = loop.submit {
+                let turn = MediaTurn(start: .now())
+                return MediaWorker(
+                    try Switchboard(configuration, shard: index, of: shards, turn: turn), sockets: sockets, loop: loop)
             }
-            var told = configuration.publicAddresses.isEmpty ? bound : configuration.publicAddresses
-            for index in told.indices where told[index].port == 0 { told[index].port = bound.first?.port }
-            let port = try await loop.submit { [sockets, channels, told] in
-                let switchboard = try Switchboard(configuration, addresses: told, turn: MediaTurn(start: .now()))
-                let port = MediaPort(switchboard, sockets: sockets, loop: loop)
-                for (index, channel) in channels.enumerated() {
-                    try channel.pipeline.syncOperations.addHandler(DatagramHandler(port: port, socket: index))
-                }
-                return NIOLoopBound(port, eventLoop: loop)
-            }.get()
-            for address in bound { channels.append(try await Self.accept(at: address, for: port)) }
-            (addresses, self.port, self.channels) = (told, port, channels)
-        } catch {
-            for channel in channels { try? await channel.close() }
+            workers.append(try await worker.get())
+        }
+        let port = try await loops[0].submit { [workers] in
+            NIOLoopBound(MediaPort(workers: workers, shards: shards, sockets: sockets), eventLoop: loops[0])
+        }.get()
+        (self.shards, self.workers) = (shards, workers)
+        listeners = MediaListeners(
+            port: port, sockets: sockets, servesOnlyThisMachine: configuration.servesOnlyThisMachine)
+        placement = NIOLockedValueBox(RoomPlacement(shards: loops.count))
+        do { try await move(to: configuration.listen, publicAddresses: configuration.publicAddresses) } catch {
+            await stop()
             throw error
         }
     }
 
+    /// The addresses that clients are told.
+    public var addresses: [SocketAddress] { shards.addresses.withLockedValue { $0 } }
+
     /// False for an address that the system lists but does not serve yet, as IPv6 on a link that is down.
     public static func canListen(on address: SocketAddress) -> Bool { (try? DatagramSocket(boundTo: address)) != nil }
 
-    /// Stops receiving.
-    public func stop() async {
-        for channel in channels { try? await channel.close() }
+    /// Changes the addresses, and keeps the port's number. Calls on an address that stays go on. One call at a time.
+    /// - Throws: `IOError` if an address cannot be listened on. The others are in use all the same.
+    public func move(to listen: [SocketAddress], publicAddresses: [SocketAddress]) async throws {
+        var failure: (any Error)?
+        do { try await listeners.listen(on: listen) } catch { failure = error }
+        var told = publicAddresses.isEmpty ? await listeners.addresses : publicAddresses
+        for index in told.indices where told[index].port == 0 { told[index].port = await listeners.portNumber }
+        shards.addresses.withLockedValue { $0 = told }
+        if let failure { throw failure }
     }
+
+    /// Stops receiving.
+    public func stop() async { try? await listeners.listen(on: []) }
 
     public func admit(
         _ seat: MediaSeat, grant: MediaGrant, resuming: Bool, signal: @escaping @Sendable (MediaSignal) -> Void
     ) {
-        perform {
+        workers[placement.withLockedValue { $0.add(seat) }].execute {
             resuming ? $0.resume(seat, grant: grant, signal: signal) : $0.admit(seat, grant: grant, signal: signal)
         }
     }
@@ -62,7 +67,7 @@ public final class MediaServer: MediaHost {
     public func receive(op: Int, _ body: JSON, from seat: MediaSeat) {
         // A large offer is read here, so that no packet waits for it.
         let request = Result { () throws(MediaRefusal) in try MediaRequest(op: op, body) }
-        perform { switchboard in
+        worker(of: seat)?.execute { switchboard in
             guard let participant = switchboard[seat] else { return }
             do throws(MediaRefusal) {
                 if let request = try request.get() { try switchboard.perform(request, for: participant) }
@@ -72,37 +77,16 @@ public final class MediaServer: MediaHost {
         }
     }
 
-    public func change(_ seat: MediaSeat, to grant: MediaGrant) { perform { $0[seat]?.grant = grant } }
-
-    public func remove(_ seat: MediaSeat) { perform { $0[seat].map($0.remove) } }
-
-    private func perform(_ event: @escaping @Sendable (Switchboard) -> Void) {
-        port.eventLoop.execute { [port] in port.value.perform(event) }
+    public func change(_ seat: MediaSeat, to grant: MediaGrant) {
+        worker(of: seat)?.execute { $0[seat]?.grant = grant }
     }
 
-    private static func read(_ socket: DatagramSocket, on loop: any EventLoop) async throws -> any NIOCore.Channel {
-        // The buffers take a key frame for a full room. The system grants no more than `net.core.rmem_max` and `wmem_max`.
-        try await DatagramBootstrap(group: loop)
-            .channelOption(.socketOption(.so_rcvbuf), value: 4 << 20)
-            .channelOption(.socketOption(.so_sndbuf), value: 4 << 20)
-            .channelOption(.maxMessagesPerRead, value: 32)
-            .withBoundSocket(socket.duplicate()).get()
+    public func remove(_ seat: MediaSeat) {
+        guard let shard = placement.withLockedValue({ $0.remove(seat) }) else { return }
+        workers[shard].execute { $0[seat].map($0.remove) }
     }
 
-    private static func accept(at address: SocketAddress, for port: NIOLoopBound<MediaPort>) async throws -> any NIOCore
-        .Channel
-    {
-        try await ServerBootstrap(group: port.eventLoop)
-            .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
-            .childChannelOption(.tcpOption(.tcp_nodelay), value: 1)
-            // A larger buffer would hold seconds of sound on a slow line.
-            .childChannelOption(.socketOption(.so_sndbuf), value: 64 << 10)
-            .childChannelInitializer { channel in
-                channel.eventLoop.makeCompletedFuture {
-                    try channel.pipeline.syncOperations.addHandlers(
-                        ByteToMessageHandler(StreamFraming()), StreamHandler(port: port.value))
-                }
-            }
-            .bind(to: address).get()
+    private func worker(of seat: MediaSeat) -> MediaWorker? {
+        placement.withLockedValue { $0[seat.room] }.map { workers[$0] }
     }
 }

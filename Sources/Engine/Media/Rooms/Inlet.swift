@@ -9,6 +9,8 @@ final class Inlet {
     var reception: Reception
     /// Known from the first packet.
     var ssrc: UInt32?
+    /// Known from the first packet too. A sender that changes it gets a new inlet.
+    var codec = Codec.opus
     /// Louder microphones have taken the room's places.
     var isDrowned = false
     /// A receiver needs a key frame.
@@ -16,7 +18,11 @@ final class Inlet {
     var senderReport: (time: UInt64, timestamp: UInt32, at: Microseconds)?
     private(set) var newest: (timestamp: UInt32, at: Microseconds)?
     private(set) var height = 0
-    private(set) var meter = BitrateMeter()
+    private(set) var topTemporalLayer = 0
+    /// One for each temporal layer, which also counts those below it.
+    private var meters = [BitrateMeter](repeating: BitrateMeter(), count: VideoRewriter.allLayers + 1)
+    private var highestSequence = Int.min
+    private var wasAskedForVP8 = false
     private var nextKeyFrameRequest: Microseconds = 0
     private var soundLimit = BitrateLimit(MediaLimits.soundBitrate)
     private var peak = (level: 0, at: 0)
@@ -24,6 +30,7 @@ final class Inlet {
     private var earlier: [AudioFrame] = []
     /// Frames that were held back on purpose. Receivers must not take them for lost.
     private var withheld = 0
+    private var gate = SpeechGate()
 
     init(from sender: Participant, into feed: Feed) {
         (self.sender, self.feed) = (sender, feed)
@@ -52,13 +59,15 @@ final class Inlet {
         if loudness > fadedPeak(at: now) { peak = (loudness, now) }
         newest = (header.timestamp, now)
         guard isRedundant else {
-            return take(AudioFrame(timestamp: header.timestamp, sound: packet.payload), header, age: 0)
+            return take(AudioFrame(timestamp: header.timestamp, sound: packet.payload), header, age: 0, level: level)
         }
         let frames = RedundantAudio.frames(in: packet.payload, at: header.timestamp).suffix(3)
-        for index in frames.indices { take(frames[index], header, age: UInt16(frames.endIndex - 1 - index)) }
+        for index in frames.indices {
+            take(frames[index], header, age: UInt16(frames.endIndex - 1 - index), level: level)
+        }
     }
 
-    private func take(_ frame: AudioFrame, _ header: RTPHeader, age: UInt16) {
+    private func take(_ frame: AudioFrame, _ header: RTPHeader, age: UInt16, level: UInt8?) {
         guard
             let sequence = reception.take(
                 header.sequence &- age, timestamp: frame.timestamp, isRepair: age > 0, at: sender.turn.now)
@@ -71,14 +80,35 @@ final class Inlet {
             outlet.send(
                 frame, after: earlier, sequence: sequence - withheld, marker: header.marker && age == 0, from: self)
         }
-        if feed.track.source == .microphone {
-            for bot in sender.room.bots { bot.send(frame, sequence: sequence - withheld, from: sender) }
+        if feed.track.source == .microphone, !sender.room.bots.isEmpty {
+            tellBots(gate.take(frame, sequence: sequence - withheld, level: level, at: sender.turn.now))
         }
         if earlier.count == 2 { earlier.removeFirst() }
         earlier.append(frame)
     }
 
+    /// Tells bots that speech has ended, if its packets have stopped.
+    func checkSilence(at now: Microseconds) { tellBots(gate.tick(at: now)) }
+
+    func endSpeech() { tellBots(gate.close()) }
+
+    private func tellBots(_ packets: [SpeechGate.Packet]) {
+        for (frame, sequence) in packets {
+            for bot in sender.room.bots { bot.send(frame, sequence: sequence, from: sender) }
+        }
+    }
+
     // MARK: Video
+
+    /// The whole bit rate, then that with each further temporal layer dropped. 0 until it is known.
+    var bitrates: [Int] { meters[...topTemporalLayer].reversed().map(\.bitrate) }
+
+    /// Tells the sender, once, that a receiver cannot decode H.264.
+    func askForVP8() {
+        guard codec == .h264, !wasAskedForVP8 else { return }
+        wasAskedForVP8 = true
+        sender.tell(.codec, ["source": .string(feed.track.source.rawValue), "codec": .string(Codec.vp8.rawValue)])
+    }
 
     /// - Parameter isRepair: the payload is RTX, which begins with the original number (RFC 4588, 4).
     func takeVideo(_ packet: RTPPacket, isRepair: Bool) {
@@ -88,12 +118,16 @@ final class Inlet {
             let sequence = reception.take(number, timestamp: header.timestamp, isRepair: isRepair, at: now)
         else { return }
         // Padding has no picture, but it takes a number, so receivers must get it too.
-        let picture = VP8Payload(payload)
+        let picture = VideoPayload(payload, codec: codec)
         if picture != nil, !isRepair { newest = (header.timestamp, now) }
         if let height = picture?.keyFrameHeight { (self.height, wantsKeyFrame) = (height, false) }
-        meter.add(bytes: payload.readableBytes + Outlet.overhead, at: now)
+        let (layer, isLate) = (picture?.temporalLayer ?? 0, sequence < highestSequence)
+        (topTemporalLayer, highestSequence) = (max(topTemporalLayer, layer), max(highestSequence, sequence))
+        for index in meters.indices {
+            meters[index].add(bytes: index < layer ? 0 : payload.readableBytes + Outlet.overhead, at: now)
+        }
         guard isAllowed else { return }
-        for outlet in feed.outlets { outlet.send(picture, header, sequence: sequence, from: self) }
+        for outlet in feed.outlets { outlet.send(picture, header, sequence: sequence, isLate: isLate, from: self) }
     }
 
     // MARK: Feedback

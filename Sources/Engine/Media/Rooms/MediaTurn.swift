@@ -7,7 +7,7 @@ struct Path: Hashable {
     var remote: SocketAddress
 }
 
-/// The time of the event at hand, and everything that it causes. The port sets the time, and sends the results afterwards.
+/// The time of the event at hand, and everything that it causes. The worker sets the time, and sends the results afterwards.
 final class MediaTurn {
     var now: Microseconds = 0
     var packets: [(path: Path, datagram: ByteBuffer)] = []

@@ -3,17 +3,8 @@ import NIOCore
 
 /// One feed on its way to one browser, as an RTP stream with its own numbers.
 final class Outlet {
-    private struct Kept {
-        var header: RTPHeader
-        var picture: VP8Payload?
-        var repeats = 0
-    }
-
     /// The bytes of IP, UDP, RTP and SRTP around a payload.
     static let overhead = 68
-    /// Packets of video that can be sent again.
-    private static let memory = 512
-    private static let repeatLimit = 5
 
     let feed: Feed
     let ssrc: UInt32
@@ -21,32 +12,40 @@ final class Outlet {
     private(set) var current: Inlet?
     /// The layer to forward from its next key frame on.
     private(set) var chosen: Inlet?
+    /// How many of the chosen layer's temporal layers are dropped.
+    private(set) var droppedLayers = 0
+    /// Since when the feed has come only in a codec that the browser lacks.
+    var undecodableSince: Microseconds?
     private let peer: BrowserPeer
-    private let codecType: UInt8
-    private let repairType: UInt8?
+    private let formats: [SDPOffer.Format]
     private let mid: (id: UInt8, value: String)?
     private let transportSequenceID: UInt8?
-    private var numbers: Renumbering
-    private var pictures = PictureRenumbering()
-    private var kept: [Kept?] = []
-    private var repairSequence: UInt16 = 0
     private var sent: (packets: UInt32, bytes: UInt32) = (0, 0)
+    /// The format of the current stream.
+    private var format: SDPOffer.Format
+    private var sound = Renumbering(clockRate: 48_000)
+    private var soundLosses = LossCounter()
+    /// The last packet of sound as it was encrypted, for a browser without RED.
+    private var lastSound: (packet: ByteBuffer, at: Microseconds)?
+    private var video = VideoRewriter()
+    private var kept = RetransmissionBuffer()
+    private var repairSequence: UInt16 = 0
 
     init(of feed: Feed, to peer: BrowserPeer, section: SDPOffer.Section, ssrc: UInt32) {
         (self.feed, self.peer, self.ssrc) = (feed, peer, ssrc)
-        (codecType, repairType) = (section.codecType, section.repairType)
+        (formats, format) = (section.formats, section.formats[0])
         mid = section.extensions[.mid].map { ($0, section.mid) }
         transportSequenceID = section.extensions[.transportSequence]
-        numbers = Renumbering(clockRate: section.isVideo ? 90_000 : 48_000)
     }
 
-    func pause() { (current, chosen, kept) = (nil, nil, []) }
+    func pause() { (current, chosen, kept) = (nil, nil, RetransmissionBuffer()) }
 
     /// Lets the browser keep sound and picture in step, and the server measure the round trip.
     var report: RTCPPacket? {
         guard let timestamp = current?.timestamp(at: peer.turn.now) else { return nil }
+        let offset = feed.track.source.isVideo ? video.timestampOffset : sound.timestampOffset
         return .senderReport(
-            ssrc: ssrc, time: peer.turn.ntpTime, timestamp: timestamp &+ numbers.timestampOffset, packets: sent.packets,
+            ssrc: ssrc, time: peer.turn.ntpTime, timestamp: timestamp &+ offset, packets: sent.packets,
             bytes: sent.bytes)
     }
 
@@ -56,62 +55,86 @@ final class Outlet {
         guard peer.connection.isOpen, peer.participant.grant.hears else { return pause() }
         let now = peer.turn.now
         if current !== inlet {
-            numbers.follow(sequence, timestamp: frame.timestamp, at: now)
+            sound.follow(sequence, timestamp: frame.timestamp, at: now)
             current = inlet
         }
-        guard let mapped = numbers.map(sequence, timestamp: frame.timestamp, at: now) else { return }
-        let redundantType = now < peer.repeatsSoundUntil ? repairType : nil
+        guard let mapped = sound.map(sequence, timestamp: frame.timestamp, at: now) else { return }
+        peer.redundancy.didSend(bytes: frame.sound.readableBytes + Self.overhead, at: now)
+        let copies = peer.redundancy.copies
+        let redundantType = copies > 0 ? format.repairType : nil
         let header = RTPHeader(
-            marker: marker, payloadType: redundantType ?? codecType,
-            sequence: UInt16(truncatingIfNeeded: mapped.sequence),
-            timestamp: mapped.timestamp, ssrc: ssrc)
-        transmit(header, capacity: 512) { packet in
+            marker: marker, payloadType: redundantType ?? format.type,
+            sequence: UInt16(truncatingIfNeeded: mapped.sequence), timestamp: mapped.timestamp, ssrc: ssrc)
+        let packet = transmit(header, capacity: 512) { packet in
             if redundantType == nil {
                 packet.writeImmutableBuffer(frame.sound)
             } else {
-                RedundantAudio.write(frame, after: earlier, opusType: codecType, to: &packet)
+                RedundantAudio.write(frame, after: earlier.suffix(copies), opusType: format.type, to: &packet)
             }
         }
+        if copies > 0, redundantType == nil, let packet { repeatLastSound(after: packet) }
+    }
+
+    /// Firefox knows no RED, so it gets each packet again behind the next. SRTP drops the copy of one that has arrived.
+    private func repeatLastSound(after packet: ByteBuffer) {
+        let now = peer.turn.now
+        if let lastSound, now - lastSound.at < 100_000 {
+            peer.bandwidth.didSend(soundBytes: lastSound.packet.readableBytes + 28, at: now)
+            peer.connection.send(encrypted: lastSound.packet)
+        }
+        lastSound = (packet, now)
+    }
+
+    /// The share of the sound that was lost behind the server since the last report.
+    func soundLoss(in block: ReportBlock) -> Double {
+        soundLosses.loss(in: block, gaps: Int(UInt32(truncatingIfNeeded: sound.newest.sequence) &- sent.packets))
     }
 
     // MARK: Video
 
-    func choose(_ layer: Inlet?) {
-        guard let layer else { return pause() }
-        chosen = layer
-        if layer !== current { layer.wantsKeyFrame = true }
+    func accepts(_ codec: Codec) -> Bool { formats.contains { $0.codec == codec } }
+
+    func choose(_ layer: Inlet, dropping dropped: Int) {
+        (chosen, droppedLayers) = (layer, dropped)
+        if layer === current { video.wantedLayer = wantedTemporalLayer } else { layer.wantsKeyFrame = true }
     }
 
-    func send(_ picture: VP8Payload?, _ original: RTPHeader, sequence: Int, from inlet: Inlet) {
+    private var wantedTemporalLayer: Int {
+        droppedLayers == 0 ? VideoRewriter.allLayers : (chosen?.topTemporalLayer ?? 0) - droppedLayers
+    }
+
+    /// - Parameter isLate: later packets have passed already, so no receiver can begin here.
+    func send(_ payload: VideoPayload?, _ original: RTPHeader, sequence: Int, isLate: Bool, from inlet: Inlet) {
         let now = peer.turn.now
         if inlet !== current {
-            guard inlet === chosen, let picture, picture.keyFrameHeight != nil else { return }
-            numbers.follow(sequence, timestamp: original.timestamp, at: now)
-            pictures.follow(picture)
-            current = inlet
-            if kept.isEmpty { kept = Array(repeating: nil, count: Self.memory) }
+            guard inlet === chosen, !isLate, let payload, payload.keyFrameHeight != nil,
+                let format = formats.first(where: { $0.codec == inlet.codec })
+            else { return }
+            video.wantedLayer = wantedTemporalLayer
+            video.follow(payload, sequence: sequence, timestamp: original.timestamp, at: now)
+            if format.codec != self.format.codec { kept = RetransmissionBuffer() }
+            (current, self.format) = (inlet, format)
         }
-        guard let mapped = numbers.map(sequence, timestamp: original.timestamp, at: now) else { return }
+        guard let mapped = video.map(payload, sequence: sequence, timestamp: original.timestamp, at: now) else {
+            return
+        }
         let header = RTPHeader(
-            marker: original.marker, payloadType: codecType, sequence: UInt16(truncatingIfNeeded: mapped.sequence),
-            timestamp: mapped.timestamp, ssrc: ssrc)
-        let picture = picture.map { pictures.map($0, sequence: mapped.sequence) }
-        kept[mapped.sequence % Self.memory] = Kept(header: header, picture: picture)
-        transmit(header) { picture?.write(to: &$0) }
+            marker: original.marker, payloadType: format.type, sequence: mapped.sequence, timestamp: mapped.timestamp,
+            ssrc: ssrc)
+        kept.keep(header, mapped.payload)
+        transmit(header) { mapped.payload?.write(to: &$0) }
     }
 
-    /// Sends a packet again, if it is still kept. One that the server missed too follows when the sender repeats it.
+    /// Sends a packet again. One that the server missed too follows when the sender repeats it.
     func resend(_ sequence: UInt16) {
-        let place = Int(sequence) % Self.memory
-        guard !kept.isEmpty, let packet = kept[place], packet.header.sequence == sequence,
-            packet.repeats < Self.repeatLimit,
+        let roundTrip = peer.participant.line.roundTrip ?? 100_000
+        guard let packet = kept.take(sequence, roundTrip: roundTrip, budget: &peer.retransmissions, at: peer.turn.now),
             let header = repairHeader(timestamp: packet.header.timestamp, marker: packet.header.marker)
         else { return }
-        kept[place]?.repeats += 1
         peer.turn.metrics.retransmissions.increment()
         transmit(header) {
             $0.writeInteger(sequence)
-            packet.picture?.write(to: &$0)
+            packet.payload?.write(to: &$0)
         }
     }
 
@@ -125,15 +148,17 @@ final class Outlet {
     }
 
     private func repairHeader(timestamp: UInt32, marker: Bool) -> RTPHeader? {
-        guard let repairType else { return nil }
+        guard let repairType = format.repairType else { return nil }
         repairSequence &+= 1
         return RTPHeader(
             marker: marker, payloadType: repairType, sequence: repairSequence, timestamp: timestamp, ssrc: ssrc + 1)
     }
 
+    /// - Returns: the packet as it was encrypted, if it was sent.
+    @discardableResult
     private func transmit(
         _ header: RTPHeader, capacity: Int = 2_048, isPadded: Bool = false, payload: (inout ByteBuffer) -> Void
-    ) {
+    ) -> ByteBuffer? {
         var packet = ByteBufferAllocator().buffer(capacity: capacity)
         let extensions = RTPExtensions(
             mid: mid, transportSequence: transportSequenceID.map { ($0, peer.bandwidth.upcoming) })
@@ -142,7 +167,11 @@ final class Outlet {
         payload(&packet)
         let size = packet.writerIndex - start
         if header.ssrc == ssrc { sent = (sent.packets &+ 1, sent.bytes &+ UInt32(size)) }
-        if transportSequenceID != nil { peer.bandwidth.didSend(bytes: size + Self.overhead, at: peer.turn.now) }
-        peer.connection.send(&packet, isControl: false)
+        if format.codec == .opus {
+            peer.bandwidth.didSend(soundBytes: size + Self.overhead, at: peer.turn.now)
+        } else if transportSequenceID != nil {
+            peer.bandwidth.didSend(bytes: size + Self.overhead, at: peer.turn.now)
+        }
+        return peer.connection.send(&packet, isControl: false) ? packet : nil
     }
 }

@@ -44,7 +44,8 @@ final class Participant {
         turn.metrics.overLimit.increment()
         guard turn.now >= nextWarning else { return }
         nextWarning = turn.now + 10_000_000
-        tell(.limit, ["code": "BITRATE", "message": .string("Packets beyond \(limit / 1_000) kbit/s are dropped.")])
+        let message = "Packets beyond \(limit / 1_000) kbit/s are dropped."
+        tell(.limit, ["code": "BITRATE", "message": .string(message), "limit": JSON(limit)])
     }
 
     func reviewMark() {

@@ -14,7 +14,7 @@ final class Feed {
         guard let newest = layers.compactMap({ $0.newest?.at }).max() else { return [] }
         let live = layers.filter { $0.isAllowed && $0.newest.map { newest - $0.at < 1_500_000 } == true }
         // A larger layer is offered when its cost is known.
-        return live.filter { $0 === live.first || $0.meter.bitrate > 0 }
+        return live.filter { $0 === live.first || $0.bitrates[0] > 0 }
     }
 }
 
@@ -52,6 +52,7 @@ final class Room {
     }
 
     func stopSending(_ feed: Feed) {
+        feed.layers.first?.endSpeech()
         feed.layers = []
         for outlet in feed.outlets { outlet.pause() }
         if feed.outlets.isEmpty { feeds[feed.track] = nil }

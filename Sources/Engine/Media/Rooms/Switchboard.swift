@@ -2,13 +2,14 @@ import FluxCore
 import FluxSecurity
 import NIOCore
 
-/// All rooms of a node. It takes datagrams, requests and ticks, and leaves the results in its turn. It has no socket and no timer.
+/// The rooms of one thread. It takes datagrams, requests and ticks, and leaves the results in its turn. It has no socket and no timer.
 final class Switchboard {
     static let tickInterval: Microseconds = 50_000
 
     let turn: MediaTurn
     private let configuration: MediaConfiguration
-    private let addresses: [SocketAddress]
+    private let shards: Shards
+    private let shard: Int
     private let dtls: DTLSContext
     private var rooms: [ChannelID: Room] = [:]
     private var bySSRC: [UInt32: Participant] = [:]
@@ -16,11 +17,12 @@ final class Switchboard {
     private var byPath: [Path: BrowserPeer] = [:]
     private var formerPaths = FormerPaths()
 
-    /// - Parameter addresses: the ones that clients are told.
-    init(_ configuration: MediaConfiguration, addresses: [SocketAddress], turn: MediaTurn) throws(TLSError) {
-        (self.configuration, self.addresses, self.turn, dtls) = (configuration, addresses, turn, try DTLSContext())
+    init(_ configuration: MediaConfiguration, shard: Int, of shards: Shards, turn: MediaTurn) throws(TLSError) {
+        (self.configuration, self.shard, self.shards, self.turn) = (configuration, shard, shards, turn)
+        dtls = try DTLSContext()
     }
 
+    private var addresses: [SocketAddress] { shards.addresses.withLockedValue { $0 } }
     var isEmpty: Bool { rooms.isEmpty }
 
     subscript(seat: MediaSeat) -> Participant? { rooms[seat.room]?.participants[seat.user] }
@@ -31,9 +33,8 @@ final class Switchboard {
         self[seat].map(remove)
         let room = rooms[seat.room] ?? Room(seat.room)
         rooms[seat.room] = room
-        // The SSRC is random, because it is all that a bot's first packet has to show. Some libraries read it as signed.
         var ssrc: UInt32
-        repeat { ssrc = .random(in: 1...0x7FFF_FFFF) } while bySSRC[ssrc] != nil
+        repeat { ssrc = shards.makeSSRC(for: shard) } while bySSRC[ssrc] != nil
         let participant = Participant(seat.user, in: room, ssrc: ssrc, grant: grant, turn: turn, signal: signal)
         bySSRC[ssrc] = participant
         room.add(participant)
@@ -73,7 +74,7 @@ final class Switchboard {
     private func forgetConnection(of participant: Participant) {
         guard let connection = participant.browser?.connection else { return }
         byUsername[connection.own.username] = nil
-        for path in connection.paths { byPath[path] = nil }
+        for path in connection.paths { forget(path) }
     }
 
     // MARK: Requests
@@ -104,7 +105,9 @@ final class Switchboard {
         if let peer = participant.browser, peer.connection.remote == credentials { return peer }
         forgetConnection(of: participant)
         participant.disconnect()
-        let peer = BrowserPeer(participant, over: try SecureConnection(with: credentials, context: dtls, turn: turn))
+        let connection = try SecureConnection(
+            with: credentials, username: shards.makeUsername(for: shard), context: dtls, turn: turn)
+        let peer = BrowserPeer(participant, over: connection)
         (participant.browser, byUsername[peer.connection.own.username]) = (peer, peer)
         participant.room.showMarks(to: participant)
         return peer
@@ -133,10 +136,11 @@ final class Switchboard {
         }
     }
 
-    /// Whether a browser has shown its password on this path, and is still there.
-    func knows(_ path: Path) -> Bool { byPath[path] != nil }
-
-    func forget(_ path: Path) { byPath.removeValue(forKey: path)?.connection.paths.removeAll { $0 == path } }
+    func forget(_ path: Path) {
+        guard let peer = byPath.removeValue(forKey: path) else { return }
+        peer.connection.paths.removeAll { $0 == path }
+        shards.release(path)
+    }
 
     private func take(_ message: STUNMessage, on path: Path) -> Bool {
         guard message.isRequest else { return byPath[path]?.connection.take(success: message, on: path) != nil }
@@ -147,7 +151,7 @@ final class Switchboard {
         guard let peer = byUsername[message.receiver], message.isSigned(with: peer.connection.own.password) else {
             return false
         }
-        if byPath[path] == nil, peer.connection.paths.count < MediaLimits.paths {
+        if byPath[path] == nil, peer.connection.paths.count < MediaLimits.paths, shards.claim(path, for: shard) {
             byPath[path] = peer
             peer.connection.paths.append(path)
         }
@@ -186,17 +190,15 @@ final class Switchboard {
             participant.bot?.tick()
             do { try participant.browser?.tick() } catch { refuse(participant, error) }
         }
-        var (incoming, outgoing) = (0, 0)
+        var load = Shards.Load(rooms: rooms.count, participants: bySSRC.count)
         for room in rooms.values {
             room.chooseVoices(at: turn.now)
             for feed in room.feeds.values where !feed.layers.isEmpty {
-                incoming += feed.layers.count
-                outgoing += feed.outlets.count
+                feed.layers[0].checkSilence(at: turn.now)
+                load.incomingStreams += feed.layers.count
+                load.outgoingStreams += feed.outlets.count
             }
         }
-        turn.metrics.rooms.record(rooms.count)
-        turn.metrics.participants.record(bySSRC.count)
-        turn.metrics.incomingStreams.record(incoming)
-        turn.metrics.outgoingStreams.record(outgoing)
+        shards.record(load, of: shard, in: turn.metrics)
     }
 }

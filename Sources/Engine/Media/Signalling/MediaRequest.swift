@@ -24,6 +24,7 @@ enum MediaOpcode: Int {
     case heights = 100
     case quality = 101
     case limit = 102
+    case codec = 103
 }
 
 enum MediaSource: String {

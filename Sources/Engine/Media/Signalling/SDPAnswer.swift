@@ -10,7 +10,7 @@ struct SDPAnswer {
     var ssrcs: [String: UInt32]
     var credentials: Credentials
     var addresses: [SocketAddress]
-    /// Bits a second for Opus.
+    /// Bits a second for a microphone.
     var bitrate: Int
     /// Counts a connection's answers.
     var version: Int
@@ -24,7 +24,9 @@ struct SDPAnswer {
         ]
         for (index, section) in offer.sections.enumerated() {
             lines += head(of: section)
-            lines += section.isVideo ? videoCodecs(of: section) : audioCodecs(of: section)
+            for format in section.formats {
+                lines += section.isVideo ? videoCodec(format, of: section) : audioCodec(format, of: section)
+            }
             lines += use(of: section)
             if index == 0 { lines += candidates }
         }
@@ -33,8 +35,9 @@ struct SDPAnswer {
 
     private func head(of section: SDPOffer.Section) -> [String] {
         // A browser sends the first type. For sound that is RED.
-        let order =
-            section.isVideo ? [section.codecType, section.repairType] : [section.repairType, section.codecType]
+        let order = section.formats.flatMap { format -> [UInt8?] in
+            section.isVideo ? [format.type, format.repairType] : [format.repairType, format.type]
+        }
         let types = order.compactMap { $0?.description }.joined(separator: " ")
         var lines = ["m=\(section.isVideo ? "video" : "audio") 9 UDP/TLS/RTP/SAVPF \(types)", "c=IN IP4 0.0.0.0"]
         lines += ["a=mid:\(section.mid)", "a=setup:passive", "a=rtcp-mux", "a=rtcp-rsize"]
@@ -44,21 +47,29 @@ struct SDPAnswer {
         return lines
     }
 
-    private func audioCodecs(of section: SDPOffer.Section) -> [String] {
-        let opus = section.codecType
-        var lines = [
-            "a=rtpmap:\(opus) opus/48000/2",
-            "a=fmtp:\(opus) minptime=10;useinbandfec=1;usedtx=1;maxaveragebitrate=\(bitrate)",
-        ]
-        if let red = section.repairType { lines += ["a=rtpmap:\(red) red/48000/2", "a=fmtp:\(red) \(opus)/\(opus)"] }
+    private func audioCodec(_ format: SDPOffer.Format, of section: SDPOffer.Section) -> [String] {
+        let opus = format.type
+        // All but one's own microphone may be music, whose quiet passages must not be taken for silence.
+        let use =
+            tracks[section.mid] == Track(source: .microphone)
+            ? "usedtx=1;maxaveragebitrate=\(bitrate)"
+            : "stereo=1;sprop-stereo=1;maxaveragebitrate=\(MediaLimits.screenSoundBitrate)"
+        var lines = ["a=rtpmap:\(opus) opus/48000/2", "a=fmtp:\(opus) minptime=10;useinbandfec=1;\(use)"]
+        if let red = format.repairType { lines += ["a=rtpmap:\(red) red/48000/2", "a=fmtp:\(red) \(opus)/\(opus)"] }
         return lines
     }
 
-    private func videoCodecs(of section: SDPOffer.Section) -> [String] {
-        let vp8 = section.codecType
-        var lines = ["a=rtpmap:\(vp8) VP8/90000", "a=rtcp-fb:\(vp8) nack", "a=rtcp-fb:\(vp8) nack pli"]
-        if section.extensions[.transportSequence] != nil { lines.append("a=rtcp-fb:\(vp8) transport-cc") }
-        if let rtx = section.repairType { lines += ["a=rtpmap:\(rtx) rtx/90000", "a=fmtp:\(rtx) apt=\(vp8)"] }
+    private func videoCodec(_ format: SDPOffer.Format, of section: SDPOffer.Section) -> [String] {
+        let type = format.type
+        var lines = [
+            "a=rtpmap:\(type) \(format.codec.rawValue)/90000", "a=rtcp-fb:\(type) nack", "a=rtcp-fb:\(type) nack pli",
+        ]
+        if section.extensions[.transportSequence] != nil { lines.append("a=rtcp-fb:\(type) transport-cc") }
+        if let profile = format.profile {
+            // Level 4.2 allows 1080p at 60 frames.
+            lines.append("a=fmtp:\(type) level-asymmetry-allowed=1;packetization-mode=1;profile-level-id=\(profile)2a")
+        }
+        if let rtx = format.repairType { lines += ["a=rtpmap:\(rtx) rtx/90000", "a=fmtp:\(rtx) apt=\(type)"] }
         return lines
     }
 
@@ -75,7 +86,7 @@ struct SDPAnswer {
         var lines = [
             "a=sendonly", "a=msid:\(stream) \(track.source.rawValue)-\(ssrc)", "a=ssrc:\(ssrc) cname:\(stream)",
         ]
-        if section.isVideo, section.repairType != nil {
+        if section.isVideo, section.formats.contains(where: { $0.repairType != nil }) {
             lines += ["a=ssrc:\(ssrc + 1) cname:\(stream)", "a=ssrc-group:FID \(ssrc) \(ssrc + 1)"]
         }
         return lines

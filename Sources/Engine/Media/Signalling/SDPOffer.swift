@@ -19,15 +19,25 @@ struct Credentials: Equatable {
 
 /// The parts of a browser's SDP offer (RFC 8829) that the engine uses. All sections share one connection.
 struct SDPOffer {
+    /// A codec, with the numbers that a section gives to it.
+    struct Format {
+        var codec: Codec
+        var type: UInt8
+        /// The payload type that makes up for losses: RED for sound, RTX for video.
+        var repairType: UInt8?
+        /// H.264's profile, in four hexadecimal digits.
+        var profile: String?
+
+        func includes(_ payloadType: UInt8) -> Bool { payloadType == type || payloadType == repairType }
+    }
+
     struct Section {
         var mid: String
         var isVideo: Bool
         var sends: Bool
         var receives: Bool
-        /// The payload type of Opus or VP8.
-        var codecType: UInt8
-        /// The payload type that makes up for losses: RED for sound, RTX for video.
-        var repairType: UInt8?
+        /// One for each codec, the preferred one first. Never empty.
+        var formats: [Format]
         var extensions: [HeaderExtension: UInt8] = [:]
         /// The names of a video's sizes, smallest first. Empty if it has one size.
         var layers: [String] = []
@@ -63,7 +73,8 @@ struct SDPOffer {
 
 /// The session's or one section's attributes, each split into words.
 private struct Part {
-    var kind = ""
+    /// The words of the m-line: the kind, and behind port and protocol the payload types, the preferred one first.
+    var media: [String] = []
     var attributes: [String: [[String]]] = [:]
 
     subscript(name: String) -> [[String]] { attributes[name] ?? [] }
@@ -79,7 +90,7 @@ private struct Part {
                 guard parts.count <= MediaLimits.sections else {
                     throw .offer("it has over \(MediaLimits.sections) sections")
                 }
-                parts.append(Part(kind: words(value).first ?? ""))
+                parts.append(Part(media: words(value)))
             } else if line.starts(with: "a=".utf8) {
                 let name = value.prefix { $0 != UInt8(ascii: ":") }
                 let key = String(decoding: name, as: UTF8.self)
@@ -90,9 +101,10 @@ private struct Part {
     }
 
     func section() throws(MediaRefusal) -> SDPOffer.Section {
-        let isVideo = kind == "video"
-        guard isVideo || kind == "audio", let codec = types(of: isVideo ? "vp8/90000" : "opus/48000/2").first else {
-            throw .offer("each section needs Opus or VP8")
+        let isVideo = media.first == "video"
+        let formats = isVideo ? videoFormats : media.first == "audio" ? soundFormats : []
+        guard !formats.isEmpty else {
+            throw .offer(isVideo ? "video needs VP8, or H.264 in the baseline profile" : "sound needs Opus")
         }
         guard let mid = self["mid"].first?.first, Self.isName(mid) else {
             throw .offer("a mid needs 1 to 16 letters or digits")
@@ -100,8 +112,7 @@ private struct Part {
         let isActive = self["inactive"].isEmpty
         var section = SDPOffer.Section(
             mid: mid, isVideo: isVideo, sends: isActive && self["recvonly"].isEmpty,
-            receives: isActive && self["sendonly"].isEmpty, codecType: codec,
-            repairType: isVideo ? retransmissionType(of: codec) : types(of: "red/48000/2").first)
+            receives: isActive && self["sendonly"].isEmpty, formats: formats)
         for words in self["extmap"] where words.count >= 2 {
             guard let id = UInt8(words[0].prefix { $0 != "/" }), (1...14).contains(id),
                 let name = HeaderExtension(rawValue: words[1])
@@ -117,16 +128,40 @@ private struct Part {
         return section
     }
 
-    private func types(of codec: String) -> [UInt8] {
-        // The types from 64 to 95 could be taken for RTCP (RFC 5761, 4).
-        self["rtpmap"].filter { $0.last?.lowercased() == codec }.compactMap { UInt8($0[0]) }
-            .filter { $0 < 64 || (96...127).contains($0) }
+    private var soundFormats: [SDPOffer.Format] {
+        types(of: "opus/48000/2").prefix(1).map {
+            SDPOffer.Format(codec: .opus, type: $0, repairType: types(of: "red/48000/2").first)
+        }
     }
 
-    private func retransmissionType(of codec: UInt8) -> UInt8? {
-        let parameter = Substring("apt=\(codec)")
-        let named = self["fmtp"].first { $0.last?.split(separator: ";").contains(parameter) == true }?.first
-        return types(of: "rtx/90000").first { String($0) == named }
+    private var videoFormats: [SDPOffer.Format] {
+        var parameters: [UInt8: [Substring]] = [:]
+        for words in self["fmtp"] {
+            guard let type = words.first.flatMap({ UInt8($0) }) else { continue }
+            parameters[type] = words.dropFirst().joined().lowercased().split(separator: ";", maxSplits: 16)
+        }
+        let retransmissionTypes = types(of: "rtx/90000")
+        func format(_ codec: Codec, _ type: UInt8, profile: String? = nil) -> SDPOffer.Format {
+            let repairType = retransmissionTypes.first { parameters[$0]?.contains("apt=\(type)") == true }
+            return SDPOffer.Format(codec: codec, type: type, repairType: repairType, profile: profile)
+        }
+        var formats = types(of: "vp8/90000").prefix(1).map { format(.vp8, $0) }
+        // Every decoder of H.264 plays the baseline profile, so any sender fits any receiver.
+        for type in types(of: "h264/90000") where parameters[type]?.contains("packetization-mode=1") == true {
+            guard let id = parameters[type]?.first(where: { $0.hasPrefix("profile-level-id=42") }),
+                case let profile = String(id.suffix(6).prefix(4)), Hexadecimal.decode(profile)?.first == 0x42
+            else { continue }
+            formats.append(format(.h264, type, profile: profile))
+            break
+        }
+        func rank(_ format: SDPOffer.Format) -> Int { media.dropFirst(3).firstIndex(of: String(format.type)) ?? .max }
+        return formats.sorted { rank($0) < rank($1) }
+    }
+
+    private func types(of codec: String) -> [UInt8] {
+        // The types from 64 to 95 could be taken for RTCP (RFC 5761, 4).
+        let all = self["rtpmap"].filter { $0.last?.lowercased() == codec }.compactMap { UInt8($0[0]) }
+        return Array(all.filter { $0 < 64 || (96...127).contains($0) }.prefix(32))
     }
 
     /// Names return in the answer and in header extensions, where they must stay one short word.

@@ -2,6 +2,7 @@ import CoreMetrics
 import FluxAPI
 import FluxCluster
 import FluxConfiguration
+import FluxMedia
 import FluxRealtime
 import FluxStore
 import Foundation
@@ -218,11 +219,13 @@ public final class FluxNode: Sendable {
     ) async throws {
         try await edge.accounts.refresh()
         do { try await edge.copier.register() } catch { throw CommandFailure(error) }
-        await jobs.start(edge.jobs)
+        await jobs.start(edge.jobs + followAddresses(of: engine.media, card, in: directory))
         let server = try await RunningServer.start(named: "listen \(card.listen)", logger: quietLogger) { onListening in
             try edge.server(quietLogger: self.quietLogger, onListening: onListening)
         }
         let outcome = await attempt {
+            var card = card
+            card.voice = engine.media?.endpoints ?? []
             try card.write(in: directory)
             let realtime = engine.realtime
             let provisioner = Provisioner(
@@ -240,8 +243,8 @@ public final class FluxNode: Sendable {
         }
         serviceManager.tell(.stopping)
         logger.notice("stopping: clients are told to reconnect, what was accepted is committed")
-        NodeInfoFile.remove(from: directory)
         serving.withLockedValue { $0 = nil }
+        NodeInfoFile.remove(from: directory)
         if await !engine.cluster.handSlotsOver(atMost: Self.handoverTime) {
             logger.warning("not every slot could be handed over; the others take them when this node has left")
         }
@@ -251,6 +254,18 @@ public final class FluxNode: Sendable {
         await server.stop()
         await edge.gateway.connectionsEnded(within: Self.closeTimeout)
         try outcome.get()
+    }
+
+    /// `flux doctor` reads the media port's addresses from the card.
+    private func followAddresses(of media: MediaServer?, _ card: NodeInfoFile, in directory: DataDirectory) -> [Job] {
+        guard let media else { return [] }
+        let job = MediaAddresses(configuration).job(for: media, logger: logger) { endpoints in
+            var card = card
+            card.voice = endpoints
+            // Under the lock, so that no card comes back after the node has removed it.
+            self.serving.withLockedValue { if $0 != nil { try? card.write(in: directory) } }
+        }
+        return [job]
     }
 
     // MARK: Parts

@@ -14,7 +14,7 @@ struct NodeInfoFile: Sendable {
     let listen: Endpoint
     let admin: Endpoint
     /// The addresses that voice clients are told.
-    let voice: [Endpoint]
+    var voice: [Endpoint]
 
     func write(in directory: DataDirectory) throws(CommandFailure) {
         let info: JSON = [

@@ -4,7 +4,7 @@ import sys
 from types import SimpleNamespace
 
 import pytest
-from aiortc import AudioStreamTrack, RTCBundlePolicy, RTCConfiguration, RTCPeerConnection, RTCSessionDescription, VideoStreamTrack
+from aiortc import AudioStreamTrack, RTCBundlePolicy, RTCConfiguration, RTCPeerConnection, RTCRtpSender, RTCSessionDescription, VideoStreamTrack
 from client import TIMEOUT, Client
 from test_voice_states import Talker, VoiceSocket
 
@@ -26,6 +26,12 @@ class Caller:
         self.peer.addTransceiver(VideoStreamTrack(), "sendonly")
         self.ears, self.eyes = (self.peer.addTransceiver(kind, "recvonly").receiver for kind in ("audio", "video"))
         self.tracks = [{"source": source, "user_id": user} for user in (None, other) for source in ("microphone", "camera")]
+
+    def use_only(self, codec):
+        codecs = [one for one in RTCRtpSender.getCapabilities("video").codecs if one.mimeType in (codec, "video/rtx")]
+        for transceiver in self.peer.getTransceivers():
+            if transceiver.kind == "video":
+                transceiver.setCodecPreferences(codecs)
 
     async def connect(self, change=lambda sdp: sdp):
         await self.peer.setLocalDescription(await self.peer.createOffer())

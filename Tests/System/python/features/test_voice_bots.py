@@ -40,18 +40,26 @@ class Forwarding(socketserver.BaseRequestHandler):
         node = next(node for node in self.server.nodes if node.get("/readyz") is not None)
         with suppress(OSError), socket.create_connection(("127.0.0.1", node.client)) as inner:
             other = {inner: self.request, self.request: inner}
-            while data := (source := select.select(other, [], [])[0][0]).recv(65536):
-                other[source].sendall(data)
+            self.server.connections.append((self.request, inner.dup()))
+            try:
+                while data := (source := select.select(other, [], [])[0][0]).recv(65536):
+                    other[source].sendall(data)
+            finally:
+                if not self.server.keeps_inner:
+                    inner.shutdown(socket.SHUT_RDWR)
 
 
 @pytest.fixture
 def balancer():
-    """Gives each connection to the first ready one of its `nodes`."""
+    """Gives each connection to the first ready one of its `nodes`. With `keeps_inner`, a node does not learn that a client has gone."""
     with socketserver.ThreadingTCPServer(("127.0.0.1", 0), Forwarding) as server:
         server.daemon_threads, server.url = True, f"https://127.0.0.1:{server.server_address[1]}"
+        server.connections, server.keeps_inner = [], False
         threading.Thread(target=server.serve_forever).start()
         yield server
         server.shutdown()
+        for _, inner in server.connections:
+            inner.close()
 
 
 @pytest.mark.long
@@ -95,3 +103,32 @@ def test_bots_play_and_record(own_cluster, balancer, monkeypatch, tmp_path, how,
         began = time.monotonic()
         hear_each_other()
         print(f"half a second of each tone is recorded {time.monotonic() - began:.2f} s after the node's end")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("is_noticed", [True, False], ids=["closed", "half open"])
+def test_a_bot_is_back_when_the_balancer_drops_its_voice_socket(own_cluster, balancer, monkeypatch, tmp_path, is_noticed):
+    cluster = own_cluster(2, "--set", f"public_url={balancer.url}", tls=True)
+    monkeypatch.setenv("SSL_CERT_FILE", str(cluster.certificate))
+    monkeypatch.setattr("client.TRANSPORT", httpx.HTTPTransport(verify=ssl.create_default_context()))
+    ada = Client(cluster.nodes[0].url).register()
+    adas = Talker(ada)
+    lounge = hosted_on(cluster.nodes[0], adas, lambda: new_room(ada))
+    balancer.nodes, balancer.keeps_inner = cluster.nodes, not is_noticed
+    with ExitStack() as stack:
+        for hertz in 440, 660:
+            tune, recording = tmp_path / f"{hertz}.pcm", tmp_path / f"{hertz}.heard"
+            tune.write_bytes(tone(hertz) * 120)
+            recording.touch()
+            stack.enter_context(running("voice", "Tests/System/python/features/voice_bot.py", ada.make_bot(adas.guild, 0), lounge, tune, recording))
+        hears(tmp_path / "440.heard", 660)
+        balancer.nodes, dropped = cluster.nodes[::-1], len(balancer.connections)
+        began = time.monotonic()
+        for outer, _ in balancer.connections[:dropped]:
+            with suppress(OSError):
+                outer.shutdown(socket.SHUT_RDWR)
+        # The media outlive a socket, so sound proves nothing before both bots have connected again.
+        until(lambda: len(balancer.connections) >= dropped + 2)
+        for hertz in 440, 660:
+            hears(tmp_path / f"{hertz}.heard", 440 + 660 - hertz)
+        print(f"both are back, and have each recorded half a second, {time.monotonic() - began:.2f} s after the drop")
